@@ -7,10 +7,9 @@ namespace Tomada.Import.Ocpi;
 /// <summary>Converts a feed's location to a valid OCPI 2.2.1 Location.</summary>
 /// <param name="party">The owner of locations that name none.</param>
 /// <param name="feedTime">The feed's timestamp, if it has one.</param>
-internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
+/// <param name="idMax">The most characters in a location's ID.</param>
+internal sealed class LocationNormalizer(CompanyId? party, string? feedTime, int idMax)
 {
-    private const int IdMax = 36;
-
     private static readonly string[] s_texts =
         ["name", "address", "city", "postal_code", "state"];
 
@@ -43,10 +42,10 @@ internal sealed class LocationNormalizer(CompanyId? party, string? feedTime)
         }
     }
 
-    private static string? CheckId(string? id) => id switch
+    private string? CheckId(string? id) => id switch
     {
         null or "" => "no id",
-        { Length: > IdMax } => $"id longer than {IdMax} characters",
+        _ when id.Length > idMax => $"id longer than {idMax} characters",
         _ => null,
     };
 

@@ -29,10 +29,13 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
     /// <summary>What was read, corrected and refused so far.</summary>
     public ImportReport Report => _report;
 
+    /// <summary>The most characters in a location's ID. The default is OCPI 2.2.1's.</summary>
+    public int LocationIdMax { get; init; } = 36;
+
     /// <summary>Adds the records of a feed.</summary>
     public void Add(OcpiFeed feed)
     {
-        LocationNormalizer locations = new(party, feed.Time);
+        LocationNormalizer locations = new(party, feed.Time, LocationIdMax);
         foreach (FeedWarning warning in feed.Warnings)
         {
             _report.Warn(warning);

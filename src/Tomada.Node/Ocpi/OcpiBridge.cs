@@ -20,7 +20,6 @@ internal sealed class OcpiBridge : IAsyncDisposable
     public OcpiBridge(OcpiContext context, List<OcpiModule> modules)
     {
         (Context, _modules, _added) = (context, modules, new Wakeup(context.Clock));
-        Handshake = new OcpiHandshake(context.Partners, context.Routes);
         _server = new OcpiServer(
             context.Partners, new OcpiDispatcher(Handshake, context.Routes, context.Logger),
             _stopping.Token);
@@ -30,7 +29,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
 
     public OcpiContext Context { get; }
 
-    public OcpiHandshake Handshake { get; }
+    public OcpiHandshake Handshake => Context.Handshake;
 
     public OcpiListener Listener { get; }
 

@@ -14,6 +14,7 @@ internal sealed class OcpiContext : IDisposable
         Problems = new OcpiProblems(database, Clock);
         Outbox = new OcpiOutbox(database, Problems, Clock, Logger);
         Pulls = new OcpiPulls(database, Problems, Clock, Logger);
+        Handshake = new OcpiHandshake(Partners, Routes, () => Ledger.State().Members.Values);
     }
 
     public OcpiParts Parts { get; }
@@ -30,6 +31,8 @@ internal sealed class OcpiContext : IDisposable
     public OcpiPartners Partners { get; }
 
     public OcpiRoutes Routes { get; } = new();
+
+    public OcpiHandshake Handshake { get; }
 
     public OcpiProblems Problems { get; }
 

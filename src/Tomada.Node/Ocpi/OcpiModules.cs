@@ -30,6 +30,9 @@ internal static class OcpiModules
 
         // Bookings of an eMSP backend.
         ReservationRows.Tables, BookingLocations.Tables,
+
+        // The members as the parties of a hub.
+        Hub.HubModule.Tables,
     ];
 
     /// <summary>Constructs the modules. A module may use those before it.</summary>
@@ -59,6 +62,9 @@ internal static class OcpiModules
 
         // Bookings of an eMSP backend.
         modules.Add(BookingsModule.Create(context, emsp));
+
+        // The members as the parties of a hub.
+        modules.Add(new Hub.HubModule(context));
 
         return modules;
     }

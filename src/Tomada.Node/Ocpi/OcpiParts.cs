@@ -8,6 +8,7 @@ using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi;
 
@@ -22,6 +23,9 @@ internal sealed record OcpiParts(string DataDirectory, TimeProvider Clock, ILogg
     public HandlerLedger Ledger { get; init; } = null!;
 
     public IPeerCalls Calls { get; init; } = null!;
+
+    /// <summary>Whether a company is this one, or its node has a link to this node.</summary>
+    public Func<CompanyId, bool> IsConnected { get; init; } = _ => true;
 
     /// <summary>The main database, with the blocks and the history index.</summary>
     public NodeStore Store { get; init; } = null!;

@@ -64,6 +64,11 @@ internal static class OcpiInput
             };
         }
 
+        if (connection is { OnlyVersion: OcpiVersion.V211 } or { Version: OcpiVersion.V211 })
+        {
+            Require211Settings(connection);
+        }
+
         return connection.WithAllowedRoles();
     }
 
@@ -162,13 +167,24 @@ internal static class OcpiInput
             "party", text ?? "", "a country code and a party ID, such as BR-ABC",
             "o código do país e o ID da empresa, como BR-ABC");
 
+    private static void Require211Settings(OcpiConnection connection)
+    {
+        if (!Translator211.Suits(connection))
+        {
+            throw ControlProblem.BadRequest(
+                Translator211.Needs,
+                "O OCPI 2.1.1 não informa papéis nem impostos e não tem modo hub. Adicione a "
+                + "conexão sem modo hub, com o papel eMSP ou com o papel CPO e a alíquota.");
+        }
+    }
+
     private static OcpiVersion? Version(string text)
     {
         string numbers = string.Join(", ", OcpiTranslator.Offered.Select(each => each.Number()));
         return OcpiVersions.Parse(text) switch
         {
             null when text == "any" => null,
-            { } version when OcpiTranslator.Offered.Contains(version) => version,
+            { } version => version,
             _ => throw ControlProblem.Invalid(
                 "version", text, $"{numbers} or any", $"{numbers} ou any"),
         };

@@ -45,6 +45,7 @@ internal sealed class OcpiFeature(
         Ledger = HandlerLedger.Of(ledger.Client),
         IsAlwaysOn = settings.Config.PublicOcpiFeed == true,
         Calls = peers.Network.Calls,
+        IsConnected = each => each == ledger.Client.Self || peers.Network.Reachable.Contains(each),
         Store = store,
         History = status.History!,
         Stations = devices.Handlers.StationsAsync,

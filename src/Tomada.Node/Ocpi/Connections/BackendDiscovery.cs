@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Protocol.Versions;
 
 namespace Tomada.Node.Ocpi.Connections;
 
@@ -33,6 +34,8 @@ internal static class BackendDiscovery
         Require(versions, "versions");
         (OcpiVersion version, string url) = Choose(versions.Data, wanted);
         RequireSafe(connection, url, "version details");
+        // OCPI 2.1.1 has no Base64, although a shared versions endpoint may accept it.
+        isPlain |= version == OcpiVersion.V211;
         connection = connection.WithPlainToken(isPlain) with { Version = version };
         // Some backends check no token on their versions, so the encoding may still be wrong.
         (OcpiResponse details, isPlain) = await client.ProbeAsync(
@@ -139,11 +142,13 @@ internal static class BackendDiscovery
             }
         }
 
+        bool has211 = !wanted.Contains(OcpiVersion.V211)
+            && Items(list).Any(each => OcpiJson.TextOf(each, "version") == "2.1.1");
         throw new HandshakeException(
             OcpiStatus.UnsupportedVersion,
             "The backend's versions do not include "
-            + $"{string.Join(" or ", wanted.Select(each => each.Number()))}. Check that the URL is "
-            + "its versions endpoint.");
+            + $"{string.Join(" or ", wanted.Select(each => each.Number()))}. "
+            + (has211 ? Translator211.Needs : "Check that the URL is its versions endpoint."));
     }
 
     /// <summary>An endpoint without a role, as in 2.1.1, has the side of the backend.</summary>

@@ -26,22 +26,9 @@ internal static class OcpiBodies
     public static JsonNode? WriteData(OcpiConnection connection, ObjectKind kind, JsonNode? data) =>
         Map(data?.Parent is null ? data : data.DeepClone(), x => Write(connection, kind, x, false));
 
-    /// <summary>
-    /// Converts the data of a backend's response. An object that cannot be translated stays as it
-    /// is, so that its module reports it and the rest of the page is used.
-    /// </summary>
+    /// <summary>Converts the data of a backend's response.</summary>
     public static JsonNode? ReadData(OcpiConnection connection, ObjectKind kind, JsonNode? data) =>
-        Map(data, wire =>
-        {
-            try
-            {
-                return OcpiTranslator.For(connection.Version).Read(connection, kind, wire, false);
-            }
-            catch (OcpiFieldException)
-            {
-                return wire;
-            }
-        });
+        Map(data, x => OcpiTranslator.For(connection.Version).Read(connection, kind, x, false));
 
     private static JsonNode? Map(JsonNode? data, Func<JsonObject, JsonObject> convert)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Ledger;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Primitives;
@@ -72,7 +73,16 @@ internal sealed record OcpiConnection(
     public bool HasCancelReservation => Version >= OcpiVersion.V221;
 
     public ImmutableArray<OcpiVersion> OfferedVersions =>
-        OnlyVersion is { } only ? [only] : OcpiTranslator.Offered;
+        OcpiTranslator.Offered.RemoveAll(each => each != (OnlyVersion ?? each)
+            || (each == OcpiVersion.V211 && !Translator211.Suits(this)));
+
+    /// <summary>The roles that the node takes towards the backend.</summary>
+    public string[] NodeRoles => OnlyRole switch
+    {
+        OcpiRole.Cpo => ["EMSP"],
+        OcpiRole.Emsp => ["CPO"],
+        _ => ["CPO", "EMSP"],
+    };
 
     /// <summary>Why none of the backend's roles is allowed; null if one is.</summary>
     public string? WhyNoRole => !Roles.IsEmpty
@@ -95,8 +105,22 @@ internal sealed record OcpiConnection(
         ],
     };
 
-    /// <summary>Returns the party under which a member's objects are sent.</summary>
-    public OcpiParty PartyOf(CompanyId company) => IsHub ? OcpiParty.Of(company) : Party;
+    /// <summary>
+    /// Returns the party under which a member's objects are sent. It is never one of the backend's
+    /// own parties, whose objects they could overwrite.
+    /// </summary>
+    public OcpiParty PartyOf(CompanyId company) =>
+        IsHub && OcpiParty.Of(company) is var own && !AllowedParties.Contains(own) ? own : Party;
+
+    /// <summary>Lists the parties that the backend can reach, with their names.</summary>
+    public IEnumerable<(OcpiParty Party, string Name)> HubParties(IEnumerable<MemberRecord> all) =>
+        all.Where(each => !LeavesOut(each.Company))
+            .Select(each => (Party: PartyOf(each.Company), each.Name)).DistinctBy(x => x.Party);
+
+    /// <summary>Returns an error's message with the field's name in the backend's version.
+    /// </summary>
+    public string Explain(ObjectKind kind, OcpiFieldException invalid) =>
+        OcpiTranslator.For(Version).Explain(kind, invalid);
 
     /// <summary>Returns the member that a party names; null if it is the whole network.</summary>
     public CompanyId? MemberOf(OcpiParty? party) =>

@@ -48,7 +48,9 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
         }
         catch (OcpiFieldException invalid)
         {
-            return OcpiReply.Error(OcpiStatus.InvalidParameters, invalid.Message);
+            return OcpiReply.Error(
+                OcpiStatus.InvalidParameters,
+                exchange.Connection.Explain(exchange.BodyKind, invalid));
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
@@ -90,7 +92,7 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
                 return handshake.ListEndpoints(exchange.Connection, number);
             case [ModuleIds.Credentials]:
                 exchange.ShownPath = ModuleIds.Credentials;
-                exchange.DataKind = ObjectKind.Credentials;
+                exchange.BodyKind = exchange.DataKind = ObjectKind.Credentials;
                 return await handshake.HandleAsync(
                     exchange.Caller, exchange.Http.Method, version, exchange.Body, ct);
             case [("sender" or "receiver") and var side, var module, .. var path]:
@@ -115,7 +117,6 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
 
         OcpiConnection connection = exchange.Connection;
         OcpiTranslator translator = OcpiTranslator.For(connection.Version);
-        path = translator.ReadPath(connection, module, side, path);
         List<(OcpiRoute Route, OcpiHandler Handler)> found =
             [.. routes.Match(connection, module, side, path)];
         exchange.ShownPath =
@@ -166,6 +167,6 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
             Path = values,
             Query = exchange.Http.Query,
         };
-        return await handler(exchange.Request, ct);
+        return routes.Guard?.Invoke(route, exchange.Request) ?? await handler(exchange.Request, ct);
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Tomada.Ledger;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 
@@ -8,8 +9,11 @@ namespace Tomada.Node.Ocpi.Connections;
 /// The versions and credentials modules. A token is on disk before it is sent, and an old token is
 /// valid until the new one is used, so an interrupted handshake can be repeated.
 /// </summary>
-internal sealed class OcpiHandshake(OcpiPartners partners, OcpiRoutes routes)
+internal sealed class OcpiHandshake(
+    OcpiPartners partners, OcpiRoutes routes, Func<IEnumerable<MemberRecord>> members)
 {
+    private const int NameCharsMax = 100;
+
     /// <summary>Registers at the backend, or renews the tokens if it is registered.</summary>
     /// <param name="partner">The backend.</param>
     /// <param name="start">The backend's versions URL and token A, for a new registration.</param>
@@ -115,7 +119,8 @@ internal sealed class OcpiHandshake(OcpiPartners partners, OcpiRoutes routes)
         OcpiPartner partner = caller.Partner;
         if (method == "GET")
         {
-            return OcpiReply.Ok(Describe(partner.Connection, caller.Token));
+            return OcpiReply.Ok(
+                Describe(partner.Connection with { Version = version }, caller.Token));
         }
 
         if (WhyNotAllowed(caller, method) is { } why)
@@ -174,24 +179,29 @@ internal sealed class OcpiHandshake(OcpiPartners partners, OcpiRoutes routes)
 
     private JsonObject Describe(OcpiConnection connection, string token)
     {
-        string[] roles = connection switch
-        {
-            { IsHub: true } => ["HUB"],
-            { OnlyRole: OcpiRole.Cpo } => ["EMSP"],
-            { OnlyRole: OcpiRole.Emsp } => ["CPO"],
-            _ => ["CPO", "EMSP"],
-        };
+        // From OCPI 2.3.0 on, a hub has no role of its own, and lists the parties behind it.
+        bool listsMembers = connection is { IsHub: true, Version: >= OcpiVersion.V230 };
+        (OcpiParty Party, string Name) network = (connection.Party, "Tomada");
+        IEnumerable<JsonObject> roles =
+            from each in listsMembers
+                ? connection.HubParties(members()).DefaultIfEmpty(network)
+                : [network]
+            from role in connection.IsHub && !listsMembers ? ["HUB"] : connection.NodeRoles
+            select new JsonObject
+            {
+                ["role"] = role,
+                ["business_details"] =
+                    new JsonObject { ["name"] = JsonEdits.Shorten(each.Name, NameCharsMax) },
+                ["party_id"] = each.Party.PartyId,
+                ["country_code"] = each.Party.CountryCode,
+            };
         return new JsonObject
         {
             ["token"] = token,
             ["url"] = $"{partners.PublicUrl}/versions",
-            ["roles"] = new JsonArray([.. roles.Select(role => new JsonObject
-            {
-                ["role"] = role,
-                ["business_details"] = new JsonObject { ["name"] = "Tomada" },
-                ["party_id"] = connection.Party.PartyId,
-                ["country_code"] = connection.Party.CountryCode,
-            })]),
+            ["hub_party_id"] =
+                listsMembers ? network.Party.CountryCode + network.Party.PartyId : null,
+            ["roles"] = new JsonArray([.. roles]),
         };
     }
 
@@ -277,7 +287,8 @@ internal sealed class OcpiHandshake(OcpiPartners partners, OcpiRoutes routes)
         {
             throw new HandshakeException(
                 OcpiStatus.InvalidParameters,
-                $"The backend's credentials are invalid: {invalid.Message}.");
+                "The backend's credentials are invalid: "
+                + $"{connection.Explain(ObjectKind.Credentials, invalid)}.");
         }
     }
 

@@ -24,7 +24,8 @@ internal static partial class OcpiMask
         expiry_date start_time end_time start_date end_date day_of_week standard format power_type
         connector_standard connector_format connector_power_type capabilities latitude longitude
         name address city postal_code country time_zone issuer role identifier version
-        reservation_status encoding_method nature tax_included
+        reservation_status encoding_method nature tax_included start_datetime end_datetime
+        stop_date_time hub_party_id
         """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries)
         .ToFrozenSet(StringComparer.Ordinal);
 

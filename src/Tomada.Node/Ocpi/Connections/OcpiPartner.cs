@@ -106,7 +106,7 @@ internal sealed class OcpiPartner
     public Task<OcpiResponse> SendAsync(OcpiCall call, CancellationToken ct)
     {
         OcpiConnection connection = _connection;
-        call = OcpiTranslator.For(connection.Version).WriteCall(connection, call);
+        call = OcpiTranslator.For(connection.Version).WriteCall(call);
         return Offers(call.Module, call.Side)
             ? SendAsync(connection.UrlOf(call.Module, call.Side)!, call, ct)
             : Task.FromResult(OcpiResponse.NotSent(

@@ -70,5 +70,8 @@ public static class OcpiSettings
 
         // Bookings of an eMSP backend.
         Trips,
+
+        // What OCPI 2.1.1 cannot express.
+        Protocol.Versions.Tariffs211.Vat,
     ];
 }

@@ -168,11 +168,12 @@ internal sealed class ChargeReceiver
         }
         catch (OcpiFieldException invalid)
         {
+            string why = partner.Connection.Explain(ObjectKind.Cdr, invalid);
             await _context.Problems.RaiseAsync(new OcpiProblem(
                 partner.Name, InvalidProblem, name,
-                $"The node rejected it: {invalid.Message}. Correct it in the backend.")
+                $"The node rejected it: {why}. Correct it in the backend.")
             {
-                Group = invalid.Field.Split('[')[0],
+                Group = why.Split('[', ' ')[0],
                 IsAboutMoney = true,
             });
             throw;

@@ -75,7 +75,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
             return DecideWithoutLocation(request, card);
         }
 
-        string locationId = request.Fields.Id("location_id");
+        string locationId = request.Fields.SiteId("location_id");
         return evses.FindLocation(request.Partner.Name, request.From, locationId) is { } location
             ? await AskAsync(request, card, location, ct)
             : OcpiReply.Error(
@@ -118,6 +118,14 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
         {
             leg = null;
             verdict = await cards.AuthorizeAdHocAsync($"{location}", covered, new(card.Id), ct);
+        }
+
+        // After an error, a backend would accept any other card from its whitelist.
+        if (verdict.Result == "unreachable" && card.Whitelist == Whitelist.Never
+            && request.Partner.Connection.IsHub)
+        {
+            return OcpiReply.NotForwarded(
+                OcpiParty.Of(card.Home), context.Parts.IsConnected(card.Home));
         }
 
         if (verdict.Reply is not { } reply)

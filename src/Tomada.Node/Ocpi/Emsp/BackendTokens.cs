@@ -49,7 +49,7 @@ internal sealed class BackendTokens : IDisposable
         return own.Contains(party)
             ? new BackendUse(
                 partner.Name, party.ToString(), token.Id("uid"),
-                TokenJson.NameOf(TokenJson.ReadType(token)), token.Id("contract_id"),
+                TokenJson.ReadTypeName(token), token.Id("contract_id"),
                 Reference: reference)
             : throw token.Invalid("party_id", "must be one of the backend's eMSP parties");
     }

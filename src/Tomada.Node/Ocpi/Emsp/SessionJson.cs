@@ -153,6 +153,9 @@ internal sealed class SessionJson(
         ["auth_method"] = Use.Method,
         ["authorization_reference"] = Use.Reference,
         ["booking_id"] = connection.Version >= OcpiVersion.V230 ? Use.Booking : null,
+        ["location"] = connection.Version == OcpiVersion.V211
+            ? directory.LocationOf(charge.Cdr.Evse, is230: true)
+            : null,
         ["currency"] = owed.Currency.Code,
         ["total_cost"] = Price(charge, owed),
     };

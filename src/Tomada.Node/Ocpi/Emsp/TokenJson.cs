@@ -9,6 +9,9 @@ namespace Tomada.Node.Ocpi.Emsp;
 /// <summary>Converts between OCPI's Token object and the stored token.</summary>
 internal static class TokenJson
 {
+    /// <summary>A type of OCPI 2.3.0. Other members get it as OTHER.</summary>
+    private const string Emaid = "EMAID";
+
     /// <summary>In the order of <see cref="CardType"/>.</summary>
     private static readonly string[] s_types = ["RFID", "APP_USER", "AD_HOC_USER", "OTHER"];
 
@@ -18,8 +21,13 @@ internal static class TokenJson
 
     public static string NameOf(CardType type) => s_types[(int)type - 1];
 
+    public static string ReadTypeName(OcpiFields fields) =>
+        fields.Choice("type", [.. s_types, Emaid]);
+
     public static CardType ReadType(OcpiFields fields) =>
-        (CardType)(Array.IndexOf(s_types, fields.Choice("type", s_types)) + 1);
+        Array.IndexOf(s_types, ReadTypeName(fields)) is >= 0 and var at
+            ? (CardType)(at + 1)
+            : CardType.Other;
 
     public static BackendToken Read(string connection, OcpiFields token, DateTimeOffset now)
     {
@@ -62,12 +70,13 @@ internal static class TokenJson
     }
 
     public static BackendUse UseOf(BackendToken token) => new(
-        token.Connection, token.Party, token.Uid, NameOf(token.Type), token.ContractId,
-        BackendUse.Whitelisted);
+        token.Connection, token.Party, token.Uid,
+        OcpiJson.TextOf(JsonNode.Parse(token.Rest ?? "{}"), "type") ?? NameOf(token.Type),
+        token.ContractId, BackendUse.Whitelisted);
 
     private static string? ReadRest(OcpiFields token)
     {
-        JsonObject rest = [];
+        JsonObject rest = ReadTypeName(token) == Emaid ? new() { ["type"] = Emaid } : [];
         Copy(token, rest, "visual_number", "group_id", "language", "default_profile_type");
         if (token.OptionalObject("energy_contract") is { } energy)
         {

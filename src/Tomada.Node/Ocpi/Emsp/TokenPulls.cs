@@ -57,8 +57,9 @@ internal sealed class TokenPulls
         pass.InvalidFields.Add(invalid.Field)
             ? _context.Problems.RaiseAsync(new OcpiProblem(
                 run.Partner.Name, BackendTokens.TokenProblem, invalid.Field,
-                $"At least one pulled token was skipped: {invalid.Message}. Correct it at the "
-                    + "backend."))
+                "At least one pulled token was skipped: "
+                    + $"{run.Partner.Connection.Explain(ObjectKind.Token, invalid)}. Correct it at "
+                    + "the backend."))
             : Task.CompletedTask;
 
     private async Task StoreAsync(Pass pass)

@@ -135,7 +135,8 @@ internal sealed class FeedModule : OcpiModule
                 // Many backends pull right after the handshake, while the feed is being filled.
                 await _networkFilled.Task.WaitAsync(2 * FeedLimits.StartWaitMax, _context.Clock, ct)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                return _context.Database.Read(
-                    db => read(request, new FeedView(request.Partner.Connection), db));
+                OcpiConnection connection = request.Partner.Connection;
+                FeedView view = new(connection, only: connection.MemberOf(request.To));
+                return _context.Database.Read(db => read(request, view, db));
             });
 }

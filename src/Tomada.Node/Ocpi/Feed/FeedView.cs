@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -12,15 +13,17 @@ namespace Tomada.Node.Ocpi.Feed;
 /// <param name="connection">Decides the parties, the version and the members left out.</param>
 /// <param name="publicOf">For the public feed, the company. The feed has all its objects and no
 /// others. Null for a backend.</param>
-internal sealed class FeedView(OcpiConnection connection, CompanyId? publicOf = null)
+/// <param name="only">The member that a request to a hub names; null for all.</param>
+internal sealed class FeedView(
+    OcpiConnection connection, CompanyId? publicOf = null, CompanyId? only = null)
 {
     private const string Matching =
         """
          WHERE iif(?1 = '', NOT from_backend AND instr(?2, company) = 0, company = ?1)
-        AND updated >= ?3 AND updated < ?4
+        AND updated >= ?3 AND updated < ?4 AND ?5 IN ('', company)
         """;
 
-    private const string Paged = Matching + " AND number > ?5 ORDER BY number LIMIT ?6 OFFSET ?7";
+    private const string Paged = Matching + " AND number > ?6 ORDER BY number LIMIT ?7 OFFSET ?8";
 
     private bool Is230 => connection.Version >= OcpiVersion.V230;
 
@@ -97,6 +100,11 @@ internal sealed class FeedView(OcpiConnection connection, CompanyId? publicOf = 
     {
         OcpiParty party = connection.PartyOf(row.Id.Company);
         JsonObject json = Write(row, evses, Is230);
+        if (connection.Version == OcpiVersion.V211)
+        {
+            Locations211.RemoveUnnamedConnectors(json);
+        }
+
         json.Insert(0, "country_code", party.CountryCode);
         json.Insert(1, "party_id", party.PartyId);
         return json;
@@ -165,5 +173,6 @@ internal sealed class FeedView(OcpiConnection connection, CompanyId? publicOf = 
         connection.Get(OcpiSettings.LeaveOut),
         query.From?.ToUnixTimeSeconds() ?? long.MinValue,
         query.To?.ToUnixTimeSeconds() ?? long.MaxValue,
+        only?.Value ?? "",
     ];
 }

@@ -10,6 +10,9 @@ namespace Tomada.Node.Ocpi.Protocol;
 internal sealed class OcpiFieldException(string path, string why) : Exception($"{path} {why}")
 {
     public string Field => path;
+
+    /// <summary>Returns the message with another name for the field.</summary>
+    public string MessageFor(string name) => name + Message[Field.Length..];
 }
 
 /// <summary>

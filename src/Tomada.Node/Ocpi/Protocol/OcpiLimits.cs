@@ -75,6 +75,13 @@ internal static class OcpiLimits
     /// <summary>How long the node waits for one page of a pull.</summary>
     public static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(120);
 
+    /// <summary>How often a hub connection checks whether the members have changed.</summary>
+    public static readonly TimeSpan HubMembersEvery = TimeSpan.FromSeconds(5);
+
+    /// <summary>The most characters in a backend's location ID or EVSE uid, as in OCPI 2.1.1.
+    /// </summary>
+    public const int SiteIdLengthMax = 39;
+
     /// <summary>How often the node checks that a backend responds.</summary>
     public static readonly TimeSpan PingEvery = TimeSpan.FromSeconds(30);
 

@@ -46,6 +46,11 @@ internal sealed record OcpiReply(
 
     public static OcpiReply NotFound(string why) => new(404, OcpiStatus.ClientError, null, why);
 
+    /// <summary>A hub's error for a request that a member has not responded to.</summary>
+    public static OcpiReply NotForwarded(OcpiParty to, bool isConnected) => isConnected
+        ? Error(OcpiStatus.ForwardTimeout, $"{to} did not respond in time. Try again later.")
+        : Error(OcpiStatus.ReceiverNotConnected, $"{to} is not connected. Try again later.");
+
     /// <summary>OCPI requires HTTP 200 for an error in valid JSON.</summary>
     public static OcpiReply Error(int statusCode, string why) => new(200, statusCode, null, why);
 }

@@ -244,7 +244,7 @@ internal sealed class LocationStore(
 
     private EvseRow ToRow(SqliteConnection db, LocationRow location, OcpiFields json, EvseRow? old)
     {
-        string uid = json.Id("uid");
+        string uid = json.SiteId("uid");
         List<string> connectors = json.Objects("connectors").ConvertAll(each => each.Id("id"));
         BackendEvse evse = new(
             old?.Evse.Id ?? names.ForEvse(db, location, uid), location.Id, location.Key.Connection,

@@ -72,7 +72,7 @@ internal sealed class SiteIntake(OcpiContext context, LocationStore locations, T
             {
                 OcpiFields evse = new(all[i] as JsonObject ?? [], $"evses[{i}]");
                 SiteJson.ValidateEvse(evse);
-                evses.Add(uids.Add(evse.Id("uid"))
+                evses.Add(uids.Add(evse.SiteId("uid"))
                     ? all[i]
                     : throw evse.Invalid("uid", "must be unique in its list"));
             }

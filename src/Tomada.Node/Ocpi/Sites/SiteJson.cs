@@ -64,9 +64,13 @@ internal static class SiteJson
                 "The object", $"must have at most {SiteLimits.ObjectBytesMax} bytes");
     }
 
+    /// <summary>Reads a location's ID or an EVSE's uid.</summary>
+    public static string SiteId(this OcpiFields json, string field) =>
+        json.Id(field, OcpiLimits.SiteIdLengthMax);
+
     public static void RequireId(OcpiFields json, string field, string id)
     {
-        if (!json.Id(field).Equals(id, StringComparison.OrdinalIgnoreCase))
+        if (!json.SiteId(field).Equals(id, StringComparison.OrdinalIgnoreCase))
         {
             throw json.Invalid(field, "must be the ID in the URL");
         }
@@ -93,7 +97,7 @@ internal static class SiteJson
 
     public static void ValidateEvse(OcpiFields evse)
     {
-        evse.Id("uid");
+        evse.SiteId("uid");
         evse.OptionalTime("last_updated");
         CapabilitiesOf(evse);
         List<OcpiFields> connectors =
@@ -163,7 +167,7 @@ internal static class SiteJson
     private static void RequireDistinct(List<OcpiFields> items, string field)
     {
         HashSet<string> ids = new(StringComparer.OrdinalIgnoreCase);
-        foreach (OcpiFields item in items.Where(each => !ids.Add(each.Id(field))))
+        foreach (OcpiFields item in items.Where(each => !ids.Add(each.SiteId(field))))
         {
             throw item.Invalid(field, "must be unique in its list");
         }

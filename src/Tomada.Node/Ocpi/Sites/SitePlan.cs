@@ -83,7 +83,7 @@ internal sealed class SitePlan
     {
         Rename(json);
         CompanyId company = Location.Id.Company;
-        OcpiImport import = new(company);
+        OcpiImport import = new(company) { LocationIdMax = IdRules.NameMax };
         import.Add(new OcpiFeed(
             [.. _tariffs.Values.Where(each => each.IsPriced).Select(each => each.Json), json],
             null));

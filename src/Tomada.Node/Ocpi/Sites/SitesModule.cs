@@ -58,6 +58,18 @@ internal sealed class SitesModule : OcpiModule, IDisposable
 
     public override Task RunAsync(CancellationToken ct) => Publisher.RunAsync(ct);
 
+    /// <summary>Tariffs of OCPI 2.1.1 are stored with a tax that the operator may have changed.
+    /// </summary>
+    public override async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    {
+        int failures = 0;
+        while (partner.Connection.Version == OcpiVersion.V211 && (!partner.IsResponding
+            || await _context.Pulls.PullAsync(partner, ModuleIds.Tariffs, true, ct) is not null))
+        {
+            await Task.Delay(OcpiLimits.RetryAfter(++failures), _context.Clock, ct);
+        }
+    }
+
     public override string? WhyNotRemove(OcpiPartner partner)
     {
         LedgerState state = _context.Ledger.State();

@@ -1,0 +1,85 @@
+using System.Text.Json.Nodes;
+using Tomada.Api.Control;
+using Tomada.OcpiSimulator;
+
+namespace Tomada.Ocpi.Tests.Versions;
+
+public class VersionSettingTests
+{
+    [Fact]
+    public async Task A_CPO_with_211_needs_its_tax_and_a_changed_tax_reaches_the_ledger()
+    {
+        await using OcpiWorld world = await OcpiWorld.StartAsync(
+            configure: config => config with { PublicOcpiFeed = true });
+        SimulatedBackend cpo = await world.StartBackendAsync(
+            new() { Party = "BR-AAA", Roles = BackendRoles.Cpo, Version = "2.1.1", Locations = 0 });
+        JsonObject location = cpo.Cpo.CreateLocation(1);
+        location["id"] = new string('L', 39);
+        location["evses"]![0]!["uid"] = new string('E', 39);
+        await cpo.Cpo.PutLocationAsync(location);
+
+        Exception refused = await Assert.ThrowsAnyAsync<Exception>(
+            () => OcpiWorld.ConnectAsync(world.A, cpo, x => x with { Version = "2.1.1" }));
+        Assert.Contains("--role cpo --vat PERCENT", refused.Message, StringComparison.Ordinal);
+        await OcpiWorld.ConnectAsync(world.A, cpo, x => x with { Settings = [new("vat", "none")] });
+        await OcpiWorld.UntilAsync(() => world.A.State.Evses.Count == 2);
+        await SetAsync(world.A, "vat", "17");
+
+        using HttpClient http = new() { BaseAddress = new Uri($"http://{world.A.Endpoints.Http}") };
+        await OcpiWorld.UntilAsync(async () =>
+        {
+            JsonNode? page = JsonNode.Parse(await http.GetStringAsync(
+                new Uri("/ocpi/2.3.0/tariffs", UriKind.Relative), OcpiWorld.Stop));
+            return page.Items("data").Any(each => each.Text("tax_included") == "NO"
+                && each["elements"]![0]!["price_components"]![0].Number("vat") == 17);
+        });
+        await Assert.ThrowsAnyAsync<Exception>(() => SetAsync(world.A, "vat", "unknown"));
+        Assert.Empty(cpo.Violations);
+    }
+
+    [Fact]
+    public async Task A_hub_lists_its_members_and_reports_those_that_it_cannot_reach()
+    {
+        await using OcpiWorld world = await OcpiWorld.StartAsync();
+        SimulatedBackend backend =
+            await world.StartBackendAsync(new() { Party = "BR-AAA", Version = "2.3.0" });
+        await OcpiWorld.ConnectAsync(world.A, backend, x => x with { Hub = true });
+        SimulatedBackend older = await world.StartBackendAsync(new() { Party = "BR-OLD" });
+        await OcpiWorld.ConnectAsync(world.B, older, x => x with { Hub = true });
+
+        // The company's own objects have the hub's party if the backend has the company's.
+        Assert.Equal(["BR-BBB", "BR-TOM"], backend.PartnerParties.Order());
+        Assert.Equal(["BR-TOM"], older.PartnerParties);
+        await older.WaitAsync(() => older.HubClients.Count == 4);
+        Assert.Equal(4, await older.PullAsync("hubclientinfo", "limit=3"));
+        await older.Emsp.WaitForEvseAsync((location, _) => location.Text("party_id") == "AAA");
+        Assert.NotEmpty((await ListAsync(older, "BR-AAA")).Data!.AsArray());
+        Assert.Empty((await ListAsync(older, "BR-BBB")).Data!.AsArray());
+        Assert.Equal(4001, (await ListAsync(older, "BR-ZZZ")).StatusCode);
+
+        await SetAsync(world.A, "leave-out", "br-bbb");
+        await backend.HubClients.WaitForAsync(each => each.Text("status") == "SUSPENDED");
+        await OcpiWorld.UntilAsync(() => backend.PartnerParties is ["BR-TOM"]);
+
+        (await backend.Emsp.PutCardAsync("04AB12CD", "NEVER")).EnsureSuccess();
+        await older.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == "04AB12CD");
+        await OcpiWorld.UntilAsync(() => world.B.State.Evses.Values.Count(
+            each => each.IsInService(world.B.Ledger.Now())) == 8);
+        await world.A.StopAsync();
+        await OcpiWorld.UntilAsync(() => !world.B.Context.Parts.IsConnected(world.A.Company));
+        SimulatedCommand start = await older.Emsp.StartSessionAsync(
+            older.Emsp.CardUid(1), older.Emsp.Locations.All()[0].Text("id")!);
+        OcpiReply tap = await older.SendAsync(
+            HttpMethod.Post, "tokens", "04AB12CD/authorize",
+            new JsonObject { ["location_id"] = "LOC1" });
+        Assert.Equal((4003, 4003), (start.Reply.StatusCode, tap.StatusCode));
+        Assert.Empty(backend.Violations.Concat(older.Violations));
+    }
+
+    private static Task<OcpiReply> ListAsync(SimulatedBackend backend, string party) =>
+        backend.SendAsync(HttpMethod.Get, "locations", "", to: party);
+
+    private static async Task SetAsync(WorldNode node, string name, string value) =>
+        await node.Control.SetOcpiAsync(
+            OcpiWorld.Connection, new SetOcpiRequest(Settings: [new(name, value)]), OcpiWorld.Stop);
+}
