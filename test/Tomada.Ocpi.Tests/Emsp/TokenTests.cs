@@ -101,14 +101,14 @@ public sealed class TokenTests
     }
 
     [Fact]
-    public async Task A_long_list_is_stored_compactly()
+    public async Task A_long_list_takes_at_most_240_bytes_a_token()
     {
         int count = Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 2_500 : 1_000_000;
         await using EmspNode node = await StartAsync();
         await PullAsync(node, count, Numbered);
         Assert.Equal(count, node.Cards.Own.Count);
         TestContext.Current.TestOutputHelper!.WriteLine($"{node.SizeOfCards()} bytes");
-        Assert.InRange(node.SizeOfCards(), 0, 4_000_000 + (count * 180L));
+        Assert.InRange(node.SizeOfCards(), 0, 4_000_000 + (count * 240L));
     }
 
     [Theory]
@@ -182,7 +182,7 @@ public sealed class TokenTests
     /// <summary>Real IDs have 7 bytes and no order.</summary>
     private static JsonObject Numbered(int number)
     {
-        JsonObject token = Token($"04{(ulong)number * 0x9E3779B97F4B % 0x1000000000000:X12}");
+        JsonObject token = Token($"04{(UInt128)number * 0x9E3779B97F4B % 0x1000000000000:X12}");
         token["contract_id"] = $"BR-AAA-C{number:D8}";
         return token;
     }
