@@ -32,9 +32,20 @@ internal sealed class ChargeIntake(
     /// <summary>Applies an object, or lists it as a problem and leaves it for a retry.</summary>
     public async Task ApplyAsync(ReceivedObject stored, CancellationToken ct)
     {
-        string? why = await (stored.Credits is { } credited
-            ? ApplyCreditAsync(stored, credited, ct)
-            : ApplyChargeAsync(stored, stored.ParseFields(), ct));
+        string? why;
+        try
+        {
+            why = await (stored.Credits is { } credited
+                ? ApplyCreditAsync(stored, credited, ct)
+                : ApplyChargeAsync(stored, stored.ParseFields(), ct));
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            // One object must not hold up the others of a pull.
+            context.Logger.WorkFailed($"Billing {stored.Name}", failure);
+            why = "of an error in the node's log";
+        }
+
         await context.Database.WriteAsync(db =>
         {
             if (why is null)

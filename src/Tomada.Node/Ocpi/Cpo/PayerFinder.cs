@@ -1,5 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -24,6 +25,12 @@ internal sealed class PayerFinder(
                 StringComparison.OrdinalIgnoreCase))
         {
             return true;
+        }
+
+        // OCPI 2.1.1 does not name a token's party.
+        if (connection.Version == OcpiVersion.V211)
+        {
+            return false;
         }
 
         // A member's own party may have reached the backend through another hub before.

@@ -72,9 +72,11 @@ internal sealed class TokenCopy : IDisposable
         long scanAt = 0;
         while (true)
         {
+            await Task.Yield();
             ct.ThrowIfCancellationRequested();
             Task ownChanged = _cards.Own.Changed;
-            bool isNeeded = _context.Partners.All.Any(each => each.IsCpo);
+            bool isNeeded = _context.Partners.All.Any(
+                each => each.IsCpo && each.Connection.State != ConnectionState.Removing);
             if (isNeeded)
             {
                 // Single changes go first, so that a block does not wait for a long comparison.
@@ -128,7 +130,9 @@ internal sealed class TokenCopy : IDisposable
     {
         lock (_gate)
         {
-            if (ids is null || _changed.Count + ids.Count > BackendChargingLimits.ChangedCardsMax)
+            // Large pages leave room for the few cards of a block.
+            if (ids is null
+                || _changed.Count + (2 * ids.Count) > BackendChargingLimits.ChangedCardsMax)
             {
                 _isAllChanged = true;
             }

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Text;
 using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;
 
@@ -28,7 +30,7 @@ internal sealed class TokenSender
             (request, _) => Task.FromResult(List(request)));
     }
 
-    /// <summary>Marks all tokens for a backend that is new, or whose settings changed.</summary>
+    /// <summary>Marks all tokens after a handshake or a change of the settings.</summary>
     public async Task MarkAllAsync(OcpiPartner partner, CancellationToken ct)
     {
         OcpiConnection connection = partner.Connection;
@@ -38,9 +40,10 @@ internal sealed class TokenSender
             return;
         }
 
+        // Each handshake changes the credentials, so a renewal sends all tokens again.
         string settings = string.Join(
             ' ', connection.Party, connection.IsHub, connection.Get(OcpiSettings.LeaveOut),
-            connection.UrlOf(ModuleIds.Tokens, OcpiSide.Receiver));
+            Digest.Of(Encoding.UTF8.GetBytes($"{connection.Tokens.Outgoing}")).ToShortString());
         await _context.Database.WriteAsync(db => db.Execute(
             "INSERT INTO cpo_token_pushes VALUES (?1, ?2, 0) "
             + "ON CONFLICT DO UPDATE SET settings = ?2, through = 0 WHERE settings != ?2",

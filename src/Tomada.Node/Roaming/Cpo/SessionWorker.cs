@@ -79,7 +79,8 @@ internal sealed class SessionWorker(
         TimeSpan wait = Min(await StopAsync(session, ct), await WatchSilenceAsync(session));
         if (session is { Backend: not null, Stop: null })
         {
-            wait = Min(wait, CpoLimits.CalendarInterval / parts.Ledger.State().Clock.Factor);
+            TimeSpan interval = CpoLimits.CalendarInterval / parts.Ledger.State().Clock.Factor;
+            wait = Min(wait, interval > CpoLimits.RetryMin ? interval : CpoLimits.RetryMin);
         }
 
         return hasCall ? Min(wait, _calls.Left) : wait;
