@@ -27,10 +27,15 @@ public static class OcpiControlClient
             PathOf(name, "renewal"), ControlClient.Json(request), stop);
 
     /// <summary>Checks a backend. This pulls all its locations, so it can take minutes.</summary>
-    public static Task<OcpiCheckAnswer> CheckOcpiAsync(
-        this ControlClient control, string name, int days, CancellationToken stop) =>
-        control.PostAsync<OcpiCheckAnswer>(
-            PathOf(name, "check"), ControlClient.Json(new CheckOcpiRequest(days)), stop);
+    public static async Task<OcpiCheckAnswer> CheckOcpiAsync(
+        this ControlClient control, string name, int days, CancellationToken stop)
+    {
+        using ByteArrayContent request = new(ControlClient.Json(new CheckOcpiRequest(days)))
+        {
+            Headers = { ContentType = new("application/json") },
+        };
+        return await control.UploadAsync<OcpiCheckAnswer>(PathOf(name, "check"), request, stop);
+    }
 
     /// <summary>Starts the removal. The connection is listed until it has ended.</summary>
     public static Task<OcpiAnswer> RemoveOcpiAsync(

@@ -9,6 +9,7 @@ internal static class OcpiCommand
     {
         ConnectionCommands.Add(),
         ConnectionOutput.List(),
+        CheckConnection.Create(),
         ConnectionCommands.Set(),
         ConnectionOutput.Trace(),
         ProblemCommands.Problems(),

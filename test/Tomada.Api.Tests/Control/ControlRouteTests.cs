@@ -243,6 +243,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync(
             $"POST {Main}/settings", """{"settings":[{"name":"send-nulls","value":"true"}]}""");
         await _node.CallAsync($"POST {Main}/renewal", "{}");
+        await _node.CallAsync($"POST {Main}/check", """{"days":30}""");
         await _node.CallAsync($"GET {Main}/trace?bodies=true");
         await _node.CallAsync("GET /ocpi/problems?connection=main");
         await _node.CallAsync("POST /ocpi/problems/1", """{"action":"dismiss"}""", 404);

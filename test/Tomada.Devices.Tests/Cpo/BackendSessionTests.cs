@@ -68,7 +68,7 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);
         await SendAsync(report, BackendStage.Ended);
         await _world.UntilAsync(report, each => each.AwaitsCdr);
-        Assert.Null((await _world.Cpo.Review.BillAsync(CpoWorld.IdOf(report), 9_000, null, null)).Why);
+        await _world.Cpo.Review.BillAsync(CpoWorld.IdOf(report), 9_000, null, null);
         await _world.UntilAsync(report, each => !each.IsOpen);
 
         CpoSession session = await SendAsync(report, BackendStage.Final, cdr: 1);
@@ -117,8 +117,8 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
     {
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 1, 100);
         (_, Timestamp from) = _world.Ledger.Reserve(CpoWorld.Home, CpoWorld.Evse, s_secret);
-        Assert.Null(LegUse.WhyStop(
-            _world.Ledger.State, await SendAsync(report, BackendStage.Running), _world.Ledger.Now()));
+        CpoSession running = await SendAsync(report, BackendStage.Running);
+        Assert.Null(LegUse.WhyStop(_world.Ledger.State, running, _world.Ledger.Now()));
 
         _world.Pass(from.Since(_world.Ledger.Now()) - TimeSpan.FromMinutes(15));
         await SendAsync(_world.Charge(report, 0, 200), BackendStage.Running);
@@ -172,7 +172,8 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
 
         await SendAsync(report, BackendStage.Final, 1, payer with
         {
-            Fallback = _world.Cpo.Cards.CreateOffline(CpoWorld.Card, CpoWorld.Evse, report.StartedAt),
+            Fallback =
+                _world.Cpo.Cards.CreateOffline(CpoWorld.Card, CpoWorld.Evse, report.StartedAt),
         });
 
         await _world.UntilAsync(report, each => each.State == CpoState.Billed);

@@ -1,9 +1,13 @@
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
+using Tomada.Node.Hosting.Features;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.OcpiSimulator;
+using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests.Cpo;
 
@@ -35,8 +39,9 @@ public class BackendCdrTests
         Assert.Equal(
             ["connection", "modules", "locations"],
             check.Findings.Where(each => each.Result == "OK").Select(each => each.Subject));
-        Assert.Contains(check.Findings, each => each is { Subject: "tariff STANDARD", Result: "FAILED" }
-            && each.Text.Contains("total is 12.03 BRL", StringComparison.Ordinal));
+        OcpiFindingAnswer failed = Assert.Single(check.Findings, each => each.Result == "FAILED");
+        Assert.Equal("tariff STANDARD", failed.Subject);
+        Assert.Contains("total is 12.03 BRL", failed.Text, StringComparison.Ordinal);
     }
 
     private static JsonObject Changed(JsonObject cdr, string id, decimal kwh)
@@ -99,11 +104,26 @@ public class BackendCdrTests
         // Without the session's ID, the CDR is matched by card, EVSE and time.
         world.Backend.Quirks = Quirks.None;
         JsonObject cdr = await world.ChargeOfflineAsync(5, sendCdr: false);
-        Assert.True((await world.WaitForAsync(5_000, CpoState.Reporting)).Backend!.Cdr is null);
+        Assert.True((await world.WaitForAsync(5_000, CpoState.Reporting)).AwaitsCdr);
         cdr.Remove("session_id");
         (await world.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
         await world.WaitForAsync(5_000);
         Assert.Empty(world.Problems(ChargeIntake.DifferenceProblem));
+    }
+
+    private static async Task<JsonObject> ChargeWithSignedValuesAsync(ChargingWorld world)
+    {
+        const string Ocmf = """OCMF|{"RD":[{"TX":"E","RV":7,"RU":"kWh","ST":"G"}]}|{"SD":"3000"}""";
+        SimulatedSession session = await world.StartOfflineAsync();
+        session.SignedValues = [Ocmf];
+        await session.ChargeAsync(7, TimeSpan.FromHours(1));
+        JsonObject cdr = await session.StopAsync();
+
+        SessionId id = (await world.WaitForAsync(7_000)).Cdr!.Value;
+        SignedValueService emsp = world.B.Services.GetRequiredService<SignedValueFeature>().Service;
+        Assert.True(await emsp.FetchAsync(world.A.State.Cdrs[id], OcpiWorld.Stop));
+        Assert.Equal(Ocmf, emsp.Store.Find(id)!.Bundle!.Values.Single().Data);
+        return cdr;
     }
 
     private static async Task NeedStaffAsync(ChargingWorld world)
@@ -114,7 +134,7 @@ public class BackendCdrTests
         OcpiProblem difference = Assert.Single(world.Problems(ChargeIntake.DifferenceProblem));
         Assert.Equal("tariff STANDARD", difference.Group);
 
-        JsonObject cdr = await world.ChargeOfflineAsync(7);
+        JsonObject cdr = await ChargeWithSignedValuesAsync(world);
         JsonObject invalid = Changed(cdr, "INVALID", -1);
         Assert.StartsWith(
             "total_energy",
@@ -125,7 +145,7 @@ public class BackendCdrTests
         (elsewhere["session_id"], elsewhere["cdr_location"]!["evse_uid"]) = ("other", "UNKNOWN");
         (await world.Backend.SendAsync(HttpMethod.Post, "cdrs", "", elsewhere)).EnsureSuccess();
         OcpiProblem waiting = Assert.Single(world.Problems(ChargeIntake.WaitingProblem));
-        Assert.Null(await world.A.Context.Problems.ResolveAsync(waiting, "write-off", OcpiWorld.Stop));
+        await world.A.Control.ResolveOcpiProblemAsync(waiting.Number, "write-off", OcpiWorld.Stop);
         await world.A.Bridge.Module<ChargingModule>().RunRoundAsync(OcpiWorld.Stop);
         Assert.Empty(world.Problems(ChargeIntake.WaitingProblem));
 

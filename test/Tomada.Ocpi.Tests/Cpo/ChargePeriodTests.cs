@@ -65,7 +65,8 @@ public class ChargePeriodTests
             [new TariffElement([new PriceComponent(TariffDimension.Energy, 2_000_000, 1)])]);
 
         CdrComparison comparison = CdrComparison.Of(
-            new(currency, 1, (decimal)total), new(tariff, null), "UTC", PeriodsOf(CreateCdr(10, "")));
+            new(currency, 1, (decimal)total), new(tariff, null), "UTC",
+            PeriodsOf(CreateCdr(10, "")));
 
         Assert.Equal(differs, comparison.Differs);
     }
@@ -83,7 +84,8 @@ public class ChargePeriodTests
         JsonObject value = new()
         {
             ["plain_data"] = plain,
-            ["signed_data"] = isBase64 ? Convert.ToBase64String(Encoding.UTF8.GetBytes(given)) : given,
+            ["signed_data"] =
+                isBase64 ? Convert.ToBase64String(Encoding.UTF8.GetBytes(given)) : given,
         };
 
         Assert.Equal(new SignedValue("OCMF", Ocmf), Assert.Single(ReadSigned(value)));

@@ -72,8 +72,12 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
             partner.Name, _findings.TrueForAll(each => each.Result != Failed), [.. _findings]);
     }
 
+    // The findings quote the backend's IDs.
+    private static string Printable(string text) =>
+        string.Concat(text.Select(each => char.IsControl(each) ? ' ' : each));
+
     private void Add(string subject, string result, string text) =>
-        _findings.Add(new OcpiFindingAnswer(subject, result, text));
+        _findings.Add(new OcpiFindingAnswer(Printable(subject), result, Printable(text)));
 
     private async Task<bool> CheckConnectionAsync(CancellationToken ct)
     {
