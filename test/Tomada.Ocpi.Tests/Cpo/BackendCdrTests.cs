@@ -151,9 +151,15 @@ public class BackendCdrTests
 
         // The backend's own customer never reaches the node's sessions.
         int sessions = world.Sessions.Count;
-        SimulatedSession own = await world.StartOfflineAsync("0A0B0C0D");
-        await own.ChargeAsync(9, TimeSpan.FromHours(1));
-        await own.StopAsync();
+        JsonObject own = Changed(cdr, "OWN", 9);
+        (own["session_id"], own["cdr_token"]!["contract_id"]) = ("own", "CUSTOMER-1");
+        own["cdr_token"]!["party_id"] = "AAA";
+        own["cdr_token"]!["country_code"] = "BR";
+        (await world.Backend.SendAsync(HttpMethod.Post, "cdrs", "", own)).EnsureSuccess();
         Assert.Equal(sessions, world.Sessions.Count);
+
+        // An unknown card that the backend attributes to the network is stopped.
+        SimulatedSession unknown = await world.StartOfflineAsync("0A0B0C0D");
+        await world.Backend.WaitAsync(() => unknown.IsStopped);
     }
 }
