@@ -63,11 +63,19 @@ internal sealed record Charge(
         }
 
         // One EVSE charges one car at a time, so two sessions cannot mostly overlap.
-        DateTimeOffset end = IsEnded ? LastAt : LastAt + BackendChargingLimits.ClockSlack;
-        TimeSpan overlap = new[] { end, given.End }.Min() - new[] { StartedAt, given.Start }.Max();
-        return given.Start == StartedAt
-            || (given.Start < end
-                && 2 * overlap >= new[] { end - StartedAt, given.End - given.Start }.Min());
+        if (IsEnded && given.IsEnded)
+        {
+            TimeSpan overlap =
+                new[] { LastAt, given.End }.Min() - new[] { StartedAt, given.Start }.Max();
+            return given.Start == StartedAt
+                || 2 * overlap > new[] { LastAt - StartedAt, given.End - given.Start }.Min();
+        }
+
+        // A running session may have ended long before its last update, so only its start counts.
+        (DateTimeOffset running, DateTimeOffset from, DateTimeOffset until) =
+            IsEnded ? (given.Start, StartedAt, LastAt) : (StartedAt, given.Start, given.End);
+        return running >= from - BackendChargingLimits.ClockSlack
+            && running <= (hasReference is null ? from + ((until - from) / 2) : until);
     }
 
     public override string ToString() => Key.ToString();
