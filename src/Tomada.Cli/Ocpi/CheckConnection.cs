@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Demo;
 
 namespace Tomada.Cli.Ocpi;
 
