@@ -120,7 +120,6 @@ public class BackendCommandTests
                     new Money(1_000, Currency.Brl), LegRequest.HashSecret(secret)),
             ]));
         LegId leg = new(world.B.State.Trips.Keys.Single(), 1);
-        await world.A.Ledger.Submit(new AnswerLeg(leg, null), OcpiWorld.Stop);
         await OcpiWorld.UntilAsync(
             () => LegUse.Find(world.A.State, leg)?.State == LegState.Confirmed);
 
