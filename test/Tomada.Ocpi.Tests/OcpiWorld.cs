@@ -138,7 +138,7 @@ internal sealed class OcpiWorld : IAsyncDisposable
     {
         try
         {
-            await Task.WhenAll(Nodes.Select(each => each.StopAsync()));
+            await Task.WhenAll(Nodes.Select(each => each.DisposeAsync().AsTask()));
         }
         finally
         {

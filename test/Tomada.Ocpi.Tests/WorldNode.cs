@@ -14,7 +14,7 @@ using Tomada.Primitives;
 namespace Tomada.Ocpi.Tests;
 
 /// <summary>A whole node in the test process.</summary>
-internal sealed class WorldNode(CompanyId company, string dataDirectory)
+internal sealed class WorldNode(CompanyId company, string dataDirectory) : IAsyncDisposable
 {
     private CancellationTokenSource? _stop;
     private Task _running = Task.CompletedTask;
@@ -59,6 +59,8 @@ internal sealed class WorldNode(CompanyId company, string dataDirectory)
         await StopAsync();
         await StartAsync();
     }
+
+    public async ValueTask DisposeAsync() => await StopAsync();
 
     public async Task StopAsync()
     {

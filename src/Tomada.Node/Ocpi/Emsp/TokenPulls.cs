@@ -128,11 +128,12 @@ internal sealed class TokenPulls
         return (missing, gone);
     }
 
-    private Task MissAsync(List<long> numbers, int pulls = 1) => CardDatabase.RunLongAsync(() =>
-    {
-        Cards.Miss(numbers, pulls);
-        return true;
-    });
+    private Task<bool> MissAsync(List<long> numbers, int pulls = 1) =>
+        CardDatabase.RunLongAsync(() =>
+        {
+            Cards.Miss(numbers, pulls);
+            return true;
+        });
 
     private async Task<string?> RemoveDoubtfulAsync(
         OcpiProblem problem, string action, CancellationToken ct)

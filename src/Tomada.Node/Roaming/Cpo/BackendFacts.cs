@@ -1,5 +1,4 @@
 using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
