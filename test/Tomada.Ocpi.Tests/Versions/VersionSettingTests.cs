@@ -25,14 +25,15 @@ public class VersionSettingTests
         await OcpiWorld.UntilAsync(() => world.A.State.Evses.Count == 2);
         await SetAsync(world.A, "vat", "17");
 
-        using HttpClient http = new() { BaseAddress = new Uri($"http://{world.A.Endpoints.Http}") };
-        await OcpiWorld.UntilAsync(async () =>
-        {
-            JsonNode? page = JsonNode.Parse(await http.GetStringAsync(
-                new Uri("/ocpi/2.3.0/tariffs", UriKind.Relative), OcpiWorld.Stop));
-            return page.Items("data").Any(each => each.Text("tax_included") == "NO"
-                && each["elements"]![0]!["price_components"]![0].Number("vat") == 17);
-        });
+        await WaitForPublicTariffAsync(
+            world.A, each => each["elements"]![0]!["price_components"]![0].Number("vat") == 17);
+        OcpiReply invalid = await cpo.SendAsync(
+            HttpMethod.Post, "cdrs", "",
+            new JsonObject { ["id"] = "C1", ["stop_date_time"] = "2027-01-05T11:00:00Z" });
+        Assert.Equal((2001, "location is missing"), (invalid.StatusCode, invalid.Message));
+        Assert.Contains(
+            world.A.Context.Problems.List(),
+            each => each.Text.Contains(": location is missing", StringComparison.Ordinal));
         await Assert.ThrowsAnyAsync<Exception>(() => SetAsync(world.A, "vat", "unknown"));
         Assert.Empty(cpo.Violations);
     }
@@ -40,9 +41,13 @@ public class VersionSettingTests
     [Fact]
     public async Task A_hub_lists_its_members_and_reports_those_that_it_cannot_reach()
     {
-        await using OcpiWorld world = await OcpiWorld.StartAsync();
+        await using OcpiWorld world = await OcpiWorld.StartAsync(
+            configure: config => config with { PublicOcpiFeed = true });
         SimulatedBackend backend =
             await world.StartBackendAsync(new() { Party = "BR-AAA", Version = "2.3.0" });
+        JsonObject tariff = backend.Cpo.Tariffs.Find("STANDARD")!;
+        tariff["max_price"] = new JsonObject { ["excl_vat"] = 100, ["incl_vat"] = 110 };
+        await backend.Cpo.PutTariffAsync(tariff);
         await OcpiWorld.ConnectAsync(world.A, backend, x => x with { Hub = true });
         SimulatedBackend older = await world.StartBackendAsync(new() { Party = "BR-OLD" });
         await OcpiWorld.ConnectAsync(world.B, older, x => x with { Hub = true });
@@ -56,6 +61,10 @@ public class VersionSettingTests
         Assert.NotEmpty((await ListAsync(older, "BR-AAA")).Data!.AsArray());
         Assert.Empty((await ListAsync(older, "BR-BBB")).Data!.AsArray());
         Assert.Equal(4001, (await ListAsync(older, "BR-ZZZ")).StatusCode);
+
+        await older.Emsp.Tariffs.WaitForAsync(each => each["max_price"].Number("incl_vat") == 110);
+        await WaitForPublicTariffAsync(world.A, each => each["max_price"] is var limit
+            && (limit.Number("before_taxes"), limit.Number("after_taxes")) == (100, 110));
 
         await SetAsync(world.A, "leave-out", "br-bbb");
         await backend.HubClients.WaitForAsync(each => each.Text("status") == "SUSPENDED");
@@ -74,6 +83,22 @@ public class VersionSettingTests
             new JsonObject { ["location_id"] = "LOC1" });
         Assert.Equal((4003, 4003), (start.Reply.StatusCode, tap.StatusCode));
         Assert.Empty(backend.Violations.Concat(older.Violations));
+    }
+
+    private static async Task WaitForPublicTariffAsync(
+        WorldNode node, Func<JsonObject, bool> matches)
+    {
+        using HttpClient http = new();
+        Uri url = new($"http://{node.Endpoints.Http}/ocpi/2.3.0/tariffs");
+
+        // The feed may reject a request because of its rate limit.
+        await OcpiWorld.UntilAsync(async () =>
+        {
+            using HttpResponseMessage response = await http.GetAsync(url, OcpiWorld.Stop);
+            return response.IsSuccessStatusCode
+                && JsonNode.Parse(await response.Content.ReadAsStringAsync(OcpiWorld.Stop))
+                    .Items("data").Any(matches);
+        });
     }
 
     private static Task<OcpiReply> ListAsync(SimulatedBackend backend, string party) =>

@@ -143,7 +143,10 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
             return OcpiReply.NotFound("The backend has not registered the role for this module.");
         }
 
-        JsonObject? body = exchange.Body is not { } wire
+        // A translator changes its input, but the trace must show what the backend sent.
+        JsonNode? sent =
+            connection.Version == OcpiVersion.V221 ? exchange.Body : exchange.Body?.DeepClone();
+        JsonObject? body = sent is not JsonObject wire
             ? null
             : translator.Read(connection, route.BodyKind, wire, route.Method == HttpMethod.Patch);
         Dictionary<string, string> values = OcpiRoutes.ValuesOf(route, path);
