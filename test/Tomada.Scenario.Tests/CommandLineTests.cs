@@ -59,6 +59,7 @@ public sealed class CommandLineTests(OutsideNetwork network)
             (Usage, "charge", ["charge"]),
             (Usage, "--fast", ["demo", "--fast"]),
             (Usage, "C", ["demo", "--kill", "D"]),
+            (Usage, "combined", ["demo", "--kill", "C", "--ocpi"]),
             (Usage, "60 to 7,200", ["demo", "--factor", "5"]),
             (Usage, "abc", ["demo", "--factor", "abc"]),
             (Usage, "--data", ["node"]),

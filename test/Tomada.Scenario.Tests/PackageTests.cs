@@ -33,7 +33,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
         await Packages.PassAsync(
             stop, "env", $"HOME={network.NewFolder()}", "dotnet", "tool", "install", "tomada",
             "--tool-path", tools, "--source", packages);
-        await PlaysTheDemoAsync(tools, Path.Combine(tools, "tomada"), stop);
+        await PlaysTheDemoAsync(tools, Path.Combine(tools, "tomada"), stop, "--ocpi");
     }
 
     [Fact(Timeout = TestMs)]
@@ -125,20 +125,22 @@ public sealed partial class PackageTests(OutsideNetwork network)
         "--clearenv", "--setenv", "PATH", "/usr/sbin:/usr/bin:/sbin:/bin", .. more,
     ];
 
-    private async Task PlaysTheDemoAsync(string installed, string program, CancellationToken stop)
+    private async Task PlaysTheDemoAsync(
+        string installed, string program, CancellationToken stop, params string[] options)
     {
         string empty = network.NewFolder();
         string[] before = Everything(installed);
         await DemoPassesAsync(
-            ["env", "-C", empty, $"HOME={network.NewFolder()}", program], stop);
+            ["env", "-C", empty, $"HOME={network.NewFolder()}", program], stop, options);
         Assert.Empty(Everything(empty));
         Assert.Equal(before, Everything(installed));
     }
 
-    private static async Task DemoPassesAsync(string[] tomada, CancellationToken stop)
+    private static async Task DemoPassesAsync(
+        string[] tomada, CancellationToken stop, params string[] options)
     {
         Assert.Matches(Version(), await Packages.PassAsync(stop, [.. tomada, "--version"]));
-        Ended demo = await Packages.RunAsync(stop, [.. tomada, "demo", "--once"]);
+        Ended demo = await Packages.RunAsync(stop, [.. tomada, "demo", "--once", .. options]);
         Assert.True(demo.ExitCode == 0, demo.ToString());
     }
 

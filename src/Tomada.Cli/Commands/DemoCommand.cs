@@ -19,6 +19,7 @@ internal static class DemoCommand
 
         Examples:
           tomada demo
+          tomada demo --once --ocpi
           tomada demo --once --kill C --json results.json
         """;
 
@@ -48,11 +49,23 @@ internal static class DemoCommand
         {
             Description = "Connect the second company's stations by OCPP 1.6, and tap a card.",
         };
+        Option<bool> ocpi = new("--ocpi")
+        {
+            Description = "Like --ocpp, and also connect two companies' backends by OCPI. Limits "
+                + "--factor to 1,800.",
+        };
         Option<bool> strict = new("--strict")
         {
             Description = "Also fail if a speed target is missed.",
         };
-        Command command = new("demo", Help) { once, kill, json, factor, keep, ocpp, strict };
+        Command command = new("demo", Help) { once, kill, json, factor, keep, ocpp, ocpi, strict };
+        command.Validators.Add(given =>
+        {
+            if (given.GetResult(kill) is not null && given.GetResult(ocpi) is { Implicit: false })
+            {
+                given.AddError("--kill cannot be combined with --ocpi. Run the demo twice.");
+            }
+        });
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
         command.SetAction((parsed, stop) => Task.Run(
             () => DemoRun.RunAsync(
@@ -62,8 +75,9 @@ internal static class DemoCommand
                     parsed.GetValue(json),
                     parsed.GetValue(factor),
                     parsed.GetValue(keep),
-                    parsed.GetValue(ocpp),
-                    parsed.GetValue(strict)),
+                    parsed.GetValue(ocpp) || parsed.GetValue(ocpi),
+                    parsed.GetValue(strict),
+                    parsed.GetValue(ocpi)),
                 stop),
             CancellationToken.None));
         return command;

@@ -17,13 +17,15 @@ internal sealed class DemoCard(DemoWorld world)
 
     public async Task RunAsync(CancellationToken stop)
     {
+        int cards = 1 + (world.Backends is null ? 0 : DemoBackends.Cards);
         await world.A.Control.AddCardAsync(new AddCardRequest(Card, Label: "Davi"), stop);
         await world.UntilAsync(
             $"the card list of {world.A.Name} to reach {world.B.Name}",
             () => world.B.Control.CardStatusAsync(stop),
-            status => status.Members.Any(each => each.Received is { Cards: > 0 }),
+            status => status.Members.Any(each => each.Received?.Cards >= cards),
             stop);
-        PlannerEvse evse = await UnusedAsync(stop);
+        PlannerEvse evse = (await world.UnusedEvsesAsync(world.B, stop))
+            .MaxBy(each => each.Connectors.Max(connector => connector.PowerMaxW))!;
         bool isRejected = !await ChargeAsync(evse, UnknownCard, stop);
         world.Prove(Criterion.Exactly(
             "unknown-card", isRejected ? 1 : 0, 1, "rejection",
@@ -70,14 +72,4 @@ internal sealed class DemoCard(DemoWorld world)
 
     private async Task<long> LedgerMsAsync(CancellationToken stop) =>
         Timestamp.Parse((await world.B.Control.StatusAsync(stop)).LedgerNow).UnixMs;
-
-    /// <summary>Finds the most powerful EVSE of company B that no trip has asked for.</summary>
-    private async Task<PlannerEvse> UnusedAsync(CancellationToken stop)
-    {
-        List<EvseId> used = await world.A.Public.Trips()
-            .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
-        return world.Data.SitesOf(world.B.Id).SelectMany(site => site.Evses)
-            .Where(evse => !used.Contains(evse.Id))
-            .MaxBy(evse => evse.Connectors.Max(each => each.PowerMaxW))!;
-    }
 }

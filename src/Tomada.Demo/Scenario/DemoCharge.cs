@@ -20,7 +20,8 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
 
     public async Task RunAsync(CancellationToken stop)
     {
-        EvseId unused = await UnusedAsync(stop);
+        DemoCompany cpo = world.StationOperators.Last(each => each != world.B);
+        EvseId unused = (await world.UnusedEvsesAsync(cpo, stop))[0].Id;
         string evse = unused.ToString();
         long asked = Stopwatch.GetTimestamp();
         Task<JsonElement> charge = car.ChargeAsync(unused, EnergyKwh, stop);
@@ -41,19 +42,8 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
             "Start charging without a reservation",
             openMs,
             OpenLimitMs,
-            $"Bruno plugs in at {world.C.Name} without a reservation, and charges {EnergyKwh} kWh "
+            $"Bruno plugs in at {cpo.Name} without a reservation, and charges {EnergyKwh} kWh "
             + $"for {cdr!.Total}."));
-    }
-
-    /// <summary>Finds an EVSE of the third company that no trip has asked for.</summary>
-    private async Task<EvseId> UnusedAsync(CancellationToken stop)
-    {
-        List<EvseId> used = await world.A.Public.Trips()
-            .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
-        return world.Data.Sites.Sites.SelectMany(site => site.Evses)
-            .Where(evse => evse.Id.Company == world.C.Id)
-            .Select(evse => evse.Id)
-            .First(evse => !used.Contains(evse));
     }
 
     private bool IsCharging(string evse)

@@ -15,37 +15,57 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
         world.Display.Chapter("Alice drives and charges");
         world.Display.Step(
             "The companies vote to speed up the ledger clock "
-            + $"{Display.Count(world.Options.ClockFactor, "time")}.");
-        bool hasLeft = false;
-        await foreach (JsonElement next in trip.Alice.DriveAsync(stop))
-        {
-            // The clock speeds up only once the car has left. The car counts each step from the
-            // one before, but at this speed a late start of one second would be half an hour.
-            if (!hasLeft)
-            {
-                await world.Clock.SetAsync(world.Options.ClockFactor, stop);
-            }
-
-            if (!hasLeft || Text(next, "event") != "Departed")
-            {
-                world.Display.Copyable(
-                    $"{Display.Clock(Timestamp.Parse(Text(next, "at")))}  {Describe(next)}");
-            }
-
-            hasLeft = true;
-        }
-
+            + $"{Display.Count(world.Options.DriveFactor, "time")}.");
+        DemoBackendStop? backendStop = world.Backends is { } backends
+            ? new DemoBackendStop(
+                world, backends.Cpo, trip.Stops.Single(each => world.IsAtBackend(each.Evse)))
+            : null;
+        await (backendStop?.ServeDuringAsync(DriveAsync, stop) ?? DriveAsync(stop));
         await world.Clock.SetAsync(DemoCharge.ClockFactor, stop);
         TripAnswer ended = await world.TripAsync(
             world.A, trip.Id, seen => seen.State is TripState.Completed or TripState.Partial, stop);
         Prove([.. ended.Legs]);
+        backendStop?.Prove(ended.Legs.Single(leg => world.IsAtBackend(leg.Evse)));
         await new DemoCharge(world, trip.Bruno).RunAsync(stop);
         if (world.Options.Ocpp)
         {
             await new DemoCard(world).RunAsync(stop);
         }
 
+        if (world.Backends is not null)
+        {
+            await world.Backends.RoamAsync(stop);
+        }
+
         await world.Clock.SetAsync(1, stop);
+    }
+
+    private async Task DriveAsync(CancellationToken stop)
+    {
+        int factor = 0;
+        int charged = 0;
+        await foreach (JsonElement next in trip.Alice.DriveAsync(stop))
+        {
+            string name = Text(next, "event");
+            bool isShown = factor == 0 || name != "Departed";
+            charged += name == "Charged" ? 1 : 0;
+
+            // The clock speeds up only once the car has left. The car counts each step from the
+            // one before, but at this speed a late start of one second would be half an hour.
+            int wanted = charged < trip.Stops.Length && world.IsAtBackend(trip.Stops[charged].Evse)
+                ? DemoBackendStop.ClockFactorOf(world.Options)
+                : world.Options.DriveFactor;
+            if (wanted != factor)
+            {
+                await world.Clock.SetAsync(factor = wanted, stop);
+            }
+
+            if (isShown)
+            {
+                world.Display.Copyable(
+                    $"{Display.Clock(Timestamp.Parse(Text(next, "at")))}  {Describe(next)}");
+            }
+        }
     }
 
     private string Describe(JsonElement next)
@@ -69,19 +89,23 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
 
     private void Prove(LegAnswer[] legs)
     {
+        LegAnswer[] atStations = [.. legs.Where(leg => !world.IsAtBackend(leg.Evse))];
+        bool areAll = atStations.Length == legs.Length;
         world.Prove(Criterion.Exactly(
             "station-state-over-mqtt",
-            legs.Count(ShowedItsStates),
-            legs.Length,
+            atStations.Count(ShowedItsStates),
+            atStations.Length,
             "stations",
-            "Each charge point showed RESERVED shortly before her arrival, and then CHARGING."));
+            $"{(areAll ? "Each charge point" : $"The first {atStations.Length} charge points")} "
+            + "showed RESERVED shortly before her arrival, and then CHARGING."));
         world.Prove(Criterion.Exactly(
             "sessions",
             legs.Count(leg => leg.State == LegState.Fulfilled),
             legs.Length,
             "sessions",
-            $"All {legs.Length} sessions are on the ledger with meter readings signed by the "
-            + $"stations: {CarText.Energy(legs.Sum(leg => leg.Session?.EnergyWh ?? 0))}."));
+            $"All {legs.Length} sessions are on the ledger"
+            + (areAll ? " with meter readings signed by the stations" : "")
+            + $": {CarText.Energy(legs.Sum(leg => leg.Session?.EnergyWh ?? 0))}."));
         if (world.Options.Ocpp)
         {
             DemoChargers.Prove(world);

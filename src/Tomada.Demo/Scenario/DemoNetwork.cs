@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Node.Configuration;
+using Tomada.Routing;
 
 namespace Tomada.Demo.Scenario;
 
@@ -26,6 +27,10 @@ internal sealed class DemoNetwork(DemoWorld world)
             world.Watchdog.WaitAsync("the charge points to be published", PublishAsync(stop)),
             FirstBlockAsync(lastStarted, stop));
         await StationsAsync(stop);
+        if (world.Backends is { } backends)
+        {
+            await backends.ProveLocationsAsync(stop);
+        }
     }
 
     private long StartNodes()
@@ -103,9 +108,12 @@ internal sealed class DemoNetwork(DemoWorld world)
     private async Task PublishAsync(CancellationToken stop)
     {
         DemoStations stations = new(world.Data, world.Cables, world.Decisions);
-        await Task.WhenAll(world.Companies.Select(company => stations.StartAsync(
-            company, world.Options.Ocpp && company == world.B, stop)));
-        foreach (DemoCompany company in world.IsLasting ? [] : world.Companies)
+        world.Backends = world.Options.Ocpi ? await DemoBackends.StartAsync(world) : null;
+        await Task.WhenAll(world.StationOperators
+            .Select(company => stations.StartAsync(
+                company, world.Options.Ocpp && company == world.B, stop))
+            .Append(world.Backends?.ConnectAsync(stop) ?? Task.CompletedTask));
+        foreach (DemoCompany company in world.IsLasting ? [] : world.StationOperators)
         {
             // This ends with the process. The events are checked after the drive.
             _ = world.CollectAsync(company.Stations);
@@ -126,11 +134,13 @@ internal sealed class DemoNetwork(DemoWorld world)
 
     private async Task StationsAsync(CancellationToken stop)
     {
-        int expected = world.Data.Sites.Sites.Length;
+        ChargingSite[] sites =
+            [.. world.StationOperators.SelectMany(company => world.Data.SitesOf(company.Id))];
+        int expected = sites.Length;
         StationAnswer[][] online = await world.UntilAsync(
             "the charging stations to connect",
             () => Task.WhenAll(
-                world.Companies.Select(company => company.Control.StationsAsync(stop))),
+                world.StationOperators.Select(company => company.Control.StationsAsync(stop))),
             all => all.Sum(each => each.Count(station => station.Online)) == expected,
             stop);
         world.Prove(Criterion.Exactly(
@@ -138,7 +148,7 @@ internal sealed class DemoNetwork(DemoWorld world)
             online.Sum(each => each.Count(station => station.Online)),
             expected,
             "stations",
-            $"They publish {world.Data.Sites.Sites.Sum(site => site.Evses.Length)} charge points "
+            $"They publish {sites.Sum(site => site.Evses.Length)} charge points "
             + $"(EVSEs), and their {expected} charging stations connect over MQTT."));
     }
 }

@@ -8,6 +8,7 @@ namespace Tomada.Demo.Scenario;
 /// <param name="KeepFolder">Keep the data directories and logs.</param>
 /// <param name="Ocpp">Connect company B's charging stations through OCPP.</param>
 /// <param name="IsStrict">Fail if a speed target is missed.</param>
+/// <param name="Ocpi">Connect backends of companies A and C through OCPI.</param>
 public sealed record DemoOptions(
     bool Once,
     bool Kill,
@@ -15,10 +16,15 @@ public sealed record DemoOptions(
     int ClockFactor,
     bool KeepFolder,
     bool Ocpp,
-    bool IsStrict = false)
+    bool IsStrict = false,
+    bool Ocpi = false)
 {
     /// <summary>At this speed, a drive of ten hours takes twenty seconds.</summary>
     public const int DefaultClockFactor = 1_800;
 
     public const int ClockFactorMin = 60;
+
+    /// <summary>A faster drive leaves no time to slow the clock down before the backend's stop.
+    /// </summary>
+    public int DriveFactor => Ocpi ? Math.Min(ClockFactor, DefaultClockFactor) : ClockFactor;
 }

@@ -29,6 +29,9 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     /// <summary>The id of Bruno's rejected trip.</summary>
     public string RefusedId { get; private set; } = "";
 
+    /// <summary>The stops of Alice's trip, once it is planned.</summary>
+    public ImmutableArray<StopBody> Stops => _stops;
+
     public DemoCar Alice => alice;
 
     public DemoCar Bruno => bruno;
@@ -38,6 +41,12 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
         DemoCar[] cars = await Task.WhenAll(
             DemoCar.StartAsync(world, world.A, "car-1", stop),
             DemoCar.StartAsync(world, world.B, "car-2", stop));
+        if (world.Backends is not null)
+        {
+            await world.A.Control.AddCardAsync(
+                new AddCardRequest(DemoBackendStop.Card, Label: "Alice", Driver: "car-1"), stop);
+        }
+
         return new DemoTrip(world, cars[0], cars[1]);
     }
 
@@ -150,7 +159,11 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
 
     private async Task AcknowledgedAsync(CancellationToken stop)
     {
-        string[] legs = [.. Enumerable.Range(1, _stops.Length).Select(number => $"{Id}/{number}")];
+        string[] legs =
+        [
+            .. _stops.Index().Where(each => !world.IsAtBackend(each.Item.Evse))
+                .Select(each => $"{Id}/{each.Index + 1}"),
+        ];
         StationAnswer[][] stations = await world.UntilAsync(
             "the charging stations to acknowledge the reservation",
             () => Task.WhenAll(
@@ -162,7 +175,10 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             legs.Count(leg => Acknowledged(stations).Contains(leg)),
             legs.Length,
             "windows",
-            "Each charging station acknowledges its reservation."));
+            world.Backends is null
+                ? "Each charging station acknowledges its reservation."
+                : $"The charging stations of {world.A.Name} and {world.B.Name} acknowledge their "
+                    + "reservations."));
     }
 
     private static IEnumerable<string> Acknowledged(StationAnswer[][] stations) =>

@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Routing;
 using TripAnswer = Tomada.Api.Public.TripAnswer;
 
 namespace Tomada.Demo.Scenario;
@@ -35,6 +36,12 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     public DemoClock Clock => field ??= new DemoClock(this);
 
     public DemoPages Pages => field ??= new DemoPages(this);
+
+    /// <summary>The OCPI backends of companies A and C; null without --ocpi.</summary>
+    public DemoBackends? Backends { get; set; }
+
+    /// <summary>The companies whose charging stations connect to their node.</summary>
+    public IReadOnlyList<DemoCompany> StationOperators => options.Ocpi ? [A, B] : Companies;
 
     public string Folder => folder;
 
@@ -80,6 +87,21 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public DemoCompany Company(CompanyId id) => Companies.Single(each => each.Id == id);
 
+    /// <summary>Returns whether an OCPI backend operates the EVSE.</summary>
+    public bool IsAtBackend(EvseId evse) => !StationOperators.Contains(Company(evse.Company));
+
+    /// <summary>Lists the EVSEs of a company that no trip has asked for.</summary>
+    public async Task<List<PlannerEvse>> UnusedEvsesAsync(DemoCompany cpo, CancellationToken stop)
+    {
+        List<EvseId> used = await A.Public.Trips()
+            .SelectMany(trip => trip.Legs).Select(leg => leg.Evse).ToListAsync(stop);
+        return
+        [
+            .. Data.SitesOf(cpo.Id).SelectMany(site => site.Evses)
+                .Where(evse => !used.Contains(evse.Id)),
+        ];
+    }
+
     private static string MakeFolder(string name)
     {
         string folder = Path.Combine(
@@ -101,6 +123,11 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     public async Task EndAsync()
     {
         await Task.WhenAll(Companies.Select(company => company.DisposeAsync().AsTask()));
+        if (Backends is not null)
+        {
+            await Backends.DisposeAsync();
+        }
+
         if (options.KeepFolder)
         {
             await Console.Error.WriteLineAsync($"The data directories and logs are in {folder}");
