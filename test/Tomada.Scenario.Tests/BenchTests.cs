@@ -39,4 +39,26 @@ public sealed class BenchTests(OutsideNetwork network)
             .Select(Path.GetFileName)
             .Where(each => !each!.StartsWith("clr-", StringComparison.Ordinal)));
     }
+
+    [Theory(Timeout = Waiting.TestMs)]
+    [InlineData("--samples=2", "ocpi-cdr-p95", "ocpi-second-pull")]
+    [InlineData("--memory", "ocpi-memory-on-resident", "ocpi-off-resources")]
+    public async Task A_small_OCPI_bench_measures(string option, string positive, string zero)
+    {
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string file = Path.Combine(network.NewFolder(), "bench.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            stop, "bench", "ocpi", option, "--evses", "20", "--others", "20", "--seconds", "1",
+            "--json", file);
+
+        // The exit code depends on the machine's speed.
+        Assert.True(File.Exists(file), ended.ToString());
+        Dictionary<string, double> results =
+            JsonNode.Parse(await File.ReadAllTextAsync(file, stop))!["results"]!.AsArray()
+                .ToDictionary(each => (string)each!["id"]!, each => (double)each!["measured"]!);
+        Assert.True(results[positive] > 0, ended.ToString());
+        Assert.Equal((0, 0), (results[zero], results["ocpi-violations"]));
+    }
 }

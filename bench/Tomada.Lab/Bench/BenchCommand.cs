@@ -18,6 +18,7 @@ internal static class BenchCommand
         Sync(),
         BackupBench.Create(),
         Cards(),
+        OcpiBench.Create(),
         Growth(),
         Clearing(),
         BlockBench.Create(),
