@@ -7,6 +7,8 @@ using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices.Rows;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
@@ -134,10 +136,12 @@ public static class LocalRestore
         });
     }
 
+    /// <summary>An eMSP backend can start sessions without any stored card.</summary>
     private static bool HasCards(string staging)
     {
         using CardDatabase cards = new(staging);
-        return cards.Read(db => db.Number("SELECT card_count FROM settings")) > 0;
+        return cards.Read(db => db.Number("SELECT card_count FROM settings")) > 0
+            || OcpiService.ReadConnections(staging).Exists(x => x.PartiesAs(OcpiRole.Emsp).Any());
     }
 
     private static IEnumerable<Hold> DevicesOf(SqliteConnection db) =>

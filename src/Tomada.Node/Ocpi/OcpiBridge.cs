@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi;
 
@@ -20,9 +21,11 @@ internal sealed class OcpiBridge : IAsyncDisposable
     public OcpiBridge(OcpiContext context, List<OcpiModule> modules)
     {
         (Context, _modules, _added) = (context, modules, new Wakeup(context.Clock));
-        _server = new OcpiServer(
-            context.Partners, new OcpiDispatcher(Handshake, context.Routes, context.Logger),
-            _stopping.Token);
+        OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger)
+        {
+            AreCardsHeld = () => context.Parts.Store?.Holds.IsHeld(HoldKind.Cards) == true,
+        };
+        _server = new OcpiServer(context.Partners, dispatcher, _stopping.Token);
         Listener = new OcpiListener(context.Database, context.Partners, _server.HandleAsync);
         context.Partners.Changed += OnChanged;
     }

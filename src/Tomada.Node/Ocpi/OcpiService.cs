@@ -18,7 +18,7 @@ internal sealed class OcpiService : IAsyncDisposable
     public OcpiService(OcpiParts parts)
     {
         Parts = parts;
-        if (parts.IsAlwaysOn || HasConnections(parts))
+        if (parts.IsAlwaysOn || ReadConnections(parts.DataDirectory).Count > 0)
         {
             Open();
         }
@@ -28,6 +28,18 @@ internal sealed class OcpiService : IAsyncDisposable
 
     /// <summary>Null while OCPI is off.</summary>
     public OcpiBridge? Bridge => _opened.Task.IsCompletedSuccessfully ? _opened.Task.Result : null;
+
+    /// <summary>Reads the connections of a data directory whose bridge is not running.</summary>
+    public static List<OcpiConnection> ReadConnections(string dataDirectory)
+    {
+        if (!File.Exists(Path.Combine(dataDirectory, OcpiDatabase.FileName)))
+        {
+            return [];
+        }
+
+        using OcpiDatabase database = new(dataDirectory, OcpiModules.Tables);
+        return OcpiPartners.Read(database);
+    }
 
     /// <summary>Returns the bridge, and starts it if necessary.</summary>
     public OcpiBridge Open()
@@ -91,16 +103,5 @@ internal sealed class OcpiService : IAsyncDisposable
         }
 
         return Bridge?.DisposeAsync() ?? ValueTask.CompletedTask;
-    }
-
-    private static bool HasConnections(OcpiParts parts)
-    {
-        if (!File.Exists(Path.Combine(parts.DataDirectory, OcpiDatabase.FileName)))
-        {
-            return false;
-        }
-
-        using OcpiDatabase database = new(parts.DataDirectory, OcpiModules.Tables);
-        return database.Read(db => db.Select("SELECT 1 FROM connections", _ => true)).Count > 0;
     }
 }

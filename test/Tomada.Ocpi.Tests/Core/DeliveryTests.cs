@@ -42,6 +42,16 @@ public sealed class DeliveryTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task One_failure_of_a_url_without_a_token_does_not_change_the_encoding()
+    {
+        await _rig.StartAsync(BridgeRig.Registered);
+        _backend.Respond = _ => Task.FromResult(Reply(http: _backend.Urls.Count == 1 ? 500 : 200));
+        (OcpiResponse response, bool isPlain) =
+            await _rig.Partner.Client.ProbeAsync(BridgeRig.Registered, $"{Origin}/open", Stop);
+        Assert.Equal((true, false), (response.IsSuccess, isPlain));
+    }
+
+    [Fact]
     public async Task An_object_that_changes_while_it_is_sent_is_sent_again_afterwards()
     {
         TaskCompletionSource<HttpResponseMessage> first = new();

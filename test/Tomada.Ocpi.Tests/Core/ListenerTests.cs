@@ -41,6 +41,18 @@ public sealed class ListenerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_token_that_is_revoked_while_its_body_arrives_cannot_register_again()
+    {
+        using HttpRequestMessage request =
+            new(HttpMethod.Put, $"{_rig.Context.Partners.PublicUrl}/2.2.1/credentials");
+        request.Headers.Add("Authorization", "Token token-in");
+        request.Headers.ExpectContinue = true;
+        request.Content = new LateBody(() => _rig.Bridge.Handshake.ResetAsync(_rig.Partner, Stop));
+        using HttpResponseMessage response = await _http.SendAsync(request, Stop);
+        Assert.Equal(401, (int)response.StatusCode);
+    }
+
+    [Fact]
     public async Task An_invalid_request_gets_its_status_and_the_field()
     {
         (string Line, string? Body, int Http, int Status, string Message)[] cases =
@@ -196,6 +208,22 @@ public sealed class ListenerTests : IAsyncLifetime
             JsonNode.Parse(await response.Content.ReadAsStringAsync(Stop))!,
             response.Headers.NonValidated.ToDictionary(
                 each => each.Key, each => each.Value.ToString(), StringComparer.OrdinalIgnoreCase));
+    }
+
+    private sealed class LateBody(Func<Task> before) : HttpContent
+    {
+        protected override async Task SerializeToStreamAsync(
+            Stream stream, System.Net.TransportContext? context)
+        {
+            await before();
+            await stream.WriteAsync("{}"u8.ToArray(), Stop);
+        }
+
+        protected override bool TryComputeLength(out long length)
+        {
+            length = 2;
+            return true;
+        }
     }
 
     private sealed record Response(int Http, JsonNode Json, Dictionary<string, string> Headers);

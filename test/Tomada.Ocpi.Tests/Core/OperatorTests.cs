@@ -1,3 +1,5 @@
+using System.Net;
+using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Ocpi.Connections;
@@ -44,6 +46,7 @@ public sealed class OperatorTests
         UserException kept = await Assert.ThrowsAsync<UserException>(
             () => node.Control.RemoveOcpiAsync(Connection, force: false, Stop));
         Assert.Contains("1 problem(s) about money", kept.Message, StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.Forbidden, await ForceRemovalAsOperatorAsync(node));
         long number = (await node.Control.OcpiProblemsAsync(null, "test", 0, Stop)).Single().Number;
         await node.Control.ResolveOcpiProblemAsync(number, "dismiss", Stop);
 
@@ -54,5 +57,26 @@ public sealed class OperatorTests
 
         await node.RestartAsync();
         Assert.Null(node.Status.Ocpi!.Bridge);
+    }
+
+    private static async Task<HttpStatusCode> ForceRemovalAsOperatorAsync(WorldNode node)
+    {
+        using HttpClient http = new();
+        using HttpResponseMessage created = await PostAsync(
+            ControlToken.LoadOrCreate(node.DataDirectory), "tokens",
+            """{"name":"ops","roles":["operate"]}""");
+        JsonNode token = JsonNode.Parse(await created.Content.ReadAsStringAsync(Stop))!;
+        using HttpResponseMessage removal = await PostAsync(
+            (string)token["secret"]!, $"ocpi/connections/{Connection}/removal",
+            """{"force":true}""");
+        return removal.StatusCode;
+
+        async Task<HttpResponseMessage> PostAsync(string secret, string path, string json)
+        {
+            http.DefaultRequestHeaders.Authorization = new("Bearer", secret);
+            using StringContent body = new(json, null, "application/json");
+            return await http.PostAsync(
+                new Uri($"http://{node.Endpoints.Control}/control/v1/{path}"), body, Stop);
+        }
     }
 }

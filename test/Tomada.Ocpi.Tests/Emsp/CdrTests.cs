@@ -120,6 +120,8 @@ public sealed class CdrTests
         SignedVoucher free = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
         await node.ProgressAsync(free, 0, isEnded: true);
         Assert.Equal([(0m, 0m)], (await node.PullAsync("cdrs")).Select(Cost));
+        await node.ProgressAsync(free, 1, isEnded: true);
+        Assert.Single(await node.PullAsync("cdrs"));
         await node.ReportAsync(free, 1_000);
         Assert.Equal([(0m, 0m), (0m, 0m), (2m, 2.2m)], (await node.PullAsync("cdrs")).Select(Cost));
 
@@ -138,6 +140,41 @@ public sealed class CdrTests
                 null),
             Home);
         Assert.Equal((4m, 4m), Cost((await node.PullAsync("cdrs"))[3]));
+    }
+
+    [Fact]
+    public async Task A_pull_includes_a_CDR_that_is_being_written()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.ReportAsync(await AuthorizeAsync(node, TimeSpan.FromMinutes(9)), 1_000);
+        using ManualResetEventSlim disk = new();
+        Task slow = node.Context.Database.WriteAsync(_ => disk.Wait(Stop));
+        Task step = node.Module.Follower.StepAsync();
+        node.Wall.Advance(TimeSpan.FromSeconds(1));
+        Task<OcpiReply> page = node.SendAsync(HttpMethod.Get, "cdrs?date_to=2026-11-23T12:09:01Z");
+        disk.Set();
+        await Task.WhenAll(slow, step);
+        Assert.Equal(1, (await page).Total);
+    }
+
+    [Fact]
+    public async Task A_CDR_outlasts_a_failed_attempt_and_the_loss_of_the_backends_role()
+    {
+        await using EmspNode node = await StartAsync();
+        SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
+        await node.Context.Problems.RaiseAsync(
+            new("backend", SessionFollower.UnmatchedProblem, $"{voucher.Voucher.Leg}", "Failed."));
+        await node.ReportAsync(voucher, 1_000);
+        OutboxItem item =
+            new(node.Partner, (string)(await node.PullAsync("sessions")).Single()["id"]!, 0);
+        Assert.Empty(node.Context.Problems.List());
+
+        OcpiConnection working = node.Partner.Connection;
+        await node.Context.Partners.UpdateAsync(node.Partner, each => each with { Roles = [] });
+        Assert.NotNull(await node.Module.Sender.SendCdrsAsync(item, Stop));
+        await node.Context.Partners.UpdateAsync(node.Partner, _ => working);
+        Assert.Null(await node.Module.Sender.SendCdrsAsync(item, Stop));
+        Assert.Single(node.Requests);
     }
 
     [Fact]

@@ -76,6 +76,33 @@ public sealed class TokenTests
     }
 
     [Fact]
+    public async Task Another_connection_cannot_unblock_or_take_a_card()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.PutAsync(Token());
+        await node.PutAsync(Token(isValid: false));
+        BackendToken other = TokenJson.Read("other", new(Token()), node.Wall.GetUtcNow());
+        Assert.NotNull(node.Cards.Backend.Put([other]).Single().TakenBy);
+        Assert.Equal(CardState.Blocked, node.Listed()!.State);
+
+        await node.Module.RemoveAsync(node.Partner, Stop);
+        Assert.Null(node.Cards.Backend.Put([other]).Single().TakenBy);
+        Assert.Equal(CardState.Valid, node.Listed()!.State);
+    }
+
+    [Fact]
+    public async Task An_offline_session_is_paid_for_after_the_last_connection_is_removed()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.PutAsync(Token());
+        Timestamp start = node.Ledger.Now();
+        node.Wall.Advance(TimeSpan.FromHours(1));
+        await node.Module.RemoveAsync(node.Partner, Stop);
+        node.Service.Backends.Ask = null;
+        Assert.NotNull((await node.TapAsync(start)).Voucher);
+    }
+
+    [Fact]
     public async Task Tokens_that_vanish_are_removed_after_two_pulls_or_by_staff()
     {
         await using EmspNode node = await StartAsync();

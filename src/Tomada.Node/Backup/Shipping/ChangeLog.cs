@@ -42,6 +42,9 @@ internal sealed class ChangeLog : IDisposable
 
     public bool HasChanges => Newest(Connection) != Shipped;
 
+    /// <summary>Whether recording began before a new database had its tables.</summary>
+    public bool MissesTables => _tables.Count == 0 && ShippedTables.Of(Connection, Name).Count > 0;
+
     private string Lineage =>
         Connection.Select("SELECT id FROM shipping_lineage", row => row.GetString(0))[0];
 

@@ -1,3 +1,6 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Storage;
+
 namespace Tomada.Node.Backup.Shipping;
 
 /// <summary>Brings the target up to date, one segment at a time. One thread uses it.</summary>
@@ -27,6 +30,8 @@ internal sealed class Shipment(
 
     private EventTarget Target => new(directory, Key);
 
+    private SqliteConnection Main => _logs.Single(each => each.Name == StoreFile.Name).Connection;
+
     private IEnumerable<string> Databases => ShippedTables.In(dataDirectory);
 
     private bool IsGenerationFull => _number > 0
@@ -44,6 +49,7 @@ internal sealed class Shipment(
         if (_number < 0
             || IsGenerationFull
             || _logs.Count != Databases.Count()
+            || _logs.Exists(each => each.MissesTables)
             || !Target.Has(_generation!, _number)
             || !TryShipChanges(at))
         {
@@ -118,7 +124,7 @@ internal sealed class Shipment(
     {
         if (!_files.Scan()
             && !_logs.Exists(each => each.HasChanges)
-            && !_blocks.HasChanges(_logs[0].Connection))
+            && !_blocks.HasChanges(Main))
         {
             return true;
         }
@@ -147,7 +153,7 @@ internal sealed class Shipment(
                 // records, because it then sends its messages again.
                 _files.Write(segment);
                 isWhole = _logs.TrueForAll(each => each.Write(segment, isFull: number == 0));
-                _blocks.Write(_logs[0].Connection, segment);
+                _blocks.Write(Main, segment);
             },
             RequireRoom);
         if (!isWhole)

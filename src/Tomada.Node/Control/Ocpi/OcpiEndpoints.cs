@@ -211,6 +211,13 @@ internal sealed class OcpiEndpoints(NodeStatus status)
                 + $"force a remoção. Detalhes em inglês: {why}");
         }
 
+        // A removal discards these, and only staff with that role may resolve them.
+        if (bridge.Context.Outbox.CountMoney(partner.Name) > 0
+            || bridge.Context.Problems.Count(partner.Name, onlyMoney: true) > 0)
+        {
+            StaffGuard.RequireRole(context, StaffRole.Money);
+        }
+
         await bridge.BeginRemovalAsync(partner);
         return OcpiViews.Of(bridge);
     }

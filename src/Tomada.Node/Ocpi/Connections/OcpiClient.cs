@@ -56,7 +56,14 @@ internal sealed partial class OcpiClient(OcpiPartners partners, OcpiPartner part
         }
 
         OcpiResponse second = await SendAsync(connection.WithPlainToken(!isPlain), url, call, ct);
-        return second.IsSuccess ? (second, !isPlain) : (first, isPlain);
+        if (!second.IsSuccess)
+        {
+            return (first, isPlain);
+        }
+
+        // If the URL needs no token, one brief failure must not select the wrong encoding.
+        bool wasBrief = (await SendAsync(connection, url, call, ct)).IsSuccess;
+        return (second, wasBrief ? isPlain : !isPlain);
     }
 
     /// <summary>Sends a request with a connection's state, which need not be stored yet.</summary>

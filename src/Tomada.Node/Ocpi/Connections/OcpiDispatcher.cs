@@ -36,11 +36,24 @@ internal sealed class OcpiExchange(HttpRequest http, OcpiCaller caller, string[]
 /// <summary>Passes an authenticated request to the handshake or to a module's route.</summary>
 internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes, ILogger logger)
 {
+    private static readonly OcpiReply s_suspended = new(
+        503, OcpiStatus.ServerError, null,
+        "The node was restored from a backup. Run 'tomada restore confirm --cards' there.");
+
+    /// <summary>Whether a restore may have brought back a token that was revoked.</summary>
+    public required Func<bool> AreCardsHeld { get; init; }
+
     public static OcpiReply Unauthorized(string why) => new(401, OcpiStatus.ClientError, null, why);
 
     /// <summary>Returns the response, whose data is still in the internal model.</summary>
     public async Task<OcpiReply> DispatchAsync(OcpiExchange exchange, CancellationToken ct)
     {
+        // The body can arrive long after the token was recognized.
+        if (PartnerTokens.IsRevoked(exchange.Caller))
+        {
+            return Unauthorized("The token has been revoked.");
+        }
+
         try
         {
             await handshake.RetirePreviousAsync(exchange.Caller);
@@ -116,7 +129,6 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
         }
 
         OcpiConnection connection = exchange.Connection;
-        OcpiTranslator translator = OcpiTranslator.For(connection.Version);
         List<(OcpiRoute Route, OcpiHandler Handler)> found =
             [.. routes.Match(connection, module, side, path)];
         exchange.ShownPath =
@@ -143,6 +155,19 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
             return OcpiReply.NotFound("The backend has not registered the role for this module.");
         }
 
+        return route.CallerRole == OcpiRole.Emsp && AreCardsHeld()
+            ? s_suspended
+            : await CallRouteAsync(exchange, route, handler, path, ct);
+    }
+
+    private async Task<OcpiReply> CallRouteAsync(
+        OcpiExchange exchange, OcpiRoute route, OcpiHandler handler, string[] path,
+        CancellationToken ct)
+    {
+        (OcpiPartner partner, OcpiConnection connection) =
+            (exchange.Caller.Partner, exchange.Connection);
+        OcpiTranslator translator = OcpiTranslator.For(connection.Version);
+
         // A translator changes its input, but the trace must show what the backend sent.
         JsonNode? sent =
             connection.Version == OcpiVersion.V221 ? exchange.Body : exchange.Body?.DeepClone();
@@ -160,8 +185,8 @@ internal sealed class OcpiDispatcher(OcpiHandshake handshake, OcpiRoutes routes,
                 $"party_id is {from}, which this backend has not registered for this module");
         }
 
-        partner.NoteRequest(
-            side == OcpiSide.Receiver && route.Method != HttpMethod.Get ? module : null);
+        bool isPush = route.Side == OcpiSide.Receiver && route.Method != HttpMethod.Get;
+        partner.NoteRequest(isPush ? route.Module : null);
         exchange.Request = new OcpiRequest(partner, from)
         {
             To = RequestParties.FromHeaders(exchange.Http.Headers, "to") is { } to

@@ -47,12 +47,7 @@ internal sealed class OcpiPartners : IDisposable
             Timeout = Timeout.InfiniteTimeSpan,
             MaxResponseContentBufferSize = OcpiLimits.ResponseBytesMax,
         };
-        _all =
-        [
-            .. database.Read(db => db.Select(
-                    "SELECT json FROM connections ORDER BY name", row => row.GetString(0)))
-                .Select(json => new OcpiPartner(this, ConnectionJson.Read(JsonNode.Parse(json)!))),
-        ];
+        _all = [.. Read(database).Select(each => new OcpiPartner(this, each))];
     }
 
     /// <summary>Raised on any thread. A handler must be quick, and must not write.</summary>
@@ -76,6 +71,10 @@ internal sealed class OcpiPartners : IDisposable
     public TimeProvider Clock { get; }
 
     public ILogger Logger { get; }
+
+    public static List<OcpiConnection> Read(OcpiDatabase database) => database.Read(db => db.Select(
+        "SELECT json FROM connections ORDER BY name",
+        row => ConnectionJson.Read(JsonNode.Parse(row.GetString(0))!)));
 
     public OcpiPartner? Find(string name) => _all.Find(each => each.Name == name);
 

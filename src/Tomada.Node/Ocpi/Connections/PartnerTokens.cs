@@ -55,6 +55,10 @@ internal static class PartnerTokens
             .MinBy(each => each.Use);
     }
 
+    /// <summary>Returns whether a token has stopped working since it was recognized.</summary>
+    public static bool IsRevoked(OcpiCaller caller) => !CallersOf(caller.Partner)
+        .Any(each => each.Use != TokenUse.Outgoing && each.Token == caller.Token);
+
     private static IEnumerable<OcpiCaller> CallersOf(OcpiPartner partner)
     {
         ConnectionTokens all = partner.Connection.Tokens;

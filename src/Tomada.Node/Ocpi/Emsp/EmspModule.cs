@@ -17,8 +17,8 @@ internal sealed class EmspModule : OcpiModule, IDisposable
         _context = context;
         _tokens = new BackendTokens(context);
         _ = new TokenPulls(context, _tokens);
-        Sender = new SessionSender(context);
         Follower = new SessionFollower(context, directory);
+        Sender = new SessionSender(context, Follower);
         Commands = new BackendCommands(context);
         new SessionCommands(context, directory).AddTo(Commands);
         context.Parts.Emsp?.Backends.Ask = new TokenAuthorizer(context).AskAsync;

@@ -23,6 +23,11 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
     /// <summary>The problem of a CDR for which the node cannot write an OCPI object.</summary>
     public const string UnmatchedProblem = "cdr-unmatched";
 
+    private volatile Task _stored = Task.CompletedTask;
+
+    /// <summary>Completes when every object with a past <c>last_updated</c> can be read.</summary>
+    public Task Stored => _stored;
+
     private EmspService Emsp => context.Parts.Emsp;
 
     public async Task RunAsync(CancellationToken ct)
@@ -60,16 +65,25 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
                 Math.Min(next - now, OcpiLimits.RetryMax.TotalMilliseconds));
         }
 
-        Action<SqliteConnection>[] updates =
-            [.. changed.Select(each => each.Leg).Union(due).Select(TryCompare)];
-        await context.Database.WriteAsync(db =>
+        TaskCompletionSource stored = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _stored = stored.Task;
+        try
         {
-            Array.ForEach(updates, update => update(db));
-            db.Execute(
-                "UPDATE emsp_cursor SET change = ?1",
-                changed.Count > 0 ? changed[^1].Change : cursor);
-        });
-        return null;
+            Action<SqliteConnection>[] updates =
+                [.. changed.Select(each => each.Leg).Union(due).Select(TryCompare)];
+            await context.Database.WriteAsync(db =>
+            {
+                Array.ForEach(updates, update => update(db));
+                db.Execute(
+                    "UPDATE emsp_cursor SET change = ?1",
+                    changed.Count > 0 ? changed[^1].Change : cursor);
+            });
+            return null;
+        }
+        finally
+        {
+            stored.SetResult();
+        }
     }
 
     /// <summary>Returns whether the CPO can no longer report an ad hoc session. The time of the
@@ -171,6 +185,8 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
             SessionTables.Put(db, session, updated, now + (signedIn ?? updateIn ?? recheckIn));
             cdrs[known..].ForEach(each => SessionTables.Add(db, session, each, now));
             Mark(db, session, updated.Body != row?.Body, cdrs.Count > known);
+            context.Partners.All.ForEach(
+                each => OcpiProblems.Clear(db, each.Name, UnmatchedProblem, leg.ToString()));
         };
     }
 
@@ -258,6 +274,11 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
 
                 // The whole amount always comes first, so a restore changes no CDR's ID.
                 Bill(cdrs, json, charge.Key, Writer(charge.Cdr.Total));
+            }
+            else if (charge.IsOffLedger && session.Owner != context.Ledger.Self)
+            {
+                // It is free. Another member must not cause two CDRs with each progress report.
+                continue;
             }
 
             Money owed = charge.Admitted ?? charge.Cdr.Total;

@@ -24,22 +24,23 @@ internal sealed class SessionSender
     private const string Delivered = "delivered";
 
     private readonly OcpiContext _context;
+    private readonly SessionFollower _follower;
 
-    public SessionSender(OcpiContext context)
+    public SessionSender(OcpiContext context, SessionFollower follower)
     {
-        _context = context;
+        (_context, _follower) = (context, follower);
         context.Outbox.Register(SessionKind, SendSessionAsync);
         context.Outbox.Register(CdrKind, SendCdrsAsync);
         context.Problems.Handle(RejectedProblem, ResolveAsync);
         context.Routes.Map(
             new(HttpMethod.Get, ModuleIds.Sessions, OcpiSide.Sender, "",
                 DataKind: ObjectKind.Session),
-            (request, _) => Task.FromResult(Page(request, "emsp_sessions", "body IS NOT NULL")));
+            (request, _) => PageAsync(request, "emsp_sessions", "body IS NOT NULL"));
         context.Routes.Map(
             new(HttpMethod.Get, ModuleIds.Cdrs, OcpiSide.Sender, "", DataKind: ObjectKind.Cdr),
-            (request, _) => Task.FromResult(Page(
+            (request, _) => PageAsync(
                 request, "emsp_cdrs",
-                request.Partner.Connection.HasCreditCdrs ? "TRUE" : "NOT is_credit")));
+                request.Partner.Connection.HasCreditCdrs ? "TRUE" : "NOT is_credit"));
         context.Routes.Map(
             new(HttpMethod.Put, ModuleIds.Sessions, OcpiSide.Sender,
                 "{session_id}/charging_preferences", ObjectKind.Other),
@@ -53,8 +54,8 @@ internal sealed class SessionSender
         foreach (IssuedCdr cdr in _context.Database.Read(db => Unsent(db, partner.Name, item.Key)))
         {
             bool isListed = cdr.IsCredit && !partner.Connection.HasCreditCdrs;
-            bool isPulled =
-                partner.IsRegistered && !partner.Offers(ModuleIds.Cdrs, OcpiSide.Receiver);
+            bool isPulled = partner is { IsRegistered: true, IsEmsp: true }
+                && !partner.Offers(ModuleIds.Cdrs, OcpiSide.Receiver);
             OcpiResponse? response = isListed || isPulled
                 ? null
                 : await partner.SendAsync(
@@ -95,8 +96,10 @@ internal sealed class SessionSender
             ? SessionTables.CdrsOf(db, leg, onlyUnsent: true)
             : [];
 
-    private OcpiReply Page(OcpiRequest request, string table, string condition)
+    private async Task<OcpiReply> PageAsync(OcpiRequest request, string table, string condition)
     {
+        // A backend that continues from the time of this request would skip what is being written.
+        await _follower.Stored;
         PageQuery query = request.ReadPage();
         long after = request.ReadCursorNumber();
         int limit = Math.Min(query.Limit, EmspModuleLimits.PageSizeMax);

@@ -128,6 +128,11 @@ internal sealed class BackendCards(
             "UPDATE token_sources SET token_count = token_count - 1 "
                 + $"WHERE number = (SELECT source {Erasable})",
             number, CardLimits.TokenMissesKept);
+
+        // A late session of this card must not wait for a backend that is gone.
+        db.Execute(
+            $"UPDATE cards SET token = NULL WHERE number = (SELECT card {Erasable})",
+            number, CardLimits.TokenMissesKept);
         db.Execute($"DELETE {Erasable}", number, CardLimits.TokenMissesKept);
         return cards.FindAll(card => own.Remove(db, card));
     }

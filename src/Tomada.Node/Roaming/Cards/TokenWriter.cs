@@ -62,7 +62,7 @@ internal sealed class TokenWriter(
         string? id = token.Type is CardType.Rfid or CardType.Other
             ? CardId.Normalize(token.Uid)
             : null;
-        Card? card = id is null ? null : FindCard(id);
+        Card? card = id is null ? null : FindCard(id, token.Connection);
 
         // A blocked token needs no card, unless it has one already.
         bool addsCard = id is not null && card is null && token.IsValid;
@@ -153,14 +153,16 @@ internal sealed class TokenWriter(
         }
     }
 
-    /// <summary>A card is free unless it has a driver or another valid token.</summary>
-    private Card? FindCard(string id) => db.Select(
+    /// <summary>A card is free unless it has a driver, another valid token, or a token of another
+    /// connection. One backend must not undo the block of another.</summary>
+    private Card? FindCard(string id, string connection) => db.Select(
         """
-        SELECT c.number, token, driver IS NULL AND NOT ifnull(is_valid, 0)
-        FROM cards c LEFT JOIN tokens t ON t.number = token WHERE id = ?1 AND is_removed = 0
+        SELECT c.number, token, driver IS NULL AND NOT ifnull(is_valid OR connection <> ?2, 0)
+        FROM cards c LEFT JOIN tokens t ON t.number = token
+        LEFT JOIN token_sources s ON s.number = source WHERE id = ?1 AND is_removed = 0
         """,
         row => new Card(row.GetInt64(0), row.NumberOrNull(1), row.GetBoolean(2)),
-        id).SingleOrDefault();
+        id, connection).SingleOrDefault();
 
     private (long Number, string Issuer) SourceOf(BackendToken token)
     {
