@@ -108,10 +108,7 @@ public class ContractTests
     {
         Assert.True(File.Exists(today), $"{today} was released and is missing");
         string[] breaks =
-        [
-            .. Breaks(released, Read(today))
-                .Where(each => !IsOptionalStopLeg(released, each) && !IsBackendEvse(each)),
-        ];
+            [.. Breaks(released, Read(today)).Where(each => !IsOptionalStopLeg(released, each))];
         Assert.True(
             breaks.Length == 0,
             $"{today} breaks the released contract:\n{string.Join('\n', breaks.Take(20))}");
@@ -125,13 +122,6 @@ public class ContractTests
         change.EndsWith("/properties/body/required is missing", StringComparison.Ordinal)
         && (Path.GetFileName(released) == "request-stop.json"
             || change.Contains("/request-stop/", StringComparison.Ordinal));
-
-    /// <summary>
-    /// From edition 3 on, a PutEvse transaction can omit its station key. Like a new kind of
-    /// transaction, it appears in the log only after the members have voted for that edition.
-    /// </summary>
-    private static bool IsBackendEvse(string change) =>
-        change.EndsWith("/body/anyOf/10/required lost \"stationKey\"", StringComparison.Ordinal);
 
     private static string[] Breaks(string released, JsonNode today)
     {

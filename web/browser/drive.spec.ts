@@ -205,7 +205,7 @@ test('a driver sees that a stop is only promised, and where it was moved', async
   const spare = `${evse}-spare`;
   await submit('PutEvse', { ...published.body, keeps: 'PROMISED' });
   await submit('PutEvse', {
-    ...published.body, evse: spare, label: 'S7', stationKey: undefined, keeps: 'PROMISED',
+    ...published.body, evse: spare, label: 'S7', stationKey: '0'.repeat(64), keeps: 'PROMISED',
   });
   await submit('SetEvseAvailability', {
     evse: spare, availability: 'AVAILABLE', validUntil: offerUntil,

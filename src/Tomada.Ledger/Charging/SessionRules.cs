@@ -276,11 +276,15 @@ internal static class SessionRules
     }
 
     public static Outcome? RefuseSignature(
-        Working state, TransactionContext context, EvseId evse, byte[] message, byte[] signature) =>
-        state.Evses.Get(evse).Published.StationKey is { } key
-        && context.Verify(key, message, signature)
-            ? null
-            : Outcome.Refused(ReasonCode.NotByStation, evse);
+        Working state, TransactionContext context, EvseId evse, byte[] message, byte[] signature)
+    {
+        // Earlier editions verify with a key of zeros as with any other.
+        PublicKey? key = state.Evses.Get(evse).Published.StationKey;
+        return (key is not null || !state.Edition.HasBackendEvses)
+            && context.Verify(key ?? PutEvse.NoKey, message, signature)
+                ? null
+                : Outcome.Refused(ReasonCode.NotByStation, evse);
+    }
 
     private static Outcome NoSession() =>
         Outcome.Refused(ReasonCode.SessionUnknown);

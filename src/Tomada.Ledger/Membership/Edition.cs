@@ -213,7 +213,7 @@ public readonly record struct Edition(int Number)
         EndSession { SignedData: not null } => HasVouchers,
         SetRules { Rules.ReportMs: not null } => HasVouchers,
         UseLeg or ReportLeg or MoveLeg => HasBackendEvses,
-        PutEvse { IsAtBackend: true } or PutEvse { Keeps: not null } => HasBackendEvses,
+        PutEvse { Keeps: not null } => HasBackendEvses,
         PutEvse { IsFullyDescribed: true } => DescribesEvsesFully,
         SetEvseAvailability { Reservable: not null } => PausesReservations,
         ProposeMember { Change: MemberChange.ReplaceKeys } => ProtectsKeys,

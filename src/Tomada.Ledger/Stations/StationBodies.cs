@@ -85,7 +85,7 @@ public sealed record PutLocation(
 /// <param name="Evse">The EVSE id. Its company must be the sender.</param>
 /// <param name="Location">An existing location of the same company.</param>
 /// <param name="StationKey">The Ed25519 key that signs the sessions and meter readings of this
-/// EVSE. Absent if the CPO's backend operates the EVSE: the CPO then reports its sessions.</param>
+/// EVSE. All zeros if the CPO's backend operates the EVSE and reports its sessions.</param>
 /// <param name="Connectors">The connectors, in ascending order of their numbers.</param>
 /// <param name="Tariff">An existing tariff of the same company.</param>
 /// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
@@ -105,7 +105,11 @@ public sealed record PutEvse(
     public static new Codec<PutEvse> Codec { get; } = RecordCodec<PutEvse>.Versioned(1)
         .Field(1, "evse", x => x.Evse, EvseId.Codec)
         .Field(2, "location", x => x.Location, LocationId.Codec)
-        .OptionalValue(3, "stationKey", x => x.StationKey, PublicKey.Codec)
+        .Field(
+            3,
+            "stationKey",
+            x => x.StationKey,
+            PublicKey.Codec.Convert<PublicKey?>(key => key, key => key ?? NoKey))
         .Field(
             4,
             "connectors",
@@ -116,6 +120,13 @@ public sealed record PutEvse(
         .OptionalValue(7, "meterKey", x => x.MeterKey, Digest.Codec)
         .OptionalValue(8, "keeps", x => x.Keeps, Codecs.Enum<ReservationGuarantee>());
 
+    /// <summary>The encoding of an EVSE without a station key. The field is always present.
+    /// </summary>
+    public static PublicKey NoKey => new(Digest.Zero);
+
+    // Zeros become null here, so that a body acts the same before and after it is encoded.
+    public PublicKey? StationKey { get; init => field = OrNull(value); } = OrNull(StationKey);
+
     /// <summary>How firmly the EVSE holds a reservation, with the default applied.</summary>
     public ReservationGuarantee Guarantee => Keeps ?? ReservationGuarantee.Locked;
 
@@ -125,6 +136,8 @@ public sealed record PutEvse(
     /// <summary>Whether it needs <see cref="Edition.DescribesEvsesFully"/>.</summary>
     internal bool IsFullyDescribed => Label is not null || MeterKey is not null
         || Connectors.Any(each => !each.Standard.IsOriginal() || !each.PowerType.IsOriginal());
+
+    private static PublicKey? OrNull(PublicKey? key) => key == NoKey ? null : key;
 }
 
 /// <summary>

@@ -16,7 +16,6 @@ public class UseLegTests
         LegId leg = new(new TripId(Digest.Zero), 1);
         Body[] bodies =
         [
-            Plug(Evse(B)) with { StationKey = null },
             Plug(Evse(B)) with { Keeps = ReservationGuarantee.Locked },
             new UseLeg(leg, Secret(1), Start),
             new ReportLeg(
@@ -27,6 +26,33 @@ public class UseLegTests
 
         Assert.All(bodies, body => Assert.Equal(
             (false, true), (new Edition(2).Reads(body), new Edition(3).Reads(body))));
+    }
+
+    [Fact]
+    public void No_station_key_is_encoded_as_zeros_which_every_edition_reads()
+    {
+        PutEvse none = Plug(Evse(B)) with { StationKey = null };
+        PutEvse zeros = new(
+            none.Evse, none.Location, new PublicKey(Digest.Zero), none.Connectors, none.Tariff);
+
+        Assert.Equal(none, zeros);
+        Assert.Equal(none, none with { StationKey = PutEvse.NoKey });
+        Assert.Equal(Body.Codec.Encode(Plug(Evse(B))).Length, Body.Codec.Encode(none).Length);
+        Assert.True(((PutEvse)Body.Codec.Decode(Body.Codec.Encode(none))).IsAtBackend);
+        Assert.True(new Edition(1).Reads(none));
+    }
+
+    [Theory]
+    [InlineData(2, null)]
+    [InlineData(3, ReasonCode.NotByStation)]
+    public void A_key_of_zeros_verifies_signatures_only_before_edition_3(
+        int edition, ReasonCode? reason)
+    {
+        LedgerWorld world = WithStations(Rules.Default with { Edition = edition });
+        Charging.Plug station = Charging.Plug.Confirmed(world, A, Evse(B), 1);
+        world.Apply(B, Plug(Evse(B)) with { StationKey = PutEvse.NoKey });
+
+        Assert.Equal(reason, station.Begin(key: PutEvse.NoKey).Outcome.Reason?.Code);
     }
 
     [Fact]

@@ -2152,6 +2152,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/ocpi/connections/{name}/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check a backend, and price its past CDRs by the ledger's rules.
+         * @description Role: `operate`.
+         */
+        post: operations["checkOcpiConnection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/rules": {
         parameters: {
             query?: never;
@@ -3608,6 +3628,15 @@ export interface components {
              * @default false
              */
             force: boolean;
+        };
+        /** @description Asks the node to check an OCPI connection. */
+        CheckOcpiRequest: {
+            /**
+             * Format: int32
+             * @description How many days of the backend's past CDRs to price. 0 prices none.
+             * @default 30
+             */
+            days: number;
         };
         /** @description The details and bank accounts of the company and its partners. */
         CompanyDetails: {
@@ -5171,8 +5200,8 @@ export interface components {
             evse: string;
             /** @description An existing location of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
-            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. Absent if the CPO's backend operates the EVSE: the CPO then reports its sessions. */
-            stationKey?: components["schemas"]["Digest"];
+            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. All zeros if the CPO's backend operates the EVSE and reports its sessions. */
+            stationKey: components["schemas"]["Digest"];
             /** @description The connectors, in ascending order of their numbers. A list of 1 to 8 items. */
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
@@ -5920,6 +5949,15 @@ export interface components {
             /** @description The connections, by name. */
             connections: components["schemas"]["OcpiConnection"][];
         };
+        /** @description The results of checking an OCPI connection. */
+        OcpiCheck: {
+            /** @description The connection's name. */
+            name: string;
+            /** @description True if no check failed. */
+            isReady: boolean;
+            /** @description The results, in the order of the checks. */
+            findings: components["schemas"]["OcpiFinding"][];
+        };
         /** @description A connection to one of the company's backends. It contains no token. */
         OcpiConnection: {
             /** @description The connection's name. */
@@ -5960,6 +5998,15 @@ export interface components {
              * @description The problems that are listed for staff.
              */
             problems: number;
+        };
+        /** @description One result of checking an OCPI connection. */
+        OcpiFinding: {
+            /** @description What was checked, such as connection, cdrs or a tariff. */
+            subject: string;
+            /** @description OK, WARNING or FAILED. */
+            result: string;
+            /** @description What was found, and what to do about it. */
+            text: string;
         };
         /** @description The result of adding or renewing a connection. */
         OcpiHandshake: {
@@ -10324,6 +10371,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OcpiProblem"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    checkOcpiConnection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The connection's name. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckOcpiRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OcpiCheck"];
                 };
             };
             "4XX": components["responses"]["Problem"];

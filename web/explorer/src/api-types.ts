@@ -2327,8 +2327,8 @@ export interface components {
             evse: string;
             /** @description An existing location of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             location: string;
-            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. Absent if the CPO's backend operates the EVSE: the CPO then reports its sessions. */
-            stationKey?: components["schemas"]["Digest"];
+            /** @description The Ed25519 key that signs the sessions and meter readings of this EVSE. All zeros if the CPO's backend operates the EVSE and reports its sessions. */
+            stationKey: components["schemas"]["Digest"];
             /** @description The connectors, in ascending order of their numbers. A list of 1 to 8 items. */
             connectors: components["schemas"]["LedgerConnector"][];
             /** @description An existing tariff of the same company. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */

@@ -90,7 +90,7 @@ internal static class StationAnswers
             status.Status,
             status.Source,
             status.ValidUntil,
-            published.StationKey ?? new PublicKey(Digest.Zero),
+            published.StationKey ?? PutEvse.NoKey,
             published.Connectors.Select(each => new ConnectorAnswer(
                 each.Number.ToString(CultureInfo.InvariantCulture),
                 ConnectorStandards.OcpiName(each.Standard),

@@ -18,7 +18,7 @@
 
   const { evse, charger, station, published } = $derived(detail);
   const body = $derived(published.kind === 'PutEvse' ? published.body : null);
-  const isAtBackend = $derived(body !== null && body.stationKey === undefined);
+  const isAtBackend = $derived(body !== null && /^0+$/.test(body.stationKey));
   const errors = $derived((charger?.connectors ?? [])
     .flatMap((each) => (each.error && (each.evse === evse.id || each.connector === 0) ? [each.error] : [])));
 
