@@ -126,7 +126,7 @@ internal sealed class TokenCopy : IDisposable
     }
 
     /// <param name="ids">The cards that may have changed; null for any.</param>
-    private void Note(List<string>? ids)
+    public void Note(IReadOnlyCollection<string>? ids)
     {
         lock (_gate)
         {
