@@ -1,5 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Keys;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -178,6 +179,74 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
 
         await _world.UntilAsync(report, each => each.State == CpoState.Billed);
         Assert.Equal(ChargeWitness.Backend, _world.Reports.Single().Witness);
+    }
+
+    [Fact]
+    public async Task Energy_that_arrives_after_the_end_is_billed_if_no_CDR_comes()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 0);
+        await SendAsync(report, BackendStage.Ended);
+        await _world.UntilAsync(report, each => !each.IsOpen);
+
+        await SendAsync(WithEnergy(report, 10_000), BackendStage.Ended);
+        CpoSession session = await SendAsync(WithEnergy(report, 9_000), BackendStage.Ended);
+        Assert.Equal(10_000, session.Last.EnergyWh);
+        await _world.UntilAsync(report, each => each is { AwaitsCdr: true, IsEndSent: true });
+        _world.Pass(CpoLimits.BackendCdrWait);
+        await _world.RestartAsync();
+
+        await _world.UntilAsync(report, each => each.State == CpoState.Billed);
+        Assert.Equal(10_000, _world.Reports.Single().Periods.Sum(each => each.EnergyWh));
+    }
+
+    [Fact]
+    public async Task A_credit_for_a_CDR_that_has_left_the_ledger_is_listed_for_review()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);
+        await SendAsync(report, BackendStage.Final, cdr: 1);
+        SessionId cdr = (await _world.UntilAsync(report, each => !each.IsOpen)).Cdr!.Value;
+        _world.Ledger.Submit(CpoWorld.Home, new AcknowledgeCdr(cdr));
+        _world.Ledger.Submit(CpoWorld.Home, new AcceptCdr(cdr));
+        _world.Ledger.Submit(new ClosePeriod(1));
+        for (int period = 2; period <= 4; period++)
+        {
+            _world.Pass(TimeSpan.FromDays(40));
+            _world.Ledger.Submit(new ClosePeriod(period));
+        }
+
+        Assert.Empty(_world.Ledger.State.Cdrs);
+
+        CpoSession session = await SendAsync(report, BackendStage.Void);
+
+        Assert.Equal(CpoState.Billed, session.State);
+        Assert.Contains("refund br-bbb", session.Review, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_reservation_pays_after_an_attempt_that_failed_at_a_charging_station()
+    {
+        using Ed25519Key key = new(Digest.Of([8]).ToArray());
+        BackendPayer payer = Reserve();
+        LedgerState state = _world.Ledger.State;
+        PutEvse evse = state.Evses[CpoWorld.Evse].Published;
+        SessionId id = new(payer.Leg!.Leg, 1);
+        SessionStart start = new(id, evse.Evse, s_secret, _world.Ledger.Now(), 0);
+        SessionEnd end = new(id, 1, start.At.Plus(TimeSpan.FromSeconds(1)), 0, EndReason.Fault);
+        _world.Pass(TimeSpan.FromMinutes(1));
+        Body[] bodies =
+        [
+            evse with { StationKey = key.Public },
+            new StartSession(start, key.Sign(start.SignedMessage(state.Network))),
+            new EndSession(end, key.Sign(end.SignedMessage(state.Network)), FailedAttempt: true),
+            evse,
+        ];
+        Assert.All(bodies, body => Assert.Null(_world.Ledger.Submit(body).Why));
+
+        ReportRequest report = _world.Charge(_world.Begin(null), 5, 2_000);
+        await SendAsync(report, BackendStage.Final, 1, payer);
+
+        CpoSession session = await _world.UntilAsync(report, each => !each.IsOpen);
+        Assert.Equal(id with { Attempt = 2 }, session.Cdr);
     }
 
     public ValueTask DisposeAsync() => _world.DisposeAsync();

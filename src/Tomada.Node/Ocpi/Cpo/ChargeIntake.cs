@@ -109,6 +109,12 @@ internal sealed class ChargeIntake(
             return null;
         }
 
+        if (given.IsCdr && !isVoid && known is not null && known.Token != token
+            && context.Parts.Cards.Accepted.Find(token) is not null)
+        {
+            return "it names another card than its session";
+        }
+
         Charge charge =
             Update(known ?? Charge.Create(stored.Party, given, evse, token), given, evse);
         string? whyNobody = null;

@@ -224,7 +224,11 @@ internal sealed class ChargeReceiver
             fields.OptionalParty() ?? partner.Connection.PartiesAs(OcpiRole.Cpo).First();
         string id = fields.OptionalText("id") ?? "";
         ReceivedObject? known = Find(party, kind == ObjectKind.Cdr, id);
-        if (known is null && fields.Has("cdr_token") && !_payers.IsOfNetwork(
+
+        // A credit can come long after its card was removed.
+        bool isCredit = OcpiJson.TextOf(fields.Json, "credit_reference_id") is { } credited
+            && Find(party, true, credited) is not null;
+        if (known is null && !isCredit && fields.Has("cdr_token") && !_payers.IsOfNetwork(
             partner.Connection, UsedToken.Read(fields),
             OcpiJson.ParseTime(OcpiJson.TextOf(fields.Json, "start_date_time")) ?? default))
         {

@@ -59,13 +59,34 @@ internal sealed class PayerFinder(
         Ticket? ticket = new[] { tickets.Find(charge.Reference) }.OfType<Ticket>()
             .Concat(tickets.Of(charge.Token, until).OrderBy(x => x.At.Since(start).Duration()))
             .FirstOrDefault(each => Covers(each, charge, start));
-        if (ticket is not null)
+        if (ticket is null || IsLate(state, ticket, charge))
         {
-            return (
-                charge with { Home = ticket.Home, Payer = ticket.Payer, LegKey = ticket.LegKey },
-                null);
+            (Charge asked, string? why) = await AskAsync(charge, start, ct);
+            if (ticket is null || asked.Payer is not null)
+            {
+                return (asked, why);
+            }
         }
 
+        return (
+            charge with { Home = ticket.Home, Payer = ticket.Payer, LegKey = ticket.LegKey }, null);
+    }
+
+    /// <summary>
+    /// Returns whether the card was probably presented to stop the session, or to start the next
+    /// one. That authorization would pay only for the session's last moments.
+    /// </summary>
+    private static bool IsLate(LedgerState state, Ticket ticket, Charge charge)
+    {
+        DateTimeOffset middle = charge.StartedAt + ((charge.LastAt - charge.StartedAt) / 2);
+        return ticket.IsCard && charge.IsEnded
+            && !ticket.Reference.Equals(charge.Reference, StringComparison.OrdinalIgnoreCase)
+            && ticket.At > ChargePeriods.ToLedger(state, middle + BackendChargingLimits.ClockSlack);
+    }
+
+    private async Task<(Charge Charge, string? Why)> AskAsync(
+        Charge charge, Timestamp start, CancellationToken ct)
+    {
         if (context.Parts.Cards.Accepted.Find(charge.Token) is not { } card)
         {
             return (charge, "its token is unknown, or its authorization had expired");

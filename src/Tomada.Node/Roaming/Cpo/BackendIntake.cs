@@ -27,6 +27,8 @@ internal sealed class BackendIntake(
         return book.UpdateAsync(id, known => known switch
         {
             null => Create(id, given, payer),
+            _ when CompletesEnd(known, given) =>
+                Replace(known, given with { Report = Accumulate(known, given.Report) }, payer),
             _ when given.Stage <= BackendStage.Ended => Follow(known, given, payer),
             _ => Replace(known, given, payer),
         });
@@ -51,6 +53,16 @@ internal sealed class BackendIntake(
             Next = null,
         };
         (Cdr? cdr, bool isLive) = SessionBilling.FindCdr(parts.Ledger.State(), known);
+        if (next.Stage == BackendStage.Void && known.State == CpoState.Billed && cdr is null)
+        {
+            return session with
+            {
+                Report = known.Report,
+                Review = $"the backend credited it too late to revoke CDR {known.Cdr}; refund "
+                    + $"{known.Home} directly",
+            };
+        }
+
         if (next.Stage == BackendStage.Void)
         {
             return session with
@@ -67,6 +79,12 @@ internal sealed class BackendIntake(
             ? AfterDecision(session)
             : Reopen(known, session, (cdr?.Session.Attempt ?? 0) + 1);
     }
+
+    /// <summary>Some backends end a session first, and send its last energy afterwards.</summary>
+    private static bool CompletesEnd(CpoSession known, BackendReport given) =>
+        known is { Backend.Stage: BackendStage.Ended, Next: null, Decided: null }
+        && given.Stage == BackendStage.Ended
+        && CpoSession.LastOf(given.Report).EnergyWh > known.Last.EnergyWh;
 
     /// <summary>The decision of staff stands against the backend's first CDR.</summary>
     private static CpoSession AfterDecision(CpoSession session) =>
@@ -120,7 +138,7 @@ internal sealed class BackendIntake(
         (BackendStage, Digest?) newest = known.Next is { } next
             ? (next.Stage, next.Cdr)
             : (known.Backend!.Stage, known.Backend.Cdr);
-        if (newest == (given.Stage, given.Cdr))
+        if (newest == (given.Stage, given.Cdr) && given.Stage != BackendStage.Ended)
         {
             return null;
         }

@@ -146,7 +146,8 @@ internal sealed class CardAuthorizer(
 
         // A reservation needs no further credit, so this is checked after the eMSP's response.
         string? noCredit = checks.WhyNoCredit(state, grant);
-        string? stop = noCredit ?? (grant.Voucher is null ? WhyNotOffline(card) : null);
+        string? stop = noCredit ?? WhyOutOfService(state, evses)
+            ?? (grant.Voucher is null ? WhyNotOffline(card) : null);
         if (stop is not null && startedAt is null)
         {
             return Rejected(
@@ -170,6 +171,16 @@ internal sealed class CardAuthorizer(
                 "tomada/v1/started-session", Encoding.UTF8.GetBytes(card.Alias),
                 EvseId.Codec.Encode(evse), Timestamp.Codec.Encode(start))
             : new Digest(RandomNumberGenerator.GetBytes(Digest.Size));
+
+    /// <summary>
+    /// A backend can start a session without asking, also at an EVSE that is out of service because
+    /// its tariff can no longer be priced. The ledger then has only the previous tariff.
+    /// </summary>
+    private static string? WhyOutOfService(LedgerState state, ImmutableArray<EvseId> evses) =>
+        evses.All(each => state.Evses.GetValueOrDefault(each)
+            is { Published.IsAtBackend: true, Availability: not Availability.Available })
+            ? "the EVSE is not in service for roaming"
+            : null;
 
     private static string? WhyNotOffline(ListedCard card) =>
         card is { IsValid: true, Whitelist: Whitelist.AllowedOffline, IsListFresh: true }

@@ -66,11 +66,13 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
         LegClaim claim = session.Backend!.Claim!;
         LedgerState state = parts.Ledger.State();
         Leg? before = Find(state, claim.Key.Leg);
-        SessionId first = new(claim.Key.Leg, 1);
-        if (state.Sessions.GetValueOrDefault(first) is { } used
+
+        // Attempts may have failed at a charging station before the leg came to the backend.
+        SessionId newest = new(claim.Key.Leg, Math.Max(1, before?.Attempt ?? 0));
+        if (state.Sessions.GetValueOrDefault(newest) is { Backend: not null } used
             && used.Start.At == claim.At && used.Evse == session.Report.Evse)
         {
-            await book.UpdateAsync(session.Id, now => now! with { Reservation = first });
+            await book.UpdateAsync(session.Id, now => now! with { Reservation = newest });
             return true;
         }
 
