@@ -1,15 +1,16 @@
 // An empty company gets to its first CDR with only the staff app and a simulated OCPP station.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { Charger } from './charger';
 import { ask } from './control';
-import type { Company } from './network';
+import { environment, program, type Company } from './network';
 import * as app from './phone';
-import { expect, glance, test } from './test';
+import { expect, glance, isLong, test } from './test';
 import { initNode } from './trio';
 
 const button = (page: Page, name: string | RegExp) =>
@@ -216,7 +217,115 @@ const record = (id: string, name: string, publish: boolean) => ({
   }],
 });
 
-newNetwork('Aratu')('staff import a feed after a preview', async ({
+const stateOf = (company: Company) => join(company.data, '../backend.json');
+
+/** Starts a simulated CPO backend. `type` sends a line to its shell. */
+function startBackend(company: Company) {
+  const running = spawn('dotnet', [
+    program, 'ocpi', 'simulate', '--party', 'BR-AAA', '--role', 'cpo',
+    '--state', stateOf(company),
+  ], { env: environment, stdio: ['pipe', 'ignore', 'inherit'] });
+  const gone = once(running, 'exit');
+  return {
+    type: (line: string) => running.stdin.write(`${line}\n`),
+    end: () => running.kill() && gone,
+  };
+}
+
+async function connectBackend(
+  page: Page, company: Company, type: (line: string) => void,
+): Promise<void> {
+  const main = page.getByRole('main');
+  await page.getByRole('link', { name: 'OCPI backends' }).click();
+  await expect(page.getByText('No backend is connected')).toBeVisible();
+  await follow(page, 'Add connection');
+  await page.getByLabel(/^Name/).fill('main');
+  await page.getByLabel('Backend’s parties').fill('BR-AAA');
+  await button(page, 'Add connection').click();
+  type(`register ${await setting(page, 'Versions URL')} ${await setting(page, 'Token A')}`);
+  await expect(main.getByText('Online', { exact: true })).toBeVisible();
+  await expect(page.getByText('Token A')).toHaveCount(0);
+
+  await follow(page, 'Check');
+  await button(page, 'Run check').click();
+  await expect(page.getByText('The backend has 4 EVSE')).toBeVisible();
+  await glance(page, 'the check of a backend');
+  await button(page, 'Publish locations').click();
+  await confirm(page, 'Publish locations');
+  await expect(button(page, 'Publish locations')).toHaveCount(0);
+
+  await expect(() => ask(company, '/evses/loc1-1')).toPass();
+  await open(page, '#/chargers/br-aaa%2Floc1-1');
+  await expect(page.getByText('Your OCPI backend operates this charge point')).toBeVisible();
+  await expect(button(page, /Edit|Restart|Stop taking reservations/)).toHaveCount(0);
+  await follow(page, 'standard');
+  await expect(main).toContainText(/This tariff comes from your OCPI backend[^]*R\$2\.00/);
+  await expect(button(page, 'Publish tariff')).toHaveCount(0);
+}
+
+async function manageBackend(page: Page): Promise<void> {
+  await open(page, '#/locations');
+  await expect(page.getByText('From the backend main')).toHaveCount(2);
+  await open(page, '#/locations/br-aaa%2Floc1');
+  await expect(page.getByText('This location comes from your OCPI backend')).toBeVisible();
+  await expect(page.getByRole('link', { name: /Edit|Add charging station/ })).toHaveCount(0);
+  await follow(page, 'Open the connection main');
+  await follow(page, 'Settings');
+  await page.getByRole('radio', { name: /^Promised/ }).check();
+  await page.getByLabel('Send missing fields as null').check();
+  await glance(page, 'the settings of a backend');
+  await button(page, 'Save').click();
+  await expect(page.getByText('Registered roles')).toBeVisible();
+  await follow(page, 'Settings');
+  await expect(page.getByRole('radio', { name: /^Promised/ })).toBeChecked();
+  await button(page, 'Renew tokens').click();
+  await confirm(page, 'Renew tokens');
+  await expect(page.getByText('The tokens were renewed.')).toBeVisible();
+  await follow(page, 'Trace');
+  await expect(page.getByRole('row', { name: /credentials/ }).first()).toContainText('200 · 1000');
+  await glance(page, 'the trace of a backend');
+  await follow(page, 'OCPI backends');
+  await glance(page, 'the list of backends');
+}
+
+/** Uses the simulator's token, because the simulator itself sends only valid CDRs. */
+async function sendInvalidCdr(company: Company, id: string): Promise<void> {
+  const { partner } = JSON.parse(await readFile(stateOf(company), 'utf8')) as
+    { partner: { token: string; endpoints: { module: string; role: string; url: string }[] } };
+  const cdrs = partner.endpoints.find((each) => each.module === 'cdrs' && each.role === 'RECEIVER');
+  const response = await fetch(cdrs!.url, {
+    method: 'POST',
+    headers: { authorization: `Token ${btoa(partner.token)}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ country_code: 'BR', party_id: 'AAA', id }),
+  });
+  expect(await response.json()).toMatchObject({ status_code: 2001 });
+}
+
+async function reviewAndRemoveBackend(page: Page, company: Company): Promise<void> {
+  await sendInvalidCdr(company, 'FIRST');
+  await sendInvalidCdr(company, '<b>SECOND</b>');
+  await open(page, '#/');
+  await page.reload();
+  // The dashboard's rows move while it loads, so a click could open another one.
+  const problems = '#/ocpi/connections/main/problems';
+  await expect(page.getByRole('link', { name: /^Review 2 problems of the OCPI backend main/ }))
+    .toHaveAttribute('href', problems);
+  await open(page, problems);
+  await expect(page.getByText('CDR <b>SECOND</b>')).toBeVisible();
+  await glance(page, 'the problems of a backend');
+  await button(page, 'Dismiss').first().click();
+  await confirm(page, 'Dismiss');
+  await expect(page.getByText('CDR FIRST')).toHaveCount(0);
+
+  await button(page, 'Remove connection').click();
+  await expect(page.getByText('Its 4 charge points are withdrawn')).toBeVisible();
+  await confirm(page, 'Remove connection');
+  await page.getByLabel('Force the removal').check();
+  await confirm(page, 'Remove connection');
+  await expect(page.getByText('No backend is connected')).toBeVisible();
+}
+
+newNetwork('Aratu')('staff import a feed after a preview, and connect a backend', async ({
   page, members: [company], complaints,
 }) => {
   const feed = JSON.stringify([record('a', 'Posto da Praia', true), record('b', 'Depot', false)]);
@@ -267,6 +376,21 @@ newNetwork('Aratu')('staff import a feed after a preview', async ({
   await page.goto(`${company.address}/#/sites/br-aaa%2Fa`);
   await expect(page.getByRole('region', { name: 'Opening hours' }))
     .toContainText(/08:00.12:00, 14:00.20:00/);
+
+  await test.step('an OCPI backend', async () => {
+    const backend = startBackend(company);
+    try {
+      await page.goto((await ask(company, '/links', { roles: [] }) as { address: string }).address);
+      await connectBackend(page, company, backend.type);
+      if (isLong) {
+        await manageBackend(page);
+      }
+      await reviewAndRemoveBackend(page, company);
+      expect(complaints.splice(0).filter((each) => !each.includes('409 (Conflict)'))).toEqual([]);
+    } finally {
+      await backend.end();
+    }
+  });
 });
 
 test('staff enroll an MQTT station, unless they may only look', async ({ page, companies }) => {

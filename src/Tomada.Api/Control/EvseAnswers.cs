@@ -18,8 +18,10 @@ public sealed record EvseListAnswer(
 /// <param name="City">Its city.</param>
 /// <param name="LatitudeE6">Its latitude, in millionths of a degree.</param>
 /// <param name="LongitudeE6">Its longitude, in millionths of a degree.</param>
+/// <param name="Backend">The OCPI connection that it comes from; null if there is none.</param>
 public sealed record LocationSummaryAnswer(
-    string Id, string Name, string Address, string City, long LatitudeE6, long LongitudeE6);
+    string Id, string Name, string Address, string City, long LatitudeE6, long LongitudeE6,
+    string? Backend);
 
 /// <summary>An EVSE of this company, with its live status.</summary>
 /// <param name="Id">Its ID, as COMPANY/EVSE.</param>

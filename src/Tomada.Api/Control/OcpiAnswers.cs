@@ -27,10 +27,12 @@ public sealed record OcpiAnswer(
 /// <param name="LastSeen">The wall time of the backend's last response to a ping.</param>
 /// <param name="Unsent">The changes that the backend has not confirmed.</param>
 /// <param name="Problems">The problems that are listed for staff.</param>
+/// <param name="Evses">The backend's EVSEs that the node knows, published or not.</param>
 public sealed record OcpiConnectionAnswer(
     string Name, string State, string? Failure, string[] Parties, string NetworkParty, bool Hub,
     string? Version, string? BusinessName, string? Url, string[] Roles, string[] Modules,
-    string[] Origins, OcpiSettingValue[] Settings, Timestamp? LastSeen, long Unsent, long Problems);
+    string[] Origins, OcpiSettingValue[] Settings, Timestamp? LastSeen, long Unsent, long Problems,
+    int Evses);
 
 /// <summary>One setting of a connection.</summary>
 /// <param name="Name">The option of <c>tomada ocpi set</c>, without its dashes.</param>

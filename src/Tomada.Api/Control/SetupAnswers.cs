@@ -25,7 +25,8 @@ public sealed record OwnTariffsAnswer(string TimeZones, OwnTariffAnswer[] Tariff
 /// <param name="Published">The `PutTariff` or `PutOcpiTariff` that would create it.</param>
 /// <param name="Evses">The number of EVSEs that use it.</param>
 /// <param name="Zone">The time zone of one of those EVSEs; null if there is none.</param>
-public sealed record OwnTariffAnswer(Body Published, int Evses, string? Zone);
+/// <param name="Backend">The OCPI connection that it comes from; null if there is none.</param>
+public sealed record OwnTariffAnswer(Body Published, int Evses, string? Zone, string? Backend);
 
 /// <summary>The OCPP gateway of this company.</summary>
 /// <param name="Mode">OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in

@@ -40,6 +40,7 @@ export interface Facts {
   accounts: Accounts | null;
   network: Network;
   rules: RulesAnswer | null;
+  ocpi: Schemas['Ocpi'] | null;
   /** The wall time at which they were read. */
   atMs: number;
 }

@@ -5784,6 +5784,8 @@ export interface components {
              * @description Its longitude, in millionths of a degree.
              */
             longitudeE6: number;
+            /** @description The OCPI connection that it comes from; null if there is none. */
+            backend: null | string;
         };
         /** @description The size and root of the log, for verifying the receipt of an entry. */
         LogHead: {
@@ -5998,6 +6000,11 @@ export interface components {
              * @description The problems that are listed for staff.
              */
             problems: number;
+            /**
+             * Format: int32
+             * @description The backend's EVSEs that the node knows, published or not.
+             */
+            evses: number;
         };
         /** @description One result of checking an OCPI connection. */
         OcpiFinding: {
@@ -6229,6 +6236,8 @@ export interface components {
             evses: number;
             /** @description The time zone of one of those EVSEs; null if there is none. */
             zone: null | string;
+            /** @description The OCPI connection that it comes from; null if there is none. */
+            backend: null | string;
         };
         /** @description The company's tariffs, with what an editor needs. */
         OwnTariffs: {

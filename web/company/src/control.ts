@@ -24,14 +24,16 @@ export class Control {
   async facts(): Promise<Facts> {
     // Without a sign-in, only this request fails.
     const signIn = await this.get<SignIn>('/sign-in');
-    const [status, accounts, network, rules] =
+    const [status, accounts, network, rules, ocpi] =
       await Promise.all([
         this.get<Status>('/status'),
         this.formed<Accounts>('/money'),
         this.get<Network>('/network'),
         this.formed<RulesAnswer>('/rules'),
+        // A fault of the OCPI bridge must not hide the other pages.
+        this.get<Facts['ocpi']>('/ocpi').catch(() => null),
       ]);
-    return { signIn, status, accounts, network, rules, atMs: Date.now() };
+    return { signIn, status, accounts, network, rules, ocpi, atMs: Date.now() };
   }
 
   /** Signs a transaction in the company's name and waits until it is decided. */

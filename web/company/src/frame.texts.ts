@@ -8,6 +8,7 @@ export const t = texts({
   drivers: ['Drivers', 'Motoristas'],
   sessions: ['Sessions', 'Sessões'],
   finance: ['Finance', 'Financeiro'],
+  backends: ['OCPI backends', 'Backends OCPI'],
   network: ['Network', 'Rede'],
   settings: ['Settings', 'Configurações'],
   signIn: ['Sign in', 'Entrar'],

@@ -14,6 +14,15 @@ export const t = texts({
     '{company} has signed conflicting messages', '{company} assinou mensagens conflitantes',
   ],
   trouble: ['Health check: {why}', 'Verificação do nó: {why}'],
+  backendOffline: ['Your OCPI backend {name} is offline', 'Seu backend OCPI {name} está offline'],
+  backendProblems: [
+    'Review {n|# problem|# problems} of the OCPI backend {name}',
+    'Confira {n|# pendência|# pendências} do backend OCPI {name}',
+  ],
+  backendMoney: [
+    'Review {n|# problem|# problems} of the OCPI backend {name}. Money is at risk',
+    'Confira {n|# pendência|# pendências} do backend OCPI {name}. Há valores em risco',
+  ],
   pay: [
     'Pay {amount} to {company} for period {period}',
     'Pague {amount} a {company} pelo período {period}',

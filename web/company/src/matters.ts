@@ -30,7 +30,7 @@ function isTranslated(
     || (code === 'member-not-voting' && subject === self && notVoting !== '');
 }
 
-function ofNode({ status, network }: Facts): Matter[] {
+function ofNode({ status, network, ocpi }: Facts): Matter[] {
   const at = '#/network';
   const texts: Matter[] = [];
   if (status.notVoting !== '') {
@@ -53,11 +53,34 @@ function ofNode({ status, network }: Facts): Matter[] {
       { tone: 'bad', text: 'guilty', values: { company }, at })),
     ...status.health
       .filter((each) => !isTranslated(each, network.self, status.notVoting))
+      .filter(({ code, subject }) =>
+        !(code.startsWith('ocpi-') && ocpi?.connections.some(({ name }) => name === subject)))
       .map(({ severity, message: why }): Matter => ({
         tone: severity === 'critical' ? 'bad' : 'wait', text: 'trouble', values: { why },
         at: '#/settings/health',
       })),
   ];
+}
+
+function ofBackends({ status, ocpi }: Facts): Matter[] {
+  return (ocpi?.connections ?? []).flatMap(({ name, problems: n }): Matter[] => {
+    const at = `#/ocpi/connections/${name}`;
+    const fails = (code: string) =>
+      status.health.some((each) => each.code === code && each.subject === name);
+    const isAboutMoney = fails('ocpi-review-needed');
+    return [
+      ...(fails('ocpi-backend-offline')
+        ? [{ tone: 'bad', text: 'backendOffline', values: { name }, at } as const]
+        : []),
+      ...(n > 0
+        ? [{
+            tone: isAboutMoney ? 'bad' : 'wait',
+            text: isAboutMoney ? 'backendMoney' : 'backendProblems',
+            values: { name, n }, at: `${at}/problems`,
+          } as const]
+        : []),
+    ];
+  });
 }
 
 export const isReached = (each: Limit) => each.owed.amount >= each.limit.amount;
@@ -164,6 +187,7 @@ export function mattersOf(facts: Facts, nowMs: number): Matter[] {
   return [
     ...ofNode(facts),
     ...ofMoney(facts, nowMs),
+    ...ofBackends(facts),
     ...ofVotes(facts),
   ].sort((a, b) => {
     const tone = tones.indexOf(a.tone) - tones.indexOf(b.tone);

@@ -4,6 +4,7 @@ import Landmark from '@lucide/svelte/icons/landmark';
 import LayoutDashboard from '@lucide/svelte/icons/layout-dashboard';
 import MapPin from '@lucide/svelte/icons/map-pin';
 import Network from '@lucide/svelte/icons/network';
+import Server from '@lucide/svelte/icons/server';
 import Settings from '@lucide/svelte/icons/settings';
 import Tag from '@lucide/svelte/icons/tag';
 import Users from '@lucide/svelte/icons/users';
@@ -45,6 +46,10 @@ export const sections: Section[] = [
   {
     name: 'finance', icon: Landmark, paths: ['finance'],
     script: () => import('./finance/Finance.svelte'),
+  },
+  {
+    name: 'backends', icon: Server, paths: ['ocpi'],
+    script: () => import('./ocpi/Backends.svelte'),
   },
   {
     name: 'network', icon: Network, paths: ['network'],

@@ -26,5 +26,6 @@ export const calm: Facts = {
     recoveryKey: null,
   },
   rules: { rules, votesNeeded: 2, asked: [] },
+  ocpi: null,
   atMs: nowMs,
 };

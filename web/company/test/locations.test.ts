@@ -9,7 +9,7 @@ const evse = (location: string, status: string, uptimePermille: number | null = 
   keeps: 'LOCKED',
 });
 const location = (id: string) =>
-  ({ id, name: id, address: '', city: '', latitudeE6: 0, longitudeE6: 0 });
+  ({ id, name: id, address: '', city: '', latitudeE6: 0, longitudeE6: 0, backend: null });
 
 test('a location shows its most urgent problem, even next to working charge points', () => {
   const rows = locationRows({

@@ -30,6 +30,24 @@ describe('what needs somebody', () => {
     expect(texts(calm)).toEqual([]);
   });
 
+  test('is an offline backend and its problems, once and in the language of the reader', () => {
+    const failed = (code: string, subject: string) => (
+      { code, severity: 'warning', subject, message: code, since: past });
+    const health = [
+      failed('ocpi-backend-offline', 'cpo'), failed('ocpi-review-needed', 'emsp'),
+      failed('ocpi-backend-offline', ''),
+    ];
+    const connections = [{ name: 'cpo', problems: 3 }, { name: 'emsp', problems: 1 }];
+    const ocpi = { connections } as typeof calm.ocpi;
+    expect(mattersOf({ ...calm, ocpi, status: { ...calm.status, health } }, nowMs)
+      .map(({ tone, text, at }) => `${tone} ${text} ${at}`)).toEqual([
+      'bad backendOffline #/ocpi/connections/cpo',
+      'bad backendMoney #/ocpi/connections/emsp/problems',
+      'wait trouble #/settings/health',
+      'wait backendProblems #/ocpi/connections/cpo/problems',
+    ]);
+  });
+
   test('is each failed health check, once and by its severity', () => {
     const failed = (code: string, severity: string) => (
       { code, severity, subject: '', message: code, since: past });

@@ -80,7 +80,7 @@
 
     .side {
       display: grid;
-      grid-template-columns: repeat(4, 1fr);
+      grid-template-columns: repeat(5, auto);
       gap: 0;
       padding: 0 0.3rem;
     }

@@ -6,6 +6,7 @@ using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -98,7 +99,10 @@ internal static class EvseEndpoints
         EvseSnapshot seen = await ReadAsync(status, context);
         string? only = s_location.Text(context);
         return new EvseListAnswer(
-            [.. seen.Locations.Where(x => IsListed(x.Location)).Select(EvseSnapshot.Describe)],
+            [
+                .. seen.Locations.Where(each => IsListed(each.Location))
+                    .Select(each => EvseSnapshot.Describe(each, OcpiViews.SitesOf(status))),
+            ],
             [
                 .. seen.Evses.Where(each => IsListed(each.Published.Location))
                     .Select(Describer(status, seen)),
@@ -138,7 +142,8 @@ internal static class EvseEndpoints
         EvseId id = evse.Published.Evse;
         return new EvseDetailAnswer(
             Describer(status, seen)(evse),
-            EvseSnapshot.Describe(seen.State.Locations[evse.Published.Location]),
+            EvseSnapshot.Describe(
+                seen.State.Locations[evse.Published.Location], OcpiViews.SitesOf(status)),
             evse.Published,
             seen.StationOf(id),
             FindCharger(dataDirectory, id)?.Charger,

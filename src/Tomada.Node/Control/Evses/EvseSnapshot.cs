@@ -3,6 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Devices;
+using Tomada.Node.Ocpi.Sites;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Evses;
@@ -34,9 +35,9 @@ internal sealed class EvseSnapshot(
     public static IEnumerable<Evse> EvsesOf(LedgerState state, CompanyId company) => state.Evses
         .Values.Where(each => each.Published.Evse.Company == company && !each.IsWithdrawn);
 
-    public static LocationSummaryAnswer Describe(PutLocation location) => new(
+    public static LocationSummaryAnswer Describe(PutLocation location, BackendEvses? sites) => new(
         location.Location.ToString(), location.Name, location.Address, location.City,
-        location.LatitudeE6, location.LongitudeE6);
+        location.LatitudeE6, location.LongitudeE6, sites?.ConnectionOf(location.Location));
 
     /// <summary>Combines the published availability with the station's report.</summary>
     public static string StatusOf(Availability published, EvseStatus reported) =>

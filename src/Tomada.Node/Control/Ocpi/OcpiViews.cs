@@ -4,6 +4,7 @@ using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Sites;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Ocpi;
@@ -82,8 +83,13 @@ internal static class OcpiViews
             [.. connection.Origins],
             [.. OcpiSettings.All.Select(x => new OcpiSettingValue(x.Name, connection.Get(x)))],
             partner.LastSeen is { } seen ? Of(seen) : null,
-            bridge.Context.Outbox.Count(partner.Name), bridge.Context.Problems.Count(partner.Name));
+            bridge.Context.Outbox.Count(partner.Name), bridge.Context.Problems.Count(partner.Name),
+            bridge.Module<SitesModule>().Evses.CountEvses(partner.Name));
     }
+
+    /// <summary>Returns the objects of the company's backends; null while OCPI is off.</summary>
+    public static BackendEvses? SitesOf(NodeStatus status) =>
+        status.Ocpi?.Bridge?.Module<SitesModule>().Evses;
 
     private static string Upper(Enum value) => value.ToString().ToUpperInvariant();
 

@@ -3,6 +3,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Primitives;
@@ -23,7 +24,7 @@ internal static class SetupEndpoints
         routes.Get(
             new("/tariffs", "listOwnTariffs", StaffRole.Look,
                 "List this company's tariffs, with the number of EVSEs that use each."),
-            _ => ReadTariffs(status.RequireLedger().State, status.Company));
+            _ => ReadTariffs(status));
         routes.MapGateway(status, dataDirectory, config);
         routes.MapDrivers(status, config);
         routes.MapImport(status, dataDirectory, stopping);
@@ -38,7 +39,8 @@ internal static class SetupEndpoints
         return new SetupAnswer(
             hasLocation,
             state.TariffHashes.Any(each => each.Key.Company == status.Company),
-            credentials.Any(each => each.Device.Kind == DeviceKind.Station),
+            credentials.Any(each => each.Device.Kind == DeviceKind.Station)
+            || OcpiViews.SitesOf(status)?.Count > 0,
             (await devices.StationsAsync(stop)).Any(each => each.IsOnline),
             devices.Registry.Names.Ids.Count > 0
             || credentials.Any(each => each.Device.Kind == DeviceKind.Car),
@@ -47,8 +49,9 @@ internal static class SetupEndpoints
             || status.Cpo?.Store.HasOwnSession() == true);
     }
 
-    private static OwnTariffsAnswer ReadTariffs(LedgerState state, CompanyId company)
+    private static OwnTariffsAnswer ReadTariffs(NodeStatus status)
     {
+        (LedgerState state, CompanyId company) = (status.RequireLedger().State, status.Company);
         ILookup<TariffId, LocationId> uses = (
             from evse in state.Evses.Values
             where evse.Published.Evse.Company == company && !evse.IsWithdrawn
@@ -64,7 +67,8 @@ internal static class SetupEndpoints
                    where id.Company == company
                    select new OwnTariffAnswer(
                        tariff, uses[id].Count(),
-                       uses[id].Select(each => state.Locations[each].TimeZone).FirstOrDefault()),
+                       uses[id].Select(each => state.Locations[each].TimeZone).FirstOrDefault(),
+                       OcpiViews.SitesOf(status)?.ConnectionOf(id)),
             ]);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class BackendEvses(HandlerLedger ledger, TimeProvider clock)
     private readonly Dictionary<LocationId, List<Entry>> _atLocation = [];
     private readonly Dictionary<BackendKey, LocationId> _locations = [];
     private readonly Dictionary<BackendKey, TariffId> _tariffs = [];
-    private readonly HashSet<TariffId> _tariffIds = [];
+    private readonly Dictionary<TariffId, string> _tariffIds = [];
     private readonly Dictionary<string, Backend> _backends = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -62,7 +62,19 @@ internal sealed class BackendEvses(HandlerLedger ledger, TimeProvider clock)
     public bool Owns(LocationId location) => Read(() => _atLocation.ContainsKey(location));
 
     /// <summary>Returns whether a tariff comes from a backend.</summary>
-    public bool Owns(TariffId tariff) => Read(() => _tariffIds.Contains(tariff));
+    public bool Owns(TariffId tariff) => Read(() => _tariffIds.ContainsKey(tariff));
+
+    /// <summary>Returns the connection that a location's EVSEs come from, or null.</summary>
+    public string? ConnectionOf(LocationId location) =>
+        Read(() => _atLocation.GetValueOrDefault(location)?.FirstOrDefault()?.Backend.Name);
+
+    /// <summary>Returns the connection that a tariff comes from, or null.</summary>
+    public string? ConnectionOf(TariffId tariff) =>
+        Read(() => _tariffIds.GetValueOrDefault(tariff));
+
+    /// <summary>Counts a connection's EVSEs that are neither removed nor only planned.</summary>
+    public int CountEvses(string connection) => Read(() =>
+        _backends.GetValueOrDefault(connection)?.Evses.Count(each => each.Status.Exists()) ?? 0);
 
     /// <summary>Returns the last status; unknown while the backend is offline.</summary>
     public BackendStatus StatusOf(EvseId evse) => Read(() =>
@@ -107,7 +119,7 @@ internal sealed class BackendEvses(HandlerLedger ledger, TimeProvider clock)
         {
             BackendOf(key.Connection).Parties.Add(key.Party);
             _tariffs[key] = tariff;
-            _tariffIds.Add(tariff);
+            _tariffIds[tariff] = key.Connection;
         }
     }
 

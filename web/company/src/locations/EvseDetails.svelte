@@ -6,19 +6,21 @@
   import { link } from '../../../shared/router';
   import { keepsName } from '../../../shared/station';
   import Copy from '../../../shared/ui/Copy.svelte';
+  import { isAtBackend } from '../ocpi/model';
   import EditChargePoint from '../setup/EditChargePoint.svelte';
   import NewPassword from '../setup/NewPassword.svelte';
   import { language, may, when } from '../world';
   import type { EvseDetail } from './api';
   import { t } from './charger.texts';
-  import { shortId } from './status';
+  import { backendOf, shortId } from './status';
   import { t as common } from './texts';
 
   const { detail, changed }: { detail: EvseDetail; changed: () => void } = $props();
 
   const { evse, charger, station, published } = $derived(detail);
   const body = $derived(published.kind === 'PutEvse' ? published.body : null);
-  const isAtBackend = $derived(body !== null && /^0+$/.test(body.stationKey));
+  const backend = $derived(backendOf(detail));
+  const isExternal = $derived(backend !== null || (body !== null && isAtBackend(body)));
   const errors = $derived((charger?.connectors ?? [])
     .flatMap((each) => (each.error && (each.evse === evse.id || each.connector === 0) ? [each.error] : [])));
 
@@ -42,7 +44,7 @@
     <dt>{$common('reservations')}</dt>
     <dd>{keepsName(evse.keeps, $language)}</dd>
     <dt>{$t('station')}</dt>
-    <dd>{visible(charger?.charger ?? station ?? $t(isAtBackend ? 'station.backend' : 'station.none'))}</dd>
+    <dd>{isExternal ? $t('station.backend') : visible(charger?.charger ?? station ?? $t('station.none'))}</dd>
     {#if charger}
       {#if charger.heardAt}
         <dt>{$t('model')}</dt>
@@ -63,7 +65,7 @@
         <dt>{$t('update.status')}</dt>
         <dd>{visible(status)}, {$when(at, 'minute')}</dd>
       {/if}
-    {:else if station}
+    {:else if station && !isExternal}
       <dt>{$t('protocol')}</dt>
       <dd>MQTT</dd>
     {/if}
@@ -72,7 +74,7 @@
     <p class="soft small" lang="en">{visible(note)}</p>
   {/each}
   <div class="actions">
-    {#if $may('operate')}
+    {#if $may('operate') && !backend}
       <button type="button" class="button" onclick={() => (dialog = 'edit')}>
         <Pencil aria-hidden="true" />{$common('edit')}
       </button>

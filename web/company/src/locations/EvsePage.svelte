@@ -14,6 +14,7 @@
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
+  import ManagedNote from '../ocpi/ManagedNote.svelte';
   import FaultReports from '../reports/FaultReports.svelte';
   import SessionList from '../sessions/SessionList.svelte';
   import { control, language, may, when } from '../world';
@@ -27,7 +28,9 @@
   import RemoteActions from './RemoteActions.svelte';
   import Reservations from './Reservations.svelte';
   import ServiceActions from './ServiceActions.svelte';
-  import { addressOf, evseLink, locationLink, nameOf, offerOf, percent, toneOf } from './status';
+  import {
+    addressOf, backendOf, evseLink, locationLink, nameOf, offerOf, percent, toneOf,
+  } from './status';
   import { statusText } from './status.texts';
   import { t as common } from './texts';
 
@@ -36,9 +39,10 @@
   const page = resource((signal) => readEvse(id, signal), refreshMs);
   const reports = resource((signal) => control.get<{ items: unknown[] }>(
     `/fault-reports?open=true&evse=${encodeURIComponent(id)}`, signal), 3 * refreshMs);
+  const backend = $derived(page.data ? backendOf(page.data) : null);
   const views = $derived([
     'overview', 'sessions', 'reports',
-    ...($may('operate') ? ['log'] as const : []),
+    ...($may('operate') && !backend ? ['log'] as const : []),
     ...($may('operate') && page.data?.charger ? ['settings'] as const : []),
   ] as const);
   const current = $derived(views.find((each) => each === view) ?? 'overview');
@@ -55,7 +59,9 @@
   <Loaded from={page}>
     {#snippet children(detail)}
       {@const { evse, location, charger, history } = detail}
-      {@const advice = `advice.${evse.hasStation ? evse.status : 'NO_STATION'}`}
+      {@const advice = backend && evse.status !== 'OUT_OF_SERVICE'
+        ? `advice.backend.${evse.status}`
+        : `advice.${evse.hasStation ? evse.status : 'NO_STATION'}`}
       <PageHeader
         title={nameOf(evse)}
         subtitle={addressOf(location)}
@@ -66,8 +72,9 @@
             <Plus aria-hidden="true" />{$common('addCharger')}
           </a>
         {/if}
-        <ServiceActions evses={[evse]} scope={{ evse: id }} changed={page.refresh} />
+        <ServiceActions evses={[evse]} scope={{ evse: id }} isAtBackend={backend !== null} changed={page.refresh} />
       </PageHeader>
+      {#if backend}<ManagedNote what="evse" {backend} />{/if}
       {#if t.has(advice)}
         <p class="note" class:bad={toneOf(evse.status) === 'bad'}>
           {$t(advice)}
@@ -94,7 +101,7 @@
             label={$common('reservations')}
             icon={CalendarClock}
             value={$statusText(offerOf(evse))}
-            detail={evse.offer === 'OPEN' || evse.offer === 'PAUSED'
+            detail={!backend && (evse.offer === 'OPEN' || evse.offer === 'PAUSED')
               ? $t('offerUntil', { time: $when(evse.offerUntil, 'date') })
               : undefined}
           />
@@ -116,7 +123,7 @@
             <Reservations {id} />
           </div>
           <div class="stack">
-            {#if $may('operate')}
+            {#if $may('operate') && !backend}
               <section class="card" aria-label={$t('remote')}>
                 <h2>{$t('remote')}</h2>
                 {#if charger}<RemoteActions {charger} {evse} changed={page.refresh} />

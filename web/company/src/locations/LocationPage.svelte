@@ -9,6 +9,7 @@
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import ManagedNote from '../ocpi/ManagedNote.svelte';
   import { may } from '../world';
   import { readList, refreshMs } from './api';
   import EvseTable from './EvseTable.svelte';
@@ -35,7 +36,7 @@
         subtitle={addressOf(location)}
         back={{ href: '#/locations', label: $t('locations') }}
       >
-        {#if $may('operate')}
+        {#if $may('operate') && !location.backend}
           <a class="button" href={locationLink(id, 'edit')}>
             <Pencil aria-hidden="true" />{$t('edit')}
           </a>
@@ -44,6 +45,7 @@
           </a>
         {/if}
       </PageHeader>
+      {#if location.backend}<ManagedNote what="location" backend={location.backend} />{/if}
       {#if data.evses.length === 0}
         <Empty title={$t('noEvses')} text={$t('noEvses.text')} icon={PlugZap} />
         <LocationMap rows={[location]} />
@@ -53,7 +55,12 @@
           <a class="button" href={locationLink(id, 'labels')}>
             <QrCode aria-hidden="true" />{$t('labels')}
           </a>
-          <ServiceActions evses={data.evses} scope={{ location: id }} changed={list.refresh} />
+          <ServiceActions
+            evses={data.evses}
+            scope={{ location: id }}
+            isAtBackend={location.backend !== null}
+            changed={list.refresh}
+          />
         </div>
         <div class="grid">
           <Reservations {id} evses={data.evses} />

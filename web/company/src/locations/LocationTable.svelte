@@ -4,6 +4,7 @@
   import type { Column } from '../../../shared/table';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Table from '../../../shared/ui/Table.svelte';
+  import { t as managed } from '../ocpi/managed.texts';
   import { language } from '../world';
   import type { EvseList } from './api';
   import LocationMap from './LocationMap.svelte';
@@ -36,7 +37,9 @@
 <Table label={$t('locations')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name">
   {#snippet filters()}<StatusFilter />{/snippet}
   {#snippet cell(row, key)}
-    {#if key === 'name'}<a href={locationLink(row.id)}>{visible(row.name)}</a>
+    {#if key === 'name'}
+      <a href={locationLink(row.id)}>{visible(row.name)}</a>
+      {#if row.backend}<div class="soft small">{$managed('from', { name: row.backend })}</div>{/if}
     {:else if key === 'city'}{visible(row.city)}
     {:else if key === 'available'}{$t('ofAll', { n: row.available, all: row.evses.length })}
     {:else if key === 'uptime'}{percent(row.uptimePermille, $language)}

@@ -9,7 +9,8 @@
   import { t } from './service.texts';
   import ServiceDialog from './ServiceDialog.svelte';
 
-  const { evses, scope, changed }: { evses: Evse[]; scope: Scope; changed: () => void } = $props();
+  interface Props { evses: Evse[]; scope: Scope; isAtBackend: boolean; changed: () => void }
+  const { evses, scope, isAtBackend, changed }: Props = $props();
 
   const changes = [
     { change: 'on', icon: Power, offers: ['CLOSED'] },
@@ -29,7 +30,8 @@
 {#if $may('operate')}
   {#each changes as { change, icon: Glyph, offers } (change)}
     {@const affected = evses.filter((evse) => offers.some((offer) => offer === evse.offer)
-      && (evse.hasStation || change === 'off'))}
+      && (evse.hasStation || change === 'off')
+      && (evse.keeps !== 'NONE' || change !== 'pause'))}
     {#if affected.length > 0}
       <button
         type="button"
@@ -43,4 +45,4 @@
     {/if}
   {/each}
 {/if}
-{#if open}<ServiceDialog change={open.change} evses={open.evses} {scope} {close} />{/if}
+{#if open}<ServiceDialog change={open.change} evses={open.evses} {scope} {isAtBackend} {close} />{/if}

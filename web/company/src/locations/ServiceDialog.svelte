@@ -12,9 +12,10 @@
     change: 'pause' | 'resume' | 'off' | 'on';
     evses: Evse[];
     scope: Scope;
+    isAtBackend: boolean;
     close: () => void;
   }
-  const { change, evses, scope, close }: Props = $props();
+  const { change, evses, scope, isAtBackend, close }: Props = $props();
 
   let isReservable = $state(true);
 
@@ -48,9 +49,11 @@
   {act}
   {close}
 >
-  <p>{$t(`meaning.${change}`, { n: evses.length })}</p>
+  <p>{$t(`meaning.${change === 'off' && isAtBackend ? 'offRoaming' : change}`, { n: evses.length })}</p>
   {#if change === 'on'}
-    <label><input type="checkbox" bind:checked={isReservable} /> {$t('on.reservable')}</label>
+    {#if evses.some((evse) => evse.keeps !== 'NONE')}
+      <label><input type="checkbox" bind:checked={isReservable} /> {$t('on.reservable')}</label>
+    {/if}
   {:else if change !== 'resume'}
     <Loaded from={reservations}>
       {#snippet children(data)}

@@ -29,6 +29,20 @@ export const t = texts({
     'Drivers cannot use this charge point until you put it into service.',
     'Os motoristas só poderão usar este ponto de recarga quando você o colocar em serviço.',
   ],
+  'advice.backend.FAULTED': [
+    'The backend reports a fault, or the node cannot offer this charge point. Check the backend '
+      + 'and the problems of its connection.',
+    'O backend informa uma falha, ou o nó não consegue ofertar este ponto. Confira o backend e as '
+      + 'pendências da conexão.',
+  ],
+  'advice.backend.OFFLINE': [
+    'The backend is not responding, or does not know the status of this charge point.',
+    'O backend não está respondendo ou não conhece o status deste ponto de recarga.',
+  ],
+  'advice.backend.SWITCHED_OFF': [
+    'The backend reports that this charge point is inoperative.',
+    'O backend informa que este ponto de recarga está inoperante.',
+  ],
   'advice.NO_STATION': [
     'This charge point was imported without a charging station. Add its station so that drivers '
       + 'can use it.',
@@ -48,7 +62,7 @@ export const t = texts({
   tariff: ['Tariff', 'Tarifa'],
   id: ['EVSE ID', 'ID do EVSE'],
   station: ['Charging station', 'Estação de recarga'],
-  'station.backend': ['Operated by your backend (OCPI)', 'Operada pelo seu sistema (OCPI)'],
+  'station.backend': ['Operated by your backend (OCPI)', 'Operada pelo seu backend (OCPI)'],
   'station.none': ['Not connected yet', 'Ainda não conectada'],
   model: ['Model', 'Modelo'],
   firmware: ['Firmware', 'Firmware'],

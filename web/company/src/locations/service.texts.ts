@@ -40,6 +40,12 @@ export const t = texts({
     'Esta ação desliga {n|o ponto|# pontos} de recarga. Ninguém poderá reservar nem iniciar uma '
       + 'sessão até que você {n|o|os} coloque em serviço novamente.',
   ],
+  'meaning.offRoaming': [
+    'Other members’ drivers cannot use {n|the charge point|these # charge points} for 29 days, or '
+      + 'until you put {n|it|them} back into service. Nothing is switched off in your backend.',
+    'Os motoristas dos outros membros não poderão usar {n|o ponto|os # pontos} de recarga por 29 '
+      + 'dias, ou até que você {n|o|os} coloque em serviço novamente. Nada é desligado no seu backend.',
+  ],
   'off.risk': [
     '{n|# reservation is|# reservations are} at risk.',
     '{n|# reserva está|# reservas estão} em risco.',

@@ -3,7 +3,8 @@ import { power, visible, type Language } from '../../../shared/format';
 import { link } from '../../../shared/router';
 import { plugName } from '../../../shared/station';
 import type { Tone } from '../../../shared/ui/types';
-import type { Evse, EvseList, Location, StatusChange } from './api';
+import { connectionIn, isAtBackend } from '../ocpi/model';
+import type { Evse, EvseDetail, EvseList, Location, StatusChange } from './api';
 
 /** The statuses in which drivers cannot charge, most urgent first. */
 export const problems = ['FAULTED', 'OFFLINE', 'SWITCHED_OFF', 'OUT_OF_SERVICE'];
@@ -39,6 +40,11 @@ export const percent = (permille: number | null, language: Language): string => 
 export const locationLink = (id: string, ...rest: string[]): string =>
   link(['locations', id, ...rest]);
 export const evseLink = (id: string, ...rest: string[]): string => link(['chargers', id, ...rest]);
+
+/** Returns the OCPI connection that operates a charge point, or null. */
+export const backendOf = ({ station, published, location }: EvseDetail): string | null =>
+  connectionIn(station)
+  ?? (published.kind === 'PutEvse' && isAtBackend(published.body) ? location.backend : null);
 
 /** Returns the state of an offer. A charge point that keeps no reservations never takes any. */
 export const offerOf = (evse: Evse): string =>

@@ -2,14 +2,21 @@
   // An own driver by name, and any other driver by company.
   import { visible } from '../../../shared/format';
   import { link } from '../../../shared/router';
+  import { connectionLink } from '../ocpi/api';
+  import { t as managed } from '../ocpi/managed.texts';
+  import { connectionIn } from '../ocpi/model';
   import { facts, named } from '../world';
   import type { Row } from './history';
   import { t } from './sessions.texts';
 
   const { row }: { row: Row } = $props();
+
+  const backend = $derived(connectionIn(row.driver));
 </script>
 
-{#if row.driver}
+{#if backend}
+  <a href={connectionLink(backend)}>{$managed('driver', { name: visible(backend) })}</a>
+{:else if row.driver}
   <a href={link(['drivers', row.driver])}>{visible(row.driverName ?? row.driver)}</a>
 {:else if row.emsp === null}
   {$t('driver.none')}

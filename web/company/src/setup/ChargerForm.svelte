@@ -8,6 +8,7 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
+  import { isAtBackend } from '../ocpi/model';
   import { control } from '../world';
   import type { Schemas } from './api';
   import ChargerEditor from './ChargerEditor.svelte';
@@ -25,7 +26,10 @@
       control.get<Schemas['Charger'][]>('/ocpp/chargers', signal),
       control.get<Schemas['Gateway']>('/ocpp/gateway', signal),
     ]);
-    return { ...published, tariffs, chargers, gateway };
+    const atBackends =
+      new Set(published.evses.filter(isAtBackend).map((each) => each.location));
+    const locations = published.locations.filter((each) => !atBackends.has(each.location));
+    return { ...published, locations, tariffs, chargers, gateway };
   });
 </script>
 

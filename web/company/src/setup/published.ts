@@ -5,10 +5,10 @@ import type { Schemas } from './api';
 export const readTariffs = (signal?: AbortSignal) =>
   control.get<Schemas['OwnTariffs']>('/tariffs', signal);
 
-/** Returns the IDs of the company's tariffs. */
+/** Returns the IDs of the company's tariffs, except those that a backend can withdraw. */
 export const readTariffIds = async (signal?: AbortSignal): Promise<string[]> =>
-  (await readTariffs(signal)).tariffs.flatMap(({ published }) =>
-    published.kind === 'PutTariff' || published.kind === 'PutOcpiTariff'
+  (await readTariffs(signal)).tariffs.flatMap(({ published, backend }) =>
+    !backend && (published.kind === 'PutTariff' || published.kind === 'PutOcpiTariff')
       ? [published.body.id] : []);
 
 /** Returns one location with its EVSEs, or without an ID all of them. */

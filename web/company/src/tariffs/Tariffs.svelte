@@ -9,8 +9,11 @@
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import Prices from '../../../shared/ui/Prices.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import type { Facts } from '../answers';
+  import ManagedNote from '../ocpi/ManagedNote.svelte';
+  import { t as managed } from '../ocpi/managed.texts';
   import { nameOf } from '../setup/api';
   import { readTariffs } from '../setup/published';
   import { may } from '../world';
@@ -25,9 +28,9 @@
   const own = resource(async (signal) => {
     const loadedFor = page;
     const { timeZones, tariffs } = await readTariffs(signal);
-    const rows = tariffs.map(({ published, evses, zone }) => {
+    const rows = tariffs.map(({ published, evses, zone, backend }) => {
       const tariff = published as Tariff;
-      return { id: tariff.body.id, tariff, evses, zone, parts: toParts(tariff, 'en') };
+      return { id: tariff.body.id, tariff, evses, zone, backend, parts: toParts(tariff, 'en') };
     });
     return { loadedFor, timeZones, rows };
   });
@@ -81,6 +84,10 @@
     {@const found = rows.find((row) => row.id === page)}
     {#if loadedFor !== page}
       <!-- The data of the previous page may be out of date. -->
+    {:else if found?.backend && found.tariff.kind === 'PutOcpiTariff'}
+      {@const ocpi = found.tariff.body.tariff}
+      <ManagedNote what="tariff" backend={found.backend} />
+      <div class="card"><Prices tariff={{ currency: ocpi.currency, ocpi }} /></div>
     {:else if page === 'new' || found}
       <TariffEditor
         company={facts.status.company}
@@ -105,6 +112,7 @@
         {#snippet cell(row, key)}
           {#if key === 'name'}
             <a href={link(['tariffs', row.id])}>{nameOf(row.id)}</a>
+            {#if row.backend}<div class="soft small">{$managed('from', { name: row.backend })}</div>{/if}
           {:else if key === 'energy'}
             {range(row, energyOf(row)) || '—'}
           {:else if key === 'fees'}

@@ -1,0 +1,87 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { go } from '../../../shared/router';
+  import Form from '../setup/Form.svelte';
+  import { control, facts, named } from '../world';
+  import { connectionLink, pathOf, type Connection } from './api';
+  import { t } from './forms.texts';
+  import { changesOf, listOf, settingsOf } from './model';
+  import SettingField from './SettingField.svelte';
+
+  const { connection, changed }: { connection: Connection; changed: () => void } = $props();
+
+  const before = untrack(() => connection);
+  const leftOut = listOf(settingsOf(before)['leave-out'] ?? '').filter((each) => each !== 'none');
+  const form = $state({
+    parties: before.parties.join(', '),
+    origins: before.origins.join(', '),
+    settings: structuredClone(before.settings),
+    leftOut,
+  });
+  const members = $derived([...new Set([...$facts?.network.members ?? [], ...leftOut])]
+    .filter((each) => each !== $facts?.network.self));
+
+  const ofRoaming = ['publish', 'keeps', 'promise-percent', 'trips'];
+  const isPromised = $derived(form.settings.some(({ value }) => value === 'promised'));
+  const roaming = $derived(ofRoaming.filter((name) => name !== 'promise-percent' || isPromised)
+    .flatMap((name) => form.settings.filter((each) => each.name === name)));
+  const transport = $derived(
+    form.settings.filter(({ name }) => !ofRoaming.includes(name) && name !== 'leave-out'));
+
+  async function save() {
+    await control.post(pathOf(before.name, 'settings'), {
+      parties: listOf(form.parties),
+      origins: listOf(form.origins),
+      settings: changesOf(settingsOf(before), {
+        ...settingsOf({ ...before, settings: form.settings }),
+        'leave-out': form.leftOut.join(',') || 'none',
+      }),
+    });
+    changed();
+    go(connectionLink(before.name));
+  }
+</script>
+
+<Form label={$t('save')} {save} back={connectionLink(before.name)}>
+  <div class="grid columns" style:--column="24rem">
+    <section class="card stack" aria-labelledby="roaming">
+      <div><h2 id="roaming">{$t('roaming')}</h2></div>
+      {#each roaming as setting (setting.name)}
+        <SettingField name={setting.name} bind:value={setting.value} />
+      {/each}
+      {#if members.length > 0}
+        <div role="group" aria-labelledby="leave-out">
+          <h3 id="leave-out">{$t('leaveOut')}</h3>
+          <p class="soft small">{$t('leaveOut.hint')}</p>
+          <div class="row">
+            {#each members as id (id)}
+              <label><input type="checkbox" value={id} bind:group={form.leftOut} /> {$named(id)}</label>
+            {/each}
+          </div>
+        </div>
+      {/if}
+    </section>
+    <section class="card stack" aria-labelledby="transport">
+      <div><h2 id="transport">{$t('transport')}</h2></div>
+      <label class="field">
+        <span>{$t('parties')}</span>
+        <input required spellcheck="false" bind:value={form.parties} />
+        <small>{$t('parties.hint', { example: before.parties[0] ?? '' })}</small>
+      </label>
+      <label class="field">
+        <span>{$t('origins')}</span>
+        <input spellcheck="false" bind:value={form.origins} />
+        <small>{$t('origins.hint')}</small>
+      </label>
+      {#each transport as setting (setting.name)}
+        <SettingField name={setting.name} bind:value={setting.value} />
+      {/each}
+    </section>
+  </div>
+</Form>
+
+<style>
+  .columns {
+    align-items: start;
+  }
+</style>

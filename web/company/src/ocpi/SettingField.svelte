@@ -1,0 +1,50 @@
+<script lang="ts">
+  // One setting of a connection. A setting of a newer node is a text field with the option's name.
+  import { visible } from '../../../shared/format';
+  import Choice from './Choice.svelte';
+  import { t } from './forms.texts';
+
+  let { name, value = $bindable() }: { name: string; value: string } = $props();
+
+  const flags = ['publish', 'trips', 'allow-http', 'send-nulls', 'http-errors'] as const;
+  const guarantees = ['none', 'locked', 'promised'] as const;
+  const flag = $derived(flags.find((each) => each === name));
+</script>
+
+{#if flag}
+  <Choice text={$t(`setting.${flag}`)} hint={$t(`setting.${flag}.hint`)}>
+    <input type="checkbox" bind:checked={() => value === 'true', (isOn) => (value = String(isOn))} />
+  </Choice>
+{:else if name === 'keeps'}
+  <div class="stack" role="group" aria-labelledby="keeps">
+    <h3 id="keeps">{$t('keeps')}</h3>
+    {#each guarantees as each (each)}
+      <Choice text={$t(`keeps.${each}`)} hint={$t(`keeps.${each}.hint`)}>
+        <input type="radio" name="keeps" value={each} bind:group={value} />
+      </Choice>
+    {/each}
+  </div>
+{:else if name === 'promise-percent'}
+  <label class="field">
+    <span>{$t('promisePercent')}</span>
+    <input required inputmode="numeric" pattern="100|[1-9][0-9]?" bind:value />
+    <small>{$t('promisePercent.hint')}</small>
+  </label>
+{:else if name === 'vat'}
+  <label class="field">
+    <span>{$t('vat')}</span>
+    <input
+      inputmode="decimal"
+      bind:value={
+        () => (value === 'unknown' ? '' : value),
+        (text) => (value = text.trim().replace(',', '.') || 'unknown')
+      }
+    />
+    <small>{$t('vat.hint')}</small>
+  </label>
+{:else}
+  <label class="field">
+    <span>--{visible(name)}</span>
+    <input required spellcheck="false" bind:value />
+  </label>
+{/if}

@@ -1,0 +1,56 @@
+// Reads and groups what the node reports about OCPI connections.
+import type { PutEvse } from '../answers';
+import type { Connection, Problem, TraceEntry } from './api';
+
+/** A connection's settings by name, as `tomada ocpi set` takes them. */
+export type Settings = Record<string, string>;
+
+export const settingsOf = ({ settings }: Connection): Settings =>
+  Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+
+/** Lists the settings that differ, so that saving does not undo somebody else's change. */
+export const changesOf = (before: Settings, after: Settings): Connection['settings'] =>
+  Object.entries(after).filter(([name, value]) => before[name] !== value)
+    .map(([name, value]) => ({ name, value }));
+
+/** Splits a typed list at commas and spaces. */
+export const listOf = (text: string): string[] => text.split(/[\s,]+/).filter(Boolean);
+
+export const isCpo = ({ roles }: Connection): boolean =>
+  roles.some((role) => role.startsWith('CPO '));
+
+/** OCPI counts only HTTP 2xx with a status 1xxx as success. */
+export const hasFailed = ({ httpStatus, ocpiStatus }: TraceEntry): boolean =>
+  Math.floor(httpStatus / 100) !== 2 || Math.floor(ocpiStatus / 1000) !== 1;
+
+/** Returns NAME for a station or driver with the ID `ocpi:NAME`, and null for any other. */
+export const connectionIn = (id: string | null): string | null =>
+  /^ocpi:(.+)$/.exec(id ?? '')?.[1] ?? null;
+
+/** Whether an EVSE has no station key. The ledger writes a missing key as zeros. */
+export const isAtBackend = ({ stationKey }: PutEvse): boolean => /^0+$/.test(stationKey);
+
+export interface ProblemGroup {
+  id: string;
+  connection: string;
+  kind: string;
+  /** For price differences, the backend's ID of the tariff; null if the CDRs name none. */
+  tariff: string | null;
+  aboutMoney: boolean;
+  problems: Problem[];
+}
+
+/** Groups problems by connection and kind, and price differences by tariff. Money comes first. */
+export function groupProblems(problems: readonly Problem[]): ProblemGroup[] {
+  const groups = new Map<string, ProblemGroup>();
+  for (const problem of problems) {
+    const { connection, kind, aboutMoney } = problem;
+    const tariff =
+      kind === 'cdr-difference' ? /^tariff (.+)$/.exec(problem.group)?.[1] ?? null : null;
+    const id = JSON.stringify([connection, kind, tariff, aboutMoney]);
+    const group = groups.get(id) ?? { id, connection, kind, tariff, aboutMoney, problems: [] };
+    group.problems.push(problem);
+    groups.set(id, group);
+  }
+  return [...groups.values()].sort((a, b) => Number(b.aboutMoney) - Number(a.aboutMoney));
+}
