@@ -39,6 +39,8 @@
     return { ...all, loadedFor };
   }, refreshMs);
 
+  const count = $derived(ocpi.data?.connections.reduce((sum, each) => sum + each.problems, 0) ?? 0);
+
   function show(handshake: Handshake) {
     issued = handshake.token === null ? null : handshake;
     go(connectionLink(handshake.connection.name));
@@ -62,7 +64,6 @@
 <Loaded from={ocpi}>
   {#snippet children(all)}
     {@const connection = all.connections.find((each) => each.name === name)}
-    {@const count = all.connections.reduce((sum, each) => sum + each.problems, 0)}
     {#if page === 'new'}
       <NewConnection ocpi={all} company={facts.status.company} added={show} changed={ocpi.refresh} />
     {:else if connection}

@@ -17,8 +17,10 @@
 
   let form = $state<{ listen: string; publicUrl: string } | null>(null);
 
-  const save = () => control.post(
-    '/ocpi/listener', { listen: form?.listen.trim() || undefined, publicUrl: form?.publicUrl });
+  function save() {
+    const listen = form?.listen.trim() ?? '';
+    return control.post('/ocpi/listener', { listen: listen || undefined, publicUrl: form?.publicUrl });
+  }
 
   function close() {
     form = null;

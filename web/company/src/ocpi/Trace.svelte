@@ -42,7 +42,7 @@
           <Badge
             text={row.httpStatus === 0
               ? $t('trace.noResponse')
-              : `${row.httpStatus} · ${row.ocpiStatus || '—'}`}
+              : `${row.httpStatus} · ${row.ocpiStatus === 0 ? '—' : row.ocpiStatus}`}
             tone={hasFailed(row) ? 'bad' : 'good'}
           />
           <span class="soft small">{integer(row.durationMs, $language)} ms</span>
