@@ -5,8 +5,8 @@ using Tomada.Node.Storage;
 namespace Tomada.Node.Ocpi;
 
 /// <summary>
-/// Starts the OCPI bridge when the node has a connection. Until then it opens no file and no port,
-/// and runs no timer. Thread-safe.
+/// Starts the OCPI bridge when the node has a connection, or must still prune the card IDs of a
+/// removed one. Until then it opens no file and no port, and runs no timer. Thread-safe.
 /// </summary>
 internal sealed class OcpiService : IAsyncDisposable
 {
@@ -18,7 +18,7 @@ internal sealed class OcpiService : IAsyncDisposable
     public OcpiService(OcpiParts parts)
     {
         Parts = parts;
-        if (parts.IsAlwaysOn || ReadConnections(parts.DataDirectory).Count > 0)
+        if (parts.IsAlwaysOn || HasWork(parts.DataDirectory))
         {
             Open();
         }
@@ -103,5 +103,17 @@ internal sealed class OcpiService : IAsyncDisposable
         }
 
         return Bridge?.DisposeAsync() ?? ValueTask.CompletedTask;
+    }
+
+    private static bool HasWork(string dataDirectory)
+    {
+        if (!File.Exists(Path.Combine(dataDirectory, OcpiDatabase.FileName)))
+        {
+            return false;
+        }
+
+        using OcpiDatabase database = new(dataDirectory, OcpiModules.Tables);
+        return OcpiPartners.Read(database).Count > 0
+            || database.Read(Cpo.ChargingModule.HasCardIds);
     }
 }

@@ -28,6 +28,35 @@ public class BookingTests
     }
 
     [Fact]
+    public async Task Only_the_newest_rejected_bookings_are_kept()
+    {
+        await using BookingNode node = await StartAsync();
+        await node.BookAsync(Request("kept", 1, 60, 90));
+        Task<JsonNode> reply = node.PostAsync(Request("oldest", 2, 60, 90));
+        await node.AnswerAsync(RefusalReason.Occupied);
+        await reply;
+        ReservationRow rejected = Find("oldest")! with { Number = 0 };
+        await node.Context.Database.WriteAsync(db =>
+        {
+            for (int i = 0; i < BookingLimits.RejectedMax; i++)
+            {
+                ReservationRows.Put(
+                    db, rejected with { Value = rejected.Value with { Id = $"r{i}" } },
+                    Noon.AddDays(1));
+            }
+        });
+
+        await node.BookAsync(Request("new", 2, 60, 90));
+
+        Assert.Null(Find("oldest"));
+        Assert.NotNull(Find("r0"));
+        Assert.NotNull(Find("kept"));
+
+        ReservationRow? Find(string id) => node.Context.Database.Read(db => ReservationRows.Find(
+            db, node.Partner.Name, Node.Ocpi.Bookings.ReservationKind.Booking, id));
+    }
+
+    [Fact]
     public async Task A_slow_decision_is_pending_and_fails_when_the_CPO_never_responds()
     {
         await using BookingNode node = await StartAsync();

@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Storage;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -18,7 +19,26 @@ public class BackendPayerTests
         await TapToStopAsync(world);
         await NameAnotherCardAsync(world);
         await PullCreditOfUnknownCardAsync(world);
+        await UseUnpricedConnectorAsync(world);
         await LoseTariffAsync(world);
+    }
+
+    [Fact]
+    public async Task Card_IDs_are_pruned_after_the_last_connection_is_removed()
+    {
+        await using ChargingWorld world = await ChargingWorld.StartAsync();
+        await world.ChargeOfflineAsync(3);
+        await world.WaitForAsync(3_000);
+        await world.A.Control.RemoveOcpiAsync(OcpiWorld.Connection, true, OcpiWorld.Stop);
+        await OcpiWorld.UntilAsync(() => world.A.Context.Partners.All.IsEmpty);
+        Assert.True(world.A.Context.Database.Read(ChargingModule.HasCardIds));
+
+        await world.A.Context.Database.WriteAsync(db =>
+            db.Execute("UPDATE cpo_charges SET changed_at = 0")
+            + db.Execute("UPDATE cpo_objects SET changed_at = 0"));
+        await world.A.RestartAsync();
+
+        await OcpiWorld.UntilAsync(() => !world.A.Context.Database.Read(ChargingModule.HasCardIds));
     }
 
     /// <summary>The voucher of the tap begins too late to pay for the offline session.</summary>
@@ -71,6 +91,31 @@ public class BackendPayerTests
 
         await world.WaitForAsync(5_000, CpoState.WrittenOff);
         world.Backend.Quirks = Quirks.None;
+    }
+
+    private static async Task UseUnpricedConnectorAsync(ChargingWorld world)
+    {
+        JsonObject tariff = world.Cpo.Tariffs.Find("STANDARD")!.DeepClone().AsObject();
+        tariff["id"] = "BY-CURRENT";
+        tariff["elements"]![0]!["restrictions"] = new JsonObject { ["min_current"] = 16 };
+        (await world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
+        JsonObject location = world.Cpo.Locations.Find("LOC1")!.DeepClone().AsObject();
+        JsonArray connectors = location["evses"]![0]!["connectors"]!.AsArray();
+        JsonNode second = connectors[0]!.DeepClone();
+        (second["id"], second["tariff_ids"]) = ("2", new JsonArray("BY-CURRENT"));
+        connectors.Add(second);
+        (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
+
+        JsonObject cdr = await world.ChargeOfflineAsync(6, sendCdr: false);
+        cdr["cdr_location"]!["connector_id"] = "2";
+        (await world.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+
+        Assert.StartsWith(
+            "connector 2 had no tariff", (await world.WaitForAsync(6_000, CpoState.Held)).Review,
+            StringComparison.Ordinal);
+        await world.ChargeOfflineAsync(7);
+        await world.WaitForAsync(7_000);
+        Assert.DoesNotContain(world.Cdrs, each => each.EnergyWh == 6_000);
     }
 
     private static async Task LoseTariffAsync(ChargingWorld world)

@@ -1,8 +1,10 @@
 using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Emsp.EmspNode;
 
 namespace Tomada.Ocpi.Tests.Emsp;
@@ -39,6 +41,15 @@ public sealed class CommandTests
     public async Task Each_failure_has_its_OCPI_result()
     {
         await using EmspNode node = await StartAsync();
+
+        // Without evse_uid, the node reads the location's EVSEs from the feed.
+        Assert.Equal(2003, (await SendAsync(node, Start, ("evse_uid", null))).StatusCode);
+        await node.Context.Database.WriteAsync(db =>
+        {
+            LocationId site = node.Ledger.State.Evses[EmspNode.Evse].Published.Location;
+            long number = FeedRows.Put(db, new LocationRow(0, site, false, 0, 1, 1, "{}"));
+            FeedRows.Put(db, new EvseRow(number, EmspNode.Evse, "AVAILABLE", 0, 0, 1, "{}"));
+        });
         node.Order = new(ReplyCode.Occupied, "another car is charging", null, null);
         Assert.Equal("ACCEPTED EVSE_OCCUPIED", await RunAsync(node, Start, ("evse_uid", null)));
         node.Order = null;

@@ -144,6 +144,8 @@ public sealed class TokenTests
     [InlineData("ALLOWED", "NO_CREDIT", 200, 1000, null)]
     [InlineData("ALLOWED", "BLOCKED", 403, 2000, null)]
     [InlineData("ALLOWED", null, 404, 2004, null)]
+    [InlineData("ALLOWED", null, 404, 0, "WHITELIST")]
+    [InlineData("NEVER", null, 404, 0, null)]
     [InlineData("ALLOWED_OFFLINE", null, 500, 3000, "WHITELIST")]
     [InlineData("NEVER", null, 503, 3000, null)]
     public async Task The_whitelist_and_the_backend_decide_a_tap(
@@ -160,7 +162,9 @@ public sealed class TokenTests
             : null;
         Assert.Equal(
             (method, method == "AUTH_REQUEST" ? "R" : null), (use?.Method, use?.Reference));
-        Assert.Equal(whitelist == "ALWAYS" ? 0 : 1, node.Requests.Count);
+
+        // After HTTP 404 without an OCPI status, the node tries the other form of the URL.
+        Assert.Equal(whitelist == "ALWAYS" ? 0 : status == 0 ? 2 : 1, node.Requests.Count);
     }
 
     [Fact]

@@ -71,6 +71,39 @@ public class BackendReservationTests
         Assert.Empty(world.Backend.Violations);
     }
 
+    [Fact]
+    public async Task A_driver_who_charges_where_the_leg_cannot_move_pays_no_no_show_fee()
+    {
+        await using ReservingWorld world =
+            await ReservingWorld.StartAsync("promised", new BackendOptions());
+        JsonObject location = world.Cpo.Locations.Find("LOC1")!.DeepClone().AsObject();
+        location["evses"]![1]!["connectors"]![0]!["max_electric_power"] = 7_000;
+        (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
+        await OcpiWorld.UntilAsync(() => world.World.A.State.Evses[ReservingWorld.IdOf("LOC1-2")]
+            .Published.Connectors[0].MaxPowerW == 7_000);
+        SimulatedBackend app = await world.World.ConnectAsync(world.World.B, BackendRoles.Emsp);
+        string driver = app.Emsp.CardUid(1);
+        await world.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == driver);
+        await app.Emsp.WaitForEvseAsync((_, evse) => evse.Text("uid") == "BRAAA-loc1-1");
+        SimulatedCommand reserved = await app.Emsp.ReserveNowAsync(
+            driver, "BRAAA-loc1", "BRAAA-loc1-1", TimeProvider.System.GetUtcNow().AddMinutes(20),
+            "1");
+        Assert.Equal("ACCEPTED", await reserved.ResultAsync());
+        LegId leg = new(world.World.B.State.Trips.Keys.Single(), 1);
+
+        SimulatedSession session = (await world.Cpo.TapAsync(driver, "LOC1", "LOC1-2")).Session!;
+        await session.ChargeAsync(0.1m);
+        await session.StopAsync();
+        Assert.Equal(0.20m, (await app.Emsp.Cdrs.WaitForAsync(_ => true)).TotalCost());
+
+        // The driver can still use the reserved EVSE until the leg ends.
+        Assert.Equal(LegState.Confirmed, world.LegOf(leg).State);
+        await world.World.B.SubmitAsync(new CancelTrip(leg.Trip));
+        await OcpiWorld.UntilAsync(() => world.LegOf(leg).State != LegState.Confirmed);
+        Assert.Equal(LegState.Charging, world.LegOf(leg).State);
+        Assert.Null(world.FindBreak(leg));
+    }
+
     private static async Task CancelAfterRestartAsync(ReservingWorld world)
     {
         await world.ReserveAsync("LOC2-2", inHours: 3);

@@ -57,6 +57,16 @@ public class LegWatchTests
         Assert.Equal(
             denied, new LegWatch(At(10), null).See(s_trip, s_leg, null, false, At(back)).Denied);
 
+    /// <summary>At this factor, a check comes every 15 minutes, and 2 seconds are 2 hours.
+    /// </summary>
+    [Theory]
+    [InlineData(25, null)]
+    [InlineData(70, null)]
+    [InlineData(130, Offline)]
+    public void The_pause_between_two_checks_on_a_fast_clock_is_no_outage(
+        int next, BreakReason? denied) => Assert.Equal(
+        denied, new LegWatch(At(10), null).See(s_trip, s_leg, null, false, At(next), 3_600).Denied);
+
     [Fact]
     public void A_driver_who_came_to_a_taken_evse_is_excused_at_once()
     {

@@ -14,6 +14,12 @@ public static class BookingLimits
     /// <summary>Requests that a booking lists. Beyond that, the oldest change is dropped.</summary>
     public const int RequestsListedMax = 16;
 
+    /// <summary>
+    /// Bookings of one connection that are kept although they were never reserved. Beyond that, a
+    /// new request deletes the oldest.
+    /// </summary>
+    public const int RejectedMax = 10_000;
+
     /// <summary>Bookings or booking locations that one database write handles.</summary>
     public const int BatchMax = 256;
 

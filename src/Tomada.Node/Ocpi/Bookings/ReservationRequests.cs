@@ -87,6 +87,7 @@ internal sealed class ReservationRequests(
         params ImmutableArray<WantedStop> wanted)
     {
         (ProposeTrip proposal, ImmutableArray<ReservedStop> stops) = Price(state, wanted, null);
+        ReservationRows.TrimRejected(db, wanted[0].Use.Connection);
         ImmutableArray<long> numbers =
         [
             .. wanted.Zip(stops, (each, stop) =>

@@ -41,6 +41,11 @@ internal static class ReservationRows
         CREATE INDEX reservation_legs_leg ON reservation_legs (leg);
         CREATE INDEX reservation_legs_reservation ON reservation_legs (reservation);
         """,
+        """
+        -- A rejected reservation has ended without ever having a leg.
+        ALTER TABLE reservations ADD COLUMN is_rejected INTEGER NOT NULL DEFAULT 0;
+        CREATE INDEX reservations_rejected ON reservations (connection, number) WHERE is_rejected;
+        """,
     ]);
 
     public static ReservationRow? Find(SqliteConnection db, long number) =>
@@ -94,19 +99,21 @@ internal static class ReservationRows
     public static long Put(SqliteConnection db, ReservationRow row, DateTimeOffset keepUntil)
     {
         Reservation value = row.Value;
+        bool isOpen = value.IsOpen || value.Change is not null;
         long number = db.Select(
             """
             INSERT INTO reservations
-            VALUES (nullif(?1, 0), ?2, ?3, ?4, nullif(?5, ''), ?6, ?7, nullif(?8, -1), ?9, ?10)
+            VALUES (nullif(?1, 0), ?2, ?3, ?4, nullif(?5, ''), ?6, ?7, nullif(?8, -1), ?9, ?10, ?11)
             ON CONFLICT (number) DO UPDATE
-            SET updated = ?6, is_open = ?7, due = nullif(?8, -1), keep_until = ?9, data = ?10
+            SET updated = ?6, is_open = ?7, due = nullif(?8, -1), keep_until = ?9, data = ?10,
+                is_rejected = ?11
             RETURNING number
             """,
             read => read.GetInt64(0),
             row.Number, row.Connection, (int)value.Kind, value.Id, value.TripId ?? "",
-            row.Updated.ToUnixTimeSeconds() * 1_000, value.IsOpen || value.Change is not null,
+            row.Updated.ToUnixTimeSeconds() * 1_000, isOpen,
             value.DueAt?.UnixMs ?? -1, keepUntil.ToUnixTimeMilliseconds(),
-            Reservation.Codec.Encode(value))[0];
+            Reservation.Codec.Encode(value), !isOpen && value.Stop.Leg is null)[0];
         PutStop(db, number, value.Stop);
         if (value is { Change: { } change, IsExtending: false })
         {
@@ -123,6 +130,12 @@ internal static class ReservationRows
     public static List<long> ListExpired(SqliteConnection db, Timestamp wallNow) => db.Select(
         "SELECT number FROM reservations WHERE keep_until < ?1 AND NOT is_open LIMIT ?2",
         row => row.GetInt64(0), wallNow.UnixMs, BookingLimits.BatchMax);
+
+    /// <summary>Deletes a connection's oldest rejected reservations beyond the limit.</summary>
+    public static void TrimRejected(SqliteConnection db, string connection) => Delete(db, db.Select(
+        "SELECT number FROM reservations WHERE connection = ?1 AND is_rejected "
+        + "ORDER BY number DESC LIMIT ?2 OFFSET ?3",
+        row => row.GetInt64(0), connection, BookingLimits.BatchMax, BookingLimits.RejectedMax));
 
     public static List<long> ListOf(SqliteConnection db, string connection) => db.Select(
         "SELECT number FROM reservations WHERE connection = ?1", row => row.GetInt64(0),

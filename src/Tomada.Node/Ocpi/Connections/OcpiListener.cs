@@ -83,6 +83,12 @@ internal sealed class OcpiListener : IAsyncDisposable
     /// <summary>Keeps trying to listen on the stored address until that succeeds.</summary>
     public async Task RunAsync(CancellationToken ct)
     {
+        // Adding a connection starts the listener, so a bridge that only prunes opens no port.
+        if (_partners.All.IsEmpty)
+        {
+            return;
+        }
+
         for (int failures = 1; Listen is not null && await StartAsync(null, null, ct) is { } why;
             failures++)
         {

@@ -1,3 +1,5 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
@@ -43,6 +45,14 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public BackendStations Stations { get; }
 
+    /// <summary>Returns whether records with card IDs remain, which a later round removes.
+    /// </summary>
+    public static bool HasCardIds(SqliteConnection db) => db.Number(
+        """
+        SELECT EXISTS (SELECT 1 FROM cpo_tokens) OR EXISTS (SELECT 1 FROM cpo_tickets)
+            OR EXISTS (SELECT 1 FROM cpo_charges) OR EXISTS (SELECT 1 FROM cpo_objects)
+        """) == 1;
+
     /// <summary>
     /// Returns whether a session is about to use a leg: it is running, even without energy, or it
     /// has ended with energy.
@@ -51,6 +61,24 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         && (_context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
             ? seen.Backend?.Claim is not null && (!charge.IsEnded || seen.Total.EnergyWh > 0)
             : !charge.IsEnded);
+
+    /// <summary>
+    /// Creates the transaction that marks a leg as used, if its driver charged at an EVSE to which
+    /// it could not move. Returns null if there was no such session.
+    /// </summary>
+    public UseLeg? FindUseElsewhere(LegId id, Leg leg)
+    {
+        if (_charges.FindByPayer(id.ToString()) is not { LegKey: { } key } charge
+            || charge.Evse == leg.Request.Evse
+            || _context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}"))
+                is not { Backend.Claim: null, Total.EnergyWh: > 0 } session)
+        {
+            return null;
+        }
+
+        Timestamp earliest = LegReports.StartWindow(_context.Ledger.State().Rules, leg).From;
+        return new UseLeg(id, key.Secret, new[] { session.Report.StartedAt, earliest }.Max());
+    }
 
     /// <summary>Returns whether a leg's driver has presented a card or used the app.</summary>
     public bool HasTried(LegId leg) => _tickets.HasKey(leg);
@@ -87,7 +115,8 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
     {
         await _sender.ForgetAsync(partner);
-        bool isLast = !_context.Partners.All.Any(each => each != partner && each.IsCpo);
+        bool isLast = !_context.Partners.All.Any(each =>
+            each != partner && each.IsCpo && each.Connection.State != ConnectionState.Removing);
         await _context.Database.WriteAsync(db =>
         {
             db.Execute(
@@ -122,6 +151,11 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
             Prune("cpo_tickets", "");
             Prune("cpo_charges", "");
             Prune("cpo_objects", "AND is_applied = 1");
+            if (_context.Partners.All.IsEmpty)
+            {
+                // A comparison that ran during the last removal may have stored cards again.
+                db.Execute("DELETE FROM cpo_tokens");
+            }
 
             void Prune(string table, string also) => db.Execute(
                 $"DELETE FROM {table} WHERE rowid IN "

@@ -117,10 +117,11 @@ internal sealed class SessionCommands(OcpiContext context, FeedDirectory directo
             return [];
         }
 
-        // The ledger has no index by location, but a command without an EVSE is rare.
+        // The ledger has no index by location, but the feed has.
         LedgerState state = context.Ledger.State();
         IEnumerable<Evse> evses = uid is null
-            ? state.Evses.Values.Where(each => !each.IsWithdrawn)
+            ? directory.ListEvses(location).Select(each => state.Evses.GetValueOrDefault(each))
+                .OfType<Evse>().Where(each => !each.IsWithdrawn)
             : directory.FindEvse(uid) is { } id && state.Evses.TryGetValue(id, out Evse? evse)
                 ? [evse]
                 : [];

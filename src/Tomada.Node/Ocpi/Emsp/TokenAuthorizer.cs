@@ -59,7 +59,8 @@ internal sealed class TokenAuthorizer(OcpiContext context)
         string? allowed = OcpiJson.TextOf(response.Object, "allowed")?.ToUpperInvariant();
         if (allowed is null || (allowed == "ALLOWED" && !response.IsSuccess))
         {
-            return response.HttpStatus == 403 || response.IsNotFound
+            // HTTP 404 without an OCPI status comes from a reverse proxy or a missing endpoint.
+            return response.HttpStatus == 403 || response is { IsNotFound: true, StatusCode: not 0 }
                 ? new BackendVerdict(listed, "the card's provider does not accept it")
                 : null;
         }

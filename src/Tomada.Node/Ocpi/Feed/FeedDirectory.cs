@@ -35,6 +35,12 @@ internal sealed class FeedDirectory(OcpiContext context)
         return found is { } evse && context.Ledger.State().Evses.ContainsKey(evse) ? found : null;
     }
 
+    /// <summary>Lists the EVSEs that the feed has at a location, also removed ones.</summary>
+    public List<EvseId> ListEvses(LocationId location) => context.Database.Read(db =>
+        FeedRows.FindLocation(db, OutgoingIds.Of(location)) is { } row
+            ? FeedRows.EvsesAt(db, row.Number).ConvertAll(each => each.Id)
+            : []);
+
     /// <summary>
     /// Returns whether a backend gets a location. It does not get those of members that it leaves
     /// out, or those that came from one of the company's backends.

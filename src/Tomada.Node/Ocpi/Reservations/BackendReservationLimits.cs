@@ -20,6 +20,10 @@ internal static class BackendReservationLimits
     /// <summary>The shortest time between two such checks on a fast ledger clock.</summary>
     public static TimeSpan CheckEveryMin { get; } = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>The shortest pause between two such checks that can count as an outage of the
+    /// node, in wall time. It matters only on a fast ledger clock.</summary>
+    public static TimeSpan OutageMin { get; } = TimeSpan.FromSeconds(2);
+
     /// <summary>The longest time between two checks of any reservation.</summary>
     public static TimeSpan CheckEveryMax { get; } = TimeSpan.FromMinutes(10);
 

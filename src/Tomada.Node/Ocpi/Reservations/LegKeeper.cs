@@ -161,8 +161,9 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     {
         _stored ??= _context.Database.Read(db => KeptLegRows.FindWatch(db, id));
         BreakReason? trouble = FindTrouble(state, leg, now);
-        LegWatch watch = (_watch ?? _stored)
-            .See(trip, leg, trouble, trouble is not null && parts.Charging.HasTried(id), now);
+        LegWatch watch = (_watch ?? _stored).See(
+            trip, leg, trouble, trouble is not null && parts.Charging.HasTried(id), now,
+            state.Clock.Factor);
         _watch = watch;
         if (watch.DiffersFrom(_stored, leg))
         {
@@ -291,9 +292,18 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     {
         Timestamp now = Now;
         Timestamp until = leg.Request.Window.Until;
+        bool hasFee = NoShowRules.CostOf(state, trip, leg, null).Amount > 0;
         bool isOwed = _watch!.Denied is not null && leg.Faulted != true
-            && (NoShowRules.CostOf(state, trip, leg, null).Amount > 0
-                || parts.Charging.HasTried(id));
+            && (hasFee || parts.Charging.HasTried(id));
+
+        // The driver came and charged at another EVSE, so the leg must not end as a no-show.
+        if (hasFee && !isOwed && parts.Charging.FindUseElsewhere(id, leg) is { } use
+            && LegReports.Check(state, use, now) is null)
+        {
+            await SubmitAsync(use, ct);
+            return CheckEvery;
+        }
+
         if (!isOwed && now >= until)
         {
             return ToWall(null);

@@ -26,8 +26,14 @@ internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
     /// <param name="trouble">Why the EVSE cannot be used now; null if it can.</param>
     /// <param name="hasTried">Whether the driver has presented a card or used the app.</param>
     /// <param name="now">The ledger time.</param>
-    public LegWatch See(Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now) =>
-        new(trouble is null ? now : UsableAt, Denied ?? Deny(trip, leg, trouble, hasTried, now))
+    /// <param name="clockFactor">How much faster the ledger's clock runs than the wall clock.
+    /// </param>
+    public LegWatch See(
+        Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now,
+        long clockFactor = 1) =>
+        new(
+            trouble is null ? now : UsableAt,
+            Denied ?? Deny(trip, leg, trouble, hasTried, now, clockFactor))
         {
             Trouble = trouble,
             Since = trouble == Trouble && Evse == leg.Request.Evse ? Since : now,
@@ -72,7 +78,7 @@ internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
     }.Min();
 
     private BreakReason? Deny(
-        Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now)
+        Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now, long clockFactor)
     {
         Timestamp end = now < EndOf(leg) ? now : EndOf(leg);
         if (UsableAt >= end)
@@ -81,7 +87,12 @@ internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
         }
 
         TimeWindow window = leg.Request.Window;
-        if (end.Since(new[] { UsableAt, window.From, trip.ProposedAt }.Max()) >= WaitOf(leg))
+        Timestamp from = new[] { UsableAt, window.From, trip.ProposedAt }.Max();
+
+        // On a fast clock, the usual pause between two checks can exceed the driver's wait.
+        bool isOutage = Trouble is not null
+            || now.Since(from) >= BackendReservationLimits.OutageMin * clockFactor;
+        if (isOutage && end.Since(from) >= WaitOf(leg))
         {
             return Trouble ?? BreakReason.StationUnreachable;
         }

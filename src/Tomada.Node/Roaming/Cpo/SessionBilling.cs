@@ -155,6 +155,16 @@ internal sealed class SessionBilling(
             : session.Review,
     };
 
+    /// <summary>
+    /// Returns whether a backend's session is at a connector that its authorization or the ledger
+    /// lacks. A connector whose tariff cannot be priced is not published, but it still works.
+    /// </summary>
+    private static bool HasTariffOfOtherConnector(LedgerState state, CpoSession session) =>
+        session is { Backend: not null, Report.Connector: { } used, Offer: { } offer }
+        && offer.Connector != used
+        && (session.Grant?.Offers ?? Offer.At(state, offer.Evse))
+            .All(each => each.Evse != offer.Evse || each.Connector != used);
+
     private string? WhyHeld(CpoSession session)
     {
         long energyWh = session.Last.EnergyWh;
@@ -177,6 +187,12 @@ internal sealed class SessionBilling(
         }
 
         LedgerState state = parts.Ledger.State();
+        if (HasTariffOfOtherConnector(state, session))
+        {
+            return $"connector {session.Report.Connector} had no tariff for this session, so its "
+                + "price comes from another connector";
+        }
+
         if (session.Last.At > parts.Ledger.Now().Plus(CpoLimits.ClockAheadMax * state.Clock.Factor))
         {
             return $"its end {session.Last.At} is in the future";
