@@ -6,7 +6,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Ocpi.Protocol.Versions;
 
 namespace Tomada.Node.Ocpi.Connections;
 
