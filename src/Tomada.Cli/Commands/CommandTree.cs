@@ -14,7 +14,6 @@ internal static class CommandTree
     public static RootCommand Create() => HelpText.AddTo(VersionLines.AddTo(new(
         """
         Tomada is an EV roaming network in which competing charging companies share one ledger.
-
         Exit codes: 0 success, 1 a check failed or a transaction was rejected, 2 wrong usage,
         3 bad configuration or file, 4 node unreachable, 5 disk full or failing, 130 interrupted.
 

@@ -1,6 +1,5 @@
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Connections;
-using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi;
 

@@ -193,16 +193,16 @@ public sealed class DeliveryTests : IAsyncDisposable
     {
         await _rig.StartAsync();
         OcpiProblems problems = _rig.Context.Problems;
-        int committed = 0;
+        int synced = 0;
         OcpiDatabase database = _rig.Context.Database;
         Task[] writes = [.. Enumerable.Range(0, 100).Select(at => database.WriteAsync(db =>
         {
             problems.Raise(db, new("main", "test", $"{at}", "Text.") { IsAboutMoney = at == 0 });
-            database.AfterCommit(() => committed++);
+            database.AfterSync(() => synced++);
             ArgumentOutOfRangeException.ThrowIfEqual(at, 50);
         }))];
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Task.WhenAll(writes));
-        Assert.Equal((99, 99L), (committed, problems.Count("main")));
+        Assert.Equal((99, 99L), (synced, problems.Count("main")));
 
         await problems.TrimAsync(perKindMax: 2);
         Assert.Equal(["0", "98", "99"], problems.List().Select(each => each.Key));

@@ -67,21 +67,26 @@ public sealed class GatewayRoamingTests
         Assert.Equal("ACCEPTED", await unlock.ResultAsync());
         await charger.TakeAsync("UnlockConnector");
 
-        // A block at the backend stops the card's session.
+        await BlockWhileChargingAsync(emsp, charger, card);
+        await backend.WaitAsync(() => emsp.Cdrs.Count == 3);
+        Assert.Equal([0.05m, 0.08m, 0.09m], emsp.Cdrs.All().Select(Gross).Order());
+        Assert.Equal([5, 8, 9], world.A.State.Cdrs.Values.Select(x => x.Total.Amount).Order());
+        Assert.Empty(backend.Violations);
+        Assert.Empty(world.A.Context.Problems.List());
+    }
+
+    /// <summary>A block at the backend stops the card's session.</summary>
+    private static async Task BlockWhileChargingAsync(
+        SimulatedEmsp emsp, OcppCharger charger, string card)
+    {
         Assert.Equal("Accepted", await charger.AuthorizeAsync(card));
-        transaction = await charger.StartAsync(card);
+        int transaction = await charger.StartAsync(card);
         await emsp.Sessions.WaitForAsync(each => each.Text("status") == "ACTIVE"
             && each["cdr_token"].Text("uid") == card);
         await emsp.BlockCardAsync(card);
         await charger.TakeAsync("RemoteStopTransaction");
         await charger.StopAsync(transaction, 23);
         Assert.NotEqual("Accepted", await charger.AuthorizeAsync(card));
-
-        await backend.WaitAsync(() => emsp.Cdrs.Count == 3);
-        Assert.Equal([0.05m, 0.08m, 0.09m], emsp.Cdrs.All().Select(Gross).Order());
-        Assert.Equal([5, 8, 9], world.A.State.Cdrs.Values.Select(x => x.Total.Amount).Order());
-        Assert.Empty(backend.Violations);
-        Assert.Empty(world.A.Context.Problems.List());
     }
 
     private static decimal Gross(JsonObject cdr) => (decimal)cdr["total_cost"]!["incl_vat"]!;

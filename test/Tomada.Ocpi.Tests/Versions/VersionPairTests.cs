@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
-using Tomada.Ledger;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -14,13 +13,15 @@ public class VersionPairTests
     private const string V221 = "2.2.1";
     private const string V230 = "2.3.0";
 
+    private static readonly bool[] s_hubModes = [false, true];
+
     public static TheoryData<string, string, bool> Pairs =>
         Environment.GetEnvironmentVariable("TOMADA_LONG") is null
             ? new() { { V211, V230, false }, { V221, V211, false }, { V230, V221, true } }
             : new(
                 from cpo in new[] { V211, V221, V230 }
                 from emsp in new[] { V211, V221, V230 }
-                from isHub in new[] { false, true }
+                from isHub in s_hubModes
                 where !isHub || (cpo != V211 && emsp != V211)
                 select (cpo, emsp, isHub));
 

@@ -82,12 +82,12 @@ internal sealed class DriverHandler
                 _extender.Watch(block.After, started.Session.Leg);
             }
 
-            if (_emsp.Backends.Ask is not null && LegOf(effect) is { } leg)
+            if (_emsp.Backends.Ask is not null && BilledEffects.LegOf(effect) is { } leg)
             {
                 legs.Add(leg);
             }
 
-            if (SessionOf(effect) is not { } id
+            if (BilledEffects.SessionOf(effect) is not { } id
                 || block.After.Cdrs.GetValueOrDefault(id) is not { } cdr || cdr.Home != Self)
             {
                 continue;
@@ -139,24 +139,6 @@ internal sealed class DriverHandler
             Stop);
         _parts.Loop.Spawn(() => _emsp.Backends.NoteAllAsync(Stop), Stop);
     }
-
-    /// <summary>Returns the leg that ended, or whose no-show fee changed.</summary>
-    private static LegId? LegOf(Effect effect) => effect switch
-    {
-        LegEnded ended => ended.Leg,
-        DisputeEnded { Session.Session: null } dispute => dispute.Session.Leg,
-        _ => null,
-    };
-
-    private static SessionId? SessionOf(Effect effect) => effect switch
-    {
-        CdrIssued issued => issued.Cdr.Session,
-        CdrAccepted accepted => accepted.Session,
-        ChargeRevoked revoked => revoked.Session,
-        DisputeWaits dispute => dispute.Session.Session,
-        DisputeEnded dispute => dispute.Session.Session,
-        _ => null,
-    };
 
     private static Reply Rejected(MessageId id, OrderResult result)
     {

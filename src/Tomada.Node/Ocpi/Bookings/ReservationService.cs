@@ -37,7 +37,7 @@ internal sealed class ReservationService(OcpiContext context)
 
     /// <summary>Submits the proposal of stored reservations once the write is on disk.</summary>
     public void Submit(Body body, params ImmutableArray<long> numbers) =>
-        Database.AfterCommit(() => _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)));
+        Database.AfterSync(() => _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)));
 
     /// <summary>Waits until a reservation meets a condition, or until a wall time.</summary>
     public async Task<ReservationRow?> WaitAsync(
@@ -173,7 +173,7 @@ internal sealed class ReservationService(OcpiContext context)
         if (isVisible)
         {
             Changed?.Invoke(db, before.Value, row);
-            Database.AfterCommit(() => Wake(row.Number));
+            Database.AfterSync(() => Wake(row.Number));
         }
 
         return row.Number;

@@ -26,7 +26,7 @@ internal sealed class OcpiDatabase : IDisposable
     private readonly Lock _writing = new();
     private readonly ConcurrentQueue<PendingWrite> _queue = [];
     private readonly ConcurrentBag<SqliteConnection> _readers = [];
-    private readonly List<Action> _afterCommit = [];
+    private readonly List<Action> _afterSync = [];
     private readonly string _path;
     private readonly SqliteConnection _writer;
     private int _isDraining;
@@ -86,7 +86,7 @@ internal sealed class OcpiDatabase : IDisposable
     {
         T result = default!;
         PendingWrite write = new(db => result = work(db));
-        Commit([write]);
+        WriteBatch([write]);
         write.Done.Task.GetAwaiter().GetResult();
         return result;
     }
@@ -95,10 +95,10 @@ internal sealed class OcpiDatabase : IDisposable
     /// Call it inside a write. The action runs once that write is on disk, in the order of the
     /// writes, and never after a rollback. It must be quick, and must not write.
     /// </summary>
-    public void AfterCommit(Action action)
+    public void AfterSync(Action action)
     {
-        Invariant.Require(_writing.IsHeldByCurrentThread, "AfterCommit is called inside a write");
-        _afterCommit.Add(action);
+        Invariant.Require(_writing.IsHeldByCurrentThread, "AfterSync is called inside a write");
+        _afterSync.Add(action);
     }
 
     /// <summary>Runs queries on one snapshot. It never waits for a write.</summary>
@@ -185,13 +185,13 @@ internal sealed class OcpiDatabase : IDisposable
                 batch.Add(write);
             }
 
-            Commit(batch);
+            WriteBatch(batch);
             Interlocked.Exchange(ref _isDraining, 0);
         }
         while (!_queue.IsEmpty && Interlocked.Exchange(ref _isDraining, 1) == 0);
     }
 
-    private void Commit(List<PendingWrite> batch)
+    private void WriteBatch(List<PendingWrite> batch)
     {
         Invariant.Require(!_writing.IsHeldByCurrentThread, "writes to ocpi.db are not nested");
         lock (_writing)
@@ -216,12 +216,12 @@ internal sealed class OcpiDatabase : IDisposable
     /// <summary>A write that throws is rolled back alone.</summary>
     private void Run(PendingWrite write)
     {
-        _afterCommit.Clear();
+        _afterSync.Clear();
         _writer.Execute("SAVEPOINT work");
         try
         {
             write.Work(_writer);
-            write.AfterCommit = [.. _afterCommit];
+            write.AfterSync = [.. _afterSync];
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
@@ -236,7 +236,7 @@ internal sealed class OcpiDatabase : IDisposable
     {
         try
         {
-            Array.ForEach(write.Failure is null ? write.AfterCommit : [], action => action());
+            Array.ForEach(write.Failure is null ? write.AfterSync : [], action => action());
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
@@ -275,7 +275,7 @@ internal sealed class OcpiDatabase : IDisposable
         public TaskCompletionSource Done { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Action[] AfterCommit { get; set; } = [];
+        public Action[] AfterSync { get; set; } = [];
 
         public Exception? Failure { get; set; }
     }

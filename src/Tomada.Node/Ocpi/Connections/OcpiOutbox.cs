@@ -84,7 +84,7 @@ internal sealed class OcpiOutbox
             SET serial = serial + 1, priority = min(priority, ?4), due = min(due, ?5)
             """,
             connection, kind, key, (int)priority, Now);
-        _database.AfterCommit(WakeupOf(connection).Set);
+        _database.AfterSync(WakeupOf(connection).Set);
     }
 
     public static bool IsMarked(SqliteConnection db, string connection, string kind, string key) =>
@@ -249,7 +249,7 @@ internal sealed class OcpiOutbox
     {
         string[] parts = problem.Key.Split(' ', 2);
         db.Execute("UPDATE outbox SET due = ?4" + Row, problem.Connection, parts[0], parts[1], Now);
-        _database.AfterCommit(WakeupOf(problem.Connection).Set);
+        _database.AfterSync(WakeupOf(problem.Connection).Set);
         return null;
     });
 

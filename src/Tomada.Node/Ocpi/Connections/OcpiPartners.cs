@@ -85,7 +85,7 @@ internal sealed class OcpiPartners : IDisposable
             "INSERT INTO connections VALUES (?1, ?2)",
             connection.Name, ConnectionJson.Write(connection).ToJsonString());
         OcpiPartner partner = new(this, connection);
-        _database.AfterCommit(() =>
+        _database.AfterSync(() =>
         {
             ImmutableInterlocked.Update(ref _all, all => all.Add(partner));
             Announce(partner, PartnerChange.Added);
@@ -107,7 +107,7 @@ internal sealed class OcpiPartners : IDisposable
                 db.Execute(
                     "UPDATE connections SET json = ?2 WHERE name = ?1",
                     partner.Name, ConnectionJson.Write(next).ToJsonString());
-                _database.AfterCommit(() => partner.Connection = next);
+                _database.AfterSync(() => partner.Connection = next);
             }
         });
 
@@ -118,7 +118,7 @@ internal sealed class OcpiPartners : IDisposable
         db.Execute("DELETE FROM outbox WHERE connection = ?1", partner.Name);
         db.Execute("DELETE FROM problems WHERE connection = ?1", partner.Name);
         db.Execute("DELETE FROM pulls WHERE connection = ?1", partner.Name);
-        _database.AfterCommit(() =>
+        _database.AfterSync(() =>
         {
             ImmutableInterlocked.Update(ref _all, all => all.Remove(partner));
             partner.Removed.TrySetResult();

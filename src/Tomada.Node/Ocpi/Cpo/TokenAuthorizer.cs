@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -120,19 +121,9 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
             verdict = await cards.AuthorizeAdHocAsync($"{location}", covered, new(card.Id), ct);
         }
 
-        // After an error, a backend would accept any other card from its whitelist.
-        if (verdict.Result == "unreachable" && card.Whitelist == Whitelist.Never
-            && request.Partner.Connection.IsHub)
-        {
-            return OcpiReply.NotForwarded(
-                OcpiParty.Of(card.Home), context.Parts.IsConnected(card.Home));
-        }
-
         if (verdict.Reply is not { } reply)
         {
-            return Reject(
-                request, card, verdict.Result == "no-credit" ? "NO_CREDIT" : NotAllowed,
-                verdict.Why);
+            return Reject(request, card, verdict);
         }
 
         List<BackendEvse> free =
@@ -151,8 +142,29 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
             verdict.Leg?.Leg.ToString() ?? $"{reply.Authorization}", verdict.Leg, now,
             leg?.Request.Window.Until ?? reply.StartBy ?? now.Plus(BackendChargingLimits.AdHocMin));
         await tickets.SaveAsync(ticket);
-        OcpiReply allowed = Reply(request, card, Allowed, ticket.Reference);
-        if (verdict.Leg is { } opened)
+        return Allow(request, card, ticket.Reference, verdict.Leg, free);
+    }
+
+    private OcpiReply Reject(OcpiRequest request, AcceptedCard card, CardVerdict verdict)
+    {
+        // After an error, a backend would accept any other card from its whitelist.
+        if (verdict.Result == "unreachable" && card.Whitelist == Whitelist.Never
+            && request.Partner.Connection.IsHub)
+        {
+            return OcpiReply.NotForwarded(
+                OcpiParty.Of(card.Home), context.Parts.IsConnected(card.Home));
+        }
+
+        return Reject(
+            request, card, verdict.Result == "no-credit" ? "NO_CREDIT" : NotAllowed, verdict.Why);
+    }
+
+    private OcpiReply Allow(
+        OcpiRequest request, AcceptedCard card, string reference, LegSecret? leg,
+        List<BackendEvse> free)
+    {
+        OcpiReply allowed = Reply(request, card, Allowed, reference);
+        if (leg is { } opened)
         {
             allowed.Data!["token"]!["group_id"] = Ticket.GroupOf(opened.Leg);
         }

@@ -101,7 +101,7 @@ internal sealed class LocationStore(
         }
 
         SiteRows.Put(db, row);
-        context.Database.AfterCommit(() =>
+        context.Database.AfterSync(() =>
         {
             evses.Put(row.Evse, row.Status);
             if (row.Status.Exists() != before?.Status.Exists())
@@ -208,7 +208,7 @@ internal sealed class LocationStore(
     {
         LocationRow? before = rows.FindLocation(db, key);
         LocationRow row = before ?? new(names.ForLocation(db, key, received), key, default, "");
-        context.Database.AfterCommit(() => evses.Add(row.Key, row.Id));
+        context.Database.AfterSync(() => evses.Add(row.Key, row.Id));
         Dictionary<string, EvseRow> known = EvseRow.ByUid(rows.ListEvses(db, row.Id));
         HashSet<string> receivedUids = new(received, StringComparer.OrdinalIgnoreCase);
         foreach (JsonObject evse in location.Items("evses"))
@@ -238,7 +238,7 @@ internal sealed class LocationStore(
 
         if (saved.Json != before?.Json)
         {
-            context.Database.AfterCommit(() => changed(row.Id));
+            context.Database.AfterSync(() => changed(row.Id));
         }
     }
 

@@ -99,7 +99,7 @@ internal sealed class TariffStore(
             OcpiProblems.Clear(db, key.Connection, SiteProblems.Tariff, key.ToString());
         }
 
-        context.Database.AfterCommit(() =>
+        context.Database.AfterSync(() =>
         {
             evses.Add(key, row.Id);
             changed(key);

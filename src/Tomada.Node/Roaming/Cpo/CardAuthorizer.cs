@@ -140,10 +140,17 @@ internal sealed class CardAuthorizer(
 
         if (result?.Voucher is { } voucher)
         {
-            grant = grant with { Voucher = voucher, Alias = null };
-            grant = grant with { StartBy = voucher.Voucher.Start.Until };
+            Timestamp startBy = voucher.Voucher.Start.Until;
+            grant = grant with { Voucher = voucher, Alias = null, StartBy = startBy };
         }
 
+        return await GrantAsync(state, card, grant, evses, startedAt);
+    }
+
+    private async Task<CardVerdict> GrantAsync(
+        LedgerState state, ListedCard card, Grant grant, ImmutableArray<EvseId> evses,
+        Timestamp? startedAt)
+    {
         // A reservation needs no further credit, so this is checked after the eMSP's response.
         string? noCredit = checks.WhyNoCredit(state, grant);
         string? stop = noCredit ?? WhyOutOfService(state, evses)
