@@ -20,6 +20,7 @@ public class BackendPayerTests
         await NameAnotherCardAsync(world);
         await PullCreditOfUnknownCardAsync(world);
         await UseUnpricedConnectorAsync(world);
+        await KeepUnsentRemovalAsync(world);
         await LoseTariffAsync(world);
     }
 
@@ -116,6 +117,34 @@ public class BackendPayerTests
         await world.ChargeOfflineAsync(7);
         await world.WaitForAsync(7_000);
         Assert.DoesNotContain(world.Cdrs, each => each.EnergyWh == 6_000);
+    }
+
+    /// <summary>Two removed cards are due for erasure, and the backend has yet to get one.
+    /// </summary>
+    private static async Task KeepUnsentRemovalAsync(ChargingWorld world)
+    {
+        await world.A.Context.Database.WriteAsync(db =>
+        {
+            db.Execute(
+                """
+                INSERT INTO cpo_tokens
+                SELECT 900 + column1, column2, home, column2, type, whitelist, 1, 1, 0, 0, 0
+                FROM cpo_tokens, (VALUES (1, 'UNSENT'), (2, 'SENT')) WHERE id = ?1
+                """,
+                ChargingWorld.Card);
+            db.Execute(
+                "INSERT INTO outbox VALUES (?1, ?2, '901', 0, 0, ?3, 0, 0)",
+                OcpiWorld.Connection, TokenCopy.Kind, world.A.Context.Clock.GetUtcNow().AddDays(1)
+                    .ToUnixTimeMilliseconds());
+        });
+
+        await world.B.Control.AddCardAsync(new("0A11CE03"), OcpiWorld.Stop);
+
+        await OcpiWorld.UntilAsync(() => Count("SENT") == 0);
+        Assert.Equal(1, Count("UNSENT"));
+
+        long Count(string id) => world.A.Context.Database.Read(db => db.Select(
+            "SELECT 1 FROM cpo_tokens WHERE id = ?1", _ => true, id).Count);
     }
 
     private static async Task LoseTariffAsync(ChargingWorld world)

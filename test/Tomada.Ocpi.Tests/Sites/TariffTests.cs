@@ -110,6 +110,23 @@ public sealed class TariffTests
         Assert.Equal("t2", Assert.Single(rig.Ledger.State.TariffHashes).Key.Name);
     }
 
+    [Fact]
+    public async Task An_outdated_copy_in_a_pull_shows_that_a_tariff_has_not_vanished()
+    {
+        using SiteRig rig = await StartAsync();
+        await rig.AddAsync(rig.Location("L1", "E1"));
+        JsonObject old = rig.Tariff("T1", 1);
+        old["last_updated"] = rig.Time(-1);
+
+        foreach (JsonObject listed in (JsonObject[])[rig.Tariff("T2", 5), old, rig.Tariff("T2", 5)])
+        {
+            rig.Tariffs[0] = listed;
+            await rig.PullAsync();
+        }
+
+        Assert.Equal((2, Availability.Available), Offer(rig));
+    }
+
     private static (long Price, Availability Availability) Offer(SiteRig rig) =>
         (rig.PriceAt("e1"), rig.Published("e1")!.Availability);
 }

@@ -202,8 +202,20 @@ internal sealed class TokenCopy : IDisposable
         }
 
         await CompareAsync([.. due.Select(id => (id, id))]);
-        await _context.Database.WriteAsync(db => db.Execute(
-            "DELETE FROM cpo_tokens WHERE due_at <= ?1 AND is_removed = 1", Now));
+        long now = Now;
+        await _context.Database.WriteAsync(db =>
+        {
+            // A backend that has not received the removal would keep the token as valid.
+            db.Execute(
+                """
+                UPDATE cpo_tokens SET due_at = ?2 WHERE due_at <= ?1 AND is_removed = 1
+                    AND EXISTS (SELECT 1 FROM outbox
+                        WHERE connection IN (SELECT connection FROM cpo_token_pushes)
+                            AND kind = ?3 AND key = CAST(cpo_tokens.number AS TEXT))
+                """,
+                now, now + (long)BackendChargingLimits.CompareAllEvery.TotalMilliseconds, Kind);
+            db.Execute("DELETE FROM cpo_tokens WHERE due_at <= ?1 AND is_removed = 1", now);
+        });
         return true;
     }
 

@@ -27,6 +27,7 @@ internal sealed class TariffStore(
         Sightings.Note(key.Connection, row.Id.Name);
         if (SiteJson.IsOutdated(OcpiJson.LastUpdatedOf(body), OcpiJson.LastUpdatedOf(stored), now))
         {
+            Save(db, row, row with { Missed = 0 });
             return Stored.Updated;
         }
 
