@@ -223,11 +223,16 @@ internal static class ConnectionCommands
         OcpiConnectionAnswer connection = result.Connection;
         if (result.Token is not { } token)
         {
+            string registered = $"Registered {connection.Name} with OCPI {connection.Version}.";
+            if (connection.Roles is [])
+            {
+                throw UserException.Failed(
+                    $"{registered} {connection.Failure} Correct the parties in the backend, or "
+                    + "remove the connection and add it with the right --party.");
+            }
+
             TextLayout.WriteLine(
-                $"Registered {connection.Name} with OCPI {connection.Version}. "
-                + (connection.Roles is []
-                    ? connection.Failure
-                    : $"Its roles are {string.Join(", ", connection.Roles)}."));
+                $"{registered} Its roles are {string.Join(", ", connection.Roles)}.");
             return;
         }
 

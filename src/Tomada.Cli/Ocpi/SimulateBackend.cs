@@ -23,8 +23,6 @@ internal sealed class SimulateBackend
         Example: tomada ocpi simulate --party BR-SIM --role cpo --locations 10
         """;
 
-    private const int TokenBytesMax = 1_024;
-
     private readonly Option<string> _party = new("--party")
     {
         Description = "The backend's country code and party ID.",
@@ -196,10 +194,8 @@ internal sealed class SimulateBackend
             return;
         }
 
-        string token = Encoding.UTF8.GetString(Files.ReadAll(
-            tokenFile ?? throw UserException.Configuration(
-                "--url needs --token-file, with the token A that 'tomada ocpi add' printed."),
-            TokenBytesMax)).Trim();
+        string token = ConnectionOptions.ReadToken(tokenFile) ?? throw UserException.Configuration(
+            "--url needs --token-file, with the token A that 'tomada ocpi add' printed.");
         try
         {
             if (!backend.IsRegistered)

@@ -72,6 +72,13 @@ internal sealed class OcpiService : IAsyncDisposable
             yield return new(HealthCodes.OcpiBackendOffline, "", why);
         }
 
+        if (bridge.Context.Parts.Cpo.Store.CountInReview() is > 0 and var sessions)
+        {
+            yield return new(
+                HealthCodes.OcpiReviewNeeded, "",
+                $"{sessions} session(s) at your EVSEs need a decision. See 'tomada session list'.");
+        }
+
         foreach (OcpiPartner partner in bridge.Context.Partners.All)
         {
             // A connection that has never been registered is still being set up.

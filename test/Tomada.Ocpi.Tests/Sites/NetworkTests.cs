@@ -66,4 +66,21 @@ public sealed class NetworkTests
 
         long Submitted() => world.A.State.Lanes[new LaneId(world.A.Company, 0)].Highest;
     }
+
+    [Fact]
+    public async Task A_connection_that_is_added_again_publishes_without_a_delay()
+    {
+        await using OcpiWorld world = await StartAsync();
+        for (int round = 0; round < 2; round++)
+        {
+            await world.ConnectAsync(world.A, BackendRoles.Cpo);
+            Assert.Null(await world.A.Context.Pulls.PullAsync(world.A.Partner(), null, true, Stop));
+            await world.A.Bridge.Module<SitesModule>().Publisher.PublishAsync(Stop);
+            Assert.Equal(
+                4, world.A.State.Evses.Values.Count(x => x.IsInService(world.A.Ledger.Now())));
+            Assert.Empty(world.A.Context.Problems.List());
+            await world.A.Control.RemoveOcpiAsync(Connection, false, Stop);
+            await UntilAsync(() => world.A.Context.Partners.Find(Connection) is null);
+        }
+    }
 }

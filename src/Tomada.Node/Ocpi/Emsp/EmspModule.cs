@@ -42,7 +42,10 @@ internal sealed class EmspModule : OcpiModule, IDisposable
             """,
             partner.Name,
             (_context.Clock.GetUtcNow() - EmspModuleLimits.RecheckEvery).ToUnixTimeMilliseconds()));
-        return open > 0 ? $"{open} recent session(s) of its drivers have no CDR yet." : null;
+        return open > 0
+            ? $"{open} recent session(s) of its drivers have no CDR yet, because they are running "
+                + "or their CPO has not billed them."
+            : null;
     }
 
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)

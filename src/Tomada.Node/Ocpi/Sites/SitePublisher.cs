@@ -175,12 +175,18 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
         // Other members fetch the details when they see the location on the ledger.
         await Task.WhenAll(batch.Select(
             each => context.Database.WriteAsync(db => SaveDetails(db, each))));
+        List<LocationId> known = [.. batch.Select(each => each.Plan.Location.Id).Where(IsOnLedger)];
         await SubmitAsync(batch, each => each.TariffsAndLocation(Ledger.State()), ct);
         await SubmitAsync(batch, each => each.Evses(Ledger.State()), ct);
+
+        // The ledger removes a location some blocks after its last EVSE, which may have been now.
+        Mark([.. known.Where(each => !IsOnLedger(each))], []);
         await SubmitAsync(batch, each => each.Offers(Ledger.State(), Ledger.Now()), ct);
         await context.Database.WriteAsync(db => batch.ForEach(each => Report(db, each)));
         batch.ForEach(Schedule);
     }
+
+    private bool IsOnLedger(LocationId id) => Ledger.State().Locations.ContainsKey(id);
 
     private async Task SubmitAsync(
         List<SiteChanges> batch, Func<SiteChanges, IEnumerable<Body>> step, CancellationToken ct)
