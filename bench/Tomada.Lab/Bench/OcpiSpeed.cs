@@ -26,6 +26,8 @@ internal sealed class OcpiSpeed(OcpiBenchNetwork network, OcpiBenchOptions optio
     /// <summary>Long enough to cost a few cents, because a free session skips the ledger.</summary>
     private static readonly TimeSpan s_session = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan s_rateLimitPause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Requests that a driver waits for: a start by its EVSE, a CDR by its card.</summary>
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _awaited = [];
 
@@ -113,11 +115,23 @@ internal sealed class OcpiSpeed(OcpiBenchNetwork network, OcpiBenchOptions optio
                 stop.ThrowIfCancellationRequested();
                 int round = done / 2 % (Evses / clients);
                 (string location, string uid) = IdsOf(client + (round * clients));
-                Require(await Cpo.SetStatusAsync(location, uid, "CHARGING"), "a status");
-                Require(await Cpo.SetStatusAsync(location, uid, "AVAILABLE"), "a status");
+                await SetAsync(location, uid, "CHARGING");
+                await SetAsync(location, uid, "AVAILABLE");
             }
 
             return done;
+        }
+
+        async Task SetAsync(string location, string uid, string status)
+        {
+            // A fast machine reaches the node's limit on requests.
+            OcpiReply reply;
+            while ((reply = await Cpo.SetStatusAsync(location, uid, status)).HttpStatus == 429)
+            {
+                await Task.Delay(s_rateLimitPause, stop);
+            }
+
+            Require(reply, "a status");
         }
     }
 

@@ -9,10 +9,12 @@ internal static class OptionalFields
     private static readonly Dictionary<string, string[]> s_fields = new (string Of, string Names)[]
     {
         ("Location", "name postal_code state parking_type operator suboperator owner opening_times "
-            + "charging_when_closed energy_mix"),
-        ("Evse evses", "evse_id floor_level coordinates physical_reference"),
+            + "charging_when_closed energy_mix help_phone"),
+        ("Evse evses", "evse_id status_schedule floor_level coordinates physical_reference"),
         ("Connector connectors", "max_electric_power terms_and_conditions"),
         ("operator suboperator owner business_details", "website logo"),
+        ("logo images", "thumbnail width height"),
+        ("related_locations", "name"),
         ("Tariff tariffs", "type tariff_alt_url min_price max_price start_date_time end_date_time "
             + "energy_mix"),
         ("elements", "restrictions"),
