@@ -62,7 +62,10 @@ public sealed class OcpiKillTests : IAsyncDisposable
             new() { Party = "BR-AAA", Roles = BackendRoles.Emsp, Cards = Evses * Rounds });
         await using SimulatedBackend cpo = await SimulatedBackend.StartAsync(new()
         {
-            Party = "BR-BBB", Roles = BackendRoles.Cpo, Locations = Evses, EvsesPerLocation = 1,
+            Party = "BR-BBB",
+            Roles = BackendRoles.Cpo,
+            Locations = Evses,
+            EvsesPerLocation = 1,
         });
         await StartAsync(emsp, cpo);
 

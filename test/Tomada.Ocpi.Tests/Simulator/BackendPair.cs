@@ -19,7 +19,10 @@ internal sealed record BackendPair(
         BackendPair pair = new(
             await SimulatedBackend.StartAsync(shared with
             {
-                Party = "BR-CPO", Roles = BackendRoles.Cpo, Quirks = cpo, Locations = 3,
+                Party = "BR-CPO",
+                Roles = BackendRoles.Cpo,
+                Quirks = cpo,
+                Locations = 3,
             }),
             await SimulatedBackend.StartAsync(
                 shared with { Party = "BR-MSP", Roles = BackendRoles.Emsp, Quirks = emsp }),

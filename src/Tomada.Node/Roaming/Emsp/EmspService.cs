@@ -212,10 +212,12 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     private static OrderResult Failed(ReplyCode code, string why) => new(code, why, null, null);
 
-    private static OrderResult Unreachable(CompanyId owner, string action) => Failed(
-        ReplyCode.Unavailable,
-        $"{owner} did not reply to the request to {action}; check the station, then try again")
-        with { IsUnanswered = true };
+    private static OrderResult Unreachable(CompanyId owner, string action)
+    {
+        string why =
+            $"{owner} did not reply to the request to {action}; check the station, then try again";
+        return Failed(ReplyCode.Unavailable, why) with { IsUnanswered = true };
+    }
 
     private DriverLeg? FindLeg(LegId leg) =>
         _legSources.Select(source => source(leg)).FirstOrDefault(found => found is not null);

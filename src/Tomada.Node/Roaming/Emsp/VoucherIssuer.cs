@@ -161,11 +161,11 @@ internal sealed class VoucherIssuer(EmspParts parts)
         // At the reserved EVSE itself, an early driver gets the station's reason, which names the
         // start. If the EVSE is not known, the driver may want another one.
         bool isAtEvse = evses.Length == 1;
+
+        // A backend lets an early driver start at once, and uses a reservation only once.
         return (
             from evse in evses
             from booking in state.Calendar.GetValueOrDefault(evse, [])
-
-            // A backend lets an early driver start at once, and uses a reservation only once.
             let isAtBackend = state.Evses.GetValueOrDefault(evse)?.Published.IsAtBackend == true
             let leadMs = isAtBackend || (isAtEvse && startedAt is null) ? state.Rules.LeadMs : 0
             where booking.Window.From.UnixMs - leadMs <= at.UnixMs && at < booking.Window.Until
