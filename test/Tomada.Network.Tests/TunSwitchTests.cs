@@ -1,24 +1,20 @@
 using System.Net;
 using System.Net.Sockets;
-using Tomada.Network.Tests.Lan;
+using Tomada.Faults.Lan;
 
 namespace Tomada.Network.Tests;
 
-/// <summary>
-/// The cables themselves: a test that relies on a fault must know that it is there.
-/// </summary>
+/// <summary>Checks that the switch really injects the faults that runs rely on.</summary>
 public sealed class TunSwitchTests
 {
     private const int Port = 9_000;
 
-    [Fact(Timeout = 30_000)]
-    public async Task A_cut_stops_one_direction_and_leaves_the_other()
+    [Fact(Timeout = 120_000)]
+    public Task A_cut_stops_one_direction_and_leaves_the_other() => Sandboxed.RunAsync(async stop =>
     {
-        Assert.SkipWhen(NetworkNamespace.Missing is not null, NetworkNamespace.Missing ?? "");
-        CancellationToken stop = TestContext.Current.CancellationToken;
         using TunSwitch cables = new(seed: 1);
-        using NetworkNamespace here = NetworkNamespace.Create("here");
-        using NetworkNamespace there = NetworkNamespace.Create("there");
+        NetworkNamespace here = NetworkNamespace.Create("here");
+        NetworkNamespace there = NetworkNamespace.Create("there");
         IPEndPoint a = new(IPAddress.Parse("10.78.0.1"), Port);
         IPEndPoint b = new(IPAddress.Parse("10.78.0.2"), Port);
         cables.Plug(here, a.Address);
@@ -35,10 +31,10 @@ public sealed class TunSwitchTests
         Assert.Equal(3, await NextAsync(left, stop));
         Assert.Equal(1, cables.Cut);
 
-        cables.Mend();
+        cables.Heal();
         await left.SendToAsync(new byte[] { 4 }, b, stop);
         Assert.Equal(4, await NextAsync(right, stop));
-    }
+    });
 
     private static Socket Bound(NetworkNamespace inside, IPEndPoint at)
     {

@@ -1,5 +1,2 @@
-using Tomada.Network.Tests;
-
 // Several nodes share two cores: one test at a time.
 [assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]
-[assembly: AssemblyFixture(typeof(ThreeMachines))]

@@ -1,13 +1,13 @@
 using System.Diagnostics;
 using System.Net;
 
-namespace Tomada.Network.Tests.Lan;
+namespace Tomada.Faults.Lan;
 
 /// <summary>
-/// The cables between namespaces: each has a TUN device, and this process carries the packets from
-/// one to the other, later, not always, or not at all. What is lost follows from a seed.
+/// Forwards packets between the TUN devices of network namespaces, and delays or drops them on
+/// demand. It runs in this process, because many kernels lack netem.
 /// </summary>
-internal sealed class TunSwitch : IDisposable
+public sealed class TunSwitch : IDisposable
 {
     private const string Device = "tun0";
     private const int PacketBytesMax = 65_536;
@@ -23,10 +23,6 @@ internal sealed class TunSwitch : IDisposable
     private readonly HashSet<(IPAddress From, IPAddress To)> _cuts = [];
     private readonly PriorityQueue<(Port To, byte[] Packet), (long At, long Order)> _later = new();
     private readonly Thread _carrier;
-    private (IPAddress To, int BitsPerSecond)? _slow;
-    private long _slowFreeAt;
-    private TimeSpan _delay;
-    private int _lossPercent;
     private long _order;
     private volatile bool _ends;
 
@@ -40,8 +36,11 @@ internal sealed class TunSwitch : IDisposable
     /// <summary>Packets that arrived.</summary>
     public long Carried { get; private set; }
 
-    /// <summary>Packets that were lost by chance.</summary>
+    /// <summary>Packets that a degraded link dropped.</summary>
     public long Lost { get; private set; }
+
+    /// <summary>Packets that passed a degraded link.</summary>
+    public long Delayed { get; private set; }
 
     /// <summary>Packets that met a cut.</summary>
     public long Cut { get; private set; }
@@ -55,11 +54,11 @@ internal sealed class TunSwitch : IDisposable
             _ports.Add(new Port(file, address));
         }
 
-        NetworkNamespace.Ip("-n", into.Name, "addr", "add", $"{address}/24", "dev", Device);
-        NetworkNamespace.Ip("-n", into.Name, "link", "set", Device, "up");
+        Tool.Run("ip", "-n", into.Name, "addr", "add", $"{address}/24", "dev", Device);
+        Tool.Run("ip", "-n", into.Name, "link", "set", Device, "up");
     }
 
-    /// <summary>From now on nothing passes this way; the other way is as it was.</summary>
+    /// <summary>Drops every packet in one direction.</summary>
     public void CutOneWay(IPAddress from, IPAddress to)
     {
         lock (_gate)
@@ -68,36 +67,21 @@ internal sealed class TunSwitch : IDisposable
         }
     }
 
-    /// <summary>All cables as new.</summary>
-    public void Mend()
+    /// <summary>Removes all cuts.</summary>
+    public void Heal()
     {
         lock (_gate)
         {
             _cuts.Clear();
-            _slow = null;
-            _delay = TimeSpan.Zero;
-            _lossPercent = 0;
         }
     }
 
-    /// <summary>Every packet takes so long, and some never arrive.</summary>
-    /// <param name="delay">One way.</param>
-    /// <param name="lossPercent">0 to 100.</param>
-    public void Worsen(TimeSpan delay, int lossPercent)
+    /// <summary>Degrades the link of one address, or restores it if the quality is null.</summary>
+    public void Degrade(IPAddress address, LinkQuality? quality)
     {
         lock (_gate)
         {
-            _delay = delay;
-            _lossPercent = lossPercent;
-        }
-    }
-
-    /// <summary>Limits the rate of all packets to one address.</summary>
-    public void Throttle(IPAddress to, int bitsPerSecond)
-    {
-        lock (_gate)
-        {
-            _slow = (to, bitsPerSecond);
+            _ports.Single(each => each.Address.Equals(address)).Quality = quality;
         }
     }
 
@@ -172,28 +156,27 @@ internal sealed class TunSwitch : IDisposable
     {
         lock (_gate)
         {
+            LinkQuality? quality = to.Quality ?? from.Quality;
+            long at = Math.Max(Now(), to.FreeAt);
             if (_cuts.Contains((from.Address, to.Address)))
             {
                 Cut++;
             }
-            else if (_lossPercent > 0 && _chance.Next(100) < _lossPercent)
+            else if (quality is null)
+            {
+                _later.Enqueue((to, packet), (at, _order++));
+            }
+            else if (_chance.Next(100) < quality.LossPercent
+                || at - Now() > QueueSeconds * Stopwatch.Frequency)
             {
                 Lost++;
             }
-            else if (_slow is { } slow && slow.To.Equals(to.Address))
-            {
-                long start = Math.Max(Now(), _slowFreeAt);
-                if (start - Now() < QueueSeconds * Stopwatch.Frequency)
-                {
-                    _slowFreeAt =
-                        start + (8L * packet.Length * Stopwatch.Frequency / slow.BitsPerSecond);
-                    _later.Enqueue((to, packet), (_slowFreeAt, _order++));
-                }
-            }
             else
             {
-                long at = Now() + (long)(_delay.TotalSeconds * Stopwatch.Frequency);
-                _later.Enqueue((to, packet), (at, _order++));
+                Delayed++;
+                to.FreeAt = at + (8L * packet.Length * Stopwatch.Frequency / quality.BitsPerSecond);
+                long delay = quality.DelayMs * Stopwatch.Frequency / 1_000;
+                _later.Enqueue((to, packet), (to.FreeAt + delay, _order++));
             }
         }
     }
@@ -220,5 +203,18 @@ internal sealed class TunSwitch : IDisposable
 
     private static long Now() => Stopwatch.GetTimestamp();
 
-    private sealed record Port(int File, IPAddress Address);
+    private sealed class Port(int file, IPAddress address)
+    {
+        public int File => file;
+
+        public IPAddress Address => address;
+
+        public LinkQuality? Quality { get; set; }
+
+        /// <summary>When the packets that are queued for this port have been sent.</summary>
+        public long FreeAt { get; set; }
+    }
 }
+
+/// <summary>A degraded link. The delay and the loss apply to each direction.</summary>
+public sealed record LinkQuality(int DelayMs, int LossPercent, int BitsPerSecond);

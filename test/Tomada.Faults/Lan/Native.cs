@@ -1,11 +1,12 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
 
-namespace Tomada.Network.Tests.Lan;
+namespace Tomada.Faults.Lan;
 
-/// <summary>What Linux offers for networks of one's own; see setns(2), tun(4), poll(2).</summary>
+/// <summary>Linux system calls. See setns(2), tun(4), poll(2).</summary>
 internal static class Native
 {
+    public const int SignalTerminate = 15;
     public const int SignalStop = 19;
     public const int SignalContinue = 18;
 
@@ -23,7 +24,7 @@ internal static class Native
     /// <summary>Moves the calling thread into a named network namespace.</summary>
     public static void Enter(string networkNamespace)
     {
-        int file = Check(Open($"/var/run/netns/{networkNamespace}", ReadOnly | CloseOnExec));
+        int file = Check(Open($"/run/netns/{networkNamespace}", ReadOnly | CloseOnExec));
         try
         {
             Check(SetNamespace(file, NewNetwork));
@@ -66,7 +67,8 @@ internal static class Native
 
     public static void CloseFile(int file) => _ = Close(file);
 
-    public static void Signal(int processId, int signal) => Check(Kill(processId, signal));
+    /// <summary>Sends a signal. A process that has just exited is ignored.</summary>
+    public static void Signal(int processId, int signal) => _ = Kill(processId, signal);
 
     private static int Check(int result) => result >= 0 ? result : throw new Win32Exception();
 

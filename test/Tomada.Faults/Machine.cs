@@ -1,0 +1,175 @@
+using System.Diagnostics;
+using System.Net;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Faults.Lan;
+using Tomada.Node.Configuration;
+
+namespace Tomada.Faults;
+
+/// <summary>
+/// One machine of a company, with its own network namespace, disk and clock. It reaches other
+/// machines through the switch. Clients reach it through a second link, which never fails.
+/// </summary>
+public sealed class Machine
+{
+    private static readonly string s_program = Path.Combine(AppContext.BaseDirectory, "tomada.dll");
+    private static readonly TimeSpan s_statusTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly NetworkNamespace _namespace;
+    private Process? _node;
+
+    internal Machine(string name, int number, string folder, TunSwitch network)
+    {
+        Name = name;
+        Address = IPAddress.Parse($"10.78.0.{number}");
+        PeerAddress = IPAddress.Parse($"10.77.0.{number}");
+        LogFile = Path.Combine(folder, $"{name}.log");
+        Disk = new MachineDisk(Path.Combine(folder, "disks", name));
+        Clock = new MachineClock(Path.Combine(folder, "disks", $"{name}.clock"));
+        _namespace = NetworkNamespace.Create(name);
+        network.Plug(_namespace, PeerAddress);
+        Tool.Run(
+            "ip", "link", "add", "name", name, "up", "master", Cluster.Bridge,
+            "type", "veth", "peer", "name", "clients", "netns", name);
+        Tool.Run("ip", "-n", name, "addr", "add", $"{Address}/24", "dev", "clients");
+        Tool.Run("ip", "-n", name, "link", "set", "clients", "up");
+    }
+
+    /// <summary>The company and a number, such as br-aaa-1.</summary>
+    public string Name { get; }
+
+    /// <summary>The address for clients.</summary>
+    public IPAddress Address { get; }
+
+    /// <summary>The address for other machines.</summary>
+    public IPAddress PeerAddress { get; }
+
+    public IPEndPoint Peer => new(PeerAddress, 7400);
+
+    public IPEndPoint Http => new(Address, 8080);
+
+    public IPEndPoint Control => new(Address, 8081);
+
+    public IPEndPoint Mqtt => new(Address, 1883);
+
+    public MachineDisk Disk { get; }
+
+    public MachineClock Clock { get; }
+
+    public string DataDirectory => Path.Combine(Disk.Folder, "node");
+
+    /// <summary>The output of the node and of every command that ran on this machine.</summary>
+    public string LogFile { get; }
+
+    public bool IsRunning => _node is { HasExited: false };
+
+    /// <summary>The exit code of a node that ended without being killed or stopped.</summary>
+    public int? ExitCode => _node is { HasExited: true } node ? node.ExitCode : null;
+
+    public void Start() => _node = IsRunning ? _node : Launch(["node", "--data", DataDirectory]);
+
+    /// <summary>Sends SIGKILL.</summary>
+    public Task KillAsync() => EndAsync(node => node.Kill());
+
+    /// <summary>Sends SIGTERM, as systemd does.</summary>
+    public Task StopAsync() => EndAsync(node => Native.Signal(node.Id, Native.SignalTerminate));
+
+    public void Pause() => Native.Signal(_node!.Id, Native.SignalStop);
+
+    public void Resume() => Native.Signal(_node!.Id, Native.SignalContinue);
+
+    /// <summary>Runs <c>tomada arguments…</c> on this machine, and requires success.</summary>
+    public async Task RunAsync(string[] arguments, CancellationToken stop)
+    {
+        using Process command = Launch(arguments);
+        await Wait.UntilAsync(
+            $"'tomada {arguments[0]}' on {Name}",
+            async limit =>
+            {
+                await command.WaitForExitAsync(limit);
+                return true;
+            },
+            stop);
+        if (command.ExitCode != 0)
+        {
+            throw UserException.Failed(
+                $"'tomada {arguments[0]}' on {Name} exited with code {command.ExitCode}: "
+                + LastError());
+        }
+    }
+
+    /// <summary>Returns the node's status, or null if the node does not respond.</summary>
+    public async Task<StatusAnswer?> TryStatusAsync(CancellationToken stop)
+    {
+        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(s_statusTimeout);
+        try
+        {
+            using ControlClient control = ControlClient.Open(DataDirectory);
+            return await control.StatusAsync(limit.Token);
+        }
+        catch (Exception failed) when (!stop.IsCancellationRequested
+            && failed is UserException or IOException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Changes tomada.json. The node reads it at its next start.</summary>
+    public void Configure(Func<NodeConfig, NodeConfig> change)
+    {
+        if (!NodeConfig.TryLoadFile(DataDirectory, out NodeConfig? config, out string? why))
+        {
+            throw UserException.Configuration(why);
+        }
+
+        change(config).Save(DataDirectory);
+    }
+
+    public override string ToString() => Name;
+
+    /// <summary>Returns the configuration with this machine's listeners.</summary>
+    internal NodeConfig Listening(NodeConfig config) => config.ListeningAt(
+        new NodeEndpoints($"{Peer}", $"{Control}", $"{Http}", $"{Mqtt}"));
+
+    internal string LastError()
+    {
+        string[] lines = [.. File.ReadLines(LogFile).TakeLast(200)];
+        return lines.LastOrDefault(each => each.StartsWith("tomada:", StringComparison.Ordinal)
+            || each.StartsWith("Unhandled", StringComparison.Ordinal)) ?? lines[^1];
+    }
+
+    private async Task EndAsync(Action<Process> end)
+    {
+        if (Interlocked.Exchange(ref _node, null) is { } node)
+        {
+            end(node);
+            await node.WaitForExitAsync().WaitAsync(Wait.Timeout);
+        }
+    }
+
+    // Each program replaces the previous one, so the process ID is the node's.
+    private Process Launch(string[] arguments)
+    {
+        ProcessStartInfo start = new(
+            "sh",
+            [
+                "-c", "exec < /dev/null >> \"$0\" 2>&1; echo \"$HEADING\"; exec \"$@\"", LogFile,
+                "nsenter", $"--net=/run/netns/{_namespace.Name}", "env", .. Clock.Variables,
+                "dotnet", s_program, .. arguments,
+            ]);
+        start.Environment["HEADING"] =
+            $"--- {DateTime.UtcNow:HH:mm:ss.fff} tomada {string.Join(' ', arguments)}";
+        // Nodes restart often, and would otherwise spend much of their time recompiling code.
+        start.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "1000");
+        foreach (Setting each in EnvironmentSettings.Overridden(EnvironmentSettings.ReadProcess())
+            .Where(each => each.Path[0] != "log"))
+        {
+            start.Environment.Remove(each.Variable);
+        }
+
+        return Process.Start(start)!;
+    }
+}
