@@ -241,6 +241,12 @@ public static class LedgerLimits
     /// <summary>Maximum number of members that the format supports.</summary>
     public const int MembersMax = 100;
 
+    /// <summary>Maximum number of admitted auditors. A vote for more is invalid.</summary>
+    public const int AuditorsMax = 32;
+
+    /// <summary>Maximum length of an auditor's name, in UTF-8 bytes.</summary>
+    public const int AuditorNameBytesMax = 64;
+
     /// <summary>
     /// How long after a recovery block no deadline decides about money, in real time. Earlier
     /// deadlines are postponed.

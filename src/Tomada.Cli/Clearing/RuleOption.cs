@@ -18,7 +18,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     private const string Off = "off";
     private const string On = "on";
 
-    /// <summary>Every rule except the version and the edition.</summary>
+    /// <summary>Every rule except the version, the edition and the auditors.</summary>
     public static RuleOption[] All { get; } =
     [
         new("--period", "periodMs", "1m to 366d, or off",
@@ -34,6 +34,8 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
             "The most that a company can owe, in minor units (cents) of each currency"),
         new("--reverse-charge", "reverseCharge", "on or off",
             "Leave the tax out of what an eMSP owes a CPO in another country"),
+        new("--restricted-audit", "restrictedAudit", "on or off",
+            "Serve the ledger's entries only to members and admitted auditors"),
         new("--break-penalty", "breakPenaltyPermille", "0.1% to 100%, or off",
             "The penalty for failing to honor a reservation, as a share of its price"),
         new("--idle-cap", "idleCapPermille", "0.1% to 1000%, or off",
@@ -74,13 +76,13 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
 
     private bool IsZone => Field == "periodTimeZone";
 
-    private bool IsSwitch => Field == "reverseCharge";
+    private bool IsSwitch => Field is "reverseCharge" or "restrictedAudit";
 
     /// <summary>Returns the rule's value as it is typed.</summary>
     public string Show(Rules rules) => this switch
     {
         { IsZone: true } => rules.PeriodTimeZone ?? Off,
-        { IsSwitch: true } => rules.ReverseCharge == true ? On : Off,
+        { IsSwitch: true } => (bool?)JsonOf(rules)[Field] == true ? On : Off,
         _ => ShowNumber(rules),
     };
 

@@ -26,6 +26,7 @@ internal static class RulesCommand
           tomada company set-rules --data aratu
           tomada company set-rules --period 1d --payment-time 5d --data aratu
           tomada company set-rules --calendar-months America/Sao_Paulo --period off --data aratu
+          tomada company set-rules --restricted-audit on --data aratu
         """;
 
     public static Command Create()
@@ -46,6 +47,7 @@ internal static class RulesCommand
             });
         }
 
+        Array.ForEach(AuditorOptions.Create(), command.Add);
         command.SetAction((parsed, stop) =>
             RunAsync(parsed, parsed.GetValue(file), parsed.GetRequiredValue(data).FullName, stop));
         return command;
@@ -56,9 +58,13 @@ internal static class RulesCommand
     {
         RuleOption[] given =
             [.. RuleOption.All.Where(each => parsed.GetValue<string?>(each.Name) is not null)];
-        if (file is not null && given.Length > 0)
+        string[] added = parsed.GetValue<string[]>(AuditorOptions.Add) ?? [];
+        string[] removed = parsed.GetValue<string[]>(AuditorOptions.Remove) ?? [];
+        string? option = given.FirstOrDefault()?.Name
+            ?? (added.Length + removed.Length > 0 ? AuditorOptions.Add : null);
+        if (file is not null && option is not null)
         {
-            throw Typed.Error($"use either the file '{file}' or options such as {given[0].Name}");
+            throw Typed.Error($"use either the file '{file}' or options such as {option}");
         }
 
         SetRules? vote = file is null
@@ -69,14 +75,14 @@ internal static class RulesCommand
         if (vote is null)
         {
             Poll poll = await Poll.ReadAsync(node);
-            if (given.Length == 0)
+            if (option is null)
             {
                 Screen.Write(string.Join('\n', Show(poll, node.Names)));
                 return ExitCodes.Passed;
             }
 
             Rules asked = given.Aggregate(
-                poll.Current,
+                AuditorOptions.Apply(poll.Current, added, removed),
                 (rules, each) => each.Apply(rules, parsed.GetValue<string>(each.Name)!));
             // A vote for unchanged rules is how a member withdraws its earlier vote.
             if (asked == poll.Current && !poll.Open.Any(each => each.Voters.Contains(node.Self)))
@@ -100,6 +106,11 @@ internal static class RulesCommand
         foreach (RuleOption rule in RuleOption.All)
         {
             yield return $"  {rule.Name.PadRight(width)}  {rule.Show(poll.Current)}";
+        }
+
+        foreach (Auditor auditor in AuditorOptions.Of(poll.Current))
+        {
+            yield return $"  auditor {auditor.Name}: {auditor.Key}";
         }
 
         yield return "";
@@ -132,13 +143,16 @@ internal static class RulesCommand
         .. Edition.Of(asked) == Edition.Of(current) ? [] : (string[])[$"{Edition.Of(asked)}"],
         .. from rule in Changed(current, asked)
            select $"{rule.Name[2..]} {rule.Show(asked)} (now {rule.Show(current)})",
+        .. AuditorOptions.Between(current, asked).Select(each => each[2..]),
     ]);
 
     private static string HowToAgree(Poll poll, Rules asked, int votes)
     {
         string missing = VoteOptions.MoreNeeded(poll.VotesNeeded - votes);
         string options = string.Join(
-            ' ', Changed(poll.Current, asked).Select(each => $"{each.Name} {each.Show(asked)}"));
+            ' ',
+            Changed(poll.Current, asked).Select(each => $"{each.Name} {each.Show(asked)}")
+                .Concat(AuditorOptions.Between(poll.Current, asked)));
         if (Edition.Of(asked) == Edition.Of(poll.Current))
         {
             return $"{missing} To cast the same vote, run:\n"

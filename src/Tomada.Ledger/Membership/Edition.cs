@@ -190,6 +190,9 @@ public readonly record struct Edition(int Number)
     /// </summary>
     public bool ProtectsKeys => Number >= 3;
 
+    /// <summary>Whether the rules can restrict who reads entries, and can name auditors.</summary>
+    public bool RestrictsAudit => Number >= 3;
+
     /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest
     /// last. Every program of the edition carries them (<see cref="ZoneData"/>), so a version of
@@ -206,6 +209,8 @@ public readonly record struct Edition(int Number)
     {
         VoteWriteOff => WritesOffPayments,
         WithdrawPaymentReport => WithdrawsPaymentReports,
+        SetRules { Rules: { RestrictedAudit: not null } or { Auditors: not null } } =>
+            RestrictsAudit,
         SetRules { Rules.ReverseCharge: not null } => HasReverseCharge,
         SetRules { Rules.PeriodTimeZone: not null } => HasCalendarMonths,
         ReportCharge or RevokeCharge => HasVouchers,

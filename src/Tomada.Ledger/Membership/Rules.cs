@@ -50,6 +50,10 @@ namespace Tomada.Ledger;
 /// <param name="ReverseCharge">Whether an eMSP owes a CPO in another country only the amount before
 /// tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition
 /// 3.</param>
+/// <param name="RestrictedAudit">Whether nodes serve the ledger's entries only to members and
+/// admitted auditors. If absent, anyone can read them. It needs edition 3.</param>
+/// <param name="Auditors">The outside auditors who may read a restricted ledger, each with a name
+/// and a public key. It needs edition 3.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -69,7 +73,9 @@ public sealed record Rules(
     long? ReportMs = null,
     long? KeyDelayMs = null,
     string? PeriodTimeZone = null,
-    bool? ReverseCharge = null)
+    bool? ReverseCharge = null,
+    bool? RestrictedAudit = null,
+    Auditors? Auditors = null)
 {
     /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
@@ -111,7 +117,9 @@ public sealed record Rules(
         .OptionalValue(
             17, "keyDelayMs", x => x.KeyDelayMs, Codecs.Long(1_000, KeyLimits.LongestDelayMs))
         .Optional(18, "periodTimeZone", x => x.PeriodTimeZone, Codecs.Text(1, 64))
-        .OptionalValue(19, "reverseCharge", x => x.ReverseCharge, Codecs.Bool);
+        .OptionalValue(19, "reverseCharge", x => x.ReverseCharge, Codecs.Bool)
+        .OptionalValue(20, "restrictedAudit", x => x.RestrictedAudit, Codecs.Bool)
+        .Optional(21, "auditors", x => x.Auditors, Ledger.Auditors.Codec);
 
     /// <summary>The rules of a new network.</summary>
     public static Rules Default { get; } = new(

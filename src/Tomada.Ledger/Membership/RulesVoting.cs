@@ -10,6 +10,7 @@ internal static class RulesVoting
         {
             Edition = body.Rules.Edition ?? state.Rules.Edition,
             ReverseCharge = body.Rules.ReverseCharge == true ? true : null,
+            RestrictedAudit = body.Rules.RestrictedAudit == true ? true : null,
         };
         if (asked.Version != state.Rules.Version + 1)
         {

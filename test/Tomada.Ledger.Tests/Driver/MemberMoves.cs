@@ -31,6 +31,7 @@ internal static class MemberMoves
             KeyDelayMs =
                 edition >= 3 ? dice.Maybe(2, dice.Of(1_000, KeyLimits.LongestDelayMs)) : null,
             ReverseCharge = edition >= 3 ? dice.Maybe(2, true) : null,
+            RestrictedAudit = edition >= 3 && hasMonths ? true : null,
             PeriodTimeZone = hasMonths ? dice.Of("America/Sao_Paulo", "Europe/Berlin") : null,
             PeriodMs = edition is null || hasMonths
                 ? null

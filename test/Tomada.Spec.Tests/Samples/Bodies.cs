@@ -149,6 +149,12 @@ internal static class Bodies
         (Sample.B, new ReportLeg(
             Sample.SessionStart.Session, AdHoc.Report.Periods, AdHoc.Report.End,
             ChargeWitness.Backend, AdHoc.Report.SignedData)),
+        (Sample.A, new SetRules(Sample.FasterRules with
+        {
+            Version = 5,
+            RestrictedAudit = true,
+            Auditors = Auditors.Of([new("Auditoria Ipê", Signer.Identity(Sample.C).Public)]),
+        })),
     ];
 
     private static KeyChange.RecoveryKey NextRecoveryKey()

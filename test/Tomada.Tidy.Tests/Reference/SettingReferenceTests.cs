@@ -51,7 +51,8 @@ public partial class SettingReferenceTests
         string range = field.Name switch
         {
             "periodTimeZone" => "a time zone",
-            "reverseCharge" => "`true`",
+            "reverseCharge" or "restrictedAudit" => "`true`",
+            "auditors" => $"1 to {LedgerLimits.AuditorsMax} auditors, ordered by key",
             _ => string.Join(" to ", bounds),
         };
         return
