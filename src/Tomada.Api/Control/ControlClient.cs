@@ -67,6 +67,10 @@ public sealed class ControlClient : IDisposable
         }
     }
 
+    /// <summary>Creates a token that opens a restricted ledger.</summary>
+    public Task<ReaderTokenAnswer> CreateReaderTokenAsync(long validMs, CancellationToken stop) =>
+        PostAsync<ReaderTokenAnswer>("reader-tokens", Json(new ReaderTokenRequest(validMs)), stop);
+
     /// <summary>Creates a single-use sign-in link for the staff app.</summary>
     /// <param name="roles">The roles to grant; none grants all.</param>
     /// <param name="stop">Cancels the request.</param>

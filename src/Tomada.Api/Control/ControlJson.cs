@@ -18,6 +18,8 @@ namespace Tomada.Api.Control;
     ])]
 [JsonSerializable(typeof(AddCardRequest))]
 [JsonSerializable(typeof(AddChargerRequest))]
+[JsonSerializable(typeof(ReaderTokenAnswer))]
+[JsonSerializable(typeof(ReaderTokenRequest))]
 [JsonSerializable(typeof(AddOcpiRequest))]
 [JsonSerializable(typeof(SetOcpiRequest))]
 [JsonSerializable(typeof(RenewOcpiRequest))]

@@ -39,6 +39,8 @@ public enum CompanyStatus
 /// https://aratu.example. Absent if it has not published one.</param>
 /// <param name="RecoveryKey">The public key that can replace its other keys without a vote. Absent
 /// if it has none.</param>
+/// <param name="CountsWithheld">True if the audit is restricted and the request has no valid reader
+/// token. The counts of legs and the reliability are then zero. Otherwise absent.</param>
 public sealed record CompanyAnswer(
     CompanyId Id,
     string Name,
@@ -56,7 +58,8 @@ public sealed record CompanyAnswer(
     long? LegsCountedFrom,
     ConductAnswer Conduct,
     string? Page,
-    PublicKey? RecoveryKey = null);
+    PublicKey? RecoveryKey = null,
+    bool? CountsWithheld = null);
 
 /// <summary>A company's reliability, as counted by the ledger.</summary>
 /// <param name="Accepted">Legs that it accepted as CPO.</param>

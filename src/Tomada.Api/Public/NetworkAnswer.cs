@@ -24,6 +24,10 @@ namespace Tomada.Api.Public;
 /// any.</param>
 /// <param name="Recoveries">The recoveries from a lost quorum, oldest first. Absent if there are
 /// none.</param>
+/// <param name="RestrictedAudit">True if only members and admitted auditors can read entries.
+/// Otherwise absent.</param>
+/// <param name="Reader">The member's id or the auditor's name, if the audit is restricted and the
+/// request has a valid reader token. Otherwise absent.</param>
 public sealed record NetworkAnswer(
     Digest Id,
     string Name,
@@ -40,7 +44,9 @@ public sealed record NetworkAnswer(
     CompanyId Self,
     string? Checkpoint,
     long BlocksFrom,
-    IEnumerable<RecoveryAnswer>? Recoveries = null);
+    IEnumerable<RecoveryAnswer>? Recoveries = null,
+    bool? RestrictedAudit = null,
+    string? Reader = null);
 
 /// <summary>A recovery block, with which members continued after the quorum was lost.</summary>
 /// <param name="Height">The height of the block.</param>

@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -24,6 +25,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
 {
     private const int PageSize = 100;
     private const int ResponseBytesMax = 256 << 20;
+    private const long OwnTokenMs = 600_000;
 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(30);
 
@@ -33,7 +35,15 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     private readonly HttpClient _http =
         new() { BaseAddress = address, Timeout = timeout ?? s_timeout };
 
+    private string? _token;
+
     public Uri Address => address;
+
+    /// <summary>
+    /// Returns a reader token. It is called when the node responds with 401, so a client keeps
+    /// working when the members restrict the audit or its token expires.
+    /// </summary>
+    public Func<CancellationToken, Task<string>>? GetToken { get; init; }
 
     private static ApiAnswers Json => ApiAnswers.Default;
 
@@ -45,6 +55,9 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     public static PublicClient Open(string dataDirectory) =>
         NodeEndpoints.TryLoad(dataDirectory)?.Http is { } http
             ? new PublicClient(new Uri($"http://{http}"))
+            {
+                GetToken = stop => RequestTokenAsync(dataDirectory, stop),
+            }
             : throw UserException.Unreachable(
                 $"The node in {dataDirectory} is not running, or has not joined a network yet. "
                 + $"Check it with 'tomada network status --data {ShellWord.Of(dataDirectory)}'.");
@@ -129,6 +142,12 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
 
     public void Dispose() => _http.Dispose();
 
+    private static async Task<string> RequestTokenAsync(string directory, CancellationToken stop)
+    {
+        using ControlClient control = ControlClient.Open(directory);
+        return (await control.CreateReaderTokenAsync(OwnTokenMs, stop)).Token;
+    }
+
     private async Task<T> GetAsync<T>(string path, JsonTypeInfo<T> type, CancellationToken stop) =>
         (await SendAsync(path, stop)).Read(type);
 
@@ -164,13 +183,28 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     private async Task<Response> SendAsync(
         string path, CancellationToken stop, int bytesMax = ResponseBytesMax)
     {
+        Response response = await SendOnceAsync(path, bytesMax, stop);
+        if (response.Status != HttpStatusCode.Unauthorized || GetToken is null)
+        {
+            return response;
+        }
+
+        _token = await GetToken(stop);
+        return await SendOnceAsync(path, bytesMax, stop);
+    }
+
+    private async Task<Response> SendOnceAsync(string path, int bytesMax, CancellationToken stop)
+    {
+        using HttpRequestMessage request = new(HttpMethod.Get, path);
+        request.Headers.Authorization = _token is { } token ? new("Bearer", token) : null;
+
         // HttpClient's own timeout ends with the headers when the body is read separately.
         using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
         late.CancelAfter(_http.Timeout);
         try
         {
-            using HttpResponseMessage response =
-                await _http.GetAsync(path, HttpCompletionOption.ResponseHeadersRead, late.Token);
+            using HttpResponseMessage response = await _http.SendAsync(
+                request, HttpCompletionOption.ResponseHeadersRead, late.Token);
             await response.Content.LoadIntoBufferAsync(bytesMax, late.Token);
             byte[] body = await response.Content.ReadAsByteArrayAsync(stop);
             return new Response(new Uri(address, path), response.StatusCode, body);
@@ -238,6 +272,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
             string advice = Status switch
             {
                 HttpStatusCode.NotFound => "Check the id.",
+                HttpStatusCode.Unauthorized => "Pass it with --token-file.",
                 HttpStatusCode.Gone => "Use a node that has all blocks.",
                 HttpStatusCode.BadRequest => "Use the same version of Tomada as the node.",
                 _ => "Try again later, or use another node.",

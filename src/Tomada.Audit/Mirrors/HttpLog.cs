@@ -63,12 +63,9 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
 
                 if (!busy || tried >= AuditLimits.TriesMax)
                 {
-                    string why = answer.StatusCode == HttpStatusCode.Gone
-                        ? ". That node has pruned old blocks, so start the mirror from another "
-                            + "member"
-                        : string.Empty;
                     throw new LogUnreachableException(
-                        $"{http.BaseAddress}{path} returned HTTP {(int)answer.StatusCode}{why}");
+                        $"{http.BaseAddress}{path} returned HTTP {(int)answer.StatusCode}"
+                            + Explain(answer.StatusCode));
                 }
 
                 TimeSpan asked = answer.Headers.RetryAfter?.Delta ?? s_wait;
@@ -83,4 +80,14 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
             }
         }
     }
+
+    private static string Explain(HttpStatusCode status) => status switch
+    {
+        HttpStatusCode.Gone =>
+            ". That node has pruned old blocks, so start the mirror from another member",
+        HttpStatusCode.Unauthorized =>
+            ". The network restricts its audit. Pass --token-file with an unexpired token of a "
+            + "member or an admitted auditor, from 'tomada audit token'",
+        _ => string.Empty,
+    };
 }

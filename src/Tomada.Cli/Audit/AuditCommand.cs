@@ -9,7 +9,7 @@ internal static class AuditCommand
         """
         Verify the public log without trusting any node.
 
-        Copy the log with 'mirror'. All other audit commands work offline.
+        Copy the log with 'mirror'. The commands that verify it work offline.
 
         Exit codes: 0 passed, 2 invalid usage, 3 unusable file or folder, 4 node unreachable,
         130 interrupted. If a check fails, the code is the lowest class among the findings:
@@ -43,5 +43,7 @@ internal static class AuditCommand
         ExportCommands.VerifyExport(),
         StoryCommands.Explain(),
         StoryCommands.Follow(),
+        ReaderCommands.CreateKey(),
+        ReaderCommands.Token(),
     };
 }

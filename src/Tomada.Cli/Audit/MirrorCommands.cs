@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Tomada.Api.Public;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Primitives;
@@ -38,6 +39,7 @@ internal static class MirrorCommands
                     + "keep votes for one day.",
         };
         Option<FileInfo?> json = AuditOptions.Json();
+        Option<FileInfo?> token = ReaderCommands.TokenFile();
         Command command = new("mirror", """
             Copy a node's public log, or update an earlier copy.
 
@@ -47,7 +49,7 @@ internal static class MirrorCommands
             Example: tomada audit mirror http://127.0.0.1:8080 --out mirror
             """)
         {
-            url, to, network, votes, json,
+            url, to, network, votes, token, json,
         };
         command.SetAction((parsed, stop) => Task.Run(
             () => MirrorAsync(
@@ -55,6 +57,7 @@ internal static class MirrorCommands
                 parsed.GetRequiredValue(to),
                 parsed.GetValue(network),
                 parsed.GetValue(votes),
+                parsed.GetValue(token) is { } file ? ReaderToken.ReadFile(file) : null,
                 parsed.GetValue(json),
                 stop),
             CancellationToken.None));
@@ -113,6 +116,7 @@ internal static class MirrorCommands
         DirectoryInfo to,
         Digest? network,
         long? votes,
+        string? token,
         FileInfo? json,
         CancellationToken stop)
     {
@@ -122,6 +126,7 @@ internal static class MirrorCommands
             BaseAddress = new Uri(text.EndsWith('/') ? text : text + "/"),
             Timeout = s_timeout,
         };
+        http.DefaultRequestHeaders.Authorization = token is null ? null : new("Bearer", token);
         HttpLog log = new(http, TimeProvider.System);
         try
         {

@@ -48,18 +48,19 @@ internal static class ExplainTrip
         {
             Description = "Also write the facts and totals to this file as JSON.",
         };
+        Option<FileInfo?> token = ReaderCommands.TokenFile();
         Command command = new("explain", """
             Summarize a trip and its cost in a few sentences.
 
             The summary covers the request, each stop, any replacement trips, and the settlement.
-            It uses only public data, so any member's node can answer.
+            It uses only the ledger, so any member's node can answer.
 
             Examples:
               tomada trip explain TRIP --data aratu
               tomada trip explain TRIP --node http://127.0.0.1:8080 --lang pt
             """)
         {
-            trip, data, node, language, json,
+            trip, data, node, token, language, json,
         };
         command.Validators.Add(given =>
         {
@@ -70,8 +71,12 @@ internal static class ExplainTrip
         });
         command.SetAction(async (parsed, stop) =>
         {
+            string? text = parsed.GetValue(token) is { } file ? ReaderToken.ReadFile(file) : null;
             using PublicClient client = parsed.GetValue(node) is { } address
                 ? new PublicClient(address)
+                {
+                    GetToken = text is null ? null : _ => Task.FromResult(text),
+                }
                 : PublicClient.Open(parsed.GetValue(data)!.FullName);
             return await RunAsync(
                 parsed.GetRequiredValue(trip),

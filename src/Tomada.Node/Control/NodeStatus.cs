@@ -37,6 +37,9 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// <summary>The driver app's data; null until the broker runs.</summary>
     public DriverApp.DriverAppService? DriverApp { get; set; }
 
+    /// <summary>Signs reader tokens. It is null until the public API is served.</summary>
+    public Keys.NodeKeys? Keys { get; set; }
+
     /// <summary>Serves the public map routes. It is null until the network exists.</summary>
     public RequestDelegate? Map { get; set; }
 

@@ -198,6 +198,10 @@ public sealed class DeviceRegistry : IDisposable
     /// <summary>Returns whether this node knows which car reserved a trip.</summary>
     public bool HasTrip(TripId trip) => _store.FindReservation(trip) is not null;
 
+    /// <summary>Returns whether this car reserved the trip.</summary>
+    public bool IsTripOf(string car, TripId trip) =>
+        _store.FindReservation(trip)?.Device == $"{DeviceAddress.KindName(DeviceKind.Car)}/{car}";
+
     /// <summary>
     /// As what a device counts that another broker let in; null when it may not be heard. A token
     /// counts only while there is nothing better.

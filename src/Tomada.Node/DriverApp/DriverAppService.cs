@@ -6,6 +6,7 @@ using Tomada.Node.DriverApp.Push;
 using Tomada.Node.DriverApp.Reports;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
 
 namespace Tomada.Node.DriverApp;
 
@@ -46,6 +47,12 @@ internal sealed record DriverAppService(
             builder.MapGet(Manifest, (RequestDelegate)WriteManifestAsync);
         }
     }
+
+    /// <summary>Returns whether "car:secret" signs in the driver of a reserved or ad hoc leg.
+    /// </summary>
+    public bool IsDriverOf(string credential, LegId leg) =>
+        credential.Split(':') is [var car, var secret] && Registry.IsSecretOfCar(car, secret)
+        && (Registry.IsTripOf(car, leg.Trip) || Emsp.Find(leg)?.Driver == car);
 
     /// <summary>Deletes a driver's reports and subscriptions. False if there were none.</summary>
     public bool Erase(string driver) => Reports.Erase(driver) + Subscriptions.Erase(driver) > 0;

@@ -1,4 +1,5 @@
 using Tomada.Node.Configuration;
+using Tomada.Primitives;
 using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi;
@@ -6,7 +7,12 @@ namespace Tomada.Node.PublicApi;
 /// <summary>What the driver's page needs beside the ledger.</summary>
 /// <param name="Roads">Between whose places journeys are planned.</param>
 /// <param name="MapBroker">Adds the company's MQTT broker to the listener, over WebSockets, so that
-/// one address is enough for a driver.</param>
+/// one address is enough for a driver. Its routes stay public when the audit is restricted.
+/// </param>
 /// <param name="Map">The background of the map, with an absolute path. Default: none.</param>
 public sealed record DriverSide(
-    RoadGraph Roads, Action<IEndpointRouteBuilder> MapBroker, MapConfig? Map = null);
+    RoadGraph Roads, Action<IEndpointRouteBuilder> MapBroker, MapConfig? Map = null)
+{
+    /// <summary>Returns whether a credential is that of a leg's driver.</summary>
+    public Func<string, LegId, bool>? IsDriverOf { get; init; }
+}

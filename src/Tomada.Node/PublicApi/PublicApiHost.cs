@@ -84,6 +84,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new(metrics, rate ?? AddressRate.Default, wall, logger ?? NullLogger.Instance);
         application.Use(next => context => guard.PassAsync(context, next));
         application.Use(ReaderPlace.TakeForVisitorAsync);
+        application.Use(new ReaderGuard(desk, metrics, drivers?.IsDriverOf).PassAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
         UsePagePolicy(application, desk, drivers?.Map?.TileOrigin());
@@ -110,7 +111,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         RequestDelegate map =
             new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);
-        drivers?.MapBroker(application);
+        drivers?.MapBroker(application.MapGroup("").WithMetadata(Audience.Everyone));
         await application.ListenAsync("http.listen", stop);
         return new(application, HttpServer.EndPointOf(application, listen)) { Map = map };
     }

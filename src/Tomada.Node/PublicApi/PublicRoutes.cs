@@ -10,6 +10,7 @@ using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.PublicApi.Trips;
 using Tomada.Primitives;
 using static Tomada.Node.PublicApi.Http.ApiParameter;
+using static Tomada.Node.PublicApi.Http.ApiRoute;
 
 namespace Tomada.Node.PublicApi;
 
@@ -35,11 +36,15 @@ internal sealed class PublicRoutes(
     private const string SessionName =
         "The session id: trip/number/attempt. The slashes need no encoding.";
 
+    private static readonly Audience s_tripDriver =
+        new() { LegOf = id => new LegId(new TripId(Digest.Parse(id)), 1) };
+
     /// <summary>Every route there is.</summary>
     public void Map(IEndpointRouteBuilder builder)
     {
         ApiRoutes routes = new(
-            builder, metrics, new ResponseCache(() => desk.State.Height));
+            builder, metrics, new ResponseCache(() => desk.State.Height),
+            context => ReaderGuard.MayRead(context, desk));
         MapNetwork(routes);
         MapBlocks(routes);
         MapTrips(routes);
@@ -73,7 +78,7 @@ internal sealed class PublicRoutes(
     {
         NetworkEndpoints network = new(desk, chronicle, log, live);
         routes.Json(
-            new("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
+            Open("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
             network.Network);
         routes.Json(
             new("/v1/consensus", "getConsensus",
@@ -81,16 +86,16 @@ internal sealed class PublicRoutes(
                     + "them."),
             consensus.Read);
         routes.Json(
-            new(
+            Open(
                 "/v1/locations", "listLocations",
                 "List all locations with their EVSEs, ordered by id."),
             network.LocationsAsync);
         routes.Json(StatusEndpoint.Route, new StatusEndpoint(desk, live).ListAsync);
         routes.Json(
-            new("/v1/tariffs", "listTariffs", "List all current tariffs, ordered by id."),
+            Open("/v1/tariffs", "listTariffs", "List all current tariffs, ordered by id."),
             network.Tariffs);
         routes.Json(
-            new("/v1/places", "listPlaces",
+            Open("/v1/places", "listPlaces",
                 "Find places on this company's road map. A search by name returns the best match "
                     + "first. A lookup by id returns the places in the requested order.",
                 new("name", typeof(string),
@@ -98,24 +103,24 @@ internal sealed class PublicRoutes(
                 new("id", typeof(string), "Comma-separated place ids.")),
             places.Find);
         routes.Json(
-            new(
+            Open(
                 "/healthz", "getHealth",
                 "Check that the process is running."), NetworkEndpoints.Health);
         routes.Json(
-            new(
+            Open(
                 "/readyz", "getReadiness",
                 "Check that the node follows a network that can decide. Otherwise returns 503."),
             network.ReadinessAsync);
         routes.Text(
-            new("/openapi/v1.json", "getOpenApi", "Get this OpenAPI document."),
+            Open("/openapi/v1.json", "getOpenApi", "Get this OpenAPI document."),
             ApiJson.MediaType,
             NetworkEndpoints.OpenApiAsync);
         GovernanceEndpoints governance = new(desk, chronicle);
         routes.JsonOfBlock(
-            new("/v1/companies", "listCompanies", "List all members by id, then former members."),
+            Open("/v1/companies", "listCompanies", "List all members by id, then former members."),
             governance.CompaniesAsync);
         routes.Json(
-            new("/v1/companies/{id}", "getCompany", "Get a company.", Id(
+            Open("/v1/companies/{id}", "getCompany", "Get a company.", Id(
                 "The company id, such as br-abc.")),
             governance.CompanyAsync);
         routes.Json(
@@ -176,9 +181,11 @@ internal sealed class PublicRoutes(
                 "/v1/trips", "listTrips",
                 "List trips, newest first.", Limit, Before), trips.ListAsync);
         routes.Json(
-            new(
-                "/v1/trips/{id}", "getTrip",
-                "Get a trip with its legs.", DigestId), trips.OneAsync);
+            new("/v1/trips/{id}", "getTrip", "Get a trip with its legs.", DigestId)
+            {
+                Audience = s_tripDriver,
+            },
+            trips.OneAsync);
         routes.Json(
             new("/v1/waiting", "listWaiting",
                 "List waiting trips in the order in which they are served.",
@@ -203,7 +210,10 @@ internal sealed class PublicRoutes(
                 new("disputed", typeof(bool), "If true, return only CDRs that were disputed.")),
             new CdrEndpoints(chronicle, reads).ListAsync);
         routes.Json(
-            new("/v1/cdrs/{**id}", "getCdr", "Get a charge detail record (CDR).", Id(SessionName)),
+            new("/v1/cdrs/{**id}", "getCdr", "Get a charge detail record (CDR).", Id(SessionName))
+            {
+                Audience = new() { LegOf = id => SessionId.Parse(id).Leg },
+            },
             trips.CdrAsync);
         SettlementEndpoints settlements = new(chronicle);
         routes.Json(
@@ -219,7 +229,7 @@ internal sealed class PublicRoutes(
     private void MapLog(ApiRoutes routes)
     {
         routes.Text(
-            new("/checkpoint", "getCheckpoint",
+            Open("/checkpoint", "getCheckpoint",
                 "Get the latest checkpoint that a quorum cosigned (C2SP tlog-checkpoint)."),
             LogEndpoints.TextType,
             log.CheckpointAsync);
@@ -227,21 +237,24 @@ internal sealed class PublicRoutes(
             new("/tile/{**path}", "getTile",
                 "Get a tile of hashes or a bundle of entries (C2SP tlog-tiles).",
                 InPath("path", typeof(string),
-                    "The tile's level and index, such as 0/x001/234 or entries/001.p/7.")),
+                    "The tile's level and index, such as 0/x001/234 or entries/001.p/7."))
+            {
+                Audience = new() { IsOpen = LogEndpoints.IsHashTile },
+            },
             LogEndpoints.BinaryType,
             log.TileAsync);
         routes.Json(
-            new("/v1/network/genesis", "getGenesis",
+            Open("/v1/network/genesis", "getGenesis",
                 "Get the genesis, signed by all founders. The hash of its draft is the network "
                     + "id."),
             log.Genesis);
         routes.Text(
-            new("/v1/network/policy", "getPolicy",
+            Open("/v1/network/policy", "getPolicy",
                 "Get the keys and the quorum that a checkpoint needs (C2SP tlog-policy)."),
             LogEndpoints.TextType,
             log.PolicyAsync);
         routes.Json(
-            new("/v1/proofs/consistency", "getConsistency",
+            Open("/v1/proofs/consistency", "getConsistency",
                 "Get a proof that an older log is a prefix of a newer one.",
                 new("from", typeof(long), "The size of the older log.") { IsRequired = true },
                 new(
@@ -249,7 +262,7 @@ internal sealed class PublicRoutes(
                     "The size of the newer log. Default: the latest checkpoint.")),
             log.Consistency);
         routes.Post(
-            new(WitnessEndpoint.Path, "addCheckpoint",
+            Open(WitnessEndpoint.Path, "addCheckpoint",
                 "Cosign a checkpoint of this log (C2SP tlog-witness)."),
             LogEndpoints.TextType,
             witness.AddAsync);
@@ -270,6 +283,7 @@ internal sealed class PublicRoutes(
             new("/v1/trips/{id}/receipt", "getTripReceipt",
                 "Get a receipt for the entry that confirmed a trip.", DigestId, Wait)
             {
+                Audience = s_tripDriver,
                 MayBePending = true,
             },
             LogEndpoints.TextType,

@@ -4,6 +4,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers;
+using Tomada.Node.Keys;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Map;
@@ -16,6 +17,7 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed partial class PublicApiFeature(
     NodeSettings settings,
     NodeConfig config,
+    NodeKeys keys,
     NodeStore store,
     NodeStatus status,
     NodeMetrics metrics,
@@ -38,7 +40,10 @@ internal sealed partial class PublicApiFeature(
             {
                 Uptime = status.Uptime,
             },
-            drivers: new DriverSide(devices.Roads, MapBroker, ResolveMap()),
+            drivers: new DriverSide(devices.Roads, MapBroker, ResolveMap())
+            {
+                IsDriverOf = driverApp.Service.IsDriverOf,
+            },
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
             proxies: new TrustedProxies(config.TrustedProxies ?? []),
@@ -52,6 +57,7 @@ internal sealed partial class PublicApiFeature(
             Mqtt = handlers.Broker.Address,
         });
         status.Map = api.Map;
+        status.Keys = keys;
         status.Explorer = PageAddress.Of(api.Endpoint);
         ILogger logger = logs.CreateLogger<PublicApiHost>();
         LogExplorer(logger, status.Explorer);

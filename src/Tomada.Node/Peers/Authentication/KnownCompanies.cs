@@ -55,7 +55,7 @@ internal static class KnownCompanies
     /// By id and key together: anybody may propose any keys under a newcomer's id, and must not
     /// shut it out by that.
     /// </summary>
-    private static bool IsProposed(LedgerState state, MemberRecord shown) =>
+    public static bool IsProposed(LedgerState state, MemberRecord shown) =>
         state.Proposals.Values.Any(each => each.Change.Joining is { Member: var joining }
             && joining.Company == shown.Company && joining.IdentityKey == shown.IdentityKey);
 }

@@ -165,7 +165,7 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     public bool TrySend(CompanyId to, byte[][] frames)
     {
         PeerLink? link = LinkOf(to);
-        link?.Queue.Enqueue(frames);
+        link?.Queue.Enqueue(Filter(link, frames));
         return link is not null;
     }
 
@@ -174,7 +174,7 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     {
         foreach (PeerLink link in Reached())
         {
-            link.Queue.Enqueue(frames);
+            link.Queue.Enqueue(Filter(link, frames));
         }
     }
 
@@ -287,6 +287,9 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
                 : [.. _links.Values.Where(each => KnownAs(each) > Acquaintance.Stranger)];
         }
     }
+
+    private byte[][] Filter(PeerLink link, byte[][] frames) =>
+        PeerReaders.Filter(_joined?.State(), link.Member.Member, frames);
 
     private bool IsCutOffBy(LedgerState state)
     {

@@ -33,7 +33,7 @@ internal sealed class EventStream(
         }
         catch (OperationCanceledException)
         {
-            // The reader left or the node stops; either way the stream ends here.
+            // The reader left or may no longer read, or the node stops.
         }
     }
 
@@ -107,6 +107,11 @@ internal sealed class EventStream(
     private async Task<long> SendAsync(HttpResponse response, long known, CancellationToken stop)
     {
         long last = Math.Min(chronicle.Height, known + PublicApiLimits.EventsTogetherMax);
+        if (!ReaderGuard.MayRead(response.HttpContext, desk))
+        {
+            throw new OperationCanceledException();
+        }
+
         while (known < last)
         {
             known++;

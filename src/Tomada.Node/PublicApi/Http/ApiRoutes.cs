@@ -16,11 +16,27 @@ internal sealed record ApiRoute(
     /// Whether it answers 202 of something that will be there, but is not yet.
     /// </summary>
     public bool MayBePending { get; init; }
+
+    /// <summary>
+    /// Who may use it without a reader token when the audit is restricted. Default: nobody.
+    /// </summary>
+    public Audience? Audience { get; init; }
+
+    /// <summary>Declares a route that stays public when the audit is restricted.</summary>
+    public static ApiRoute Open(
+        string path, string name, string summary, params ApiParameter[] parameters) =>
+        new(path, name, summary, parameters) { Audience = Audience.Everyone };
 }
 
 /// <summary>Maps routes, and answers their refusals.</summary>
+/// <param name="routes">The listener.</param>
+/// <param name="metrics">Counts rejections.</param>
+/// <param name="kept">The cache of responses.</param>
+/// <param name="mayRead">Returns whether a request may read entries. Requests that may not have
+/// their own cached responses.</param>
 internal sealed class ApiRoutes(
-    IEndpointRouteBuilder routes, NodeMetrics metrics, ResponseCache kept)
+    IEndpointRouteBuilder routes, NodeMetrics metrics, ResponseCache kept,
+    Func<HttpContext, bool>? mayRead = null)
 {
     private static readonly string[] s_read = [HttpMethods.Get, HttpMethods.Head];
     private static readonly string[] s_stream = [HttpMethods.Get];
@@ -63,6 +79,11 @@ internal sealed class ApiRoutes(
         where T : class => Record<T>(route, async context =>
         {
             string request = context.Request.Path.Add(context.Request.QueryString);
+            if (route.Audience is not null && mayRead?.Invoke(context) == false)
+            {
+                request = $"anonymous {request}";
+            }
+
             byte[] bytes = kept.Find(request) ?? await kept.GetAsync(
                 request,
                 async () => ApiJson.Bytes((await answer(context)).Body!),
@@ -81,6 +102,11 @@ internal sealed class ApiRoutes(
             routes.MapMethods(route.Path, methods, Guarded(answer)).WithMetadata(
                 route,
                 new ProducesResponseTypeMetadata(StatusCodes.Status200OK, body, [mediaType]));
+        if (route.Audience is { } audience)
+        {
+            mapped.WithMetadata(audience);
+        }
+
         if (route.MayBePending)
         {
             mapped.WithMetadata(new ProducesResponseTypeMetadata(

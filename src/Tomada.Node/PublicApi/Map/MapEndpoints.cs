@@ -56,16 +56,17 @@ internal sealed class MapEndpoints
 
     private void Map(ApiRoutes routes)
     {
-        routes.Json(new("/v1/map", "getMap", "Get the sources of this node's map."), Sources);
         routes.Json(
-            new("/v1/map/tiles/{z}/{x}/{y}", "getMapTile",
+            ApiRoute.Open("/v1/map", "getMap", "Get the sources of this node's map."), Sources);
+        routes.Json(
+            ApiRoute.Open("/v1/map/tiles/{z}/{x}/{y}", "getMapTile",
                 "Get the roads and towns of a Web Mercator tile.",
                 TileNumber("z", "The zoom level.") with { Max = MapLimits.ZoomMax },
                 TileNumber("x", "The column, counted from the west."),
                 TileNumber("y", "The row, counted from the north.")),
             TileAsync);
         routes.Json(
-            new("/v1/map/search", "searchMap",
+            ApiRoute.Open("/v1/map/search", "searchMap",
                 "Find towns, charging locations and streets, with the best match first.",
                 new ApiParameter("text", typeof(string),
                     "The starts of words in the name or address. Accents are ignored.")
@@ -74,7 +75,7 @@ internal sealed class MapEndpoints
                 }),
             SearchAsync);
         routes.Text(
-            new("/v1/map/basemap.pmtiles", "getMapArchive",
+            ApiRoute.Open("/v1/map/basemap.pmtiles", "getMapArchive",
                 "Get the configured PMTiles file, or the part that the Range header selects."),
             ArchiveType,
             ArchiveAsync);

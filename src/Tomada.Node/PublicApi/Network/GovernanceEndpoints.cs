@@ -19,12 +19,12 @@ internal sealed class GovernanceEndpoints(LedgerClient desk, PublicHistory chron
         _ = new ApiQuery(context);
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
         LedgerState state = history.State;
+        IEnumerable<CompanyAnswer> all = state.Members.Values
+            .Select(each => StationAnswers.Company(history, each, null))
+            .Concat(state.Parties.Values.Select(each =>
+                StationAnswers.Company(history, each.Member, each)));
         return new PageAnswer<CompanyAnswer>(
-            state.Members.Values.Select(each => StationAnswers.Company(history, each, null)).Concat(
-                state.Parties.Values.Select(each =>
-                    StationAnswers.Company(history, each.Member, each))),
-            null,
-            state.Size);
+            ReaderGuard.MayRead(context, desk) ? all : all.Select(Withhold), null, state.Size);
     }
 
     /// <summary>One company, member or not any more.</summary>
@@ -36,7 +36,8 @@ internal sealed class GovernanceEndpoints(LedgerClient desk, PublicHistory chron
         Party? party = history.State.Parties.GetValueOrDefault(id);
         MemberRecord member = history.State.Members.GetValueOrDefault(id) ?? party?.Member
             ?? throw new ApiProblemException(ApiProblem.NotFound($"Company {id}"));
-        return StationAnswers.Company(history, member, party);
+        CompanyAnswer company = StationAnswers.Company(history, member, party);
+        return ReaderGuard.MayRead(context, desk) ? company : Withhold(company);
     }
 
     /// <summary>Open changes of the members, the oldest first.</summary>
@@ -61,6 +62,17 @@ internal sealed class GovernanceEndpoints(LedgerClient desk, PublicHistory chron
             ?? throw new ApiProblemException(ApiProblem.NotFound($"Open proposal {id}"));
         return Describe(state, id, proposal);
     }
+
+    /// <summary>The counts show how much business a company has.</summary>
+    private static CompanyAnswer Withhold(CompanyAnswer company) => company with
+    {
+        Open = null,
+        LegsAccepted = 0,
+        LegsRefused = 0,
+        LegsCountedFrom = null,
+        Conduct = new(0, 0, 0, 0, 0, 0, 0, 0, 0),
+        CountsWithheld = true,
+    };
 
     private ProposalAnswer Describe(LedgerState state, Digest id, MemberProposal proposal)
     {

@@ -21,6 +21,8 @@ internal sealed class NetworkEndpoints(
         _ = new ApiQuery(context);
         LedgerState state = desk.State;
         int n = state.Members.Count;
+        bool isRestricted = ReaderGuard.IsRestricted(state);
+        string? reader = isRestricted ? ReaderGuard.ReaderOf(context, desk) : null;
         return new NetworkAnswer(
             state.Network,
             state.Genesis.Draft.Name,
@@ -37,7 +39,9 @@ internal sealed class NetworkEndpoints(
             desk.Self,
             log.Newest is { } note ? Encoding.UTF8.GetString(note) : null,
             chronicle.KeptHeight,
-            Recoveries(state) is [_, ..] recoveries ? recoveries : null);
+            Recoveries(state) is [_, ..] recoveries ? recoveries : null,
+            isRestricted ? true : null,
+            reader);
     }
 
     private static RecoveryAnswer[] Recoveries(LedgerState state) =>

@@ -37,6 +37,11 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
         return SendAsync(context, Text, ApiJson.NoCache, Newest ?? throw NoHead());
     }
 
+    /// <summary>Returns whether a request asks for hashes instead of entries.</summary>
+    public static bool IsHashTile(HttpContext context) =>
+        TileId.TryParse($"tile/{context.Request.RouteValues["path"]}", out TileId tile, out _)
+        && tile.Level != TileId.Entries;
+
     /// <summary>A tile of hashes or a bundle of entries.</summary>
     public Task TileAsync(HttpContext context)
     {

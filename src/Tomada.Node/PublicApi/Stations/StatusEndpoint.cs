@@ -16,7 +16,7 @@ internal sealed class StatusEndpoint(LedgerClient ledger, LiveSources? live)
     private const string BoundsAllowed =
         "south,west,north,east in decimal degrees, such as -13.1,-38.6,-12.8,-38.2";
 
-    public static ApiRoute Route { get; } = new(
+    public static ApiRoute Route { get; } = ApiRoute.Open(
         "/v1/statuses", "listStatuses", "List the current status of EVSEs, ordered by id.",
         new ApiParameter(
             "bounds", typeof(string), $"Only EVSEs in this rectangle: {BoundsAllowed}."));

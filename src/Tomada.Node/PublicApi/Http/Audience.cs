@@ -1,0 +1,22 @@
+using Tomada.Primitives;
+
+namespace Tomada.Node.PublicApi.Http;
+
+/// <summary>
+/// Declares who may use a route without a reader token when the network restricts its audit. A
+/// route without this metadata needs a token.
+/// </summary>
+internal sealed record Audience
+{
+    /// <summary>The route reveals no entry, or has a sign-in of its own.</summary>
+    public static Audience Everyone { get; } = new() { IsOpen = _ => true };
+
+    /// <summary>Returns whether a request needs no credential.</summary>
+    public Func<HttpContext, bool> IsOpen { get; init; } = _ => false;
+
+    /// <summary>
+    /// Parses the route's id into a leg, whose driver may read the response. It throws
+    /// <see cref="FormatException"/> for a malformed id.
+    /// </summary>
+    public Func<string, LegId>? LegOf { get; init; }
+}
