@@ -112,6 +112,7 @@ public sealed class Cluster : IAsyncDisposable
     private void Initialize(Site site, NetworkConfig network)
     {
         Machine machine = site.Active;
+        string events = Directory.CreateDirectory(Operator.EventsFolder(site)).FullName;
         new NodeConfig(
             site.Id,
             $"Company {site.Id}",
@@ -121,8 +122,10 @@ public sealed class Cluster : IAsyncDisposable
             new MqttConfig(MqttMode.Embedded, machine.Mqtt),
             new ListenConfig(machine.Http),
             new ListenConfig(machine.Control),
-            Seeds: [.. Machines.Select(each => HostPort.Parse($"{each.Peer}"))])
+            Seeds: [.. Machines.Select(each => HostPort.Parse($"{each.Peer}"))],
+            Backup: new BackupConfig(ShipTo: events))
             .Save(machine.DataDirectory);
         NodeKeys.Create(machine.DataDirectory, site.Id, TimeProvider.System).Dispose();
+        Operator.NamePartner(site, machine);
     }
 }

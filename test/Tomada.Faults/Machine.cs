@@ -18,6 +18,7 @@ public sealed class Machine
     private static readonly TimeSpan s_statusTimeout = TimeSpan.FromSeconds(10);
 
     private readonly NetworkNamespace _namespace;
+    private readonly Lock _gate = new();
     private Process? _node;
 
     internal Machine(string name, int number, string folder, TunSwitch network)
@@ -48,6 +49,9 @@ public sealed class Machine
 
     public IPEndPoint Peer => new(PeerAddress, 7400);
 
+    /// <summary>The listener for the company's other machine.</summary>
+    public IPEndPoint Partner => new(PeerAddress, 7401);
+
     public IPEndPoint Http => new(Address, 8080);
 
     public IPEndPoint Control => new(Address, 8081);
@@ -68,7 +72,17 @@ public sealed class Machine
     /// <summary>The exit code of a node that ended without being killed or stopped.</summary>
     public int? ExitCode => _node is { HasExited: true } node ? node.ExitCode : null;
 
-    public void Start() => _node = IsRunning ? _node : Launch(["node", "--data", DataDirectory]);
+    /// <summary>An exit code that the current fault explains.</summary>
+    internal int? ExpectedExitCode { get; set; }
+
+    /// <summary>Starts the node, unless it is running.</summary>
+    public void Start()
+    {
+        lock (_gate)
+        {
+            _node = IsRunning ? _node : Launch(["node", "--data", DataDirectory]);
+        }
+    }
 
     /// <summary>Sends SIGKILL.</summary>
     public Task KillAsync() => EndAsync(node => node.Kill());
@@ -76,13 +90,27 @@ public sealed class Machine
     /// <summary>Sends SIGTERM, as systemd does.</summary>
     public Task StopAsync() => EndAsync(node => Native.Signal(node.Id, Native.SignalTerminate));
 
-    public void Pause() => Native.Signal(_node!.Id, Native.SignalStop);
+    public void Pause() => Signal(Native.SignalStop);
 
-    public void Resume() => Native.Signal(_node!.Id, Native.SignalContinue);
+    public void Resume() => Signal(Native.SignalContinue);
 
     /// <summary>Runs <c>tomada arguments…</c> on this machine, and requires success.</summary>
-    public async Task RunAsync(string[] arguments, CancellationToken stop)
+    /// <returns>What the machine's log gained meanwhile, with the command's output.</returns>
+    public async Task<string> RunAsync(string[] arguments, CancellationToken stop)
     {
+        (int exitCode, string output) = await TryRunAsync(arguments, stop);
+        return exitCode == 0
+            ? output
+            : throw UserException.Failed(
+                $"'tomada {arguments[0]}' on {Name} exited with code {exitCode}: {LastError()}");
+    }
+
+    public async Task<(int ExitCode, string Output)> TryRunAsync(
+        string[] arguments, CancellationToken stop)
+    {
+        using StreamReader log = new(new FileStream(
+            LogFile, FileMode.OpenOrCreate, FileAccess.Read, FileShare.ReadWrite));
+        log.BaseStream.Seek(0, SeekOrigin.End);
         using Process command = Launch(arguments);
         await Wait.UntilAsync(
             $"'tomada {arguments[0]}' on {Name}",
@@ -92,12 +120,7 @@ public sealed class Machine
                 return true;
             },
             stop);
-        if (command.ExitCode != 0)
-        {
-            throw UserException.Failed(
-                $"'tomada {arguments[0]}' on {Name} exited with code {command.ExitCode}: "
-                + LastError());
-        }
+        return (command.ExitCode, await log.ReadToEndAsync(stop));
     }
 
     /// <summary>Returns the node's status, or null if the node does not respond.</summary>
@@ -134,6 +157,18 @@ public sealed class Machine
     internal NodeConfig Listening(NodeConfig config) => config.ListeningAt(
         new NodeEndpoints($"{Peer}", $"{Control}", $"{Http}", $"{Mqtt}"));
 
+    /// <summary>Starts a node that has exited by itself again, as systemd does.</summary>
+    internal void RestartIfExited()
+    {
+        lock (_gate)
+        {
+            if (ExitCode is not null)
+            {
+                Start();
+            }
+        }
+    }
+
     internal string LastError()
     {
         string[] lines = [.. File.ReadLines(LogFile).TakeLast(200)];
@@ -141,9 +176,23 @@ public sealed class Machine
             || each.StartsWith("Unhandled", StringComparison.Ordinal)) ?? lines[^1];
     }
 
+    private void Signal(int signal)
+    {
+        if (_node is { HasExited: false } node)
+        {
+            Native.Signal(node.Id, signal);
+        }
+    }
+
     private async Task EndAsync(Action<Process> end)
     {
-        if (Interlocked.Exchange(ref _node, null) is { } node)
+        Process? node;
+        lock (_gate)
+        {
+            (node, _node) = (_node, null);
+        }
+
+        if (node is { HasExited: false })
         {
             end(node);
             await node.WaitForExitAsync().WaitAsync(Wait.Timeout);
@@ -162,6 +211,7 @@ public sealed class Machine
             ]);
         start.Environment["HEADING"] =
             $"--- {DateTime.UtcNow:HH:mm:ss.fff} tomada {string.Join(' ', arguments)}";
+        start.Environment["TZ"] = "UTC";
         // Nodes restart often, and would otherwise spend much of their time recompiling code.
         start.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "1000");
         foreach (Setting each in EnvironmentSettings.Overridden(EnvironmentSettings.ReadProcess())

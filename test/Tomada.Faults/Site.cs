@@ -25,7 +25,11 @@ public sealed class Site : IDisposable
     public Machine Active
     {
         get => _active;
-        internal set => _active = value;
+        internal set
+        {
+            _active = value;
+            _devices.Reset();
+        }
     }
 
     /// <summary>The other machine, or null if the company has only one.</summary>

@@ -34,4 +34,11 @@ public static class Wait
 
     public static Task UntilAsync(string what, Func<bool> isTrue, CancellationToken stop) =>
         UntilAsync(what, _ => Task.FromResult(isTrue()), stop);
+
+    /// <summary>Returns false after a second, for conditions that are expensive to check.</summary>
+    internal static async Task<bool> BackOffAsync(CancellationToken stop)
+    {
+        await Task.Delay(TimeSpan.FromSeconds(1), stop);
+        return false;
+    }
 }

@@ -63,6 +63,7 @@ internal static class SimCommand
         Command command = new("sim", About)
         {
             seed, histories, time, replay, trace, kind, mutants, json,
+            FaultsCommand.Create(),
         };
         command.Validators.Add(result =>
         {

@@ -8,6 +8,9 @@ namespace Tomada.Faults.Lan;
 /// </summary>
 public sealed class MachineClock
 {
+    /// <summary>libfaketime reads the offset again after this time at most.</summary>
+    private static readonly TimeSpan s_cached = TimeSpan.FromSeconds(2);
+
     private readonly string _file;
 
     public MachineClock(string file)
@@ -28,8 +31,14 @@ public sealed class MachineClock
         "FAKETIME_DONT_FAKE_MONOTONIC=1", "FAKETIME_FORCE_MONOTONIC_FIX=0", "NO_FAKE_STAT=1",
     ];
 
-    /// <summary>Sets the offset from the real time. Processes see it within two seconds.</summary>
-    public void Shift(int seconds)
+    /// <summary>Sets the offset from the real time, and waits until processes use it.</summary>
+    public Task JumpAsync(int seconds, CancellationToken stop)
+    {
+        Shift(seconds);
+        return Task.Delay(s_cached, stop);
+    }
+
+    private void Shift(int seconds)
     {
         File.WriteAllText($"{_file}.new", seconds.ToString("+0;-0", CultureInfo.InvariantCulture));
         File.Move($"{_file}.new", _file, overwrite: true);

@@ -8,6 +8,7 @@ public sealed class TcpRelay : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly Func<IPEndPoint> _target;
+    private TaskCompletionSource _reset = new();
 
     public TcpRelay(Func<IPEndPoint> target)
     {
@@ -19,7 +20,15 @@ public sealed class TcpRelay : IDisposable
 
     public IPEndPoint Address { get; }
 
-    public void Dispose() => _listener.Dispose();
+    /// <summary>Closes the open connections, so that clients connect to the new target.</summary>
+    public void Reset() =>
+        Interlocked.Exchange(ref _reset, new TaskCompletionSource()).TrySetResult();
+
+    public void Dispose()
+    {
+        _listener.Dispose();
+        Reset();
+    }
 
     private async Task AcceptAsync()
     {
@@ -42,9 +51,11 @@ public sealed class TcpRelay : IDisposable
         using TcpClient server = new() { NoDelay = true };
         try
         {
+            Task reset = _reset.Task;
             client.NoDelay = true;
             await server.ConnectAsync(_target());
             await await Task.WhenAny(
+                reset,
                 client.GetStream().CopyToAsync(server.GetStream()),
                 server.GetStream().CopyToAsync(client.GetStream()));
         }

@@ -1,0 +1,119 @@
+using System.Text;
+using Tomada.Api.Control;
+using Tomada.Faults.Injection;
+using Tomada.Faults.Lan;
+using Tomada.Faults.Runs;
+
+namespace Tomada.Network.Tests;
+
+/// <summary>Runs schedules of faults against real nodes, as <c>tomada sim faults</c> does.</summary>
+public sealed class FaultTests
+{
+    private const string LongOnly = "./check --long runs it.";
+
+    /// <summary>Each round lasts until the other companies have had a decision.</summary>
+    [Fact]
+    public Task One_fault_of_each_kind_loses_nothing() => Sandboxed.RunAsync(async stop =>
+    {
+        LinkQuality slow = new(DelayMs: 50, LossPercent: 2, BitsPerSecond: 10_000_000);
+        Round[] rounds =
+        [
+            Brief(new Kill(1) { PrefersLeader = true }),
+            Brief(new Pause(2) { PrefersLeader = true }),
+            Brief(new Partition(3, PartitionShape.Outgoing) { PrefersLeader = true }),
+            Brief(new SlowLink(1, slow, IsEverywhere: true), new FullDisk(2)),
+            Brief(new ClockJump(3, Seconds: 90), new Handover(0)),
+            Brief(new Restore(1, WithEvents: true)),
+            Brief(new Takeover(0, Outage.Killed)),
+        ];
+
+        FaultReport report = await PassAsync(companies: 4, standbys: 1, 1, rounds, null, stop);
+
+        Assert.Equal(Enum.GetValues<FaultKind>(), report.Faults.Keys);
+        Assert.True(report.Effects["packets dropped by partitions"] > 0);
+        Assert.True(report.Effects["packets delayed"] > 0);
+    });
+
+    [Fact]
+    public Task Four_companies_lose_nothing_in_half_an_hour() => RandomAsync(4, minutes: 30);
+
+    [Fact]
+    public Task Seven_companies_lose_nothing_in_twenty_minutes() => RandomAsync(7, minutes: 20);
+
+    [Fact]
+    public Task Ten_companies_lose_nothing_in_ten_minutes() => RandomAsync(10, minutes: 10);
+
+    [Fact]
+    public Task A_node_that_is_megabytes_behind_catches_up_at_2_Mbit_per_second()
+    {
+        Assert.SkipUnless(Sandboxed.IsLongCheck, LongOnly);
+        return Sandboxed.RunAsync(async stop =>
+        {
+            string folder = Directory.CreateDirectory("/dev/shm/run").FullName;
+            await using Cluster cluster = new(folder, companies: 3, standbys: 0, seed: 2);
+            await cluster.StartAsync(stop);
+            Machine behind = cluster.Sites[^1].Active;
+            await behind.KillAsync();
+            using ControlClient ahead = ControlClient.Open(cluster.Sites[0].DataDirectory);
+            for (int round = 0; round < 75; round++)
+            {
+                await Task.WhenAll(Enumerable.Range(0, 30).Select(
+                    each => ahead.SubmitJsonAsync(LargeTariff(round, each), stop)));
+            }
+
+            cluster.Switch.Degrade(behind.PeerAddress, new LinkQuality(0, 0, 2_000_000));
+            behind.Start();
+            await cluster.SettledAsync(stop);
+
+            // More than 3 MB passed the slow link, in packets of 1,500 bytes.
+            Assert.InRange(cluster.Switch.Delayed, 2_000, long.MaxValue);
+        });
+    }
+
+    private static Round Brief(params Fault[] faults) => new(TimeSpan.Zero, faults);
+
+    private static Task RandomAsync(int companies, int minutes)
+    {
+        const int Standbys = 2;
+        Assert.SkipUnless(Sandboxed.IsLongCheck, LongOnly);
+        return Sandboxed.RunAsync(stop =>
+        {
+            int seed = Random.Shared.Next();
+            IEnumerable<Round> rounds = new Schedule(seed, companies, Standbys).Rounds();
+            return PassAsync(
+                companies, Standbys, seed, rounds, TimeSpan.FromMinutes(minutes), stop);
+        });
+    }
+
+    private static async Task<FaultReport> PassAsync(
+        int companies, int standbys, int seed, IEnumerable<Round> rounds, TimeSpan? duration,
+        CancellationToken stop)
+    {
+        string folder = Directory.CreateTempSubdirectory("tomada-faults-").FullName;
+        FaultReport report = await FaultRun.RunAsync(
+            new FaultOptions(folder, companies, standbys, seed, duration),
+            rounds,
+            Sandboxed.Log,
+            stop);
+        Sandboxed.Log($"{report}");
+        Assert.True(
+            report.Problems.IsEmpty,
+            $"The run with {companies} companies and seed {seed} failed. See {folder}/run.log.");
+        Directory.Delete(folder, recursive: true);
+        return report;
+    }
+
+    private static byte[] LargeTariff(int round, int number)
+    {
+        IEnumerable<string> elements = Enumerable.Range(0, 32).Select(element => $$"""
+            {"components": [
+              {"type": "ENERGY", "priceMicros": {{2_000_000 + round}}, "stepSize": 1},
+              {"type": "TIME", "priceMicros": {{1_000_000 + element}}, "stepSize": 60},
+              {"type": "FLAT", "priceMicros": 1000000, "stepSize": 1}]}
+            """);
+        return Encoding.UTF8.GetBytes($$"""
+            {"kind": "PutTariff", "body": {"id": "br-aaa/large-{{number}}",
+              "tariff": {"currency": "BRL", "elements": [{{string.Join(',', elements)}}]} } }
+            """);
+    }
+}
