@@ -1,0 +1,250 @@
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Faults.Workloads;
+
+/// <summary>
+/// Drivers and staff who use a network of three or more companies: trips, card sessions and
+/// settlements. In the end, it compares every response with the ledger.
+/// </summary>
+public sealed class Workload : IAsyncDisposable
+{
+    /// <summary>Drivers pause longer in a larger network, so the total load stays the same.
+    /// </summary>
+    private static readonly TimeSpan s_pausePerCompany = TimeSpan.FromMilliseconds(600);
+
+    private static readonly TimeSpan s_periodStep = TimeSpan.FromSeconds(10);
+
+    /// <summary>A network can close only about 1,000 periods in its first hours.</summary>
+    private static readonly TimeSpan s_periodMax = TimeSpan.FromMinutes(2);
+
+    private readonly IReadOnlyList<WorkloadSite> _sites;
+    private readonly string _folder;
+    private readonly Journal _journal = new();
+    private readonly Staff _staff;
+    private readonly CompanyDevices[] _devices;
+    private readonly CancellationTokenSource _enough = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly List<Task> _running = [];
+
+    private Workload(IReadOnlyList<WorkloadSite> sites, string folder)
+    {
+        (_sites, _folder) = (sites, folder);
+        _staff = new Staff(sites, _journal);
+        _devices = [.. sites.Select(
+            site => new CompanyDevices(site, _staff, Path.Combine(folder, site.Id.Value), Cables))];
+    }
+
+    /// <summary>The number of operations that have succeeded.</summary>
+    public int Completed => _journal.Completed;
+
+    /// <summary>How often a device lost its connection or failed to connect.</summary>
+    public int Disconnects => _devices.Sum(each => each.Disconnects);
+
+    private string Cables => Path.Combine(_folder, "cables");
+
+    /// <summary>Publishes the EVSEs, enrolls the devices and starts the drivers.</summary>
+    /// <param name="cluster">A new network. The workload keeps its files in the folder.</param>
+    /// <param name="seed">Decides the drivers' choices.</param>
+    /// <param name="stop">Cancels the start.</param>
+    /// <param name="servers">The brokers and gateways of companies that have their own.</param>
+    public static async Task<Workload> StartAsync(
+        Cluster cluster, int seed, CancellationToken stop,
+        IReadOnlyList<DeviceServers>? servers = null)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(cluster.Sites.Count, 3);
+        Workload workload = new(
+            [.. cluster.Sites.Select(site =>
+                new WorkloadSite(site, servers?.SingleOrDefault(each => each.Site == site)))],
+            Path.Combine(cluster.Folder, "workload"));
+        try
+        {
+            await workload.BeginAsync(new Random(seed), stop);
+            return workload;
+        }
+        catch
+        {
+            await workload.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Waits until drivers of every company have reserved, charged with a reservation and charged
+    /// with a card, all begun after this call.
+    /// </summary>
+    /// <exception cref="UserException">That did not happen in time.</exception>
+    public Task ProgressAsync(CancellationToken stop) =>
+        ProgressAsync([.. _sites.Select(each => each.Site)], stop);
+
+    /// <summary>
+    /// The same for some companies. Unless they are all, it waits only for reservations, because
+    /// drivers charge at other companies.
+    /// </summary>
+    public async Task ProgressAsync(IReadOnlyCollection<Site> sites, CancellationToken stop)
+    {
+        DateTimeOffset since = Journal.Now;
+        string[] kinds = sites.Count == _sites.Count
+            ? [Reservation.Name, Charge.ReservedName, Charge.CardName]
+            : [Reservation.Name];
+        string[] missing = await UntilNoneAsync(
+            () => Task.FromResult<string[]>(
+            [
+                .. from site in sites
+                   from kind in kinds
+                   where !_journal.HasSucceeded(site.Id, kind, since)
+                   select $"{kind} of {site.Id}",
+            ]),
+            stop);
+        if (missing.Length > 0)
+        {
+            await SaveAsync([]);
+            throw UserException.Failed(
+                $"No progress in {WorkloadLimits.StallMax.TotalSeconds} s for "
+                + $"{string.Join(", ", missing)}. See the files in {_folder}.");
+        }
+    }
+
+    /// <summary>States that a restore or an unplanned takeover lost local data.</summary>
+    /// <param name="company">The company.</param>
+    /// <param name="from">The time of the newest data that survived.</param>
+    /// <param name="until">When the old node stopped serving devices.</param>
+    public void AllowLoss(CompanyId company, DateTimeOffset from, DateTimeOffset until) =>
+        _journal.Add(new LossWindow(company, from, until));
+
+    /// <summary>
+    /// Lets the drivers finish, settles the last period and checks everything. All nodes must be
+    /// running and connected.
+    /// </summary>
+    public async Task<WorkloadReport> FinishAsync(CancellationToken stop)
+    {
+        await _enough.CancelAsync();
+        await Task.WhenAll(_running).WaitAsync(stop);
+        NetworkReader reader = new(_sites, Path.Combine(_folder, "mirrors"));
+
+        // Sessions reach the ledger late, so a difference counts only if it remains.
+        await UntilNoneAsync(
+            async () => await reader.TryUpdateAsync(stop)
+                ? [.. Compare(reader).Problems]
+                : ["The log cannot be copied."],
+            stop);
+        List<string> problems = [];
+        for (int round = 0; round < 2 && problems.Count == 0; round++)
+        {
+            // The first round may only finish a period that was closed before.
+            problems.AddRange(await UntilNoneAsync(
+                async () => await _staff.TrySettleAsync(_sites[0], stop)
+                    ? []
+                    : [$"Period {_staff.Settled + 1} cannot be closed and paid."],
+                stop));
+        }
+
+        problems.AddRange(await UntilNoneAsync(
+            async () => await reader.CopyAllAsync(stop) is { } why ? [why] : [], stop));
+        Checker checker = Compare(reader);
+        List<StatementRow> rows = await reader.ReadStatementsAsync(stop);
+        problems.AddRange(reader.Audit());
+        problems.AddRange(checker.Problems);
+        problems.AddRange(StatementChecker.Check(rows, reader.Ledger));
+        problems.AddRange(
+            _devices.SelectMany(each => each.Crashes).Select(each => $"A device crashed: {each}"));
+        await SaveAsync([.. problems, .. checker.Excused.Select(each => $"Excused: {each}")]);
+        int more = problems.Count - WorkloadLimits.ProblemsMax;
+        return new WorkloadReport(
+            [.. _journal.CopyOperations()],
+            more > 0
+                ? [.. problems[..^more], $"{more} more are in {_folder}/findings.log."]
+                : [.. problems],
+            [.. checker.Excused],
+            reader.Ledger,
+            rows.Count);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _enough.CancelAsync();
+        await _stop.CancelAsync();
+        await Task.WhenAll(_running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(_devices.Select(each => each.DisposeAsync().AsTask()));
+        _enough.Dispose();
+        _stop.Dispose();
+    }
+
+    /// <summary>Repeats a check until it finds nothing, or until its findings stop shrinking.
+    /// </summary>
+    private static async Task<string[]> UntilNoneAsync(
+        Func<Task<string[]>> check, CancellationToken stop)
+    {
+        int fewest = int.MaxValue;
+        long since = 0;
+        while (true)
+        {
+            stop.ThrowIfCancellationRequested();
+            string[] found = await check();
+            if (found.Length < fewest)
+            {
+                (fewest, since) = (found.Length, TimeProvider.System.GetTimestamp());
+            }
+
+            if (found.Length == 0
+                || TimeProvider.System.GetElapsedTime(since) > WorkloadLimits.StallMax)
+            {
+                return found;
+            }
+
+            await WorkloadLimits.PauseAsync(WorkloadLimits.Poll, stop);
+        }
+    }
+
+    private Checker Compare(NetworkReader reader) =>
+        new(_journal.CopyOperations(), _journal.CopyLosses(), reader.Ledger);
+
+    private async Task SaveAsync(IEnumerable<string> findings)
+    {
+        await File.WriteAllLinesAsync(
+            Path.Combine(_folder, "operations.log"),
+            _journal.CopyOperations().Select(each => each.Describe()));
+        await File.WriteAllLinesAsync(Path.Combine(_folder, "findings.log"), findings);
+    }
+
+    private async Task BeginAsync(Random seeds, CancellationToken stop)
+    {
+        SetRules vote = new(Rules.Default with { Version = 2, GridMs = Routines.GridMs });
+        await Task.WhenAll(_sites.Select(site => _staff.SubmitUntilDecidedAsync(site, vote, stop)));
+        await Task.WhenAll(_devices.Select((each, number) => each.StartAsync(number, stop)));
+        CompanyId[] companies = [.. _sites.Select(each => each.Id)];
+        for (int number = 0; number < companies.Length; number++)
+        {
+            Routines routines = new(
+                companies, number,
+                new Driver(companies[number], _devices[number].Car, Cables, _journal),
+                s_pausePerCompany * companies.Length, _enough.Token);
+            foreach (Func<Random, CancellationToken, Task> routine in routines.All)
+            {
+                _running.Add(RepeatAsync(
+                    routine, random => routines.DrawPause(random) / 2, new Random(seeds.Next())));
+            }
+        }
+
+        _running.Add(RepeatAsync(
+            (random, late) => _staff.TrySettleAsync(_sites[random.Next(_sites.Count)], late),
+            _ => new[] { s_periodStep * (_staff.Settled + 1), s_periodMax }.Min(),
+            new Random(seeds.Next())));
+    }
+
+    private async Task RepeatAsync(
+        Func<Random, CancellationToken, Task> routine, Func<Random, TimeSpan> pause, Random random)
+    {
+        while (true)
+        {
+            await WorkloadLimits.PauseAsync(pause(random), _enough.Token);
+            if (_enough.IsCancellationRequested || _journal.IsFull)
+            {
+                return;
+            }
+
+            await routine(random, _stop.Token);
+        }
+    }
+}

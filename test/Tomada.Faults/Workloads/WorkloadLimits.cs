@@ -1,0 +1,39 @@
+namespace Tomada.Faults.Workloads;
+
+/// <summary>The timeouts and sizes of the workload.</summary>
+internal static class WorkloadLimits
+{
+    /// <summary>Operations that are recorded, at about 300 bytes each. Then drivers stop.</summary>
+    public const int OperationsMax = 500_000;
+
+    /// <summary>Inconsistencies that a report lists. It counts the others.</summary>
+    public const int ProblemsMax = 50;
+
+    /// <summary>How long a client waits for a response. After that, the result is unknown.</summary>
+    public static TimeSpan ResponseMax { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long a healthy network may make no progress before a wait fails.</summary>
+    public static TimeSpan StallMax { get; } = TimeSpan.FromSeconds(150);
+
+    /// <summary>How long after a session its station and eMSP can still be reporting it.</summary>
+    public static TimeSpan ReportDelay { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The time between two attempts, or two looks at a condition.</summary>
+    public static TimeSpan Poll { get; } = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Returns a source that is canceled after <see cref="ResponseMax"/>.</summary>
+    public static CancellationTokenSource StartTimeout(CancellationToken stop)
+    {
+        CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        late.CancelAfter(ResponseMax);
+        return late;
+    }
+
+    /// <summary>Paces a client. It returns early, without an exception, if it is stopped.</summary>
+    public static async Task PauseAsync(TimeSpan time, CancellationToken stop)
+    {
+        using PeriodicTimer pace = new(time);
+        await ((Task)pace.WaitForNextTickAsync(stop).AsTask())
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+}
