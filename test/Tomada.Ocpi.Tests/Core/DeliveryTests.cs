@@ -113,8 +113,8 @@ public sealed class DeliveryTests : IAsyncDisposable
         Assert.Equal(["A", "full", "A", "changes"], _pulled.Take(4));
         Assert.Equal(
             [
-                $"{Origin}/locations?offset=0&limit=1000",
-                $"{Origin}/locations?date_from=2027-01-10T11%3A50%3A00Z&offset=0&limit=1000",
+                $"{Origin}/locations?offset=0&limit=50",
+                $"{Origin}/locations?date_from=2027-01-10T11%3A50%3A00Z&offset=0&limit=50",
             ],
             _backend.Urls.Take(2));
 

@@ -14,7 +14,9 @@ internal sealed class OcpiCrawler(
 {
     // Hashes keep a list of a million cards small, and a collision only ends a repeated page.
     private readonly HashSet<long> _seen = [];
-    private int _limit = OcpiLimits.PageSizeMax;
+    private int _limit =
+        kind == ObjectKind.Location ? OcpiLimits.PulledLocationsMax : OcpiLimits.PageSizeMax;
+
     private int _offset;
     private string? _link;
     private bool _ignoresLinks;

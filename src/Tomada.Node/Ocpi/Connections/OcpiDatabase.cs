@@ -20,8 +20,11 @@ internal sealed class OcpiDatabase : IDisposable
     private const string Settings =
         """
         PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;
-        PRAGMA journal_size_limit = 8388608; PRAGMA cache_size = -8192;
+        PRAGMA journal_size_limit = 8388608; PRAGMA cache_size = -2048;
         """;
+
+    // Each write empties the caches of all readers, and the operating system caches the file.
+    private const string ReaderSettings = "PRAGMA cache_size = -256;";
 
     private readonly Lock _writing = new();
     private readonly ConcurrentQueue<PendingWrite> _queue = [];
@@ -109,9 +112,12 @@ internal sealed class OcpiDatabase : IDisposable
         SqliteConnection? reader = null;
         try
         {
-            reader = _readers.TryTake(out SqliteConnection? idle)
-                ? idle
-                : StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);
+            if (!_readers.TryTake(out reader))
+            {
+                reader = StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);
+                StoreSchema.Run(reader, ReaderSettings);
+            }
+
             reader.Execute("BEGIN");
             T result = query(reader);
             reader.Execute("COMMIT");

@@ -134,6 +134,12 @@ internal sealed class FeedUpdater
         batch.Tariffs.ForEach(id => writer.UpdateTariff(id, _isBackendTariff(id)));
         batch.Locations.ForEach(each => writer.UpdateLocation(each.Id, each.Evses));
         batch.Statuses.ForEach(writer.UpdateStatus);
+
+        // A status often arrives before its EVSE is on the ledger.
+        foreach (EvseId evse in batch.Locations.SelectMany(each => each.Evses))
+        {
+            _members.GetValueOrDefault(evse.Company)?.Reader.ShareName(evse);
+        }
     }
 
     /// <summary>Starts and stops the readers, so that each member has one.</summary>

@@ -45,6 +45,19 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
         }
     }
 
+    /// <summary>Keeps the ledger's string of an EVSE's name in place of a copy. Thread-safe.
+    /// </summary>
+    public void ShareName(EvseId evse)
+    {
+        lock (_gate)
+        {
+            if (_statuses.Remove(evse.Name, out EvseStatus status))
+            {
+                _statuses[evse.Name] = status;
+            }
+        }
+    }
+
     public async Task RunAsync(CancellationToken ct)
     {
         while (true)
@@ -97,6 +110,7 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
     {
         lock (_gate)
         {
+            LedgerState state = context.Ledger.State();
             if (changes.Next.Epoch != _position.Epoch)
             {
                 (_earlier, _statuses) = (_earlier ?? _statuses, []);
@@ -104,11 +118,19 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
 
             foreach (StatusChange change in changes.Statuses)
             {
-                if (_statuses.Count < LedgerLimits.EvsesPerMemberMax
-                    || _statuses.ContainsKey(change.Evse))
+                if (_statuses.Count >= LedgerLimits.EvsesPerMemberMax
+                    && !_statuses.ContainsKey(change.Evse))
                 {
-                    _statuses[change.Evse] = change.Status;
-                    queue.AddStatus(new EvseId(member, change.Evse));
+                    continue;
+                }
+
+                // An EVSE that is not on the ledger yet gets its status when it is published.
+                EvseId? known =
+                    state.Evses.GetValueOrDefault(new(member, change.Evse))?.Published.Evse;
+                _statuses[known?.Name ?? change.Evse] = change.Status;
+                if (known is { } evse)
+                {
+                    queue.AddStatus(evse);
                 }
             }
 

@@ -30,6 +30,11 @@ internal static class OcpiLimits
     /// <summary>Objects in a page that the node serves or requests.</summary>
     public const int PageSizeMax = 1_000;
 
+    /// <summary>
+    /// Locations in a page that the node requests. It is lower because each has all its EVSEs.
+    /// </summary>
+    public const int PulledLocationsMax = 50;
+
     /// <summary>Objects in one pull.</summary>
     public const int PulledObjectsMax = 5_000_000;
 
