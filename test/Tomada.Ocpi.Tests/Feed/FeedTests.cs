@@ -225,8 +225,12 @@ public sealed class FeedTests
         Assert.Equal(404, (await world.GetAsync($"locations/{Site}")).HttpStatus);
         Assert.False(world.Feed.Directory.IsSentTo(world.Partner.Connection, evse));
 
+        DateTimeOffset? removedAt = OcpiJson.LastUpdatedOf(world.Backend.Find("locations", Site));
         await world.StartAsync(each => each with { Settings = each.Settings.Clear() });
         await world.UntilStatusAsync(Site, Uid, "AVAILABLE");
+        Assert.True(
+            OcpiJson.LastUpdatedOf(world.Backend.Find("locations", Site)!["evses"]![0])
+            > removedAt);
         await world.AssertCopyAsync();
     }
 

@@ -191,13 +191,24 @@ internal sealed class FeedPusher
         OcpiResponse response = await PutAsync(
             partner, row with { Updated = now },
             evses.Select(each => each with { Status = EvseRow.Removed, Updated = now }), ct);
-        if (response.IsSuccess)
+        if (!response.IsSuccess)
         {
-            await _context.Database.WriteAsync(db => db.Execute(
-                "DELETE FROM feed_sent WHERE location = ?1 AND connection = ?2",
-                row.Id.ToString(), partner.Name));
+            return response;
         }
 
+        await _context.Database.WriteAsync(db =>
+        {
+            // If the location returns, it must be newer than its removal, or it would be ignored.
+            db.Execute(
+                "UPDATE feed_locations SET updated = max(updated, ?2) WHERE number = ?1",
+                row.Number, now + 1);
+            db.Execute(
+                "UPDATE feed_evses SET updated = max(updated, ?2) WHERE location = ?1",
+                row.Number, now + 1);
+            db.Execute(
+                "DELETE FROM feed_sent WHERE location = ?1 AND connection = ?2",
+                row.Id.ToString(), partner.Name);
+        });
         return response;
     }
 
