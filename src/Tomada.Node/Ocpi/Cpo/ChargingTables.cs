@@ -54,5 +54,15 @@ internal static class ChargingTables
         CREATE INDEX cpo_objects_waiting ON cpo_objects (number) WHERE is_applied = 0;
         CREATE INDEX cpo_objects_age ON cpo_objects (changed_at) WHERE is_applied = 1;
         """,
+        """
+        -- The tokens that a backend may hold as valid. OCPI identifies a token by its party and
+        -- type too, so one card can have several.
+        CREATE TABLE cpo_sent_tokens (
+            connection TEXT NOT NULL, number INTEGER NOT NULL, home TEXT NOT NULL,
+            type INTEGER NOT NULL, PRIMARY KEY (connection, number, home, type)) WITHOUT ROWID;
+        INSERT INTO cpo_sent_tokens
+        SELECT connection, number, home, type FROM cpo_token_pushes, cpo_tokens
+        WHERE NOT is_invalid AND instr(settings, home) = 0;
+        """,
     ]);
 }

@@ -259,7 +259,7 @@ internal sealed class TokenCopy : IDisposable
                 """
                 INSERT INTO cpo_tokens VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?9)
                 ON CONFLICT (id) DO UPDATE SET home = ?2, alias = ?3, type = ?4, whitelist = ?5,
-                    is_invalid = ?6, is_removed = ?7, due_at = ?8, changed_at = ?9
+                    is_invalid = ?6, is_removed = ?7, due_at = ?8, changed_at = max(changed_at, ?9)
                 RETURNING number
                 """,
                 card.Id, card.Home.Value, card.Alias, (int)card.Type, (int)card.Whitelist,

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
+using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
@@ -16,7 +17,9 @@ internal sealed class TokenSender
     private const string Filter = "changed_at >= ?1 AND changed_at < ?2 AND instr(?3, home) = 0";
 
     // Counting a million tokens for each page would make a crawl quadratic.
-    private readonly ConcurrentDictionary<string, (long From, long To, long Total)> _totals = [];
+    private readonly ConcurrentDictionary<string, (long From, long To, string Only, long Total)>
+        _totals = [];
+
     private readonly OcpiContext _context;
     private readonly TokenCopy _copy;
 
@@ -70,29 +73,114 @@ internal sealed class TokenSender
     }
 
     /// <summary>Stops marking tokens for a backend.</summary>
-    public Task ForgetAsync(OcpiPartner partner) => _context.Database.WriteAsync(
-        db => db.Execute("DELETE FROM cpo_token_pushes WHERE connection = ?1", partner.Name));
+    public Task ForgetAsync(OcpiPartner partner) => _context.Database.WriteAsync(db =>
+    {
+        db.Execute("DELETE FROM cpo_token_pushes WHERE connection = ?1", partner.Name);
+        db.Execute("DELETE FROM cpo_sent_tokens WHERE connection = ?1", partner.Name);
+    });
+
+    private static void Forget(
+        SqliteConnection db, OcpiPartner partner, long number, AcceptedCard card) => db.Execute(
+        "DELETE FROM cpo_sent_tokens WHERE connection = ?1 AND number = ?2 AND home = ?3 "
+        + "AND type = ?4",
+        partner.Name, number, card.Home.Value, (int)card.Type);
 
     private JsonObject Write(StoredToken token, OcpiConnection connection) =>
         TokenJson.Write(token.Card, connection, _context.Ledger.State(), token.ChangedAt);
 
+    /// <summary>Invalidates the backend's outdated tokens of a card, then sends the current one.
+    /// </summary>
     private async Task<OcpiResponse?> PushAsync(OutboxItem item, CancellationToken ct)
     {
-        OcpiConnection connection = item.Partner.Connection;
+        OcpiPartner partner = item.Partner;
         if (_copy.Find(long.Parse(item.Key, CultureInfo.InvariantCulture)) is not { } token
-            || connection.LeavesOut(token.Card.Home)
-            || !item.Partner.Offers(ModuleIds.Tokens, OcpiSide.Receiver))
+            || !partner.Offers(ModuleIds.Tokens, OcpiSide.Receiver))
         {
             return null;
         }
 
-        OcpiParty party = connection.PartyOf(token.Card.Home);
-        return await item.Partner.SendAsync(
+        bool isShown = !partner.Connection.LeavesOut(token.Card.Home);
+        List<AcceptedCard> sent = _context.Database.Read(db => db.Select(
+            "SELECT home, type FROM cpo_sent_tokens WHERE connection = ?1 AND number = ?2",
+            row => token.Card with
+            {
+                Home = CompanyId.Parse(row.GetString(0)),
+                Type = (CardType)row.GetInt32(1),
+            },
+            partner.Name, token.Number));
+        bool wasSent = isShown && sent.Remove(token.Card);
+        OcpiResponse? failure = null;
+        foreach (AcceptedCard outdated in sent)
+        {
+            (OcpiResponse response, token) = await RetractAsync(partner, token, outdated, ct);
+            failure ??= response.IsSuccess || response.IsNotFound ? null : response;
+        }
+
+        if (!isShown || failure?.Outcome == OcpiOutcome.Unavailable)
+        {
+            return failure;
+        }
+
+        OcpiResponse current = await SendCurrentAsync(partner, token, wasSent, ct);
+        return current.IsSuccess ? failure ?? current : current;
+    }
+
+    /// <summary>OCPI cannot delete a token. Returns the card with a time after this update.
+    /// </summary>
+    private async Task<(OcpiResponse Response, StoredToken Token)> RetractAsync(
+        OcpiPartner partner, StoredToken token, AcceptedCard outdated, CancellationToken ct)
+    {
+        DateTimeOffset now = new[] { token.ChangedAt, _context.Clock.GetUtcNow() }.Max();
+        OcpiResponse response = await PutAsync(
+            partner, token with { Card = outdated with { IsBlocked = true }, ChangedAt = now }, ct);
+        if (!response.IsSuccess && !response.IsNotFound)
+        {
+            return (response, token);
+        }
+
+        // A backend may ignore the card's next token unless it is newer by a whole second.
+        token = token with { ChangedAt = now.AddSeconds(1) };
+        await _context.Database.WriteAsync(db =>
+        {
+            Forget(db, partner, token.Number, outdated);
+            db.Execute(
+                "UPDATE cpo_tokens SET changed_at = max(changed_at, ?2) WHERE number = ?1",
+                token.Number, token.ChangedAt.ToUnixTimeMilliseconds());
+        });
+        return (response, token);
+    }
+
+    private async Task<OcpiResponse> SendCurrentAsync(
+        OcpiPartner partner, StoredToken token, bool wasSent, CancellationToken ct)
+    {
+        // The row comes first, because the backend may store a token whose response is lost.
+        AcceptedCard card = token.Card;
+        if (!wasSent && !card.IsBlocked)
+        {
+            await _context.Database.WriteAsync(db => db.Execute(
+                "INSERT OR IGNORE INTO cpo_sent_tokens VALUES (?1, ?2, ?3, ?4)",
+                partner.Name, token.Number, card.Home.Value, (int)card.Type));
+        }
+
+        OcpiResponse response = await PutAsync(partner, token, ct);
+        if (wasSent && card.IsBlocked && response.IsSuccess)
+        {
+            await _context.Database.WriteAsync(db => Forget(db, partner, token.Number, card));
+        }
+
+        return response;
+    }
+
+    private Task<OcpiResponse> PutAsync(
+        OcpiPartner partner, StoredToken token, CancellationToken ct)
+    {
+        OcpiParty party = partner.Connection.PartyOf(token.Card.Home);
+        return partner.SendAsync(
             new OcpiCall(
                 HttpMethod.Put, ModuleIds.Tokens, OcpiSide.Receiver, party.CountryCode,
                 party.PartyId, token.Card.Id)
             {
-                Body = Write(token, connection),
+                Body = Write(token, partner.Connection),
                 BodyKind = ObjectKind.Token,
                 Query = [("type", TokenJson.NameOf(token.Card.Type))],
                 From = party,
@@ -112,9 +200,9 @@ internal sealed class TokenSender
         return _context.Database.Read(db =>
         {
             if (after == 0 || !_totals.TryGetValue(connection.Name, out var counted)
-                || (counted.From, counted.To) != (from, to))
+                || (counted.From, counted.To, counted.Only) != (from, to, only))
             {
-                _totals[connection.Name] = counted = (from, to, db.Number(
+                _totals[connection.Name] = counted = (from, to, only, db.Number(
                     $"SELECT count(*) FROM cpo_tokens WHERE {Filter} AND ?4 IN ('', home)",
                     from, to, leftOut, only));
             }

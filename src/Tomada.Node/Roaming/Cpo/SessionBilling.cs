@@ -285,15 +285,12 @@ internal sealed class SessionBilling(
         return report with { SignedData = KeepSigned(session, report.Session) };
     }
 
-    // If staff chose an energy that the meter did not sign, the CDR claims no signed values.
-    private Digest? KeepSigned(CpoSession session, SessionId cdr)
-    {
-        (EvseId evse, long energyWh) = (session.Report.Evse, session.Total.EnergyWh);
-        return session.Report.SignedValues is { IsEmpty: false } values
-            && parts.CheckSigned(evse, energyWh, values) is null
-                ? parts.KeepSigned(cdr, session.Home!.Value, evse, energyWh, values)
-                : null;
-    }
+    // Values that fail the check are attached too, so that the eMSP can dispute the CDR.
+    private Digest? KeepSigned(CpoSession session, SessionId cdr) =>
+        session.Report.SignedValues is { IsEmpty: false } values
+            ? parts.KeepSigned(
+                cdr, session.Home!.Value, session.Report.Evse, session.Total.EnergyWh, values)
+            : null;
 
     private Task<bool> HoldAsync(CpoSession session, string why) =>
         ChangeAsync(session, now => now with { State = CpoState.Held, Review = why });
