@@ -162,6 +162,23 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         Assert.Single(_world.Ledger.Applied.OfType<UseLeg>());
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2_000)]
+    public async Task A_driver_whose_only_report_is_a_held_CDR_pays_no_no_show_fee(long certainWh)
+    {
+        BackendPayer payer = Reserve();
+        ReportRequest report = _world.Charge(_world.Begin(null), 5, certainWh) with
+        {
+            Doubt = new("the backend reports 900000 Wh", 900_000),
+        };
+
+        await SendAsync(report, BackendStage.Final, 1, payer);
+
+        Assert.Equal(CpoState.Held, (await _world.UntilAsync(report, each => !each.IsOpen)).State);
+        Assert.Single(_world.Ledger.Applied.OfType<UseLeg>());
+    }
+
     [Fact]
     public async Task A_reserved_session_that_appears_too_late_is_billed_ad_hoc()
     {

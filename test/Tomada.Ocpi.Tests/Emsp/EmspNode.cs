@@ -232,6 +232,13 @@ internal sealed class EmspNode : IAsyncDisposable
         Open();
     }
 
+    /// <summary>Writes all blocks to the history.</summary>
+    public void WriteHistory()
+    {
+        Ledger.Blocks.ToList().ForEach(block => _history.Offer(block, isPatient: true));
+        _history.WaitUntilWritten();
+    }
+
     public long SizeOfCards() =>
         new DirectoryInfo(_folder).GetFiles("cards.db*").Sum(x => x.Length);
 

@@ -75,31 +75,62 @@ public class BackendReservationTests
     public async Task A_driver_who_charges_where_the_leg_cannot_move_pays_no_no_show_fee()
     {
         await using ReservingWorld world =
-            await ReservingWorld.StartAsync("promised", new BackendOptions());
-        JsonObject location = world.Cpo.Locations.Find("LOC1")!.DeepClone().AsObject();
-        location["evses"]![1]!["connectors"]![0]!["max_electric_power"] = 7_000;
-        (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
-        await OcpiWorld.UntilAsync(() => world.World.A.State.Evses[ReservingWorld.IdOf("LOC1-2")]
-            .Published.Connectors[0].MaxPowerW == 7_000);
+            await ReservingWorld.StartAsync("promised", new BackendOptions { Locations = 3 });
         SimulatedBackend app = await world.World.ConnectAsync(world.World.B, BackendRoles.Emsp);
         string driver = app.Emsp.CardUid(1);
         await world.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == driver);
-        await app.Emsp.WaitForEvseAsync((_, evse) => evse.Text("uid") == "BRAAA-loc1-1");
-        SimulatedCommand reserved = await app.Emsp.ReserveNowAsync(
-            driver, "BRAAA-loc1", "BRAAA-loc1-1", TimeProvider.System.GetUtcNow().AddMinutes(20),
-            "1");
-        Assert.Equal("ACCEPTED", await reserved.ResultAsync());
-        LegId leg = new(world.World.B.State.Trips.Keys.Single(), 1);
 
-        SimulatedSession session = (await world.Cpo.TapAsync(driver, "LOC1", "LOC1-2")).Session!;
-        await session.ChargeAsync(0.1m);
-        await session.StopAsync();
+        LegId leg = await ReserveBesideSlowEvseAsync(world, app, "LOC1");
+        await ChargeAsync((await world.Cpo.TapAsync(driver, "LOC1", "LOC1-2")).Session!, 0.1m);
         Assert.Equal(0.20m, (await app.Emsp.Cdrs.WaitForAsync(_ => true)).TotalCost());
+        await CancelWithoutFeeAsync(world, leg);
 
+        // The backend does not call authorize.
+        leg = await ReserveBesideSlowEvseAsync(world, app, "LOC2");
+        await ChargeAsync(await world.Cpo.StartOfflineAsync(driver, "LOC2", "LOC2-2"), 0.05m);
+        await app.Emsp.Cdrs.WaitForAsync(each => each.TotalCost() == 0.10m);
+        await CancelWithoutFeeAsync(world, leg);
+
+        // Only the pull after the cancellation brings the CDR, and it is held for its energy.
+        leg = await ReserveBesideSlowEvseAsync(world, app, "LOC3");
+        world.Backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
+        await ChargeAsync(await world.Cpo.StartOfflineAsync(driver, "LOC3", "LOC3-2"), 90);
+        await CancelWithoutFeeAsync(world, leg);
+
+        static async Task ChargeAsync(SimulatedSession session, decimal kwh)
+        {
+            await session.ChargeAsync(kwh);
+            await session.StopAsync();
+        }
+    }
+
+    private static async Task<LegId> ReserveBesideSlowEvseAsync(
+        ReservingWorld world, SimulatedBackend app, string id)
+    {
+        JsonObject location = world.Cpo.Locations.Find(id)!.DeepClone().AsObject();
+        location["evses"]![1]!["connectors"]![0]!["max_electric_power"] = 7_000;
+        (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
+        await OcpiWorld.UntilAsync(() => world.World.A.State.Evses[ReservingWorld.IdOf($"{id}-2")]
+            .Published.Connectors[0].MaxPowerW == 7_000);
+        string name = $"BRAAA-{id.ToLowerInvariant()}";
+        await app.Emsp.WaitForEvseAsync((_, evse) => evse.Text("uid") == $"{name}-1");
+        SimulatedCommand reserved = await app.Emsp.ReserveNowAsync(
+            app.Emsp.CardUid(1), name, $"{name}-1", TimeProvider.System.GetUtcNow().AddMinutes(20),
+            id);
+        Assert.Equal("ACCEPTED", await reserved.ResultAsync());
+        return world.World.B.State.Calendar[ReservingWorld.IdOf($"{id}-1")].Single().Leg;
+    }
+
+    private static async Task CancelWithoutFeeAsync(ReservingWorld world, LegId leg)
+    {
         // The driver can still use the reserved EVSE until the leg ends.
         Assert.Equal(LegState.Confirmed, world.LegOf(leg).State);
         await world.World.B.SubmitAsync(new CancelTrip(leg.Trip));
-        await OcpiWorld.UntilAsync(() => world.LegOf(leg).State != LegState.Confirmed);
+        await OcpiWorld.UntilAsync(() =>
+        {
+            world.World.A.Bridge.Module<ReservationsModule>().Wake(leg);
+            return world.LegOf(leg).State != LegState.Confirmed;
+        });
         Assert.Equal(LegState.Charging, world.LegOf(leg).State);
         Assert.Null(world.FindBreak(leg));
     }

@@ -60,6 +60,10 @@ public static class BookingLimits
     /// <summary>Delay before a change that entered no block is submitted again.</summary>
     public static TimeSpan Retry { get; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>Interval at which the node looks for no-show fees that it missed while it was down.
+    /// </summary>
+    public static TimeSpan MissedFeesEvery { get; } = TimeSpan.FromMinutes(1);
+
     /// <summary>Interval at which the node checks for expired reservations and retries.</summary>
     public static TimeSpan Tick { get; } = TimeSpan.FromSeconds(1);
 

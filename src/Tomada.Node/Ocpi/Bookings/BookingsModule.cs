@@ -1,10 +1,12 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
@@ -82,7 +84,43 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
             : null;
 
     public override Task RunAsync(CancellationToken ct) =>
-        BlockFollower.RunTogetherAsync([Service.RunAsync, _locations.RunAsync], ct);
+        BlockFollower.RunTogetherAsync([Service.RunAsync, _locations.RunAsync, WatchFeesAsync], ct);
+
+    /// <summary>
+    /// Finds the no-show fees of trips that have left the state. The node may have been down for
+    /// as long as the state had them, and then nothing else gives them a CDR.
+    /// </summary>
+    public async Task NoteMissedFeesAsync(CancellationToken ct)
+    {
+        List<LegId> legs = _context.Database.Read(ReservationRows.ListUnsettled);
+        foreach (LegId[] some in legs.Chunk(BookingLimits.BatchMax))
+        {
+            HistoryView history = _context.Parts.History();
+            List<LegId> settled = [];
+            foreach (LegId leg in some.Where(each => !history.State.Trips.ContainsKey(each.Trip)))
+            {
+                // The history can be behind the state.
+                if (history.Trip(leg.Trip) is not { } past)
+                {
+                    continue;
+                }
+
+                if (past.Broken.Any(each => each.Leg == leg && each.Reason == BreakReason.NotUsed))
+                {
+                    await _emsp!.Backends.NoteRetiredAsync(
+                        leg, past.Trip.Legs[leg.Number - 1].Request.Evse, ct);
+                }
+
+                settled.Add(leg);
+            }
+
+            if (settled.Count > 0)
+            {
+                await _context.Database.WriteAsync(
+                    db => settled.ForEach(leg => ReservationRows.Settle(db, leg)));
+            }
+        }
+    }
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
         _locations.IntroduceAsync(partner, ct);
@@ -124,6 +162,15 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
         version >= OcpiVersion.V221 && connection.IsOn(OcpiSettings.Trips);
 
     private static bool IsSettled(Reservation value) => !value.IsOpen || value.Cancellation is null;
+
+    private async Task WatchFeesAsync(CancellationToken ct)
+    {
+        using PeriodicTimer timer = new(BookingLimits.MissedFeesEvery, _context.Clock);
+        while (await timer.WaitForNextTickAsync(ct))
+        {
+            await (_emsp is null ? Task.CompletedTask : NoteMissedFeesAsync(ct));
+        }
+    }
 
     private void Cancel(SqliteConnection db, long number)
     {

@@ -46,6 +46,11 @@ internal static class ReservationRows
         ALTER TABLE reservations ADD COLUMN is_rejected INTEGER NOT NULL DEFAULT 0;
         CREATE INDEX reservations_rejected ON reservations (connection, number) WHERE is_rejected;
         """,
+        """
+        -- A leg is settled once its trip has left the state and its no-show fee, if any, is noted.
+        ALTER TABLE reservation_legs ADD COLUMN is_settled INTEGER NOT NULL DEFAULT 0;
+        CREATE INDEX reservation_legs_unsettled ON reservation_legs (leg) WHERE NOT is_settled;
+        """,
     ]);
 
     public static ReservationRow? Find(SqliteConnection db, long number) =>
@@ -63,6 +68,13 @@ internal static class ReservationRows
     public static ReservedStop? FindStop(SqliteConnection db, LegId leg) => db.Select(
         "SELECT stop FROM reservation_legs WHERE leg = ?1",
         row => ReservedStop.Codec.Decode(row.Blob(0)), leg.ToString()).FirstOrDefault();
+
+    public static List<LegId> ListUnsettled(SqliteConnection db) => db.Select(
+        "SELECT leg FROM reservation_legs WHERE NOT is_settled AND leg IS NOT NULL",
+        row => LegId.Parse(row.GetString(0)));
+
+    public static void Settle(SqliteConnection db, LegId leg) =>
+        db.Execute("UPDATE reservation_legs SET is_settled = 1 WHERE leg = ?1", leg.ToString());
 
     /// <summary>Lists the bookings of a trip in driving order.</summary>
     public static List<ReservationRow> ListTrip(
@@ -152,7 +164,7 @@ internal static class ReservationRows
 
     private static void PutStop(SqliteConnection db, long number, ReservedStop stop) => db.Execute(
         """
-        INSERT INTO reservation_legs VALUES (?1, ?2, nullif(?3, ''), ?4)
+        INSERT INTO reservation_legs VALUES (?1, ?2, nullif(?3, ''), ?4, 0)
         ON CONFLICT DO UPDATE SET leg = coalesce(nullif(?3, ''), leg), stop = ?4
         """,
         stop.Terms.SecretHash.ToArray(), number, stop.Leg?.ToString() ?? "",

@@ -31,7 +31,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         _tokens = new TokenCopy(context);
         _sender = new TokenSender(context, _tokens);
         _charges = new Charges(context);
-        PayerFinder payers = new(context, _tokens, tickets, _charges);
+        PayerFinder payers = new(context, evses, _tokens, tickets, _charges);
         _receiver = new ChargeReceiver(
             context, payers, new ChargeIntake(context, evses, _charges, payers));
         new TokenAuthorizer(context, evses, tickets).Map();

@@ -1,6 +1,7 @@
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -9,7 +10,7 @@ namespace Tomada.Node.Ocpi.Cpo;
 
 /// <summary>Finds out whether the network pays for a backend's session, and how.</summary>
 internal sealed class PayerFinder(
-    OcpiContext context, TokenCopy tokens, Tickets tickets, Charges charges)
+    OcpiContext context, BackendEvses evses, TokenCopy tokens, Tickets tickets, Charges charges)
 {
     /// <summary>
     /// Returns whether a token came from the node. A backend may also send the sessions of its own
@@ -93,7 +94,8 @@ internal sealed class PayerFinder(
         }
 
         CardVerdict verdict = await context.Parts.Cpo.Cards.AuthorizeAsync(
-            charge.Location.ToString(), [charge.Evse], new(card.Id, null, start), ct);
+            charge.Location.ToString(), ListEvses(charge, card.Home, start),
+            new(card.Id, null, start), ct);
         return verdict.Reply is { } reply
             ? (charge with
             {
@@ -102,6 +104,31 @@ internal sealed class PayerFinder(
                 LegKey = verdict.Leg,
             }, null)
             : (charge, verdict.Why);
+    }
+
+    /// <summary>
+    /// Lists the session's EVSE, and its neighbors that the card's eMSP has reserved for that time.
+    /// Only the eMSP knows whether one of those reservations is this driver's.
+    /// </summary>
+    private List<EvseId> ListEvses(Charge charge, CompanyId home, Timestamp start)
+    {
+        LedgerState state = context.Ledger.State();
+        if (state.Evses.GetValueOrDefault(charge.Evse)?.Availability != Availability.Available)
+        {
+            return [charge.Evse];
+        }
+
+        IEnumerable<EvseId> reserved =
+            from evse in evses.At(charge.Location)
+            from booking in state.Calendar.GetValueOrDefault(evse.Id, [])
+            where state.Trips[booking.Leg.Trip].Home == home
+            let leg = LegUse.Find(state, booking.Leg)!
+            where leg.State == LegState.Confirmed
+                && LegReports.StartWindow(state.Rules, leg).Contains(start)
+            select evse.Id;
+        return reserved.Prepend(charge.Evse).Distinct().ToList() is { Count: > 1 } all
+            ? TokenAuthorizer.Coverable(state, all)
+            : [charge.Evse];
     }
 
     private bool Covers(Ticket ticket, Charge charge, Timestamp start) =>

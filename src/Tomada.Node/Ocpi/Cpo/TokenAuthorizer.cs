@@ -24,7 +24,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
         AuthorizeAsync);
 
     /// <summary>Takes the EVSEs that one voucher can cover, in their order.</summary>
-    private static List<EvseId> Coverable(LedgerState state, IEnumerable<EvseId> wanted)
+    public static List<EvseId> Coverable(LedgerState state, IEnumerable<EvseId> wanted)
     {
         List<EvseId> taken = [];
         List<Digest> tariffs = [];

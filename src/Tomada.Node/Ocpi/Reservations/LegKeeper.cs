@@ -297,8 +297,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
             && (hasFee || parts.Charging.HasTried(id));
 
         // The driver came and charged at another EVSE, so the leg must not end as a no-show.
-        if (hasFee && !isOwed && parts.Charging.FindUseElsewhere(id, leg) is { } use
-            && LegReports.Check(state, use, now) is null)
+        if (FindUse() is { } use)
         {
             await SubmitAsync(use, ct);
             return CheckEvery;
@@ -312,14 +311,22 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         TimeSpan grace = TimeSpan.FromMilliseconds(state.Rules.SessionGraceMs);
         bool isLastChance = now.Since(until)
             >= new[] { grace - BackendReservationLimits.GraceMargin, grace / 2 }.Max();
+
+        // The pull can bring the CDR of a session at another EVSE.
         if ((isLastChance || await IsUnusedAsync(evse, now, ct)) && !parts.Charging.IsCharging(id)
-            && LegUse.Find(State, id) == leg)
+            && FindUse() is null && LegUse.Find(State, id) == leg)
         {
             await SubmitAsync(
                 Break(State, id, isOwed ? _watch.Denied!.Value : BreakReason.NotUsed), ct);
         }
 
         return CheckEvery;
+
+        UseLeg? FindUse() =>
+            hasFee && !isOwed && parts.Charging.FindUseElsewhere(id, leg) is { } found
+            && LegReports.Check(State, found, Now) is null
+                ? found
+                : null;
     }
 
     /// <summary>Returns whether the backend confirms that the driver has no session.</summary>

@@ -51,6 +51,9 @@ internal sealed class ReservationsModule : OcpiModule
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
         _parts.Locks.Bookings.RunAsync(partner, ct);
 
+    /// <summary>Checks a leg now instead of at its next regular time.</summary>
+    public void Wake(LegId leg) => _keepers.GetValueOrDefault(leg)?.Wake();
+
     /// <summary>Breaks the backend's reservations, which would otherwise end as no-shows.</summary>
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
     {
@@ -127,8 +130,6 @@ internal sealed class ReservationsModule : OcpiModule
             }
         }
     }
-
-    private void Wake(LegId leg) => _keepers.GetValueOrDefault(leg)?.Wake();
 
     private void WakeAt(LedgerState state, EvseId evse)
     {

@@ -133,6 +133,11 @@ internal sealed record CpoSession(
     public bool AwaitsCdr =>
         this is { State: CpoState.Reporting, Backend.Stage: BackendStage.Ended, Decided: null };
 
+    /// <summary>Whether it is held, and the ledger does not know yet that its driver came.
+    /// </summary>
+    public bool IsHeldWithUnusedLeg =>
+        this is { State: CpoState.Held, Leg: not null, Reservation: null };
+
     /// <summary>Whether a transaction for it may be under way.</summary>
     public bool IsSubmitting => State is CpoState.Reporting or CpoState.Revoking && !AwaitsCdr;
 
@@ -143,7 +148,7 @@ internal sealed record CpoSession(
 
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
-        || (!IsEndSent && HasPayer) || Next is not null;
+        || (!IsEndSent && HasPayer) || Next is not null || IsHeldWithUnusedLeg;
 
     /// <summary>The billed start. Time at the EVSE before the authorization is free.</summary>
     public Timestamp Start =>

@@ -36,6 +36,7 @@ internal sealed class SessionWorker(
             {
                 { IsOpen: false } => TimeSpan.Zero,
                 { Next: not null, IsSubmitting: false } => await AdvanceAsync(),
+                { IsHeldWithUnusedLeg: true } => await SubmitAsync(session, ct),
                 { State: not CpoState.Charging } => await SettleAsync(session, ct),
                 { Leg: not null, Reservation: null, Last.EnergyWh: > 0 } =>
                     await SubmitAsync(session, ct),

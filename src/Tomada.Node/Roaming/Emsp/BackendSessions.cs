@@ -37,10 +37,14 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
     {
         foreach (LegId[] some in Ask is null ? [] : legs.Where(IsOwn).Chunk(EmspLimits.BatchMax))
         {
-            await store.WriteAsync(rows => some.Count(each => Note(rows, each)), ct)
+            await store.WriteAsync(rows => some.Count(each => Note(rows, each, null)), ct)
                 .ConfigureAwait(false);
         }
     }
+
+    /// <summary>Reports a no-show fee whose trip has left the state, unless it is known.</summary>
+    public Task NoteRetiredAsync(LegId id, EvseId evse, CancellationToken ct) => store.WriteAsync(
+        rows => rows.Find(id) is not { Backend: not null } && Note(rows, id, evse), ct);
 
     /// <summary>Gets the backend's decision if the card is a backend's. It runs before the store's
     /// write, so that a slow backend delays no other card.</summary>
@@ -76,14 +80,16 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
     private bool IsOwn(LegId leg) =>
         parts.Ledger.State().Trips.GetValueOrDefault(leg.Trip)?.Home == parts.Ledger.Self;
 
-    private bool Note(SessionRows rows, LegId id)
+    private bool Note(SessionRows rows, LegId id, EvseId? unusedAt)
     {
         LedgerState state = parts.Ledger.State();
         Timestamp now = parts.Ledger.Now();
         DriverSession? session = rows.Find(id);
-        if (session is null && state.Of(Tables.BrokenLegs).ContainsKey(id))
+        unusedAt ??= state.Of(Tables.BrokenLegs).ContainsKey(id)
+            ? state.Trips[id.Trip].Legs[id.Number - 1].Request.Evse
+            : null;
+        if (session is null && unusedAt is { } evse)
         {
-            EvseId evse = state.Trips[id.Trip].Legs[id.Number - 1].Request.Evse;
             session = new DriverSession(id, [evse], 0, now, Stop: "the reservation has ended");
         }
 

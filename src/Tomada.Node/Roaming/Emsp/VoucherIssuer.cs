@@ -171,7 +171,8 @@ internal sealed class VoucherIssuer(EmspParts parts)
             where booking.Window.From.UnixMs - leadMs <= at.UnixMs && at < booking.Window.Until
             let trip = state.Trips[booking.Leg.Trip]
             let leg = trip.Legs[booking.Leg.Number - 1]
-            where trip.Home == Self && leg.GivenUpAt is null
+            where trip.Home == Self
+            where leg.GivenUpAt is null || (isAtBackend && startedAt < leg.GivenUpAt)
             where leg.State == LegState.Confirmed || (leg.State == LegState.Charging && !isAtBackend
                 && (isAtEvse || MayHaveFailed(state, new SessionId(booking.Leg, leg.Attempt))))
             let own = parts.FindLeg(booking.Leg)
