@@ -22,7 +22,8 @@ public partial class ModuleTests
         ["Tomada.Node"] =
         [
             "Hosting", "Telemetry",
-            "Handlers", "PublicApi", "Control", "Ocpi", "DriverApp", "Backup", "Roaming", "Chain",
+            "Handlers", "PublicApi", "Control", "Ocpi", "DriverApp", "Backup", "Roaming",
+            "Following", "Chain",
             "Peers", "Devices", "Storage", "Keys", "Configuration", "Common",
         ],
     };

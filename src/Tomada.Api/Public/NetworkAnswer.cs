@@ -17,7 +17,8 @@ namespace Tomada.Api.Public;
 /// <param name="LiarsToFork">How many Byzantine members it takes to decide two blocks at one height
 /// (2q − n).</param>
 /// <param name="Clock">The ledger's clock.</param>
-/// <param name="Self">The company whose node sent this response.</param>
+/// <param name="Self">The company whose node sent this response. A follower has no
+/// company and sends zz-000.</param>
 /// <param name="Checkpoint">The latest checkpoint, as a signed note. Absent until the first one
 /// exists.</param>
 /// <param name="BlocksFrom">The oldest block that this node keeps. 1 if it has not pruned
@@ -28,6 +29,7 @@ namespace Tomada.Api.Public;
 /// Otherwise absent.</param>
 /// <param name="Reader">The member's id or the auditor's name, if the audit is restricted and the
 /// request has a valid reader token. Otherwise absent.</param>
+/// <param name="Follower">How far behind this node is. Present only on a follower.</param>
 public sealed record NetworkAnswer(
     Digest Id,
     string Name,
@@ -46,7 +48,22 @@ public sealed record NetworkAnswer(
     long BlocksFrom,
     IEnumerable<RecoveryAnswer>? Recoveries = null,
     bool? RestrictedAudit = null,
-    string? Reader = null);
+    string? Reader = null,
+    FollowerAnswer? Follower = null);
+
+/// <summary>The state of a follower, which verifies and serves the chain without voting.</summary>
+/// <param name="SourceHeight">The height that its source last reported.</param>
+/// <param name="BlocksBehind">How many of those blocks it has not applied.</param>
+/// <param name="LagMs">Milliseconds since it last had every block of a member that was ready. It
+/// checks every second. Absent until it has caught up once.</param>
+/// <param name="Sources">The number of its sources.</param>
+/// <param name="WorkingSources">How many of them have no current failure.</param>
+public sealed record FollowerAnswer(
+    long SourceHeight, long BlocksBehind, long? LagMs, int Sources, int WorkingSources)
+{
+    /// <summary>The ID that a follower reports in place of a company's.</summary>
+    public static CompanyId Self { get; } = CompanyId.Parse("zz-000");
+}
 
 /// <summary>A recovery block, with which members continued after the quorum was lost.</summary>
 /// <param name="Height">The height of the block.</param>

@@ -209,6 +209,11 @@ internal static class InitCommand
     /// </summary>
     private static int Init(string directory, bool printsCode, bool hidesCode, NodeConfig config)
     {
+        if (FollowerMark.WhyNotForCompany(directory) is { } why)
+        {
+            throw UserException.Configuration(why);
+        }
+
         if (File.Exists(Path.Combine(directory, NodeConfig.FileName)) || NodeKeys.Exist(directory))
         {
             throw UserException.Configuration(

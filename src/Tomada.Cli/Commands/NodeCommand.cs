@@ -9,14 +9,18 @@ internal static class NodeCommand
 {
     private const string Help =
         """
-        Run a company's node.
+        Run a company's node, or a follower.
 
         The node reads tomada.json from the data directory, logs to standard output and runs until
         you press Ctrl-C or send SIGTERM. It writes the addresses that it listens on to
         endpoints.json. Environment variables such as TOMADA_LOG_LEVEL override its settings, and
         the standard OTEL_* variables turn on OTLP export.
 
+        With --follow, it runs a follower instead. A follower verifies and stores the chain and
+        serves the public API, the explorer and plans. It needs no 'tomada init' and has no keys.
+
         Example: tomada node --data aratu
+        Example: tomada node --data mirror --follow https://aratu.example
         """;
 
     public static Command Create()
@@ -28,18 +32,27 @@ internal static class NodeCommand
                 + "That copy stops if it is still running. Use it once, never in a service file.",
         };
         Command command = new("node", Help) { data, takeOver };
+        FollowOptions follow = new(command, takeOver);
         command.SetAction((parsed, stop) =>
-            RunAsync(parsed.GetRequiredValue(data).FullName, parsed.GetValue(takeOver), stop));
+        {
+            string directory = parsed.GetRequiredValue(data).FullName;
+            return RunAsync(
+                directory,
+                () => follow.Read(parsed, directory) is { } follower
+                    ? FollowerHost.RunAsync(follower, stop)
+                    : NodeHost.RunAsync(directory, stop, parsed.GetValue(takeOver)),
+                stop);
+        });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        string directory, bool takesOver, CancellationToken stop)
+        string directory, Func<Task> run, CancellationToken stop)
     {
         PrivateFiles.MakeDefault();
         try
         {
-            await NodeHost.RunAsync(directory, stop, takesOver);
+            await run();
             return ExitCodes.Passed;
         }
         catch (Exception failure) when (StartFailure.AsTemporary(failure, directory) is { } error)

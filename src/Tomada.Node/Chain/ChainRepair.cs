@@ -97,7 +97,7 @@ internal sealed partial class ChainRepair(
                 OlderBlocks answer = await _answers.Reader.ReadAsync(either.Token);
                 if (answer.From == peer && answer.Blocks[0].Height == hole.From)
                 {
-                    return Fill(hole, answer) > 0;
+                    return Fill(hole, answer.Blocks, peer.Value) > 0;
                 }
             }
         }
@@ -107,7 +107,9 @@ internal sealed partial class ChainRepair(
         }
     }
 
-    private int Fill(MissingBlocks hole, OlderBlocks answer)
+    /// <summary>Verifies and stores blocks from the start of a gap, and returns how many.</summary>
+    public int Fill(
+        MissingBlocks hole, ImmutableArray<ConsensusMessage.Decided> blocks, string sender)
     {
         if (Before(hole.From) is not var (previous, root)
             || store.Chain.ReadGovernance(root) is not { } governance)
@@ -118,7 +120,7 @@ internal sealed partial class ChainRepair(
 
         List<StoredAppend> found = [];
         IReadOnlyCollection<Digest> breaks = RecoveryStore.Read(store).Accepted;
-        foreach (ConsensusMessage.Decided proof in answer.Blocks)
+        foreach (ConsensusMessage.Decided proof in blocks)
         {
             long height = hole.From + found.Count;
             if (height > hole.To)
@@ -132,7 +134,7 @@ internal sealed partial class ChainRepair(
                 || !BlockProof.Of(proof).Proves(
                     block.Digest, height, MemberSets.Of(governance), _verifier, breaks))
             {
-                LogRefused(logger, answer.From, height);
+                LogRefused(logger, sender, height);
                 break;
             }
 
@@ -160,7 +162,7 @@ internal sealed partial class ChainRepair(
         store.Chain.WriteMissing(found);
         if (found.Count > 0)
         {
-            LogFilled(logger, found.Count, hole.From, hole.To, answer.From);
+            LogFilled(logger, found.Count, hole.From, hole.To, sender);
         }
 
         return found.Count;
@@ -196,12 +198,12 @@ internal sealed partial class ChainRepair(
         Message = "Fetched {Count} missing blocks from {Peer}, starting at block {From}. The gap "
             + "ends at block {To}.")]
     private static partial void LogFilled(
-        ILogger logger, int count, long from, long to, CompanyId peer);
+        ILogger logger, int count, long from, long to, string peer);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "{From} sent block {Height} without a valid certificate. Trying another peer.")]
-    private static partial void LogRefused(ILogger logger, CompanyId from, long height);
+    private static partial void LogRefused(ILogger logger, string from, long height);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

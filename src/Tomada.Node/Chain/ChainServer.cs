@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
-using Tomada.Consensus;
 using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -28,8 +27,7 @@ internal sealed class ChainServer(NodeStore store, IPeerChannel peers)
     private readonly Channel<ChainRequest> _requests = Channel.CreateBounded<ChainRequest>(
         new BoundedChannelOptions(NodeLimits.ChainRequestsMax) { SingleReader = true });
 
-    private readonly SealReader _seals =
-        new(height => ChainRows.Read(store, height), store.Chain.ReadGovernance);
+    private readonly ChainReader _reader = new(store);
 
     private ImmutableSortedDictionary<CompanyId, int> _waiting =
         ImmutableSortedDictionary<CompanyId, int>.Empty;
@@ -87,57 +85,9 @@ internal sealed class ChainServer(NodeStore store, IPeerChannel peers)
     private void Count(CompanyId peer, int change) => ImmutableInterlocked.Update(
         ref _waiting, all => all.SetItem(peer, all.GetValueOrDefault(peer) + change));
 
-    private PeerMessage? Answer(ChainRequest request)
-    {
-        SyncMessage? sync = request.Sync switch
-        {
-            SyncMessage.SnapshotAsked => Offer(),
-            SyncMessage.SealsAsked asked => _seals.Read(asked),
-            SyncMessage.PartAsked asked => new SyncMessage.Part(
-                asked.Height,
-                asked.Number,
-                store.Snapshots.ReadPart(asked.Height, asked.Number) ?? []),
-            // What nobody asked for here, or an answer that came too late.
-            SyncMessage.SnapshotOffered or SyncMessage.Seals or SyncMessage.Part or null => null,
-            _ => throw new System.Diagnostics.UnreachableException(request.ToString()),
-        };
-        return sync is not null ? new PeerMessage.Syncing(sync)
-            : request.Blocks is { } blocks ? Read(blocks.FromHeight)
+    private PeerMessage? Answer(ChainRequest request) =>
+        _reader.Respond(request.Sync) is { } sync ? new PeerMessage.Syncing(sync)
+        : request.Blocks is { } blocks
+            ? new PeerMessage.BlockAnswer(_reader.ReadBlocks(blocks.FromHeight))
             : null;
-    }
-
-    private SyncMessage.SnapshotOffered Offer()
-    {
-        foreach (SnapshotHead head in store.Snapshots.ReadHeads())
-        {
-            if (ChainRows.Read(store, head.Height) is { } block)
-            {
-                return new SyncMessage.SnapshotOffered(head, block);
-            }
-        }
-
-        return new SyncMessage.SnapshotOffered(null, null);
-    }
-
-    /// <summary>What is sound from a height on, up to the first hole.</summary>
-    private PeerMessage.BlockAnswer Read(long fromHeight)
-    {
-        ImmutableArray<ConsensusMessage.Decided>.Builder blocks =
-            ImmutableArray.CreateBuilder<ConsensusMessage.Decided>();
-        int bytes = 0;
-        // One by one: all that one answer may count could be far more than it may weigh.
-        while (blocks.Count < ReplicationLimits.BlocksPerAnswerMax
-            && ChainRows.Read(store, fromHeight + blocks.Count) is { } block)
-        {
-            bytes += block.Value.Length;
-            if (blocks.Count > 0 && bytes > ReplicationLimits.BlockAnswerBytesMax)
-            {
-                break;
-            }
-
-            blocks.Add(block);
-        }
-
-        return new PeerMessage.BlockAnswer(blocks.ToImmutable());
-    }
 }

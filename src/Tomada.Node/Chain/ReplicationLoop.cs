@@ -143,7 +143,8 @@ public sealed partial class ReplicationLoop
         ILogger logger,
         NodeMetrics metrics,
         long snapshotEntriesMin = NodeLimits.SnapshotEntriesMin,
-        SnapshotLook? look = null)
+        SnapshotLook? look = null,
+        StartPoint? warm = null)
     {
         LostKey lostKey = new(store, keys, logger);
         RecoveryStore recovery = new(store, self, wall, logger);
@@ -152,7 +153,7 @@ public sealed partial class ReplicationLoop
         Channel<OwnInput> inputs = Channel.CreateBounded<OwnInput>(
             new BoundedChannelOptions(InputsMax) { SingleReader = true });
         SnapshotKeeper snapshots = new(store, logger, snapshotEntriesMin);
-        if (snapshots.Newest(genesis) is { } standing)
+        if ((warm ?? snapshots.Newest(genesis)) is { } standing)
         {
             replicator.Resume(standing);
         }

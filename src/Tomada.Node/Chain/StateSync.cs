@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
+using Tomada.Ledger;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
@@ -61,7 +62,8 @@ internal sealed partial class StateSync(
 
         if (_fetch.Taken is { } standing)
         {
-            Adopt(standing);
+            Adopt(replicator, store, keeper, standing, _fetch.Governances);
+            LogTaken(logger, standing.State.Height);
         }
     }
 
@@ -107,18 +109,20 @@ internal sealed partial class StateSync(
         }
     }
 
-    private void Adopt(StartPoint standing)
+    /// <summary>Stores a verified snapshot, and moves the replicator to it.</summary>
+    public static void Adopt(
+        Replicator replicator, NodeStore store, SnapshotKeeper keeper, StartPoint standing,
+        IEnumerable<Governance> governances)
     {
         // Store the snapshot first, because a block without its state would need a replay.
         keeper.Write(standing);
         Invariant.Require(
             SealedBlock.TryRead(standing.Tip.Value, out SealedBlock? tip),
             "the block of a loaded snapshot was read before");
-        store.Chain.Adopt(ChainRows.Of(tip, standing.Tip), _fetch.Governances);
+        store.Chain.Adopt(ChainRows.Of(tip, standing.Tip), governances);
         replicator.Resume(standing);
         store.States.Stand(standing.State);
         store.History.Stand(standing.State.Height);
-        LogTaken(logger, standing.State.Height);
     }
 
     private void Keep(PeerEvent.Arrived arrived)

@@ -25,6 +25,8 @@ public static class HealthCodes
     public const string KeysOutdated = "keys-outdated";
     public const string RecoveryNeeded = "recovery-needed";
     public const string RecoveryConflict = "recovery-conflict";
+    public const string FollowerBehind = "follower-behind";
+    public const string SourceFailed = "source-failed";
     public const string NodeBehind = "node-behind";
     public const string RuleFailed = "rule-failed";
     public const string MemberFaulty = "member-faulty";
@@ -47,11 +49,13 @@ public static class HealthCodes
         new(KeysOutdated, HealthSeverity.Critical),
         new(RecoveryNeeded, HealthSeverity.Critical),
         new(RecoveryConflict, HealthSeverity.Critical),
+        new(FollowerBehind, HealthSeverity.Critical),
         new(CheckFailed, HealthSeverity.Critical),
         new(MemberUnreachable, HealthSeverity.Warning),
         new(MemberNotVoting, HealthSeverity.Warning),
         new(MemberFaulty, HealthSeverity.Warning),
         new(NodeBehind, HealthSeverity.Warning),
+        new(SourceFailed, HealthSeverity.Warning),
         new(ClockSkew, HealthSeverity.Warning),
         new(DiskSlow, HealthSeverity.Warning),
         new(DeviceLoginsRejected, HealthSeverity.Warning),

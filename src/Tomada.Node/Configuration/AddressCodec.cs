@@ -50,7 +50,8 @@ public static class AddressCodec
             ? network.BaseAddress.ToString()
             : network.ToString();
 
-    private static IPEndPoint ParseEndPoint(string text)
+    /// <exception cref="FormatException">It is not an IP address with a port.</exception>
+    public static IPEndPoint ParseEndPoint(string text)
     {
         // IPEndPoint reads "127.0.0.1" as port 0. A forgotten port must be an error instead.
         bool hasPort = text.LastIndexOf(':') > text.LastIndexOf(']')

@@ -19,8 +19,9 @@ public static class KeepTime
         time => string.Create(CultureInfo.InvariantCulture, $"{time.Days}d"),
         s_allowed);
 
-    private static TimeSpan Parse(string text) =>
-        text[^1] == 'd' && text[0] != '0'
+    /// <exception cref="FormatException">It is not a number of days within the limits.</exception>
+    public static TimeSpan Parse(string text) =>
+        text is [not '0', .., 'd']
         && int.TryParse(
             text.AsSpan(..^1), NumberStyles.None, CultureInfo.InvariantCulture, out int days)
         && days is >= NodeLimits.KeepBlocksDaysMin and <= DaysMax

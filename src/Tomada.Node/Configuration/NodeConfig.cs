@@ -188,6 +188,12 @@ public sealed record NodeConfig(
         [NotNullWhen(false)] out string? why)
     {
         config = null;
+        why = FollowerMark.WhyNotForCompany(dataDirectory);
+        if (why is not null)
+        {
+            return false;
+        }
+
         string path = Path.Combine(dataDirectory, FileName);
         try
         {

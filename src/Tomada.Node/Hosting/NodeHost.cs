@@ -126,7 +126,7 @@ public static class NodeHost
         .AddFeature<BackupAgeFeature>()
         .AddFeature<PruningFeature>();
 
-    private static IServiceCollection AddFeature<T>(this IServiceCollection services)
+    internal static IServiceCollection AddFeature<T>(this IServiceCollection services)
         where T : NodeFeature =>
         services.AddSingleton<T>().AddHostedService(all => all.GetRequiredService<T>());
 

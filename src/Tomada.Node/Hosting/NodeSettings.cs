@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
+using Tomada.Replication;
 
 namespace Tomada.Node.Hosting;
 
@@ -9,4 +10,10 @@ namespace Tomada.Node.Hosting;
 /// <param name="Look">When to ask peers for a snapshot.</param>
 /// <param name="TakesOver">Whether to replace any other copy of this node.</param>
 internal sealed record NodeSettings(
-    string DataDirectory, NodeConfig Config, SnapshotLook Look, bool TakesOver = false);
+    string DataDirectory, NodeConfig Config, SnapshotLook Look, bool TakesOver = false)
+{
+    /// <summary>
+    /// The state that a follower of this directory just reached. It saves loading the ledger.
+    /// </summary>
+    public StartPoint? Warm { get; init; }
+}

@@ -8,6 +8,7 @@ using Tomada.Node.Devices.Broker;
 using Tomada.Node.Peers;
 using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Export;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Network;
@@ -62,6 +63,7 @@ public sealed class PublicApiHost : IAsyncDisposable
     /// <param name="isDeciding">Whether transactions wait for their block; null when readers
     /// need not give way.</param>
     /// <param name="proxies">The trusted reverse proxies; null for none.</param>
+    /// <param name="follow">What followers need; null for blocks and checkpoints only.</param>
     /// <param name="stop">Gives up starting.</param>
     public static async Task<PublicApiHost> StartAsync(
         IPEndPoint listen,
@@ -77,6 +79,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         Func<CompanyId, HeardProgram?>? heardOf = null,
         Func<bool>? isDeciding = null,
         TrustedProxies? proxies = null,
+        FollowSide? follow = null,
         CancellationToken stop = default)
     {
         WebApplication application = Build(listen, proxies ?? TrustedProxies.None, metrics);
@@ -107,6 +110,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new WitnessEndpoint(desk, log, metrics),
             new PlaceEndpoints(desk, drivers?.Roads),
             new ConsensusEndpoints(desk, log, heardOf),
+            new FollowEndpoints(desk, log, store, reads, follow ?? new(), wall, stopping),
             live).Map(application);
         RequestDelegate map =
             new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);

@@ -2,6 +2,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Export;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Network;
 using Tomada.Node.PublicApi.Proofs;
@@ -31,6 +32,7 @@ internal sealed class PublicRoutes(
     WitnessEndpoint witness,
     PlaceEndpoints places,
     ConsensusEndpoints consensus,
+    FollowEndpoints follow,
     LiveSources? live)
 {
     private const string SessionName =
@@ -52,6 +54,7 @@ internal sealed class PublicRoutes(
         MapProofs(routes);
         MapStreams(routes);
         MapStatistics(routes);
+        follow.Map(routes);
     }
 
     private void MapStatistics(ApiRoutes routes)
@@ -76,7 +79,7 @@ internal sealed class PublicRoutes(
 
     private void MapNetwork(ApiRoutes routes)
     {
-        NetworkEndpoints network = new(desk, chronicle, log, live);
+        NetworkEndpoints network = new(desk, chronicle, log, live, follow.Follower);
         routes.Json(
             Open("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
             network.Network);

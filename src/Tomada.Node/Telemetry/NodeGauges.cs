@@ -32,7 +32,7 @@ internal sealed class NodeGauges(
         _meter.CreateObservableGauge(
             "tomada.node.start_time", () => startedAt, "s",
             "When the node's services started, as Unix time.");
-        PublishHealth();
+        PublishHealth(_meter, health, disk);
         PublishLedger();
         PublishMembers();
         PublishOcpi();
@@ -45,22 +45,23 @@ internal sealed class NodeGauges(
     private static IEnumerable<Measurement<long>> OneOrNone(long? value) =>
         value is { } known ? [new(known)] : [];
 
-    private void PublishHealth()
+    /// <summary>Creates the gauges that a follower has too.</summary>
+    public static void PublishHealth(Meter meter, HealthMonitor health, DiskWatch disk)
     {
-        _meter.CreateObservableGauge(
+        meter.CreateObservableGauge(
             "tomada.health.problems",
             () => HealthCodes.All.Select(check => new Measurement<long>(
                 health.Problems.Count(each => each.Code == check.Code),
                 Tag("code", check.Code),
                 Tag("severity", check.Severity.ToString().ToLowerInvariant()))),
             description: "Current problems of each health check; 0 while it passes.");
-        _meter.CreateObservableGauge(
+        meter.CreateObservableGauge(
             "tomada.disk.free", () => OneOrNone(disk.Space?.FreeBytes), "By",
             "Free space on the disk of the data directory.");
-        _meter.CreateObservableGauge(
+        meter.CreateObservableGauge(
             "tomada.disk.size", () => OneOrNone(disk.Space?.TotalBytes), "By",
             "Size of the disk of the data directory.");
-        _meter.CreateObservableGauge(
+        meter.CreateObservableGauge(
             "tomada.disk.sync", () => disk.LatestSync.TotalSeconds, "s",
             "Duration of the latest test write. It keeps growing while the disk hangs.");
     }

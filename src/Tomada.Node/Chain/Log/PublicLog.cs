@@ -19,7 +19,7 @@ namespace Tomada.Node.Chain.Log;
 public sealed partial class PublicLog
 {
     private readonly CompanyId _self;
-    private readonly NodeKeys _keys;
+    private readonly NodeKeys? _keys; // Null on a follower, which is no member.
     private readonly IPeerChannel _peers;
     private readonly TimeProvider _wall;
     private readonly ILogger _logger;
@@ -44,7 +44,7 @@ public sealed partial class PublicLog
 
     internal PublicLog(
         LedgerClient desk,
-        NodeKeys keys,
+        NodeKeys? keys,
         NodeStore store,
         IPeerChannel peers,
         TimeProvider wall,
@@ -239,7 +239,7 @@ public sealed partial class PublicLog
     {
         // Use the key in force after the block. A rotated key will be loaded soon.
         bool isKey = due.Governance.Members.Any(each =>
-            each.Company == _self && each.IdentityKey == _keys.IdentityKey);
+            each.Company == _self && each.IdentityKey == _keys?.IdentityKey);
         if (!isKey || !Store.TryRecord(due.Head, _unkept))
         {
             return null;
@@ -247,7 +247,7 @@ public sealed partial class PublicLog
 
         (_unkept, _keptAtMs) = (null, NowMs());
         HeadCosignature word = HeadCosignature.Sign(
-            due.Head, _self, _wall.GetUtcNow().ToUnixTimeSeconds(), _keys.SignIdentity);
+            due.Head, _self, _wall.GetUtcNow().ToUnixTimeSeconds(), _keys!.SignIdentity);
         _heads.Signed(word, _keys.IdentityKey);
         Send(null, new PeerMessage.Cosigned(false, [word]));
         return word;

@@ -60,7 +60,11 @@ internal sealed partial class OutlookExchange
     {
         (_desk, _sign, _peers) = (desk, sign, peers);
         (_wall, _logger, _own) = (wall, logger, new OwnForecast(desk.Self));
+        Recent = new RecentForecasts(wall);
     }
+
+    /// <summary>The signed forecasts that followers fetch.</summary>
+    public RecentForecasts Recent { get; }
 
     /// <summary>The current forecasts. Thread-safe.</summary>
     public OutlookView View => new(Volatile.Read(ref _book), NowMs());
@@ -148,6 +152,33 @@ internal sealed partial class OutlookExchange
         }
     }
 
+    /// <summary>
+    /// Accepts a forecast from a follower's source, on one thread and instead of
+    /// <see cref="RunAsync"/>. The source could replay an old one, so its age counts too.
+    /// </summary>
+    /// <returns>Whether its CPO signed it and it has not expired.</returns>
+    public bool TakeRelayed(SignedOutlook forecast)
+    {
+        LedgerState state = _desk.State;
+        if (!OutlookContent.Codec.TryDecode(forecast.Content, out OutlookContent? content, out _)
+            || !state.Members.TryGetValue(content.Evses[0].Evse.Company, out MemberRecord? cpo)
+            || !forecast.TryRead(
+                state.Network, cpo.Company, cpo.IdentityKey, Ed25519.Verify, out _, out _))
+        {
+            return false;
+        }
+
+        long ageMs = Math.Max(0, _desk.WallNow().UnixMs - content.At.UnixMs);
+        if (ageMs >= content.ValidMs)
+        {
+            return false;
+        }
+
+        Keep(cpo.Company, content with { ValidMs = content.ValidMs - (int)ageMs });
+        Recent.Add(forecast);
+        return true;
+    }
+
     private bool IsHeard(CompanyId owner, long before) =>
         Volatile.Read(ref _newest).TryGetValue(owner, out long word) && word > before;
 
@@ -161,8 +192,10 @@ internal sealed partial class OutlookExchange
             .Chunk(OutlookLimits.EvsesPerWordMax))
         {
             OutlookContent content = Say(maker.Slots, part);
+            SignedOutlook signed = Sign(content);
             Keep(_desk.Self, content);
-            Send(null, new PeerMessage.OutlookSaid(Sign(content)));
+            Recent.Add(signed);
+            Send(null, new PeerMessage.OutlookSaid(signed));
         }
     }
 
@@ -198,6 +231,7 @@ internal sealed partial class OutlookExchange
         }
 
         Keep(from, content);
+        Recent.Add(word);
     }
 
     private void Keep(CompanyId owner, OutlookContent content)

@@ -50,6 +50,19 @@ internal sealed partial class RecoveryStore
         ? RecoveryRecord.Codec.Decode(bytes)
         : RecoveryRecord.Empty with { Accepted = JoinInvitation.ReadFrom(store)?.Breaks ?? [] };
 
+    /// <summary>Stores the breaks that a follower's operator accepts.</summary>
+    public static void Accept(NodeStore store, ImmutableArray<Digest> breaks)
+    {
+        RecoveryRecord record = Read(store);
+        if (breaks.Except(record.Accepted).Any())
+        {
+            IEnumerable<Digest> all =
+                record.Accepted.Union(breaks).TakeLast(ReplicationLimits.AcceptedBreaksMax);
+            byte[] bytes = RecoveryRecord.Codec.Encode(record with { Accepted = [.. all] });
+            store.Write(new StoreBatch { Meta = [new MetaRecord(RecordKey, bytes)] });
+        }
+    }
+
     /// <summary>Returns whether the node is a restored sole member, which must not vote.</summary>
     public bool IsPaused(LedgerState state) =>
         _restored is not null && state.Members.Count == 1 && state.Members.ContainsKey(_self);

@@ -37,7 +37,7 @@ internal sealed class DeviceFeature(
     {
         MqttConfig mqtt = settings.Config.Mqtt;
         ReplicationLoop loop = ledger.Loop;
-        Roads = ReadGraph(settings.DataDirectory) ?? RegionData.BuildRoads();
+        Roads = LoadRoads(settings.DataDirectory);
         Handlers = Own(await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {
@@ -75,13 +75,13 @@ internal sealed class DeviceFeature(
         },
         store);
 
-    /// <summary>Reads the road graph of a folder; null if it has none.</summary>
-    private static RoadGraph? ReadGraph(string folder)
+    /// <summary>Reads the road graph of a folder, or else returns the built-in one.</summary>
+    public static RoadGraph LoadRoads(string folder)
     {
         string file = Path.Combine(folder, RoadGraphFile.Name);
         if (!File.Exists(file))
         {
-            return null;
+            return RegionData.BuildRoads();
         }
 
         return RoadGraphFile.TryRead(File.ReadAllBytes(file), out RoadGraph? graph, out string? why)

@@ -33,7 +33,7 @@ internal sealed class LedgerFeature(
         TimeSpan age = clock.GetUtcNow() - genesis.Draft.Time.ToDateTimeOffset();
         Loop = ReplicationLoop.Open(
             genesis, settings.Config.Company, keys, store, peers.Network, clock, logger, metrics,
-            look: settings.Look.InNetworkOf(age, clock));
+            look: settings.Look.InNetworkOf(age, clock), warm: settings.Warm);
         Client.ExpectFollowers(BlockFollowers);
         peers.Network.EnterNetwork(genesis.NetworkId, () => Client.State);
         status.Runs(Loop, store);

@@ -7,6 +7,7 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Keys;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
@@ -47,6 +48,7 @@ internal sealed partial class PublicApiFeature(
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
             proxies: new TrustedProxies(config.TrustedProxies ?? []),
+            follow: new FollowSide { Forecasts = loop.Outlooks.Recent },
             stop: cancellationToken));
         status.DevicesRun(new CompanyDevices(
             handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,

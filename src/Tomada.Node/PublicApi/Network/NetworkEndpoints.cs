@@ -11,7 +11,8 @@ namespace Tomada.Node.PublicApi.Network;
 
 /// <summary>The network as a whole, and what may be charged at in it.</summary>
 internal sealed class NetworkEndpoints(
-    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, LiveSources? live)
+    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, LiveSources? live,
+    Func<FollowerAnswer>? follower)
 {
     private const string OpenApiResource = "Tomada.Node.PublicApi.openapi.json";
     private const int ProtocolVersion = 1;
@@ -36,12 +37,13 @@ internal sealed class NetworkEndpoints(
             Quorum.CrashesSurvived(n),
             Quorum.LiarsToFork(n),
             new(desk.Now(), state.Clock.Factor, state.Simulated),
-            desk.Self,
+            follower is null ? desk.Self : FollowerAnswer.Self,
             log.Newest is { } note ? Encoding.UTF8.GetString(note) : null,
             chronicle.KeptHeight,
             Recoveries(state) is [_, ..] recoveries ? recoveries : null,
             isRestricted ? true : null,
-            reader);
+            reader,
+            follower?.Invoke());
     }
 
     private static RecoveryAnswer[] Recoveries(LedgerState state) =>
@@ -99,8 +101,9 @@ internal sealed class NetworkEndpoints(
             throw new ApiProblemException(new ApiProblem(
                 StatusCodes.Status503ServiceUnavailable,
                 "unhealthy",
-                "The node cannot record transactions, and its data may be old. Failed health "
-                    + $"checks: {string.Join(", ", codes)}."));
+                (follower is null ? "The node cannot record transactions" : "The follower lags")
+                    + ", and its data may be old. Failed health checks: "
+                    + $"{string.Join(", ", codes)}."));
         }
 
         await chronicle.CurrentAsync(context.RequestAborted);

@@ -1,0 +1,250 @@
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Replication;
+
+namespace Tomada.Node.Following;
+
+/// <summary>
+/// Fetches blocks and checkpoints from one source at a time, and moves to another source when that
+/// one fails, sends invalid data or falls behind the others.
+/// </summary>
+internal sealed partial class FollowLoop(
+    FollowedChain chain, SourceList sources, NodeMetrics metrics, TimeProvider wall, ILogger logger)
+{
+    private const long Never = long.MinValue;
+
+    private readonly LedgerClient _ledger = chain.Client;
+    private readonly long _startedAtMs = wall.MonotonicMs();
+    private volatile FollowSource? _better;
+    private FollowSource? _logged;
+    private CheckpointSignatures? _checkpoint;
+    private CheckpointSignatures? _offered;
+    private long _currentAtMs = Never;
+    private long _sourceHeight;
+    private long _progressAtMs = wall.MonotonicMs();
+
+    /// <summary>
+    /// The time since this follower last had every block of a member that was ready; null if it
+    /// never had. It adds up along a chain of followers. Thread-safe.
+    /// </summary>
+    public long? LagMs => Interlocked.Read(ref _currentAtMs) is var atMs and not Never
+        ? Math.Clamp(wall.MonotonicMs() - atMs, 0, int.MaxValue)
+        : null;
+
+    /// <summary>Whether the data is fresh enough for a load balancer. Thread-safe.</summary>
+    public bool IsCurrent => LagMs <= FollowLimits.ReadyLagMax.TotalMilliseconds;
+
+    /// <summary>The height that the current source reports. Thread-safe.</summary>
+    public long SourceHeight => Math.Max(Interlocked.Read(ref _sourceHeight), _ledger.State.Height);
+
+    public FollowerAnswer Describe() => new(
+        SourceHeight, SourceHeight - _ledger.State.Height, LagMs, sources.All.Length,
+        sources.All.Count(each => sources.ProblemOf(each) is null));
+
+    public IEnumerable<HealthFinding> CheckHealth()
+    {
+        long lagMs = LagMs ?? wall.MonotonicMs() - _startedAtMs;
+        if (chain.Halt is { } halt)
+        {
+            yield return new(HealthCodes.RuleFailed, "", halt.Text);
+        }
+
+        if (lagMs > FollowLimits.ReadyLagMax.TotalMilliseconds)
+        {
+            yield return new(HealthCodes.FollowerBehind, "",
+                $"This follower has not been current for {lagMs / 1000} s. It is at block "
+                + $"{_ledger.State.Height}, and its source last reported block {SourceHeight}. "
+                + "Check the sources if it does not catch up.");
+        }
+
+        foreach (FollowSource source in sources.All)
+        {
+            if (sources.ProblemOf(source) is { } problem)
+            {
+                yield return new(
+                    HealthCodes.SourceFailed, source.Name, $"The source {source.Name} {problem}.");
+            }
+        }
+    }
+
+    /// <summary>Follows until stopped.</summary>
+    public Task RunAsync(CancellationToken stop) =>
+        Together.RunAsync(stop, FollowAsync, CompareAsync);
+
+    private async Task FollowAsync(CancellationToken stop)
+    {
+        await Task.Yield();
+        while (chain.Halt is null)
+        {
+            if (_better is { } better)
+            {
+                _better = null;
+                sources.Use(better);
+            }
+
+            FollowSource source = sources.Current;
+            await Task.Delay(sources.PauseOf(source), wall, stop);
+            Task pace = Task.Delay(FollowLimits.PollPeriod, wall, stop);
+            try
+            {
+                await StepAsync(source, stop);
+            }
+            catch (SourceException failure)
+            {
+                metrics.Refused("follow", failure.IsInvalid ? "invalid" : "unavailable");
+                sources.Fail(source, failure);
+                sources.MoveOn();
+            }
+
+            await pace;
+        }
+
+        // The stored blocks are still served, and a health check reports the fault.
+        await Task.Delay(Timeout.Infinite, stop);
+    }
+
+    private async Task StepAsync(FollowSource source, CancellationToken stop)
+    {
+        long before = _ledger.State.Height;
+        // The first request does not wait, so that the follower is ready at once.
+        BlockBatch batch = await source.PollAsync(
+            before + 1, _checkpoint, _logged == source ? FollowLimits.PollWait : TimeSpan.Zero,
+            stop);
+        long receivedAtMs = wall.MonotonicMs();
+        RequireOwnNetwork(batch);
+        chain.Apply(batch.Blocks, stop);
+        LedgerState state = _ledger.State;
+        if (batch.Height > before && batch.Blocks.IsEmpty)
+        {
+            throw batch.KeptFrom > before + 1
+                ? new SourceException($"has pruned block {before + 1}; add a source that keeps it")
+                : new SourceException(
+                    $"reports a newer block but does not send block {before + 1}", isInvalid: true);
+        }
+
+        if (batch.Height == state.Height && batch.Tip != state.Tip)
+        {
+            throw FollowedChain.Forked(state.Height);
+        }
+
+        TakeCheckpoint(batch.Checkpoint);
+        sources.Succeed(source);
+        Interlocked.Exchange(ref _sourceHeight, batch.Height);
+        // A source that has fewer blocks than this follower proves nothing about the newest one.
+        if (batch.Height >= before && batch.Height <= state.Height && batch.LagMs is { } lagMs)
+        {
+            Interlocked.Exchange(ref _currentAtMs, Math.Max(_currentAtMs, receivedAtMs - lagMs));
+        }
+
+        Report(source, state.Height, batch.Height);
+    }
+
+    private void RequireOwnNetwork(BlockBatch batch)
+    {
+        if (batch.Network != _ledger.State.Network)
+        {
+            throw new SourceException($"serves another network, {batch.Network}", isInvalid: true);
+        }
+    }
+
+    private void TakeCheckpoint(CheckpointSignatures? sent)
+    {
+        if (sent is not null && sent.Height >= (_checkpoint?.Height ?? 0) && chain.Verify(sent))
+        {
+            _checkpoint = sent;
+        }
+
+        // The log ignores a checkpoint that its tree has not reached, so it is offered again.
+        if (_checkpoint is { } newest && (!ReferenceEquals(newest, _offered)
+            || (chain.Log.Newest?.Height ?? 0) < newest.Height))
+        {
+            _offered = newest;
+            chain.Log.Hear([.. newest.Signatures.Chunk(CosigningLimits.PerMessageMax).Select(
+                some => new HeadInput(default, new PeerMessage.Cosigned(false, [.. some])))]);
+        }
+    }
+
+    private void Report(FollowSource source, long height, long sourceHeight)
+    {
+        if (_logged != source)
+        {
+            _logged = source;
+            LogFollowing(logger, source.Name, height, sourceHeight);
+        }
+
+        long nowMs = wall.MonotonicMs();
+        if (height >= sourceHeight)
+        {
+            _progressAtMs = nowMs;
+        }
+        else if (nowMs - _progressAtMs >= FollowLimits.ProgressPeriod.TotalMilliseconds)
+        {
+            _progressAtMs = nowMs;
+            LogProgress(logger, height, sourceHeight);
+        }
+    }
+
+    /// <summary>
+    /// Detects a source that withholds blocks, which looks like an idle network. Another source's
+    /// height is only a claim, so it leads to a switch and never counts as lag.
+    /// </summary>
+    private async Task CompareAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            FollowSource current = sources.Current;
+            (FollowSource Source, BlockBatch? Batch)[] others = await Task.WhenAll(sources.All
+                .Where(each => each != current && !sources.IsDistrusted(each))
+                .Select(async each => (each, await ProbeAsync(each, stop))));
+            await Task.Delay(FollowLimits.ComparePeriod, wall, stop);
+            long height = _ledger.State.Height;
+            _better = sources.Current != current ? null : others
+                .Where(each => each.Batch is { } other && IsBetter(other, height))
+                .OrderByDescending(each => each.Batch!.Height)
+                .Select(each => each.Source)
+                .FirstOrDefault();
+            if (_better is { } better && SourceHeight == height)
+            {
+                LogStale(logger, current.Name, height, better.Name);
+            }
+        }
+    }
+
+    /// <summary>Returns whether a source has more blocks, or is ready while this one is not.
+    /// </summary>
+    private bool IsBetter(BlockBatch other, long height) => other.Height == height
+        ? (LagMs ?? long.MaxValue) > other.LagMs + FollowLimits.SilenceMax.TotalMilliseconds
+        : other.Height > height && other.KeptFrom <= height + 1;
+
+    private async Task<BlockBatch?> ProbeAsync(FollowSource source, CancellationToken stop)
+    {
+        try
+        {
+            BlockBatch batch = await source.ProbeAsync(stop);
+            RequireOwnNetwork(batch);
+            sources.Succeed(source);
+            return batch;
+        }
+        catch (SourceException failure)
+        {
+            sources.Fail(source, failure);
+            return null;
+        }
+    }
+
+    [LoggerMessage(
+        LogLevel.Information, "Following {Source}, at block {Height} of {SourceHeight}.")]
+    private static partial void LogFollowing(
+        ILogger logger, string source, long height, long sourceHeight);
+
+    [LoggerMessage(LogLevel.Information, "Catching up: block {Height} of {SourceHeight}.")]
+    private static partial void LogProgress(ILogger logger, long height, long sourceHeight);
+
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The source {Source} has sent nothing after block {Height}, and {Other} is more current. "
+            + "Switching to it.")]
+    private static partial void LogStale(ILogger logger, string source, long height, string other);
+}

@@ -1,0 +1,68 @@
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Recovery;
+using Tomada.Node.Common;
+using Tomada.Node.Following;
+using Tomada.Node.Hosting.Features;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Follower;
+
+/// <summary>Loads a follower's ledger and keeps it current.</summary>
+internal sealed class FollowFeature(
+    FollowerOptions options,
+    Genesis genesis,
+    SourceList sources,
+    NodeStore store,
+    NodeMetrics metrics,
+    HealthSources health,
+    HealthMonitor monitor,
+    NodeTasks tasks,
+    TimeProvider clock,
+    ILogger<FollowLoop> logger) : NodeFeature
+{
+    public FollowedChain Chain { get; private set; } = null!;
+
+    public FollowLoop Loop { get; private set; } = null!;
+
+    public LedgerClient Client => Chain.Client;
+
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        RecoveryStore.Accept(store, options.AcceptedBreaks);
+        Chain = new FollowedChain(genesis, store, metrics, clock, logger);
+        FollowerDownloads downloads = new(Chain, sources, store, clock, logger);
+        await downloads.LoadSnapshotAsync(options.SnapshotGapMin, cancellationToken);
+        Loop = new FollowLoop(Chain, sources, metrics, clock, logger);
+        // Only the public log reads every block from memory.
+        Client.ExpectFollowers(1);
+        Client.ListOutages = () =>
+            Loop.IsCurrent ? monitor.ListOutages() : [HealthCodes.FollowerBehind];
+        health.Add(Loop.CheckHealth);
+        tasks.Add(FollowAsync);
+        tasks.Add(Chain.Log.RunAsync);
+        tasks.Add(downloads.RepairAsync);
+        tasks.Add(stop => downloads.FetchForecastsAsync(() => Loop.IsCurrent, stop));
+        tasks.Add(new HistoryFill(Client, store, clock, logger).RunAsync);
+        tasks.Watch(store.Failed);
+        if (options.KeepBlocksFor is { } retention)
+        {
+            tasks.Add(new OldBlocks(Client, store, Chain.Log, retention, clock, logger).RunAsync);
+        }
+
+        Own(new PeriodicThread(HealthLimits.Period, monitor.Evaluate));
+    }
+
+    private async Task FollowAsync(CancellationToken stop)
+    {
+        try
+        {
+            await Loop.RunAsync(stop);
+        }
+        finally
+        {
+            // The database is closed next, so nothing may write to it any more.
+            await Chain.SnapshotWriting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+using Tomada.Api;
+using Tomada.Api.Public;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Following;
+using Tomada.Node.Hosting.Features;
+using Tomada.Node.Hosting.Follower;
+using Tomada.Node.Storage;
+using Tomada.Node.Telemetry;
+using Tomada.Replication;
+
+namespace Tomada.Node.Hosting;
+
+/// <summary>The entry point of a follower, which verifies and serves the chain without voting.
+/// </summary>
+public static class FollowerHost
+{
+    /// <summary>Runs a follower until it is stopped.</summary>
+    /// <exception cref="DataDirectoryException">The directory is in use or a company's, or a source
+    /// belongs to another network.</exception>
+    /// <exception cref="UserException">It is the first start, and no source works.</exception>
+    /// <exception cref="StoreFailedException">A write failed, so the follower must stop.
+    /// </exception>
+    public static async Task RunAsync(FollowerOptions options, CancellationToken stop)
+    {
+        OtlpSignals signals = OtlpSignals.Read(Environment.GetEnvironmentVariable);
+        using ILoggerFactory logs = NodeLogging.Create(options.Log);
+        using OtlpExport? otlp = signals.IsAny ? new(signals, FollowerAnswer.Self, logs) : null;
+        await RunAsync(options, logs, null, null, stop);
+    }
+
+    /// <summary>Runs a follower until it is stopped or one of its tasks ends.</summary>
+    /// <param name="options">The settings.</param>
+    /// <param name="logs">Creates its loggers.</param>
+    /// <param name="addFeatures">Adds features, which start after the follower's own.</param>
+    /// <param name="started">Receives the services after the start.</param>
+    /// <param name="stop">Stops it.</param>
+    /// <returns>The newest state, for <see cref="NodeSettings.Warm"/>; null if there is none. The
+    /// databases are closed by then.</returns>
+    internal static async Task<StartPoint?> RunAsync(
+        FollowerOptions options, ILoggerFactory logs, Action<IServiceCollection>? addFeatures,
+        Action<IServiceProvider>? started, CancellationToken stop)
+    {
+        try
+        {
+            using SourceList sources =
+                new(options, TimeProvider.System, logs.CreateLogger<FollowLoop>());
+            Genesis? fetched = await FollowerStart.CheckAsync(options, sources, stop);
+            if (!options.IsCompanyDirectory && FollowerMark.Read(options.DataDirectory) is null)
+            {
+                // The mark comes first, because a database without it counts as a company's.
+                using DataLock held = DataLock.Take(options.DataDirectory);
+                FollowerMark.Write(options.DataDirectory, fetched!.NetworkId);
+            }
+
+            using NodeStore store = NodeHost.OpenStore(options.DataDirectory);
+            using NodeTasks tasks = new(stop);
+            HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+            builder.Services.AddSingleton(logs).AddSingleton(tasks)
+                .AddSingleton<IHostLifetime>(tasks).AddSingleton(options).AddSingleton(sources)
+                .AddSingleton(store).AddSingleton(FollowerStart.Keep(store, fetched));
+            AddFeatures(builder.Services, store);
+            addFeatures?.Invoke(builder.Services);
+            return await RunFeaturesAsync(builder.Build(), options, started, stop);
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
+    private static void AddFeatures(IServiceCollection services, NodeStore store) => services
+        .AddSingleton(TimeProvider.System)
+        .AddSingleton<NodeMetrics>()
+        .AddSingleton<HealthSources>()
+        .AddSingleton<HealthMonitor>()
+        .AddSingleton(_ => new DiskWatch(store.DataDirectory, store.Syncs, TimeProvider.System))
+        .AddFeature<DiskWatchFeature>()
+        .AddFeature<FollowFeature>()
+        .AddFeature<FollowerTelemetryFeature>()
+        .AddFeature<FollowerApiFeature>();
+
+    private static async Task<StartPoint?> RunFeaturesAsync(
+        IHost host, FollowerOptions options, Action<IServiceProvider>? started,
+        CancellationToken stop)
+    {
+        await using IAsyncDisposable features = (IAsyncDisposable)host;
+        NodeEndpoints.Remove(options.DataDirectory);
+        bool isStarted = false;
+        try
+        {
+            await host.StartAsync(stop);
+            isStarted = true;
+            started?.Invoke(host.Services);
+            await host.Services.GetRequiredService<NodeTasks>().RunAsync();
+        }
+        catch (OperationCanceledException) when (isStarted && stop.IsCancellationRequested)
+        {
+            // The state is still returned.
+        }
+        finally
+        {
+            NodeEndpoints.Remove(options.DataDirectory);
+            await (isStarted ? host.StopAsync(CancellationToken.None) : Task.CompletedTask);
+        }
+
+        // After a failed write the executed state is ahead of the stored one.
+        FollowedChain chain = host.Services.GetRequiredService<FollowFeature>().Chain;
+        return chain.StartPoint is { } newest && newest.State.Height == chain.Client.State.Height
+            ? newest
+            : null;
+    }
+}

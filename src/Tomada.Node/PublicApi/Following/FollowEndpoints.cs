@@ -1,0 +1,175 @@
+using System.Collections.Immutable;
+using Tomada.Api.Public;
+using Tomada.Consensus;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Log;
+using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Following;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Proofs;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+using Tomada.Replication;
+
+namespace Tomada.Node.PublicApi.Following;
+
+/// <summary>What the public API needs to serve followers, or to run on one.</summary>
+public sealed record FollowSide
+{
+    /// <summary>The signed forecasts to pass on; null for none.</summary>
+    internal RecentForecasts? Forecasts { get; init; }
+
+    /// <summary>Describes this node if it is a follower; null on a member.</summary>
+    internal Func<FollowerAnswer>? Follower { get; init; }
+}
+
+/// <summary>Serves the chain to followers in its canonical binary encoding.</summary>
+internal sealed class FollowEndpoints(
+    LedgerClient ledger, PublicLog log, NodeStore store, LongReads reads, FollowSide side,
+    TimeProvider wall, CancellationToken stopping)
+{
+    private const long HeightMax = VoteContent.HeightMax;
+
+    private readonly ChainReader _chain = new(store);
+
+    /// <inheritdoc cref="FollowSide.Follower"/>
+    public Func<FollowerAnswer>? Follower => side.Follower;
+
+    public void Map(ApiRoutes routes)
+    {
+        ApiParameter from = new("from", typeof(long), "The first block height.")
+        {
+            IsRequired = true,
+            Min = 1,
+        };
+        Add(ApiRoute.Open("/v1/follow/genesis", "followGenesis", "Get the genesis in binary."),
+            GenesisAsync);
+        Add(new("/v1/follow/blocks", "followBlocks",
+                "Get certified blocks and the latest checkpoint in binary.",
+                from,
+                new("checkpoint", typeof(long), "The height of the checkpoint that you have."),
+                new("signatures", typeof(int), "How many signatures of it you have."),
+                ApiParameter.Wait),
+            BlocksAsync);
+        Add(ApiRoute.Open("/v1/follow/forecasts", "followForecasts",
+                "Get the CPOs' signed availability forecasts in binary.",
+                new ApiParameter("after", typeof(long), "The cursor of the previous response.")),
+            ForecastsAsync);
+        Add(new("/v1/follow/headers", "followHeaders",
+                "Get the block headers that prove a snapshot, in binary.",
+                from, from with { Name = "to", Description = "The last block height." }),
+            HeadersAsync);
+        Add(new("/v1/follow/snapshot", "followSnapshot",
+                "Get the description of the latest snapshot in binary."),
+            context => SyncAsync(context, new SyncMessage.SnapshotAsked()));
+        Add(new("/v1/follow/snapshot/{height}/{part}", "followSnapshotPart",
+                "Get a part of a snapshot in binary.",
+                ApiParameter.Number("height"),
+                ApiParameter.InPath("part", typeof(int), "The part's number, starting at 0.")),
+            context => SyncAsync(context, new SyncMessage.PartAsked(
+                ApiQuery.PathNumber(context, "height", HeightMax),
+                (int)ApiQuery.PathNumber(
+                    context, "part", ReplicationLimits.SnapshotPartsMax - 1, min: 0))));
+
+        void Add(ApiRoute route, RequestDelegate respond) =>
+            routes.Text(route, LogEndpoints.BinaryType, respond);
+    }
+
+    private Task GenesisAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        return SendAsync(context, Genesis.Codec.Encode(ledger.State.Genesis));
+    }
+
+    private async Task BlocksAsync(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        long from = Height(query, "from");
+        (long, long) known = (
+            query.Number("checkpoint", 0, HeightMax) ?? 0,
+            query.Number("signatures", 0, LedgerLimits.MembersMax) ?? 0);
+        await WaitAsync(
+            () => ledger.State.Height >= from || CheckpointAfter(known) is not null,
+            query.Wait(),
+            context.RequestAborted);
+        // Read the state last, so that it is at least as new as the lag and the checkpoint.
+        long? lagMs = side.Follower is { } follower ? follower().LagMs
+            : ledger.IsHalted() || ledger.ListOutages().Length > 0 ? null
+            : 0;
+        CheckpointSignatures? checkpoint = CheckpointAfter(known);
+        LedgerState state = ledger.State;
+        ImmutableArray<ConsensusMessage.Decided> blocks =
+            from > state.Height || from < store.Chain.KeptHeight
+                ? []
+                : await reads.RunAsync(() => _chain.ReadBlocks(from), context.RequestAborted);
+        if (!ReaderGuard.MayRead(context, ledger))
+        {
+            // A vote or an expiry ended the right while the request waited.
+            throw new ApiProblemException(new ApiProblem(
+                StatusCodes.Status401Unauthorized, "restricted",
+                "This network shows its blocks only to members and auditors."));
+        }
+
+        await SendAsync(context, BlockBatch.Codec.Encode(new BlockBatch(
+            state.Network, state.Height, state.Tip, store.Chain.KeptHeight, lagMs, blocks,
+            checkpoint)));
+    }
+
+    private CheckpointSignatures? CheckpointAfter((long Height, long Signatures) known) =>
+        log.Newest is { } head && (head.Height, (long)head.Cosignatures.Count).CompareTo(known) > 0
+            ? new(head.Height, [.. head.Cosignatures.Values])
+            : null;
+
+    private async Task WaitAsync(Func<bool> hasNews, TimeSpan wait, CancellationToken aborted)
+    {
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(aborted, stopping);
+        Task timeout = Task.Delay(wait, wall, ending.Token);
+        while (!timeout.IsCompleted)
+        {
+            // Get the signals before the check, so that a change in between is not missed.
+            (Task block, Task checkpoint) = (ledger.Moved, log.Moved);
+            if (hasNews())
+            {
+                break;
+            }
+
+            await Task.WhenAny(block, checkpoint, timeout);
+        }
+
+        await ending.CancelAsync();
+    }
+
+    private Task ForecastsAsync(HttpContext context)
+    {
+        long after = new ApiQuery(context).Number("after", 0, long.MaxValue) ?? 0;
+        (long cursor, ImmutableArray<SignedOutlook> forecasts) =
+            side.Forecasts?.After(after, FollowLimits.ForecastsPerResponseMax) ?? (0, []);
+        return SendAsync(context, ForecastBatch.Codec.Encode(new(cursor, forecasts)));
+    }
+
+    private Task HeadersAsync(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        return SyncAsync(
+            context, new SyncMessage.SealsAsked(Height(query, "from"), Height(query, "to")));
+    }
+
+    private async Task SyncAsync(HttpContext context, SyncMessage request)
+    {
+        _ = new ApiQuery(context);
+        SyncMessage response =
+            await reads.RunAsync(() => _chain.Respond(request)!, context.RequestAborted);
+        await SendAsync(context, SyncMessage.Codec.Encode(response));
+    }
+
+    private static long Height(ApiQuery query, string name) =>
+        query.Number(name, 1, HeightMax) ?? throw query.Invalid(name, "a block height");
+
+    private static Task SendAsync(HttpContext context, byte[] bytes)
+    {
+        context.Response.Headers.CacheControl = ApiJson.NoStore;
+        return ApiJson.SendAsync(context, LogEndpoints.BinaryType, bytes);
+    }
+}
