@@ -48,6 +48,7 @@ public static class BackupClasses
         ("ocpp/chargers/*/trace", BackupClass.Excluded),
 
         // A restore begins a new generation, which makes the directory the newest copy.
+        ("follower", BackupClass.Excluded),
         ("instance.json", BackupClass.Excluded),
         ("last-backup.json", BackupClass.Excluded),
 

@@ -99,6 +99,12 @@ public static class PublicApiLimits
     /// </summary>
     public const int BodyBytesMax = 0;
 
+    /// <summary>Size of a plan request. A larger one gets 413.</summary>
+    public const int PlanBytesMax = 16_384;
+
+    /// <summary>Plan requests that run or wait. Further ones get 503.</summary>
+    public const int PlansWaitingMax = 8;
+
     /// <summary>
     /// Maximum range of daily statistics in one response, enough for a year and a month.
     /// </summary>

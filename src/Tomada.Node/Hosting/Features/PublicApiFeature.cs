@@ -4,6 +4,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Keys;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.PublicApi;
@@ -48,7 +49,11 @@ internal sealed partial class PublicApiFeature(
             heardOf: peers.Network.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
             proxies: new TrustedProxies(config.TrustedProxies ?? []),
-            follow: new FollowSide { Forecasts = loop.Outlooks.Recent },
+            follow: new FollowSide
+            {
+                Forecasts = loop.Outlooks.Recent,
+                Plan = new PublicPlanner(ledger.Client, loop.Outlooks, devices.Roads).Plan,
+            },
             stop: cancellationToken));
         status.DevicesRun(new CompanyDevices(
             handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,

@@ -4,6 +4,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Following;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Following;
@@ -44,6 +45,7 @@ internal sealed partial class FollowerApiFeature(
                 follow: new FollowSide
                 {
                     Forecasts = outlooks.Recent,
+                    Plan = new PublicPlanner(follow.Client, outlooks, roads).Plan,
                     Follower = follow.Loop.Describe,
                 },
                 stop: cancellationToken));

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Api.Public;
 using Tomada.Consensus;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
@@ -20,6 +21,9 @@ public sealed record FollowSide
     /// <summary>The signed forecasts to pass on; null for none.</summary>
     internal RecentForecasts? Forecasts { get; init; }
 
+    /// <summary>Plans a journey; null if the node has no planner.</summary>
+    internal Func<PlanRequest, Reply>? Plan { get; init; }
+
     /// <summary>Describes this node if it is a follower; null on a member.</summary>
     internal Func<FollowerAnswer>? Follower { get; init; }
 }
@@ -38,7 +42,7 @@ internal sealed class FollowEndpoints(
 
     public void Map(ApiRoutes routes)
     {
-        ApiParameter from = new("from", typeof(long), "The first block height.")
+        ApiParameter first = new("from", typeof(long), "The first block height.")
         {
             IsRequired = true,
             Min = 1,
@@ -47,7 +51,7 @@ internal sealed class FollowEndpoints(
             GenesisAsync);
         Add(new("/v1/follow/blocks", "followBlocks",
                 "Get certified blocks and the latest checkpoint in binary.",
-                from,
+                first,
                 new("checkpoint", typeof(long), "The height of the checkpoint that you have."),
                 new("signatures", typeof(int), "How many signatures of it you have."),
                 ApiParameter.Wait),
@@ -58,7 +62,7 @@ internal sealed class FollowEndpoints(
             ForecastsAsync);
         Add(new("/v1/follow/headers", "followHeaders",
                 "Get the block headers that prove a snapshot, in binary.",
-                from, from with { Name = "to", Description = "The last block height." }),
+                first, first with { Name = "to", Description = "The last block height." }),
             HeadersAsync);
         Add(new("/v1/follow/snapshot", "followSnapshot",
                 "Get the description of the latest snapshot in binary."),
@@ -71,6 +75,9 @@ internal sealed class FollowEndpoints(
                 ApiQuery.PathNumber(context, "height", HeightMax),
                 (int)ApiQuery.PathNumber(
                     context, "part", ReplicationLimits.SnapshotPartsMax - 1, min: 0))));
+        routes.Post(
+            PlanEndpoint.Route, ApiJson.MediaType,
+            new PlanEndpoint(side.Plan, rests: side.Follower is null, wall).PlanAsync);
 
         void Add(ApiRoute route, RequestDelegate respond) =>
             routes.Text(route, LogEndpoints.BinaryType, respond);

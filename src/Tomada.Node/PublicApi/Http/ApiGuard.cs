@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.DriverApp;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Proofs;
 
 namespace Tomada.Node.PublicApi.Http;
@@ -70,7 +71,9 @@ internal sealed partial class ApiGuard(
         // Without a length a body is chunked; reads have neither, and no stranger needs that.
         long bodyBytesMax = context.Request.Path.StartsWithSegments(AppRoutes.Prefix)
             ? DriverAppLimits.BodyBytesMax
-            : WitnessEndpoint.BodyBytesMax(context);
+            : context.Request is { Method: "POST", Path.Value: PlanEndpoint.Path }
+                ? PublicApiLimits.PlanBytesMax
+                : WitnessEndpoint.BodyBytesMax(context);
         if (context.Request.ContentLength > bodyBytesMax
             || context.Request.Headers.TransferEncoding.Count > 0)
         {

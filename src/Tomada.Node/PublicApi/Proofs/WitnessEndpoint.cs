@@ -15,7 +15,7 @@ namespace Tomada.Node.PublicApi.Proofs;
 /// </summary>
 internal sealed class WitnessEndpoint(LedgerClient desk, PublicLog log, NodeMetrics metrics)
 {
-    /// <summary>Where it is; the only POST of the public API.</summary>
+    /// <summary>The path of the route.</summary>
     public const string Path = "/witness/add-checkpoint";
 
     private const string Text = "text/plain; charset=utf-8";

@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Outlooks;
+using Tomada.Primitives;
+using Tomada.Routing;
+
+namespace Tomada.Node.Handlers.Plans;
+
+/// <summary>
+/// Plans for the public API from the ledger and the CPOs' forecasts alone, so that members and
+/// followers return the same plans. It never makes the company's own drivers wait for its lock.
+/// </summary>
+internal sealed class PublicPlanner(LedgerClient ledger, OutlookExchange outlooks, RoadGraph roads)
+{
+    private readonly Lazy<RoutePlanning> _planning = new(() => new RoutePlanning(roads));
+
+    public Reply Plan(PlanRequest request) => _planning.Value.Plan(
+        new MessageId(Guid.CreateVersion7()),
+        request,
+        new PlanWorld(
+            ledger.State, ledger.Now(), Self: default,
+            ImmutableSortedDictionary<EvseId, EvseStatus>.Empty)
+        {
+            Told = outlooks.View,
+        });
+}
