@@ -209,9 +209,9 @@ internal static class InitCommand
     /// </summary>
     private static int Init(string directory, bool printsCode, bool hidesCode, NodeConfig config)
     {
-        if (FollowerMark.WhyNotForCompany(directory) is { } why)
+        if (FollowerMark.WhyNotForCompany(directory) is { } follower)
         {
-            throw UserException.Configuration(why);
+            throw UserException.Configuration(follower);
         }
 
         if (File.Exists(Path.Combine(directory, NodeConfig.FileName)) || NodeKeys.Exist(directory))
