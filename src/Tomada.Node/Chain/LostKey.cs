@@ -31,12 +31,16 @@ internal sealed partial class LostKey
     private readonly ILogger _logger;
     private volatile byte[][] _lost;
 
+    /// <summary>The status is served before <see cref="ReadVotes"/> has retired the key.</summary>
+    private volatile bool _willRetire;
+
     public LostKey(NodeStore store, NodeKeys keys, ILogger logger)
     {
         _store = store;
         _keys = keys;
         _logger = logger;
         _lost = [.. (store.ReadMeta(MetaKey) ?? []).Chunk(KeyBytes)];
+        _willRetire = store.ReadMeta(Salvage.VotesLostKey) is not null;
     }
 
     /// <summary>
@@ -59,6 +63,7 @@ internal sealed partial class LostKey
         if ((!areLost && damaged.Count == 0)
             || !state.Members.TryGetValue(self, out MemberRecord? member))
         {
+            _willRetire = false;
             return votes;
         }
 
@@ -73,6 +78,7 @@ internal sealed partial class LostKey
                 MetaRows.Remove(connection, Salvage.VotesLostKey);
             },
         });
+        _willRetire = false;
         if (areLost)
         {
             LogSetAside(_logger);
@@ -102,7 +108,7 @@ internal sealed partial class LostKey
 
     /// <summary>Explains why the node does not vote; empty if its voting key is usable.</summary>
     public string WhyNotVoting(LedgerClient desk) => desk.WhyPaused() is { } paused ? paused
-        : IsNamed(desk)
+        : _willRetire || IsNamed(desk)
             ? "the database lacks votes that this node signed; it will vote again when the ledger "
                 + "has accepted a new voting key"
         : IsUnknown(desk)

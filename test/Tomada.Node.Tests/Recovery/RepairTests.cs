@@ -62,6 +62,8 @@ public sealed class RepairTests
         MemberRecord replaced = ReplacementKeys
             .Prepare(directory.Path, LoneNode.Self, "Aratu", TimeProvider.System).Keys.Member;
         Assert.NotNull(loop.LostKey.SignerOf(pending));
+        // The status must not show a voter in the moment before the key is retired.
+        Assert.NotEmpty(loop.LostKey.WhyNotVoting(node.Desk));
 
         loop.LostKey.ReadVotes(node.Desk.State, LoneNode.Self);
 
