@@ -40,6 +40,7 @@ install_test_tools() {
   command -v gcc > /dev/null || missing+=(gcc libc6-dev)
   command -v shellcheck > /dev/null || missing+=(shellcheck)
   command -v ip > /dev/null || missing+=(iproute2)
+  compgen -G '/usr/lib/*/faketime' > /dev/null || missing+=(libfaketime)
   command -v go > /dev/null || missing+=(golang-go)
   command -v mmdebstrap > /dev/null || missing+=(mmdebstrap)
   command -v bwrap > /dev/null || missing+=(bubblewrap)

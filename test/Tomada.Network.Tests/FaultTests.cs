@@ -9,8 +9,6 @@ namespace Tomada.Network.Tests;
 /// <summary>Runs schedules of faults against real nodes, as <c>tomada sim faults</c> does.</summary>
 public sealed class FaultTests
 {
-    private const string LongOnly = "./check --long runs it.";
-
     /// <summary>Each round lasts until the other companies have had a decision.</summary>
     [Fact]
     public Task One_fault_of_each_kind_loses_nothing() => Sandboxed.RunAsync(async stop =>
@@ -26,27 +24,23 @@ public sealed class FaultTests
             Brief(new Restore(1, WithEvents: true)),
             Brief(new Takeover(0, Outage.Killed)),
         ];
+        string folder = Directory.CreateTempSubdirectory("tomada-faults-").FullName;
+        FaultOptions options = new(folder, Companies: 4, Standbys: 1, Seed: 1);
 
-        FaultReport report = await PassAsync(companies: 4, standbys: 1, 1, rounds, null, stop);
+        FaultReport report = await FaultRun.RunAsync(options, rounds, Sandboxed.Log, stop);
 
+        Sandboxed.Log($"{report}");
+        Assert.True(report.Problems.IsEmpty, $"The logs and the nodes' data are in {folder}.");
+        Directory.Delete(folder, recursive: true);
         Assert.Equal(Enum.GetValues<FaultKind>(), report.Faults.Keys);
         Assert.True(report.Effects["packets dropped by partitions"] > 0);
         Assert.True(report.Effects["packets delayed"] > 0);
     });
 
     [Fact]
-    public Task Four_companies_lose_nothing_in_half_an_hour() => RandomAsync(4, minutes: 30);
-
-    [Fact]
-    public Task Seven_companies_lose_nothing_in_twenty_minutes() => RandomAsync(7, minutes: 20);
-
-    [Fact]
-    public Task Ten_companies_lose_nothing_in_ten_minutes() => RandomAsync(10, minutes: 10);
-
-    [Fact]
     public Task A_node_that_is_megabytes_behind_catches_up_at_2_Mbit_per_second()
     {
-        Assert.SkipUnless(Sandboxed.IsLongCheck, LongOnly);
+        Assert.SkipUnless(Sandboxed.IsLongCheck, "./check --long runs it.");
         return Sandboxed.RunAsync(async stop =>
         {
             string folder = Directory.CreateDirectory("/dev/shm/run").FullName;
@@ -71,37 +65,6 @@ public sealed class FaultTests
     }
 
     private static Round Brief(params Fault[] faults) => new(TimeSpan.Zero, faults);
-
-    private static Task RandomAsync(int companies, int minutes)
-    {
-        const int Standbys = 2;
-        Assert.SkipUnless(Sandboxed.IsLongCheck, LongOnly);
-        return Sandboxed.RunAsync(stop =>
-        {
-            int seed = Random.Shared.Next();
-            IEnumerable<Round> rounds = new Schedule(seed, companies, Standbys).Rounds();
-            return PassAsync(
-                companies, Standbys, seed, rounds, TimeSpan.FromMinutes(minutes), stop);
-        });
-    }
-
-    private static async Task<FaultReport> PassAsync(
-        int companies, int standbys, int seed, IEnumerable<Round> rounds, TimeSpan? duration,
-        CancellationToken stop)
-    {
-        string folder = Directory.CreateTempSubdirectory("tomada-faults-").FullName;
-        FaultReport report = await FaultRun.RunAsync(
-            new FaultOptions(folder, companies, standbys, seed, duration),
-            rounds,
-            Sandboxed.Log,
-            stop);
-        Sandboxed.Log($"{report}");
-        Assert.True(
-            report.Problems.IsEmpty,
-            $"The run with {companies} companies and seed {seed} failed. See {folder}/run.log.");
-        Directory.Delete(folder, recursive: true);
-        return report;
-    }
 
     private static byte[] LargeTariff(int round, int number)
     {

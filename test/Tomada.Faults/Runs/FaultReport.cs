@@ -2,29 +2,26 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
 using Tomada.Faults.Injection;
+using Tomada.Faults.Workloads;
 
 namespace Tomada.Faults.Runs;
 
 /// <summary>What a run injected, checked and found.</summary>
 public sealed class FaultReport
 {
-    private const int ProblemsShownMax = 50;
-
     /// <summary>The number of faults of each kind.</summary>
     public SortedDictionary<FaultKind, int> Faults { get; } = [];
 
     /// <summary>Evidence that the faults had an effect, by description.</summary>
     public ConcurrentDictionary<string, long> Effects { get; } = [];
 
-    /// <summary>The number of checked operations of each kind.</summary>
-    public Dictionary<string, long> Operations { get; } = [];
+    /// <summary>The checked operations, or null if the run ended before the check.</summary>
+    public WorkloadReport? Workload { get; internal set; }
 
     /// <summary>Inconsistencies, crashes and timeouts. The run passed if there are none.</summary>
     public ConcurrentQueue<string> Problems { get; } = [];
 
     public int Rounds { get; internal set; }
-
-    public long Blocks { get; internal set; }
 
     /// <summary>The longest time from healing until every company had a new decision.</summary>
     public TimeSpan SlowestRecovery { get; internal set; }
@@ -36,16 +33,17 @@ public sealed class FaultReport
         StringBuilder text = new();
         Table(text, "Faults injected", Faults.Select(each => (Name(each.Key), (long)each.Value)));
         Table(text, "Effects", Effects.Select(each => (each.Key, each.Value)).Order());
-        Table(text, "Operations checked", Operations.Select(each => (each.Key, each.Value)));
-        foreach (string problem in Problems.Take(ProblemsShownMax))
+        text.AppendJoin('\n', Workload?.Describe() ?? ["No operations were checked."]);
+        text.Append("\n\n");
+        foreach (string problem in Problems)
         {
             text.AppendLine(CultureInfo.InvariantCulture, $"Problem: {problem}");
         }
 
-        return $"{text}{Rounds} rounds and {Blocks} blocks in {Duration:h\\:mm\\:ss}. "
+        return $"{text}{Rounds} rounds in {Duration:h\\:mm\\:ss}. "
             + $"The slowest recovery took {SlowestRecovery.TotalSeconds:0.0} s.\n"
             + $"{(Problems.IsEmpty ? "Passed" : "FAILED")}: {Faults.Values.Sum()} faults, "
-            + $"{Operations.Values.Sum()} operations, {Problems.Count} problems";
+            + $"{Workload?.Operations ?? 0} operations, {Problems.Count} problems";
     }
 
     internal void Count(string effect, long number = 1) =>

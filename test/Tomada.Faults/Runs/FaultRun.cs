@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Tomada.Common;
 using Tomada.Faults.Injection;
+using Tomada.Faults.Workloads;
 
 namespace Tomada.Faults.Runs;
 
@@ -16,6 +17,9 @@ public sealed record FaultOptions(
 /// <summary>Runs rounds of faults against real nodes under load. It needs a sandbox.</summary>
 public sealed class FaultRun
 {
+    /// <summary>After this many rounds, every company's drivers must reserve and charge.</summary>
+    private const int RoundsPerProgressCheck = 10;
+
     private readonly FaultOptions _options;
     private readonly Cluster _cluster;
     private readonly Action<string> _log;
@@ -89,25 +93,36 @@ public sealed class FaultRun
     {
         _log($"Starting {_options.Companies} companies, {_options.Standbys} with a standby");
         await _cluster.StartAsync(stop);
+        await using Workload workload = await Workload.StartAsync(_cluster, _options.Seed, stop);
         await Task.WhenAll(WithStandby.Select(each => Operator.CreateStandbyAsync(each, stop)));
-        await Probe.DecideAsync(_cluster.Sites, "at the start", stop);
+        await workload.ProgressAsync(_cluster.Sites.Take(1).ToList(), stop);
         long started = Stopwatch.GetTimestamp();
         foreach (Round round in rounds.TakeWhile(
             _ => _options.Duration is not { } limit || Stopwatch.GetElapsedTime(started) < limit))
         {
-            await PlayAsync(round, stop);
+            await PlayAsync(round, workload, stop);
+            if (_report.Rounds % RoundsPerProgressCheck == 0)
+            {
+                await workload.ProgressAsync(stop);
+            }
         }
 
         _log("Finishing the workload and checking it");
-        await _cluster.SettledAsync(stop);
+        await workload.ProgressAsync(stop);
+        _report.Workload = await workload.FinishAsync(stop);
+        foreach (string problem in _report.Workload.Problems)
+        {
+            _report.Problems.Enqueue(problem);
+        }
     }
 
     private IEnumerable<Site> WithStandby => _cluster.Sites.Where(each => each.Standby is not null);
 
-    private async Task PlayAsync(Round round, CancellationToken stop)
+    private async Task PlayAsync(Round round, Workload workload, CancellationToken stop)
     {
         int number = ++_report.Rounds;
-        (Fault Fault, Target Target)[] aimed = Aim(round, await _cluster.LeaderAsync(stop));
+        (Fault Fault, Target Target)[] aimed =
+            Aim(round, workload, await _cluster.LeaderAsync(stop));
         List<Healing> healings = [];
         foreach ((Fault fault, Target target) in aimed)
         {
@@ -128,12 +143,11 @@ public sealed class FaultRun
         Array.ForEach(aimed, each => each.Target.Machine.ExpectedExitCode = null);
         _report.SlowestRecovery = TimeSpan.FromTicks(
             Math.Max(_report.SlowestRecovery.Ticks, recovery.Ticks));
-        _report.Blocks = (await _cluster.Sites[0].Active.TryStatusAsync(stop))?.Height ?? 0;
         _log($"Round {number}: recovered in {recovery.TotalSeconds:0.0} s, "
-            + $"at block {_report.Blocks}");
+            + $"{workload.Completed} operations so far");
     }
 
-    private (Fault, Target)[] Aim(Round round, Site leader)
+    private (Fault, Target)[] Aim(Round round, Workload workload, Site leader)
     {
         bool isLeaderFree = round.Faults.All(each => _cluster.Sites[each.Company] != leader);
         Fault? atLeader = isLeaderFree ? round.Faults.FirstOrDefault(x => x.PrefersLeader) : null;
@@ -143,8 +157,11 @@ public sealed class FaultRun
             {
                 Site site = fault == atLeader ? leader : _cluster.Sites[fault.Company];
                 Machine machine = fault.HitsStandby ? site.Standby! : site.Active;
-                return (fault, new Target(
-                    _cluster, site, machine, (from, until) => AllowLoss(site, from, until)));
+                return (fault, new Target(_cluster, site, machine, (from, until) =>
+                {
+                    _log($"{site} may lack its local data of {from:HH:mm:ss} to {until:HH:mm:ss}");
+                    workload.AllowLoss(site.Id, from, until);
+                }));
             }),
         ];
     }
@@ -157,11 +174,6 @@ public sealed class FaultRun
             || aimed.Any(each => each.Fault is Partition { Shape: PartitionShape.Halves })
             ? []
             : [.. _cluster.Sites.Except(down)];
-    }
-
-    private void AllowLoss(Site site, DateTimeOffset from, DateTimeOffset until)
-    {
-        _log($"{site} may have lost its local data from {from:HH:mm:ss.f} to {until:HH:mm:ss.f}");
     }
 
     private async Task LogStatusAsync(CancellationToken stop)

@@ -1,6 +1,7 @@
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Ledger;
 
 namespace Tomada.Faults.Runs;
 
@@ -20,8 +21,8 @@ internal static class Probe
         try
         {
             using ControlClient control = ControlClient.Open(site.DataDirectory);
-            await control.SubmitJsonAsync(Encoding.UTF8.GetBytes(json), stop);
-            return true;
+            SubmitAnswer answer = await control.SubmitJsonAsync(Encoding.UTF8.GetBytes(json), stop);
+            return answer.Outcome == nameof(OutcomeCode.Applied);
         }
         catch (Exception failed) when (!stop.IsCancellationRequested
             && failed is UserException or IOException or OperationCanceledException)
