@@ -73,6 +73,25 @@ public sealed class LabTests(OutsideNetwork network)
         Assert.Contains("paid by 9 payments", ended.Output, StringComparison.Ordinal);
     }
 
+    // docs/how-to/sizing.md multiplies by these counts, so update it when one changes.
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task The_counts_behind_the_sizing_guide_still_hold()
+    {
+        string file = Path.Combine(network.NewFolder(), "sizes.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            TestContext.Current.CancellationToken, "bench", "growth", "--only", "sizes",
+            "--evses", "400", "--sessions", "60", "--json", file);
+
+        Assert.True(ended.ExitCode == 0, ended.ToString());
+        using JsonDocument sizes = JsonDocument.Parse(File.ReadAllBytes(file));
+        Assert.InRange(Of("evses", "state records"), 500, 600);
+        Assert.Equal((3, 37), (Of("card", "transactions"), Of("card", "days in the state")));
+        Assert.Equal((14, 7), (Of("trip", "transactions"), Of("trip", "days in the state")));
+
+        double Of(string load, string row) =>
+            sizes.RootElement.GetProperty(load).GetProperty(row).GetDouble();
+    }
+
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_slowest_known_blocks_stay_within_their_steps()
     {

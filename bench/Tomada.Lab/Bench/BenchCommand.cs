@@ -19,7 +19,7 @@ internal static class BenchCommand
         BackupBench.Create(),
         Cards(),
         OcpiBench.Create(),
-        Growth(),
+        GrowthCommand.Create(),
         Clearing(),
         BlockBench.Create(),
         ApiCommand.Create(),
@@ -173,34 +173,6 @@ internal static class BenchCommand
             cards,
         };
         command.SetAction((parsed, stop) => CardsBench.RunAsync(parsed.GetValue(cards), stop));
-        return command;
-    }
-
-    private static Command Growth()
-    {
-        Option<int> trips = Number(
-            "--trips", 1_000_000, 1_000, 10_000_000, "Total trips across ten companies");
-        Option<int> days = Number(
-            "--days", 365, 100, 3_650, "Days of ledger time that the trips cover");
-        Option<bool> node = new("--node")
-        {
-            Description = "Also write a data directory (5 GB for 1,000,000 trips) and measure "
-                + "its node's startup and response times.",
-        };
-        Option<FileInfo?> json = Json();
-        Command command = new(
-            "growth", "Check that the state grows with open trips, not with history.")
-        {
-            trips, days, node, json,
-        };
-        command.SetAction((parsed, stop) => Task.Run(
-            () => GrowthBench.RunAsync(
-                parsed.GetRequiredValue(trips),
-                parsed.GetRequiredValue(days),
-                parsed.GetValue(node),
-                parsed.GetValue(json),
-                stop),
-            CancellationToken.None));
         return command;
     }
 

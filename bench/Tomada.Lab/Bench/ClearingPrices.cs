@@ -16,7 +16,7 @@ internal static class ClearingPrices
     private const int Vat = 180_000;
     private const int Readings = 5;
 
-    private static readonly OcpiTariff s_ocpi = new(
+    public static OcpiTariff Ocpi { get; } = new(
         Currency.Brl,
         TaxIncluded.No,
         [
@@ -63,7 +63,7 @@ internal static class ClearingPrices
             {
                 ClearingWorld.Charge each = charges[i];
                 CdrRules.Compute(
-                    each.Session, each.Request, s_ocpi, readings[i], each.Cdr.IssuedAt, null);
+                    each.Session, each.Request, Ocpi, readings[i], each.Cdr.IssuedAt, null);
             }
         });
         yield return ClearingBench.AtLeast("priced-cdrs-ocpi", ocpi, least, peer, hashes);

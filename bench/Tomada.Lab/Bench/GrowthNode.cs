@@ -31,7 +31,7 @@ internal sealed class GrowthNode : IDisposable
     private readonly List<StoredBlock> _waiting = [];
     private readonly List<TripId> _trips = [];
     private NodeStore? _store;
-    private GrowthWorld? _world;
+    private GrowthChain? _world;
     private LeaderTerm? _term;
     private MemberSet? _members;
     private StartPoint? _standing;
@@ -42,10 +42,19 @@ internal sealed class GrowthNode : IDisposable
 
     public NodeKeys Keys { get; }
 
+    /// <summary>Whether past states are written too, as a running node does.</summary>
+    public bool KeepsStates { get; set; }
+
+    /// <summary>Returns the size of a file in the data directory, or 0 if there is none.</summary>
+    public long BytesOf(string path) =>
+        new FileInfo(Path.Combine(_folder.FullName, path)) is { Exists: true } file
+            ? file.Length
+            : 0;
+
     /// <summary>Takes a block as the node would have.</summary>
     /// <param name="block">The newest.</param>
     /// <param name="world">Who made it.</param>
-    private void Add(AppliedBlock block, GrowthWorld world)
+    private void Add(AppliedBlock block, GrowthChain world)
     {
         Open(world);
         Certificate certificate = world.Certify(block, _members!);
@@ -53,6 +62,11 @@ internal sealed class GrowthNode : IDisposable
             new BlockProof(certificate, null).With(Block.Codec.Encode(block.Block));
         _waiting.Add(ChainRows.Of(new Replication.AppendedBlock(block, proof)));
         _store!.History.Offer(block, isPatient: true);
+        if (KeepsStates)
+        {
+            _store.States.OfferPatiently(block);
+        }
+
         MemberSet next = MemberSets.Of(block.After);
         _term = _term!.After(block.Seal.Proposer, block.Seal.Time, next);
         _standing = new StartPoint(block.After, proof, Governance.Of(block.After.Members), _term);
@@ -71,19 +85,32 @@ internal sealed class GrowthNode : IDisposable
         }
     }
 
+    /// <summary>Returns when every block is in the files.</summary>
+    public void Sync()
+    {
+        Open(_world!);
+        Flush();
+        _store!.History.Sync();
+        _store.States.Sync();
+    }
+
     /// <summary>Keeps the newest state beside the chain, as a node does now and then.</summary>
     public void Finish()
     {
-        Flush();
-        _store!.History.Sync();
+        if (KeepsStates)
+        {
+            _store!.States.Stand(_standing!.State);
+        }
+
+        Sync();
         long height = _standing!.State.Height;
         int parts = 0;
         foreach (StatePart part in StatePart.Of(_standing.State))
         {
-            _store.Snapshots.WritePart(height, parts++, StatePart.Codec.Encode(part));
+            _store!.Snapshots.WritePart(height, parts++, StatePart.Codec.Encode(part));
         }
 
-        _store.Snapshots.WriteHead(new SnapshotHead(
+        _store!.Snapshots.WriteHead(new SnapshotHead(
             height, _standing.State.Tip, parts, StatePart.RowsOf(_standing.State),
             _standing.Term, _standing.Deciders));
         _store.Dispose();
@@ -115,7 +142,7 @@ internal sealed class GrowthNode : IDisposable
     /// <summary>Starts the node, and returns when it answers.</summary>
     public async Task<RunningNode> StartAsync(CancellationToken stop)
     {
-        Configure(_world!.First).Save(_folder.FullName);
+        Configure(_world!).Save(_folder.FullName);
         ChildProcess node = ChildProcess.Start(
             Path.Combine(_folder.FullName, "node.log"), "node", "--data", _folder.FullName);
         try
@@ -130,12 +157,17 @@ internal sealed class GrowthNode : IDisposable
     }
 
     /// <summary>A network whose every block this node takes.</summary>
-    public GrowthWorld Found(Timestamp founded)
+    public GrowthWorld Found(Timestamp founded) =>
+        Found(made => new GrowthWorld(Keys, founded, made));
+
+    /// <summary>Creates any network, and stores each of its blocks.</summary>
+    public T Found<T>(Func<Action<AppliedBlock>, T> create)
+        where T : GrowthChain
     {
         // The first blocks come while the world is made.
-        GrowthWorld? world = null;
+        T? world = null;
         List<AppliedBlock> first = [];
-        GrowthWorld made = new(Keys, founded, block =>
+        T made = create(block =>
         {
             if (world is not null)
             {
@@ -158,10 +190,10 @@ internal sealed class GrowthNode : IDisposable
         _folder.Delete(recursive: true);
     }
 
-    private static NodeConfig Configure(CompanyId company) => new(
-        company,
+    private static NodeConfig Configure(GrowthChain world) => new(
+        world.First,
         "Company 0",
-        new NetworkConfig("growth", "growth-of-a-year", null, GrowthWorld.Companies, false),
+        new NetworkConfig("growth", "growth-of-a-year", null, world.Ids.Length, false),
         new MulticastConfig(IPAddress.Parse("239.255.77.7"), 27_790, "lo"),
         new ListenConfig(s_free),
         new MqttConfig(MqttMode.Embedded, s_free),
@@ -212,9 +244,10 @@ internal sealed class GrowthNode : IDisposable
         }
     }
 
-    private void Open(GrowthWorld world)
+    private void Open(GrowthChain world)
     {
-        if (_store is not null)
+        _store ??= NodeStore.Open(_folder.FullName);
+        if (_world is not null)
         {
             return;
         }
@@ -223,7 +256,6 @@ internal sealed class GrowthNode : IDisposable
         LedgerState founded = LedgerState.FromGenesis(world.Genesis);
         _members = MemberSets.Of(founded);
         _term = LeaderTerm.AtGenesis(_members, world.Genesis.Draft.Time);
-        _store = NodeStore.Open(_folder.FullName);
         _store.Write(new StoreBatch
         {
             Meta =

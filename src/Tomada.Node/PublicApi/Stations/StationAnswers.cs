@@ -18,14 +18,15 @@ internal static class StationAnswers
     {
         LedgerState state = history.State;
         AnswerCounts answers = history.Answers(member.Company);
+        Footprint? footprint = state.Of(Tables.Footprints).GetValueOrDefault(member.Company);
         return new(
             member.Company,
             member.Name,
             member.IdentityKey,
             member.VotingKey,
             member.TlsKeyHash,
-            state.Locations.Keys.Count(each => each.Company == member.Company),
-            state.Evses.Keys.Count(each => each.Company == member.Company),
+            footprint?.Locations ?? 0,
+            footprint?.Evses ?? 0,
             party is null,
             (CompanyStatus?)party?.Status ?? CompanyStatus.Member,
             party?.Since,
