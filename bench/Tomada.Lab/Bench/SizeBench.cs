@@ -133,7 +133,8 @@ internal static class SizeBench
             results["in a snapshot, bytes"] = Each(live.SnapshotBytes - before.SnapshotBytes);
             results["in memory, bytes"] = Each(live.HeapBytes - before.HeapBytes);
             results["CPU to load at a start, ms"] = Each(live.LoadMs - before.LoadMs);
-            results["at a period's end on disk, bytes"] = Each(node.BytesOf("states/periods.nodes"));
+            results["at a period's end on disk, bytes"] =
+                Each(node.BytesOf("states/periods.nodes"));
             results["days in the state"] = world.PassDaysUntilEmpty();
         }
 
