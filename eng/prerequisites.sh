@@ -46,9 +46,22 @@ install_test_tools() {
   command -v bwrap > /dev/null || missing+=(bubblewrap)
   [ -d /usr/share/gocode/src/golang.org/x/mod/sumdb ] || missing+=(golang-golang-x-mod-dev)
   install_packages "${missing[@]}"
+  install_postgresql
   # This only saves time and some distributions lack it, so its failure must not block the others.
   command -v chromium-headless-shell > /dev/null \
     || install_packages chromium-headless-shell 2> /dev/null
+}
+
+# Debian's package would create and start a cluster, but the tests start their own.
+install_postgresql() {
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null && return 0
+  install_packages postgresql-common
+  local settings=/etc/postgresql-common/createcluster.d/tomada.conf
+  if [ "$(id -u)" -eq 0 ] && [ -d /etc/postgresql-common ]; then
+    mkdir -p "${settings%/*}" && echo 'create_main_cluster = false' > "$settings"
+    install_packages postgresql
+    rm -f "$settings"
+  fi
 }
 
 install_packages() { # Debian package names

@@ -17,6 +17,7 @@ internal static class BenchCommand
         MetricsBench.Create(),
         Sync(),
         BackupBench.Create(),
+        PostgresBench.Create(),
         Cards(),
         OcpiBench.Create(),
         GrowthCommand.Create(),

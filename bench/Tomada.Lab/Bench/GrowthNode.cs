@@ -51,6 +51,9 @@ internal sealed class GrowthNode : IDisposable
             ? file.Length
             : 0;
 
+    /// <summary>The database to which the node writes its history, if any.</summary>
+    public PostgresConfig? Postgres { get; init; }
+
     /// <summary>Takes a block as the node would have.</summary>
     /// <param name="block">The newest.</param>
     /// <param name="world">Who made it.</param>
@@ -142,7 +145,7 @@ internal sealed class GrowthNode : IDisposable
     /// <summary>Starts the node, and returns when it answers.</summary>
     public async Task<RunningNode> StartAsync(CancellationToken stop)
     {
-        Configure(_world!).Save(_folder.FullName);
+        (Configure(_world!) with { Postgres = Postgres }).Save(_folder.FullName);
         ChildProcess node = ChildProcess.Start(
             Path.Combine(_folder.FullName, "node.log"), "node", "--data", _folder.FullName);
         try

@@ -29,6 +29,9 @@ internal sealed partial class OldBlocks(
 {
     private long _snapshot;
 
+    /// <summary>Returns the first block that a reader of the database has yet to read.</summary>
+    public Func<long> FirstNeeded { get; init; } = () => long.MaxValue;
+
     /// <summary>Prunes until stopped.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
@@ -52,7 +55,7 @@ internal sealed partial class OldBlocks(
         }
 
         _snapshot = heads[0].Height;
-        long first = FirstYoung(store.Chain.KeptHeight, heads[^1].Height);
+        long first = FirstYoung(store.Chain.KeptHeight, Math.Min(heads[^1].Height, FirstNeeded()));
         if (first > store.Chain.KeptHeight && heads.All(IsWhole) && HasHistory(first - 1)
             && Before(first) is { } from)
         {

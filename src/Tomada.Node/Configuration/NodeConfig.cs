@@ -50,6 +50,8 @@ namespace Tomada.Node.Configuration;
 /// shows the node's own roads and towns.</param>
 /// <param name="PublicOcpiFeed">Whether http.listen serves the company's own locations and tariffs
 /// to everyone as OCPI 2.3.0. Default: false.</param>
+/// <param name="Postgres">The PostgreSQL database to which the node writes the ledger's history.
+/// Default: none.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -71,7 +73,8 @@ public sealed record NodeConfig(
     StaffConfig? Staff = null,
     BackupConfig? Backup = null,
     MapConfig? Map = null,
-    bool? PublicOcpiFeed = null)
+    bool? PublicOcpiFeed = null,
+    PostgresConfig? Postgres = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -106,7 +109,8 @@ public sealed record NodeConfig(
         .Optional(18, "staff", x => x.Staff, StaffConfig.Codec)
         .Optional(19, "backup", x => x.Backup, BackupConfig.Codec)
         .Optional(20, "map", x => x.Map, MapConfig.Codec)
-        .OptionalValue(21, "publicOcpiFeed", x => x.PublicOcpiFeed, Codecs.Bool);
+        .OptionalValue(21, "publicOcpiFeed", x => x.PublicOcpiFeed, Codecs.Bool)
+        .Optional(22, "postgres", x => x.Postgres, PostgresConfig.Codec);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

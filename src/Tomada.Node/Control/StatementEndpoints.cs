@@ -159,7 +159,7 @@ internal static class StatementEndpoints
     }
 
     /// <summary>Prices a no-show fee again, because the ledger keeps only its total.</summary>
-    private static FeePriceAnswer? FeeOf(
+    internal static FeePriceAnswer? FeeOf(
         HistoryView history, ChargeSource source, BrokenLeg? broken)
     {
         if (broken is not { Reason: BreakReason.NotUsed })

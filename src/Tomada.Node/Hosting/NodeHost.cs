@@ -100,7 +100,10 @@ public static class NodeHost
             TimeProvider.System))
         .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
             all, settings.Config.Company))
+        .AddSingleton(all => new PostgresSource(
+            settings.Config.Postgres, () => all.GetRequiredService<LedgerFeature>().Client))
         .AddFeature<DataDirectoryFeature>()
+        .AddFeature<PostgresCheckFeature>()
         .AddFeature<DiskWatchFeature>()
         .AddFeature<HealthFeature>()
         .AddFeature<RestoreFeature>()
@@ -124,6 +127,7 @@ public static class NodeHost
         .AddFeature<MembershipFeature>()
         .AddFeature<EvidenceFeature>()
         .AddFeature<BackupAgeFeature>()
+        .AddFeature<PostgresFeature>()
         .AddFeature<PruningFeature>();
 
     internal static IServiceCollection AddFeature<T>(this IServiceCollection services)

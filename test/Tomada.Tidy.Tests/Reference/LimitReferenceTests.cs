@@ -58,6 +58,7 @@ public partial class LimitReferenceTests
         ("Backup and restore", "Node", "BackupLimits"),
         ("Log and metrics", "Node", "TelemetryLimits"),
         ("Shipping local events", "Node", "ShippingLimits"),
+        ("PostgreSQL", "Node", "PostgresLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),
         ("Calls between members", "Node", "CallLimits"),

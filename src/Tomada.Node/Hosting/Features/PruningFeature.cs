@@ -9,6 +9,7 @@ internal sealed class PruningFeature(
     NodeConfig config,
     NodeStore store,
     LedgerFeature ledger,
+    PostgresFeature postgres,
     NodeTasks tasks,
     TimeProvider clock,
     ILogger<OldBlocks> logger) : NodeFeature
@@ -17,8 +18,11 @@ internal sealed class PruningFeature(
     {
         if (config.KeepBlocksFor is { } retention)
         {
-            tasks.Add(new OldBlocks(
-                ledger.Client, store, ledger.Loop.Log, retention, clock, logger).RunAsync);
+            OldBlocks old = new(ledger.Client, store, ledger.Loop.Log, retention, clock, logger)
+            {
+                FirstNeeded = () => postgres.FirstNeeded,
+            };
+            tasks.Add(old.RunAsync);
         }
 
         return Task.CompletedTask;

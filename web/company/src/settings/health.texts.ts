@@ -45,6 +45,7 @@ export const t = texts({
   'check.rule-parked': ['Postponed ledger work', 'Tarefas adiadas do livro-razão'],
   'check.payment-overdue': ['Payment deadlines', 'Prazos de pagamento'],
   'check.backup-old': ['Recent backup', 'Backup recente'],
+  'check.postgres-behind': ['PostgreSQL copy', 'Cópia no PostgreSQL'],
   'check.shipping-behind': ['Continuous backup', 'Backup contínuo'],
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],

@@ -1,0 +1,172 @@
+using System.Text.RegularExpressions;
+using Npgsql;
+using Tomada.Common;
+using Tomada.Node.Configuration;
+
+namespace Tomada.Node.Postgres;
+
+/// <summary>The database and schema of the settings. No message of it contains the password.
+/// </summary>
+internal sealed partial class PostgresTarget : IAsyncDisposable
+{
+    private const int UsualPort = 5432;
+    private const string Example = "postgresql://tomada@db.example:5432/reports";
+
+    private readonly NpgsqlDataSource _source;
+
+    /// <exception cref="UserException">A setting is invalid.</exception>
+    public PostgresTarget(PostgresConfig config, string dataDirectory)
+    {
+        Schema = config.Schema ?? "tomada";
+        if (!SchemaName().IsMatch(Schema))
+        {
+            throw UserException.Configuration(
+                $"The PostgreSQL schema '{Schema}' is not valid. Use up to 63 lowercase letters, "
+                + "digits and underscores, starting with a letter.");
+        }
+
+        NpgsqlConnectionStringBuilder settings = Parse(config.Url);
+        Name = $"{settings.Host}:{settings.Port}/{settings.Database} (schema {Schema})";
+        NpgsqlSlimDataSourceBuilder builder = new(settings.ConnectionString);
+        builder.EnableArrays().EnableTransportSecurity();
+        if (config.PasswordFile is { } file)
+        {
+            if (settings.Password is not null)
+            {
+                throw UserException.Configuration(
+                    "The PostgreSQL URL contains a password, and a password file is also set. "
+                    + "Remove one of them.");
+            }
+
+            // Each connection reads the file again, so a new password needs no restart.
+            string path = Path.GetFullPath(file, Path.GetFullPath(dataDirectory));
+            builder.UsePasswordProvider(_ => ReadPassword(path), (_, _) => new(ReadPassword(path)));
+        }
+
+        _source = builder.Build();
+    }
+
+    public string Schema { get; }
+
+    /// <summary>The server, database and schema, for messages.</summary>
+    public string Name { get; }
+
+    public ValueTask<NpgsqlConnection> OpenAsync(CancellationToken stop) =>
+        _source.OpenConnectionAsync(stop);
+
+    public ValueTask DisposeAsync() => _source.DisposeAsync();
+
+    /// <summary>Turns a failure into a message that states the cause and what to do.</summary>
+    public UserException Explain(Exception failure) => failure switch
+    {
+        UserException known => known,
+        { InnerException: UserException known } => known,
+        PostgresException { IsTransient: false } rejected => UserException.Configuration(
+            $"PostgreSQL at {Name} returned an error: {rejected.MessageText.TrimEnd('.')}. "
+            + Advice(rejected.SqlState)),
+        NpgsqlException or TimeoutException or IOException or System.Net.Sockets.SocketException =>
+            UserException.Unreachable(
+                $"Cannot use PostgreSQL at {Name}: {Cause(failure).TrimEnd('.')}. Check that the "
+                + "server is running, and that the URL and the password are correct."),
+        _ => UserException.Failed(
+            $"Cannot write to PostgreSQL at {Name}: {failure.Message.TrimEnd('.')}."),
+    };
+
+    private static string Cause(Exception failure) =>
+        (failure as PostgresException)?.MessageText ?? failure.GetBaseException().Message;
+
+    private static string Advice(string sqlState) => sqlState switch
+    {
+        PostgresErrorCodes.InvalidPassword => "Check the user and the password.",
+        PostgresErrorCodes.InvalidAuthorizationSpecification => "Check the user and pg_hba.conf.",
+        PostgresErrorCodes.InvalidCatalogName => "Create the database, or correct the URL.",
+        PostgresErrorCodes.InsufficientPrivilege =>
+            "Make the user the owner of the database or of the schema.",
+        PostgresErrorCodes.ReadOnlySqlTransaction => "Use the address of the primary server.",
+        PostgresErrorCodes.DuplicateTable => "Choose a schema that only Tomada uses.",
+        _ => $"See the server's log for error {sqlState}.",
+    };
+
+    private static string ReadPassword(string path)
+    {
+        try
+        {
+            return File.ReadAllText(path).TrimEnd('\r', '\n');
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        {
+            throw UserException.Configuration(
+                $"The PostgreSQL password file {path} cannot be read: {failed.Message}");
+        }
+    }
+
+    private static NpgsqlConnectionStringBuilder Parse(string text)
+    {
+        if (!Uri.TryCreate(text, UriKind.Absolute, out Uri? url)
+            || url is not { Scheme: "postgresql" or "postgres", Host.Length: > 0, Fragment: "" }
+            || url.Port == 0
+            || url.AbsolutePath.Length < 2
+            // After an unescaped slash or question mark, the rest of a password would be logged.
+            || url.PathAndQuery.Contains('@', StringComparison.Ordinal))
+        {
+            throw UserException.Configuration(
+                $"The PostgreSQL URL is not valid. Use the form {Example}, and percent-encode "
+                + "special characters.");
+        }
+
+        string[] user = Array.ConvertAll(url.UserInfo.Split(':', 2), Uri.UnescapeDataString);
+        NpgsqlConnectionStringBuilder settings = new()
+        {
+            Host = url.IdnHost,
+            Port = url.Port > 0 ? url.Port : UsualPort,
+            Database = Uri.UnescapeDataString(url.AbsolutePath[1..]),
+            Username = user[0].Length > 0 ? user[0] : null,
+            Password = user.ElementAtOrDefault(1),
+            ApplicationName = "tomada",
+            MaxPoolSize = 1,
+            GssEncryptionMode = GssEncryptionMode.Disable,
+            Timeout = (int)PostgresLimits.ConnectTimeout.TotalSeconds,
+            CommandTimeout = (int)PostgresLimits.StatementTimeout.TotalSeconds,
+        };
+        foreach (string parameter in url.Query.TrimStart('?')
+            .Split('&', StringSplitOptions.RemoveEmptyEntries))
+        {
+            Apply(settings, Array.ConvertAll(parameter.Split('=', 2), Uri.UnescapeDataString));
+        }
+
+        return settings;
+    }
+
+    private static void Apply(NpgsqlConnectionStringBuilder settings, string[] parameter)
+    {
+        switch (parameter)
+        {
+            case ["host", { Length: > 0 } host]:
+                settings.Host = host;
+                break;
+            case ["sslrootcert", var file]:
+                settings.RootCertificate = file;
+                break;
+            case ["sslmode", var mode]:
+                settings.SslMode = mode switch
+                {
+                    "disable" => SslMode.Disable,
+                    "prefer" => SslMode.Prefer,
+                    "require" => SslMode.Require,
+                    "verify-ca" => SslMode.VerifyCA,
+                    "verify-full" => SslMode.VerifyFull,
+                    _ => throw UserException.Configuration(
+                        $"The PostgreSQL URL has sslmode={mode}. Use disable, prefer, require, "
+                        + "verify-ca or verify-full."),
+                };
+                break;
+            default:
+                throw UserException.Configuration(
+                    $"The PostgreSQL URL has the unsupported parameter '{parameter[0]}'. Use only "
+                    + "sslmode, sslrootcert and host, each with a value.");
+        }
+    }
+
+    [GeneratedRegex(@"^[a-z][a-z0-9_]{0,62}\z")]
+    private static partial Regex SchemaName();
+}

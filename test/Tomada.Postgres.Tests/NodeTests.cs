@@ -1,0 +1,219 @@
+using System.Net;
+using Npgsql;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Demo.Scenario;
+using Tomada.Golden.Tests;
+using Tomada.Lab.Bench;
+using Tomada.Ledger;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Hosting;
+using Tomada.Node.Keys;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Statements;
+using static Tomada.Postgres.Tests.StoredChain;
+
+namespace Tomada.Postgres.Tests;
+
+/// <summary>Whole nodes with a database that fails.</summary>
+[Collection(nameof(Database))]
+public sealed class NodeTests(Database database) : IDisposable
+{
+    private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
+    private static readonly ListenConfig s_free = new(new IPEndPoint(IPAddress.Loopback, 0));
+
+    private readonly Unpacked _folder = new();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData(Edition1, false)]
+    [InlineData(Edition2, true)]
+    public async Task After_a_kill_in_the_middle_of_a_write_the_lines_equal_the_statements(
+        string release, bool killsNode)
+    {
+        using Unpacked unpacked = Release.Of(release).Unpack();
+        await using StoredChain chain = new(Read($"{release}/network"));
+        PostgresConfig schema = database.NewSchema();
+        await WriteAsync(chain.Writer(schema, () => 5));
+        string data = Isolate(unpacked, schema);
+
+        // The node sends its blocks first, and then waits for this lock.
+        await using NpgsqlConnection blocker = await database.Server.OpenAsync(schema.Schema!);
+        await Database.QueryAsync(blocker, "BEGIN; LOCK TABLE cdrs IN SHARE MODE");
+        await using ChildProcess first = Start(data);
+        await Database.UntilAsync(async () => await Database.QueryAsync(
+            blocker, "SELECT 1 FROM pg_locks WHERE relation = 'cdrs'::regclass AND NOT granted")
+            is [_]);
+        if (killsNode)
+        {
+            await first.KillAsync();
+            await blocker.CloseAsync();
+            Assert.Equal(["5"], await database.QueryAsync(schema, "SELECT count(*) FROM blocks"));
+        }
+        else
+        {
+            await database.Server.KillAsync();
+            await database.Server.StartAsync();
+        }
+
+        await using ChildProcess? second = killsNode ? Start(data) : null;
+        await database.ReachAsync(schema, chain.Blocks.Count);
+        await AssertStatementsAsync(data, schema, chain.Newest.State);
+    }
+
+    [Fact]
+    public async Task A_node_keeps_deciding_and_restarts_while_its_database_is_down()
+    {
+        PostgresConfig schema = database.NewSchema();
+        string data = Create(schema);
+        await using ChildProcess first = Start(data);
+        await PublishAsync(data, "before");
+        await database.ReachAsync(schema, 1);
+
+        await database.Server.KillAsync();
+        await first.KillAsync();
+        NodeEndpoints.Remove(data);
+        await using ChildProcess second = Start(data);
+        try
+        {
+            await PublishAsync(data, "during");
+            await Database.UntilAsync(() => IsBehindAsync(data));
+        }
+        finally
+        {
+            await database.Server.StartAsync();
+        }
+
+        await Database.UntilAsync(async () => !await IsBehindAsync(data));
+        Assert.Equal(
+            ["before", "during"],
+            await database.QueryAsync(schema, "SELECT name FROM locations ORDER BY 1"));
+        await second.KillAsync();
+        string log = File.ReadAllText(second.LogFile);
+        Assert.Contains("Cannot use PostgreSQL at 127.0.0.1", log);
+        Assert.DoesNotContain(PostgresServer.Password, log);
+    }
+
+    [Theory]
+    [InlineData("UPDATE sync_status SET schema_version = 999", "has schema version 999")]
+    [InlineData("UPDATE sync_status SET network_id = 'other'", "holds the history of the network")]
+    [InlineData(null, "Cannot use PostgreSQL")]
+    public async Task A_node_with_new_settings_that_do_not_work_stops_and_changes_nothing(
+        string? change, string message)
+    {
+        using Unpacked unpacked = Release.Of(Edition2).Unpack();
+        await using StoredChain chain = new(Read(Edition2 + "/network"));
+        PostgresConfig schema = database.NewSchema();
+        await WriteAsync(chain.Writer(schema, () => 5));
+        await database.QueryAsync(schema, change ?? "SELECT 1");
+        List<string> before = await database.DumpAsync(schema);
+        // A socket that is bound but does not listen rejects every connection.
+        using System.Net.Sockets.Socket closed = new(
+            System.Net.Sockets.SocketType.Stream, System.Net.Sockets.ProtocolType.Tcp);
+        closed.Bind(s_free.Listen);
+        string url = $"postgresql://u@127.0.0.1:{((IPEndPoint)closed.LocalEndPoint!).Port}/db";
+        string data = Isolate(unpacked, change is null ? schema with { Url = url } : schema);
+
+        for (int start = 0; start < 2; start++)
+        {
+            UserException error =
+                await Assert.ThrowsAsync<UserException>(() => NodeHost.RunAsync(data, Stop));
+            Assert.Contains(message, error.Message);
+            Assert.Equal(
+                change is null ? ExitCodes.Unreachable : ExitCodes.Configuration, error.ExitCode);
+        }
+
+        Assert.Equal(before, await database.DumpAsync(schema));
+    }
+
+    private static NodeConfig Configure(CompanyId company, NetworkConfig network) => new(
+        company, "Test", network, null, s_free, new MqttConfig(MqttMode.Embedded, s_free.Listen),
+        s_free, s_free);
+
+    /// <summary>Prepares a released company to run alone, without the peers that it knew.</summary>
+    private static string Isolate(Unpacked unpacked, PostgresConfig schema)
+    {
+        string data = unpacked[unpacked.Companies[0]];
+        Assert.True(NodeConfig.TryLoadFile(data, out NodeConfig? old, out string? why), why);
+        (Configure(old.Company, old.Network) with { Postgres = schema }).Save(data);
+        using NodeStore store = NodeHost.OpenStore(data);
+        store.Write(sqlite => sqlite.Execute("DELETE FROM meta WHERE key = 'peers'"));
+        NodeEndpoints.Remove(data);
+        return data;
+    }
+
+    private static async Task<ControlClient> ConnectAsync(string data)
+    {
+        await Database.UntilAsync(
+            () => Task.FromResult(NodeEndpoints.TryLoad(data)?.Http is not null));
+        return ControlClient.Open(data);
+    }
+
+    private static async Task PublishAsync(string data, string name)
+    {
+        using ControlClient node = await ConnectAsync(data);
+        await node.SubmitAsync(
+            new PutLocation(new(s_company, name), name, "BR-324", "Salvador", 0, 0, "America/Bahia"),
+            Stop);
+    }
+
+    private static async Task<bool> IsBehindAsync(string data)
+    {
+        using ControlClient node = await ConnectAsync(data);
+        return (await node.HealthAsync(Stop)).Problems
+            .Any(each => each.Code == HealthCodes.PostgresBehind);
+    }
+
+    private ChildProcess Start(string data) =>
+        ChildProcess.StartProgram(
+            "dotnet", _folder[$"{Guid.NewGuid()}.log"],
+            Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "node", "--data", data);
+
+    /// <summary>Creates the only member of a new network.</summary>
+    private string Create(PostgresConfig schema)
+    {
+        string data = _folder["member"];
+        NetworkConfig network = new("test", "invitation-code", null, 1, false);
+        (Configure(s_company, network) with { Postgres = schema }).Save(data);
+        NodeKeys.Create(data, s_company, TimeProvider.System).Dispose();
+        return data;
+    }
+
+    private async Task AssertStatementsAsync(string data, PostgresConfig schema, LedgerState state)
+    {
+        using ControlClient node = await ConnectAsync(data);
+        int count = 0;
+        foreach (CompanyId company in state.Members.Keys.Concat(state.Parties.Keys))
+        {
+            List<string> lines = [];
+            for (int period = 1; period <= state.OpenPeriodNumber; period++)
+            {
+                Statement statement = await Statement.OpenAsync(
+                    (before, stop) => node.StatementAsync(period, company, before, stop), Stop);
+                lines.AddRange((await statement.ReadAllAsync(Stop)).Select(each =>
+                    $"{period}|{EnumNames.UpperSnake(each.Kind.ToString())}|{each.Id}|{each.Debtor}"
+                    + $"|{each.Creditor}|{each.Time.UnixMs}|{each.EnergyWh}|{each.Net}|{each.Tax}"
+                    + $"|{each.Total}"));
+            }
+
+            count += lines.Count;
+            Assert.Equal(lines.Order(), (await database.QueryAsync(
+                schema,
+                $"""
+                SELECT period, kind, charge_id, debtor, creditor,
+                  (extract(epoch FROM occurred_at) * 1000)::bigint, (energy_kwh * 1000)::bigint,
+                  net || ' ' || currency, tax || ' ' || currency, total || ' ' || currency
+                FROM statement_lines WHERE '{company}' IN (debtor, creditor)
+                """)).Order());
+        }
+
+        Assert.InRange(count, 10, int.MaxValue);
+    }
+}
