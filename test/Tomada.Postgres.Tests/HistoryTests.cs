@@ -172,7 +172,8 @@ public sealed class HistoryTests(Database database)
             [
                 LedgerRows.Of(new PutLocation(
                     new LocationId(company, "a"), "São\0'; --", @"\u0000", "⚡🚗", -1, 0, "UTC")),
-                .. LedgerRows.Of(new Period(9, PeriodState.Final, new(0), null, [.. positions], [])),
+                .. LedgerRows.Of(
+                    new Period(9, PeriodState.Final, new(0), null, [.. positions], [])),
             ]);
             await rows.SendAsync();
             await sql.SaveAsync();
@@ -194,9 +195,11 @@ public sealed class HistoryTests(Database database)
 
     private static IEnumerable<(object Id, ChargeSource Source)> Standing(HistoryView view) =>
     [
-        .. view.State.Trips.Keys.Select(id => ((object)id, new ChargeSource(0, view.Trip(id), null))),
+        .. view.State.Trips.Keys.Select(
+            id => ((object)id, new ChargeSource(0, view.Trip(id), null))),
         .. view.State.Of(Tables.Reports).Keys.Select(id => (
-            (object)(id, view.State.Cdrs[id].IssuedAt), new ChargeSource(0, null, view.Report(id)))),
+            (object)(id, view.State.Cdrs[id].IssuedAt),
+            new ChargeSource(0, null, view.Report(id)))),
     ];
 
     /// <summary>Compares the sums of the lines with the positions that the ledger netted.</summary>
@@ -214,7 +217,8 @@ public sealed class HistoryTests(Database database)
             schema,
             """
             SELECT period, company, sum(amount) || ' ' || currency
-            FROM partner_totals, LATERAL (VALUES (creditor, total), (debtor, -total)) x (company, amount)
+            FROM partner_totals,
+              LATERAL (VALUES (creditor, total), (debtor, -total)) x (company, amount)
             GROUP BY period, company, currency HAVING sum(amount) <> 0
             """)).Order());
 
@@ -229,7 +233,8 @@ public sealed class HistoryTests(Database database)
                 """
                 SELECT (SELECT count(*) FROM trips), (SELECT count(*) FROM cdrs),
                   (SELECT count(*) FROM evses WHERE NOT withdrawn),
-                  (SELECT count(*) FROM cdrs WHERE tariff_hash NOT IN (SELECT tariff_hash FROM tariffs))
+                  (SELECT count(*) FROM cdrs
+                    WHERE tariff_hash NOT IN (SELECT tariff_hash FROM tariffs))
                 """));
     }
 

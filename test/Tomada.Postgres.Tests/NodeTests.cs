@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using Npgsql;
 using Tomada.Api;
 using Tomada.Api.Control;
@@ -9,6 +10,7 @@ using Tomada.Lab.Bench;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Following;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
@@ -114,11 +116,7 @@ public sealed class NodeTests(Database database) : IDisposable
         await WriteAsync(chain.Writer(schema, () => 5));
         await database.QueryAsync(schema, change ?? "SELECT 1");
         List<string> before = await database.DumpAsync(schema);
-        // A socket that is bound but does not listen rejects every connection.
-        using System.Net.Sockets.Socket closed = new(
-            System.Net.Sockets.SocketType.Stream, System.Net.Sockets.ProtocolType.Tcp);
-        closed.Bind(s_free.Listen);
-        string url = $"postgresql://u@127.0.0.1:{((IPEndPoint)closed.LocalEndPoint!).Port}/db";
+        using Socket closed = Closed(out string url);
         string data = Isolate(unpacked, change is null ? schema with { Url = url } : schema);
 
         for (int start = 0; start < 2; start++)
@@ -133,12 +131,57 @@ public sealed class NodeTests(Database database) : IDisposable
         Assert.Equal(before, await database.DumpAsync(schema));
     }
 
+    [Fact]
+    public async Task A_follower_writes_the_history_and_stops_at_once_without_its_database()
+    {
+        using Unpacked unpacked = Release.Of(Edition2).Unpack();
+        IReadOnlyList<AppliedBlock> blocks = Read(Edition2 + "/network");
+        string source = Isolate(unpacked, null);
+        await using ChildProcess member = Start(source);
+        (await ConnectAsync(source)).Dispose();
+        string url = $"http://{NodeEndpoints.TryLoad(source)!.Http}";
+        PostgresConfig schema = database.NewSchema();
+        File.WriteAllText(_folder["password"], PostgresServer.Password);
+
+        using Socket closed = Closed(out string nowhere);
+        FollowerOptions options =
+            new(_folder["follower"], [new Uri(url)]) { Postgres = new(nowhere) };
+        await AssertStopsAsync("Cannot use PostgreSQL");
+        Assert.False(Directory.Exists(options.DataDirectory));
+
+        await using ChildProcess follower = Start(
+            options.DataDirectory, "--follow", url, "--listen", "127.0.0.1:0",
+            "--postgres", database.Server.Url, "--postgres-schema", schema.Schema!,
+            "--postgres-password-file", _folder["password"]);
+        await database.ReachAsync(schema, blocks.Count);
+        await AssertStatementsAsync(source, schema, blocks[^1].After);
+
+        await follower.KillAsync();
+        await database.QueryAsync(schema, "UPDATE sync_status SET schema_version = 999");
+        options = options with { Postgres = schema };
+        await AssertStopsAsync("has schema version 999");
+
+        async Task AssertStopsAsync(string message) => Assert.Contains(
+            message,
+            (await Assert.ThrowsAsync<UserException>(() => FollowerHost.RunAsync(options, Stop)))
+                .Message);
+    }
+
+    /// <summary>Binds a socket that does not listen, so that it rejects every connection.</summary>
+    private static Socket Closed(out string url)
+    {
+        Socket closed = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        closed.Bind(s_free.Listen);
+        url = $"postgresql://nobody@{closed.LocalEndPoint}/db";
+        return closed;
+    }
+
     private static NodeConfig Configure(CompanyId company, NetworkConfig network) => new(
         company, "Test", network, null, s_free, new MqttConfig(MqttMode.Embedded, s_free.Listen),
         s_free, s_free);
 
     /// <summary>Prepares a released company to run alone, without the peers that it knew.</summary>
-    private static string Isolate(Unpacked unpacked, PostgresConfig schema)
+    private static string Isolate(Unpacked unpacked, PostgresConfig? schema)
     {
         string data = unpacked[unpacked.Companies[0]];
         Assert.True(NodeConfig.TryLoadFile(data, out NodeConfig? old, out string? why), why);
@@ -160,7 +203,7 @@ public sealed class NodeTests(Database database) : IDisposable
     {
         using ControlClient node = await ConnectAsync(data);
         await node.SubmitAsync(
-            new PutLocation(new(s_company, name), name, "BR-324", "Salvador", 0, 0, "America/Bahia"),
+            new PutLocation(new(s_company, name), name, "BR-324", "Salvador", 0, 0, "UTC"),
             Stop);
     }
 
@@ -171,10 +214,13 @@ public sealed class NodeTests(Database database) : IDisposable
             .Any(each => each.Code == HealthCodes.PostgresBehind);
     }
 
-    private ChildProcess Start(string data) =>
+    private ChildProcess Start(string data, params string[] options) =>
         ChildProcess.StartProgram(
             "dotnet", _folder[$"{Guid.NewGuid()}.log"],
-            Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "node", "--data", data);
+            [
+                Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "node", "--data", data,
+                .. options,
+            ]);
 
     /// <summary>Creates the only member of a new network.</summary>
     private string Create(PostgresConfig schema)

@@ -74,7 +74,8 @@ public sealed class SchemaTests(Database database)
         await WriteAsync(chain.Writer(schema, () => 5));
         const string adding = "ALTER TABLE blocks ADD note text;";
 
-        await Assert.ThrowsAsync<Npgsql.PostgresException>(() => MigrateAsync(adding + "SELECT 1/0"));
+        await Assert.ThrowsAsync<Npgsql.PostgresException>(
+            () => MigrateAsync(adding + "SELECT 1/0"));
         await WriteAsync(chain.Writer(schema, () => 6));
         await MigrateAsync(adding);
 
@@ -111,7 +112,8 @@ public sealed class SchemaTests(Database database)
         string[] queries =
         [
             .. File.ReadAllText(Path.Combine(Release.Root, "docs", "how-to", "postgresql.md"))
-                .Split("```").Where(each => each.StartsWith("sql\nSELECT", StringComparison.Ordinal)),
+                .Split("```")
+                .Where(each => each.StartsWith("sql\nSELECT", StringComparison.Ordinal)),
         ];
         Assert.NotEmpty(queries);
         foreach (string query in queries)
@@ -140,7 +142,8 @@ public sealed class SchemaTests(Database database)
             Assert.All(cells[..^1], Assert.NotEmpty);
             if (cells[3] == "1")
             {
-                string kind = cells[2] == "True" ? "This is a view." : $"Primary key: `{cells[7]}`.";
+                string kind =
+                    cells[2] == "True" ? "This is a view." : $"Primary key: `{cells[7]}`.";
                 text.Append(provider: null, $"\n### {cells[0]}\n\n{cells[1]}\n{kind}\n\n")
                     .Append("| Column | Type | Meaning |\n|---|---|---|\n");
             }

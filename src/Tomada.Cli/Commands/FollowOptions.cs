@@ -49,6 +49,23 @@ internal sealed class FollowOptions
         "--accept-break", "digest", Digest.Parse,
         "Follow this recovery block, although fewer than a quorum signed it.");
 
+    private readonly Option<string?> _postgres = One(
+        "--postgres", "url", ParsePostgres,
+        "Write the ledger's history to this database, such as "
+            + "postgresql://tomada@db.example/reports. Default: none.");
+
+    private readonly Option<FileInfo?> _postgresPassword = new("--postgres-password-file")
+    {
+        HelpName = "file",
+        Description = "A file with the database's password. Default: PGPASSWORD or ~/.pgpass.",
+    };
+
+    private readonly Option<string?> _postgresSchema = new("--postgres-schema")
+    {
+        HelpName = "name",
+        Description = "The schema for the tables in that database. Default: tomada.",
+    };
+
     private readonly Option<LogFormat?> _logFormat = new("--log-format")
     {
         Description = "The format of the follower's log. Default: text.",
@@ -58,7 +75,10 @@ internal sealed class FollowOptions
     public FollowOptions(Command command, Option<bool> takeOver)
     {
         Option[] others =
-            [_listen, _network, _tokenFile, _metrics, _proxies, _keep, _breaks, _logFormat];
+        [
+            _listen, _network, _tokenFile, _metrics, _proxies, _keep, _breaks, _postgres,
+            _postgresPassword, _postgresSchema, _logFormat,
+        ];
         foreach (Option option in others.Prepend(_follow))
         {
             command.Add(option);
@@ -75,6 +95,11 @@ internal sealed class FollowOptions
             else if (sources > 0 && IsGiven(takeOver))
             {
                 result.AddError("--take-over is for a company's node. Omit it or --follow.");
+            }
+            else if (!IsGiven(_postgres)
+                && (IsGiven(_postgresPassword) || IsGiven(_postgresSchema)))
+            {
+                result.AddError("--postgres-password-file and --postgres-schema need --postgres.");
             }
             else if (sources > FollowLimits.SourcesMax)
             {
@@ -97,6 +122,9 @@ internal sealed class FollowOptions
             TrustedProxies = [.. parsed.GetValue(_proxies) ?? []],
             KeepBlocksFor = parsed.GetValue(_keep),
             AcceptedBreaks = [.. parsed.GetValue(_breaks) ?? []],
+            Postgres = parsed.GetValue(_postgres) is not { } url ? null : new(
+                url, parsed.GetValue(_postgresPassword)?.FullName,
+                parsed.GetValue(_postgresSchema)),
             Log = new LogConfig(Format: parsed.GetValue(_logFormat)),
         };
 
@@ -129,6 +157,13 @@ internal sealed class FollowOptions
             : throw new FormatException(
                 "--follow needs an http or https address without a password or query, such as "
                 + "https://aratu.example.");
+
+    private static string ParsePostgres(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out Uri? url) && url.UserInfo.Contains(':')
+            ? throw new FormatException(
+                "--postgres must not contain a password, because other users can see command "
+                + "lines. Use --postgres-password-file.")
+            : text;
 
     private static Option<T?> One<T>(
         string name, string value, Func<string, T> parse, string description) => new(name)

@@ -33,6 +33,9 @@ public sealed record FollowerOptions(string DataDirectory, ImmutableArray<Uri> S
     /// </summary>
     public ImmutableArray<Digest> AcceptedBreaks { get; init; } = [];
 
+    /// <summary>The database that receives the ledger's history; null for none.</summary>
+    public PostgresConfig? Postgres { get; init; }
+
     /// <summary>The level and format of the log.</summary>
     public LogConfig? Log { get; init; }
 

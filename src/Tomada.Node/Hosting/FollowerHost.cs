@@ -7,6 +7,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Hosting.Follower;
+using Tomada.Node.Postgres;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
 using Tomada.Replication;
@@ -48,19 +49,29 @@ public static class FollowerHost
             using SourceList sources =
                 new(options, TimeProvider.System, logs.CreateLogger<FollowLoop>());
             Genesis? fetched = await FollowerStart.CheckAsync(options, sources, stop);
-            if (!options.IsCompanyDirectory && FollowerMark.Read(options.DataDirectory) is null)
+            bool isNew =
+                !options.IsCompanyDirectory && FollowerMark.Read(options.DataDirectory) is null;
+            if (isNew)
             {
+                await CheckPostgresAsync(options, fetched!, stop);
                 // The mark comes first, because a database without it counts as a company's.
                 using DataLock held = DataLock.Take(options.DataDirectory);
                 FollowerMark.Write(options.DataDirectory, fetched!.NetworkId);
             }
 
             using NodeStore store = NodeHost.OpenStore(options.DataDirectory);
+            Genesis genesis = FollowerStart.Keep(store, fetched);
+            // A standby must be able to take over while the database is down.
+            if (!isNew && !options.IsCompanyDirectory)
+            {
+                await CheckPostgresAsync(options, genesis, stop);
+            }
+
             using NodeTasks tasks = new(stop);
             HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
             builder.Services.AddSingleton(logs).AddSingleton(tasks)
                 .AddSingleton<IHostLifetime>(tasks).AddSingleton(options).AddSingleton(sources)
-                .AddSingleton(store).AddSingleton(FollowerStart.Keep(store, fetched));
+                .AddSingleton(store).AddSingleton(genesis);
             AddFeatures(builder.Services, store);
             addFeatures?.Invoke(builder.Services);
             return await RunFeaturesAsync(builder.Build(), options, started, stop);
@@ -71,6 +82,16 @@ public static class FollowerHost
         }
     }
 
+    private static async Task CheckPostgresAsync(
+        FollowerOptions options, Genesis genesis, CancellationToken stop)
+    {
+        if (options.Postgres is { } config)
+        {
+            await using PostgresTarget target = new(config, options.DataDirectory);
+            await PostgresSchema.CheckAsync(target, genesis, stop);
+        }
+    }
+
     /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
     private static void AddFeatures(IServiceCollection services, NodeStore store) => services
         .AddSingleton(TimeProvider.System)
@@ -78,8 +99,12 @@ public static class FollowerHost
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
         .AddSingleton(_ => new DiskWatch(store.DataDirectory, store.Syncs, TimeProvider.System))
+        .AddSingleton(all => new PostgresSource(
+            all.GetRequiredService<FollowerOptions>().Postgres,
+            () => all.GetRequiredService<FollowFeature>().Client))
         .AddFeature<DiskWatchFeature>()
         .AddFeature<FollowFeature>()
+        .AddFeature<PostgresFeature>()
         .AddFeature<FollowerTelemetryFeature>()
         .AddFeature<FollowerApiFeature>();
 

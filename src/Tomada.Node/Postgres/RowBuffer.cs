@@ -55,6 +55,7 @@ internal sealed class RowBuffer(SqlTransaction sql)
         {
             string columns = string.Join(
                 ", ", rows.Values.First().Keys.Select(each => $"{each} = excluded.{each}"));
+            byte[] json = Json(rows.Values);
             await sql.RunAsync(
                 $"""
                 INSERT INTO {table.Name} AS stored
@@ -62,7 +63,7 @@ internal sealed class RowBuffer(SqlTransaction sql)
                 ON CONFLICT ({table.Key}) DO UPDATE SET {columns}
                 WHERE stored IS DISTINCT FROM excluded
                 """,
-                new NpgsqlParameter { NpgsqlDbType = NpgsqlDbType.Json, Value = Json(rows.Values) });
+                new NpgsqlParameter { NpgsqlDbType = NpgsqlDbType.Json, Value = json });
         }
 
         _tables.Clear();

@@ -46,6 +46,15 @@ public sealed class OldBlocksTests
     }
 
     [Fact]
+    public async Task Blocks_that_a_reader_still_needs_are_not_pruned()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        Assert.Equal(2, await KeepLessAsync(node, firstNeeded: 2));
+        Assert.InRange(node.Store.Snapshots.ReadHeads()[^1].Height, 3, long.MaxValue);
+    }
+
+    [Fact]
     public async Task A_pruned_node_continues_from_its_backup_without_any_peer()
     {
         using BackupSite site = new(hasKeys: false);
@@ -168,7 +177,7 @@ public sealed class OldBlocksTests
     }
 
     /// <summary>Grows a chain with two snapshots, a month passes, and old blocks go.</summary>
-    private static async Task<long> KeepLessAsync(LoneNode node)
+    private static async Task<long> KeepLessAsync(LoneNode node, long firstNeeded = long.MaxValue)
     {
         if (node.Desk is null)
         {
@@ -187,7 +196,10 @@ public sealed class OldBlocksTests
             node.Published,
             TimeSpan.FromDays(NodeLimits.KeepBlocksDaysMin),
             new Later(TimeSpan.FromDays(30)),
-            NullLogger.Instance);
+            NullLogger.Instance)
+        {
+            FirstNeeded = () => firstNeeded,
+        };
         old.Consider();
         await old.RemoveAsync(Stop);
         return node.Store.Chain.KeptHeight;

@@ -17,6 +17,7 @@ internal sealed class FollowFeature(
     NodeMetrics metrics,
     HealthSources health,
     HealthMonitor monitor,
+    PostgresFeature postgres,
     NodeTasks tasks,
     TimeProvider clock,
     ILogger<FollowLoop> logger) : NodeFeature
@@ -47,7 +48,11 @@ internal sealed class FollowFeature(
         tasks.Watch(store.Failed);
         if (options.KeepBlocksFor is { } retention)
         {
-            tasks.Add(new OldBlocks(Client, store, Chain.Log, retention, clock, logger).RunAsync);
+            OldBlocks old = new(Client, store, Chain.Log, retention, clock, logger)
+            {
+                FirstNeeded = () => postgres.FirstNeeded,
+            };
+            tasks.Add(old.RunAsync);
         }
 
         Own(new PeriodicThread(HealthLimits.Period, monitor.Evaluate));
