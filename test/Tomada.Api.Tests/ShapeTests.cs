@@ -32,6 +32,8 @@ public sealed class ShapeTests(OneCompany company)
         Has(
             item, "id", "name", "identityKey", "votingKey", "tlsKeyHash", "locations", "evses",
             "member");
+        Assert.Equal(company.Desk.State.Locations.Count, item.GetProperty("locations").GetInt32());
+        Assert.Equal(company.Desk.State.Evses.Count, item.GetProperty("evses").GetInt32());
         Assert.Equal(1, item.GetProperty("legsAccepted").GetInt32());
         Assert.Equal(1, item.GetProperty("legsRefused").GetInt32());
         Assert.Equal(
