@@ -111,7 +111,7 @@ public sealed class BrokerWorkerTests
             Group = "test",
         },
         "worker", "tomada/#",
-        new Intake(null!, null!, Channel.CreateUnbounded<Received>()), // Nothing is ever said.
+        new Intake(null!, null!, Channel.CreateUnbounded<Received>(), new()), // No message arrives.
         wall, NullLogger.Instance);
 
     private static IPEndPoint FreePort()

@@ -21,7 +21,7 @@ public partial class ModuleTests
         ],
         ["Tomada.Node"] =
         [
-            "Hosting", "Telemetry", "Postgres",
+            "Hosting", "Telemetry", "Postgres", "Standby",
             "Handlers", "PublicApi", "Control", "Ocpi", "DriverApp", "Backup", "Roaming",
             "Following", "Chain",
             "Peers", "Devices", "Storage", "Keys", "Configuration", "Common",

@@ -29,6 +29,8 @@ internal static class CommandTree
         DoctorCommand.Create(),
         Backup.BackupCommand.Create(),
         Backup.RestoreCommand.Create(),
+        Backup.StandbyCommand.Create(),
+        Backup.StandbyCommand.Promote(),
         CompanyCommand.Create(),
         DeviceCommand.Create(),
         CardCommand.Create(),

@@ -17,8 +17,8 @@ internal static class CommandGroups
         [
             ("Try Tomada", "demo play"),
             ("Operate a node",
-                "init node network keys doctor backup restore staff token rebuild broker "
-                + "completion"),
+                "init node network keys doctor backup restore standby promote staff token "
+                + "rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Drive and simulate", "car cars plan station fleet"),
             ("Inspect the ledger", "trip audit"),

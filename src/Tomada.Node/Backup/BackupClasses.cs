@@ -50,6 +50,8 @@ public static class BackupClasses
         // A restore begins a new generation, which makes the directory the newest copy.
         ("follower", BackupClass.Excluded),
         ("instance.json", BackupClass.Excluded),
+        ("standby.json", BackupClass.Excluded),
+        ("standby.events", BackupClass.Excluded),
         ("last-backup.json", BackupClass.Excluded),
 
         // Every restore writes it again.

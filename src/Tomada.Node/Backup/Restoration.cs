@@ -183,7 +183,11 @@ public sealed class Restoration : IDisposable
             throw UserException.Configuration($"{directory} is a file. Choose another --data.");
         }
 
-        foreach (string path in ((string[])[LockName, BackupMaker.LockName, "ocpp/gateway.lock"])
+        // A gateway behind a link is not disturbed, because only the link is moved.
+        string[] gateway = new DirectoryInfo(Path.Combine(directory, "ocpp")).LinkTarget is null
+            ? ["ocpp/gateway.lock"]
+            : [];
+        foreach (string path in ((string[])[LockName, BackupMaker.LockName, .. gateway])
             .Select(name => Path.Combine(directory, name))
             .Where(File.Exists))
         {

@@ -95,6 +95,9 @@ public sealed class LedgerClient
     /// <summary>Why the node accepts no transactions until its operator acts, or null.</summary>
     internal Func<string?> WhyPaused { get; set; } = () => null;
 
+    /// <summary>Whether a caller waits for the result of a transaction.</summary>
+    internal bool IsAwaited => Volatile.Read(ref _waitingCount) > 0;
+
     /// <summary>How long this company's recent transactions took.</summary>
     internal DecisionTimes Times { get; }
 

@@ -21,6 +21,7 @@ public static class HealthCodes
     public const string BackupOld = "backup-old";
     public const string ShippingBehind = "shipping-behind";
     public const string PostgresBehind = "postgres-behind";
+    public const string StandbyNotReady = "standby-not-ready";
     public const string RestoreUnconfirmed = "restore-unconfirmed";
     public const string KeyChangePending = "key-change-pending";
     public const string KeysOutdated = "keys-outdated";
@@ -65,6 +66,7 @@ public static class HealthCodes
         new(PaymentOverdue, HealthSeverity.Warning),
         new(BackupOld, HealthSeverity.Warning),
         new(ShippingBehind, HealthSeverity.Warning),
+        new(StandbyNotReady, HealthSeverity.Warning),
         new(RestoreUnconfirmed, HealthSeverity.Warning),
         new(PostgresBehind, HealthSeverity.Warning),
         new(PeerMismatch, HealthSeverity.Warning),

@@ -82,6 +82,12 @@ internal static class HttpServer
         }
     }
 
+    /// <summary>Replaces 0.0.0.0 and [::], to which no client can connect, by loopback.</summary>
+    public static IPEndPoint LocalOf(IPEndPoint listen) =>
+        listen.Address.Equals(IPAddress.Any) ? new(IPAddress.Loopback, listen.Port)
+        : listen.Address.Equals(IPAddress.IPv6Any) ? new(IPAddress.IPv6Loopback, listen.Port)
+        : listen;
+
     /// <summary>The address that was bound when the port was 0.</summary>
     public static IPEndPoint EndPointOf(WebApplication app, IPEndPoint listen) =>
         new(listen.Address, new Uri(app.Urls.First()).Port);

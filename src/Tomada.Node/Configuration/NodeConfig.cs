@@ -52,6 +52,8 @@ namespace Tomada.Node.Configuration;
 /// to everyone as OCPI 2.3.0. Default: false.</param>
 /// <param name="Postgres">The PostgreSQL database to which the node writes the ledger's history.
 /// Default: none.</param>
+/// <param name="Standby">The link to the company's second machine, which is the standby or the
+/// active node. Default: none.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -74,7 +76,8 @@ public sealed record NodeConfig(
     BackupConfig? Backup = null,
     MapConfig? Map = null,
     bool? PublicOcpiFeed = null,
-    PostgresConfig? Postgres = null)
+    PostgresConfig? Postgres = null,
+    StandbyConfig? Standby = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -110,7 +113,8 @@ public sealed record NodeConfig(
         .Optional(19, "backup", x => x.Backup, BackupConfig.Codec)
         .Optional(20, "map", x => x.Map, MapConfig.Codec)
         .OptionalValue(21, "publicOcpiFeed", x => x.PublicOcpiFeed, Codecs.Bool)
-        .Optional(22, "postgres", x => x.Postgres, PostgresConfig.Codec);
+        .Optional(22, "postgres", x => x.Postgres, PostgresConfig.Codec)
+        .Optional(23, "standby", x => x.Standby, StandbyConfig.Codec);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

@@ -1,3 +1,5 @@
+using Tomada.Node.Control.Http;
+
 namespace Tomada.Node.Control;
 
 /// <summary>
@@ -9,12 +11,23 @@ internal static class HealthProbes
     public static void UseHealthProbes(this WebApplication app, NodeStatus status) =>
         app.Use(next => context => context.Request switch
         {
+            { Path.Value: not "/livez" } when status.IsHandingOver => RejectAsync(context),
             { Method: not ("GET" or "HEAD") } => next(context),
             { Path.Value: "/livez" } => WriteAsync(context.Response, []),
             { Path.Value: "/readyz" } =>
                 WriteAsync(context.Response, status.Health.ListNotReady(status)),
             _ => next(context),
         });
+
+    private static Task RejectAsync(HttpContext context)
+    {
+        context.Response.Headers.RetryAfter = "1";
+        return ControlProblem.NotReady(
+            "This node is handing over to its standby, and has not executed the request. Send it "
+            + "to the other node.",
+            "Este nó está passando a operação para o nó reserva e não executou a solicitação. "
+            + "Tente novamente em instantes.").WriteAsync(context);
+    }
 
     private static Task WriteAsync(HttpResponse response, string[] failed)
     {

@@ -53,6 +53,7 @@ internal sealed class HealthReport(HealthMonitor? monitor)
     {
         HealthCodes.BackupOld => status.HasBackup(),
         HealthCodes.ShippingBehind => status.Shipper is not null,
+        HealthCodes.StandbyNotReady => status.HasStandby,
         _ => true,
     };
 

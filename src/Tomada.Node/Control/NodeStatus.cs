@@ -57,6 +57,11 @@ internal sealed class NodeStatus(CompanyId company, NodeMetrics metrics, Counter
     /// </summary>
     public Backup.Shipping.EventShipper? Shipper { get; set; }
 
+    public bool HasStandby { get; set; }
+
+    /// <summary>Whether the node rejects new requests, because its standby takes over.</summary>
+    public bool IsHandingOver { get; set; }
+
     /// <summary>Returns whether the data directory has ever been backed up.</summary>
     public Func<bool> HasBackup { get; set; } = () => false;
 

@@ -111,6 +111,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
     /// <summary>Plans and prices the trips of the company's OCPI backends.</summary>
     internal BackendTrips BackendTrips { get; }
 
+    /// <summary>Whether no accepted message waits for a handler.</summary>
+    internal bool IsIdle => Broker.Gate.IsEmpty && Broker.Inbox.Count + _inputs.Reader.Count == 0;
+
     /// <summary>How devices are heard and spoken to.</summary>
     public DeviceBroker Broker { get; }
 

@@ -55,15 +55,14 @@ public static class LocalRestore
                 TimeProvider.System.GetUtcNow(),
                 generation?.Last.At ?? backupAt,
                 IsComplete: generation is { Problem: null } && !review);
-            ChangeLog.RemoveAll(staging);
             RestoredNumbers.Skip(Path.Combine(staging, "ocpp"), record.At);
 
             // The generation begins now, so that this copy cannot replace a later restore.
             InstanceFile.Open(staging, takesOver: true, TimeProvider.System);
+            (List<Hold> holds, IReadOnlyList<string> staff) = Finish(staging, record);
             return new RestoreReport(
                 record, generation?.Folder, generation?.Problem, blocks,
-                hasChain && record.IsComplete, Record(staging, record),
-                record.IsComplete ? [] : StaffRestore.Suspend(staging));
+                hasChain && record.IsComplete, holds, staff);
         }
         catch (Exception failure) when (Files.IsFailure(failure)
             || failure is SqliteException or StoreFailedException or InvalidDataException)
@@ -73,6 +72,15 @@ public static class LocalRestore
                 $"Cannot restore the local data: {failure.Message} Check the free space, and that "
                 + "this version of Tomada is not older than the node's. Nothing was changed.");
         }
+    }
+
+    /// <summary>Records a restore, and suspends all credentials if it is incomplete.</summary>
+    internal static (List<Hold> Holds, IReadOnlyList<string> Staff) Finish(
+        string directory, RestoreRecord record)
+    {
+        ChangeLog.RemoveAll(directory);
+        return (
+            Record(directory, record), record.IsComplete ? [] : StaffRestore.Suspend(directory));
     }
 
     private static (ShippedGeneration, long Blocks, bool HasChain) Replay(

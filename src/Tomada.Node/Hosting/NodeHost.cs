@@ -11,6 +11,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Disputes;
 using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
 
@@ -51,6 +52,24 @@ public static class NodeHost
         using ILoggerFactory logs = NodeLogging.Create(config.Log);
         using OtlpExport? otlp = signals.IsAny ? new(signals, config.Company, logs) : null;
         NodeLogging.LogEnvironment(logs);
+        NodeSettings settings = new(dataDirectory, config, SnapshotLook.Default, takesOver);
+        if (config.Standby is { } standby)
+        {
+            using PairServices pair = new(settings, logs, started);
+            await pair.RunAsync(standby, stop);
+            return;
+        }
+
+        StandbyDirectory.RequireActive(dataDirectory);
+        await RunVoterAsync(settings, logs, started, stop);
+    }
+
+    /// <summary>Runs all features of an active node until it is stopped.</summary>
+    internal static async Task RunVoterAsync(
+        NodeSettings settings, ILoggerFactory logs, Action<IServiceProvider>? started,
+        CancellationToken stop)
+    {
+        (string dataDirectory, NodeConfig config) = (settings.DataDirectory, settings.Config);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
@@ -62,7 +81,6 @@ public static class NodeHost
             // The features restart after a change of the identity or TLS key, and when the node is
             // far behind. Startup loads a snapshot, so no feature has to handle skipped blocks.
             // They keep their ports, because devices know those addresses.
-            NodeSettings settings = new(dataDirectory, config, SnapshotLook.Default, takesOver);
             while (await RunFeaturesAsync(settings, logs, started, stop) is { } bound)
             {
                 settings = new(

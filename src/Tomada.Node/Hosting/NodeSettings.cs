@@ -15,5 +15,5 @@ internal sealed record NodeSettings(
     /// <summary>
     /// The state that a follower of this directory just reached. It saves loading the ledger.
     /// </summary>
-    public StartPoint? Warm { get; init; }
+    public StartPoint? Warm { get; set; }
 }

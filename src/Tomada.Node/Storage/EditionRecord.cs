@@ -11,7 +11,7 @@ namespace Tomada.Node.Storage;
 /// </summary>
 internal static class EditionRecord
 {
-    private const string Key = "edition";
+    public const string Key = "edition";
 
     /// <summary>The record that the store lacks; null when it says so already.</summary>
     public static MetaRecord? Missing(NodeStore store, Edition edition)

@@ -98,7 +98,7 @@ public sealed class SetupRouteTests : IAsyncLifetime
 
     [Fact]
     public async Task The_backup_checks_of_a_new_node_are_not_set_up() => Assert.Equal(
-        ["backup-old", "shipping-behind"],
+        ["backup-old", "shipping-behind", "standby-not-ready"],
         (await GetAsync("/health"))["checks"]!.AsArray()
             .Where(each => !(bool)each!["isSetUp"]!).Select(each => (string)each!["code"]!));
 

@@ -59,6 +59,7 @@ public partial class LimitReferenceTests
         ("Log and metrics", "Node", "TelemetryLimits"),
         ("Shipping local events", "Node", "ShippingLimits"),
         ("PostgreSQL", "Node", "PostgresLimits"),
+        ("Standby and handovers", "Node", "StandbyLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),
         ("Calls between members", "Node", "CallLimits"),

@@ -19,7 +19,11 @@ internal sealed class ChangeLog : IDisposable
     private const int TrimEvery = 256;
 
     private const string OwnTriggers =
-        "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND name GLOB 'shipping_*'";
+        "SELECT name, tbl_name FROM sqlite_schema "
+        + "WHERE type = 'trigger' AND name GLOB 'shipping_*'";
+
+    // The shipper and the standby's feed share the triggers, and each replaces them.
+    private static readonly Lock s_restarting = new();
 
     private List<ShippedTable> _tables = [];
 
@@ -34,6 +38,10 @@ internal sealed class ChangeLog : IDisposable
 
     public SqliteConnection Connection { get; }
 
+    /// <summary>Whether the reader is a standby, which also gets other members' card lists.
+    /// </summary>
+    public bool IsForStandby { get; init; }
+
     /// <summary>The newest change that has reached the target.</summary>
     public long Shipped { get; private set; }
 
@@ -42,8 +50,9 @@ internal sealed class ChangeLog : IDisposable
 
     public bool HasChanges => Newest(Connection) != Shipped;
 
-    /// <summary>Whether recording began before a new database had its tables.</summary>
-    public bool MissesTables => _tables.Count == 0 && ShippedTables.Of(Connection, Name).Count > 0;
+    /// <summary>Whether the database has tables that were created after recording began.</summary>
+    public bool MissesTables =>
+        _tables.Count != ShippedTables.NamesOf(Connection, Name, IsForStandby).Count();
 
     private string Lineage =>
         Connection.Select("SELECT id FROM shipping_lineage", row => row.GetString(0))[0];
@@ -81,33 +90,41 @@ internal sealed class ChangeLog : IDisposable
         {
             using ChangeLog log = new(dataDirectory, name);
             log.Change(
-                log.DropTriggers()
+                log.DropTriggers([])
                 + "DROP TABLE IF EXISTS shipping_changes; DROP TABLE IF EXISTS shipping_lineage;");
         }
     }
 
-    /// <summary>
-    /// Starts recording, and forgets the earlier keys, which can name an erased driver. A full copy
-    /// must follow.
-    /// </summary>
-    public void Restart(int changesMax, DateTimeOffset now)
+    /// <summary>Starts recording. A full copy must follow.</summary>
+    /// <param name="changesMax">The number of changes to keep.</param>
+    /// <param name="now">The wall time.</param>
+    /// <param name="forgets">Whether to delete the earlier keys, which can name an erased driver.
+    /// Another reader that has not shipped them then needs a full copy too.</param>
+    public void Restart(int changesMax, DateTimeOffset now, bool forgets = true)
     {
-        _tables = ShippedTables.Of(Connection, Name);
+        const string Forget = """
+            DELETE FROM shipping_changes WHERE number < (SELECT max(number) FROM shipping_changes);
+            UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL;
+            """;
+        _tables = ShippedTables.Of(Connection, Name, IsForStandby);
         string lineage = FormattableString.Invariant($"{now.ToUnixTimeMilliseconds():x12}")
             + RandomNumberGenerator.GetHexString(16, lowercase: true);
-        Change(DropTriggers() + FormattableString.Invariant($"""
+        string create = FormattableString.Invariant($"""
             CREATE TABLE IF NOT EXISTS shipping_lineage (id TEXT NOT NULL);
             INSERT INTO shipping_lineage
                 SELECT '{lineage}' WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
             CREATE TABLE IF NOT EXISTS shipping_changes (
                 number INTEGER PRIMARY KEY, source TEXT, k1, k2, k3, k4);
-            DELETE FROM shipping_changes WHERE number < (SELECT max(number) FROM shipping_changes);
-            UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL;
+            {(forgets ? Forget : "")}
             CREATE TRIGGER shipping_trim AFTER INSERT ON shipping_changes
             WHEN new.number % {TrimEvery} = 0 BEGIN
                 DELETE FROM shipping_changes WHERE number <= new.number - {changesMax};
             END;
-            """) + string.Concat(_tables.Select(TriggersOf)));
+            """) + string.Concat(_tables.Select(TriggersOf));
+        lock (s_restarting)
+        {
+            Change(DropTriggers(ShippedTables.ExcludedFrom(Name, IsForStandby)) + create);
+        }
     }
 
     /// <summary>Writes all rows, or those that changed, as they are at one instant.</summary>
@@ -124,8 +141,8 @@ internal sealed class ChangeLog : IDisposable
                 return true;
             }
 
-            if (Connection.Number("SELECT ifnull(min(number), 0) FROM shipping_changes")
-                > Shipped + 1)
+            if (Written > Shipped && Connection.Number(
+                "SELECT count(source) FROM shipping_changes WHERE number = ?1", Shipped + 1) == 0)
             {
                 return false;
             }
@@ -136,6 +153,21 @@ internal sealed class ChangeLog : IDisposable
         finally
         {
             Connection.Execute("ROLLBACK");
+        }
+    }
+
+    /// <summary>Writes all rows of one table.</summary>
+    public void WriteTable(SegmentWriter segment, ShippedTable table)
+    {
+        segment.Write(new ShippedEvent.Table(Name, table, IsFull: true));
+        using SqliteCommand select = Connection.CreateCommand();
+#pragma warning disable CA2100 // Names of this program's own tables.
+        select.CommandText = $"SELECT {table.ColumnList} FROM {ShippedTable.Quote(table.Name)}";
+#pragma warning restore CA2100
+        using SqliteDataReader rows = select.ExecuteReader();
+        while (rows.Read())
+        {
+            segment.Write(new ShippedEvent.Row(ValuesOf(rows)));
         }
     }
 
@@ -186,8 +218,11 @@ internal sealed class ChangeLog : IDisposable
             string.Join(", ", table.Keys.Select(key => $"{row}.{ShippedTable.Quote(key)}"));
     }
 
-    private string DropTriggers() => string.Concat(Connection.Select(
-        OwnTriggers, row => $"DROP TRIGGER {ShippedTable.Quote(row.GetString(0))};"));
+    private string DropTriggers(string[] exceptOn) => string.Concat(Connection.Select(
+        OwnTriggers,
+        row => exceptOn.Contains(row.GetString(1))
+            ? ""
+            : $"DROP TRIGGER {ShippedTable.Quote(row.GetString(0))};"));
 
     /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>
     private void Change(string sql) =>
@@ -195,7 +230,7 @@ internal sealed class ChangeLog : IDisposable
 
     private void WriteAll(SegmentWriter segment)
     {
-        if (ShippedTables.IsWhole(Name))
+        if (ShippedTables.ExcludedFrom(Name, IsForStandby) is [])
         {
             IEnumerable<string> schema = Connection.Select(
                 "SELECT sql || ';' FROM sqlite_schema WHERE sql IS NOT NULL "
@@ -205,19 +240,7 @@ internal sealed class ChangeLog : IDisposable
                 $"{string.Concat(schema)} PRAGMA user_version = {Version()};")));
         }
 
-        foreach (ShippedTable table in _tables)
-        {
-            segment.Write(new ShippedEvent.Table(Name, table, IsFull: true));
-            using SqliteCommand select = Connection.CreateCommand();
-#pragma warning disable CA2100 // Names of this program's own tables.
-            select.CommandText = $"SELECT {table.ColumnList} FROM {ShippedTable.Quote(table.Name)}";
-#pragma warning restore CA2100
-            using SqliteDataReader rows = select.ExecuteReader();
-            while (rows.Read())
-            {
-                segment.Write(new ShippedEvent.Row(ValuesOf(rows)));
-            }
-        }
+        _tables.ForEach(table => WriteTable(segment, table));
 
         long Version() => Connection.Number("PRAGMA user_version");
     }

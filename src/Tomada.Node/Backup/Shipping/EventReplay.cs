@@ -78,7 +78,7 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
     }
 
     /// <summary>Removes the folders of charging stations that no longer exist.</summary>
-    private static void RemoveEmptyFolders(string parent)
+    public static void RemoveEmptyFolders(string parent)
     {
         foreach (string folder in Directory.Exists(parent) ? Directory.GetDirectories(parent) : [])
         {
@@ -147,15 +147,11 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
 
     private void Select(ShippedEvent.Table table)
     {
-        ShippedTable shape = table.Shape;
-        string name = ShippedTable.Quote(shape.Name);
-        string places = string.Join(", ", shape.Columns.Select((_, at) => $"?{at + 1}"));
         _database = Open(table.Database);
-        _insert = $"INSERT OR REPLACE INTO {name} ({shape.ColumnList}) VALUES ({places})";
-        _delete = $"DELETE FROM {name} WHERE {shape.KeyCondition}";
+        (_insert, _delete) = (table.Shape.Insert, table.Shape.Delete);
         if (table.IsFull)
         {
-            _database.Execute($"DELETE FROM {name}");
+            _database.Execute($"DELETE FROM {ShippedTable.Quote(table.Shape.Name)}");
         }
     }
 

@@ -142,7 +142,7 @@ internal sealed class Shipment(
     /// </returns>
     private long? Ship(long number, DateTimeOffset at)
     {
-        using FileStream spool = CreateSpool();
+        using FileStream spool = CreateSpool(dataDirectory);
         bool isWhole = true;
         Key.Write(
             spool,
@@ -155,7 +155,7 @@ internal sealed class Shipment(
                 isWhole = _logs.TrueForAll(each => each.Write(segment, isFull: number == 0));
                 _blocks.Write(Main, segment);
             },
-            RequireRoom);
+            () => RequireRoom(dataDirectory));
         if (!isWhole)
         {
             return null;
@@ -170,7 +170,8 @@ internal sealed class Shipment(
         return spool.Length;
     }
 
-    private FileStream CreateSpool()
+    /// <summary>Creates a temporary file on the data disk.</summary>
+    public static FileStream CreateSpool(string dataDirectory)
     {
         string path = Path.Combine(dataDirectory, $"shipping-{Guid.NewGuid():N}.new");
         FileStream spool = new(
@@ -182,7 +183,8 @@ internal sealed class Shipment(
         return spool;
     }
 
-    private void RequireRoom()
+    /// <exception cref="IOException">The data disk is nearly full.</exception>
+    public static void RequireRoom(string dataDirectory)
     {
         long free = new DriveInfo(Path.GetFullPath(dataDirectory)).AvailableFreeSpace;
         if (free < ShippingLimits.FreeBytesMin)

@@ -37,6 +37,16 @@ internal sealed class ShippedBlocks(Func<bool> isSoleMember)
         _written = tip;
     }
 
+    /// <summary>Writes every block above a height.</summary>
+    public static void WriteAbove(SqliteConnection db, SegmentWriter segment, long height)
+    {
+        while (Read(db, height, long.MaxValue) is [.., var last] blocks)
+        {
+            blocks.ForEach(segment.Write);
+            height = last.Height;
+        }
+    }
+
     public void Acknowledge() => _shipped = _written;
 
     private static long Tip(SqliteConnection db) =>

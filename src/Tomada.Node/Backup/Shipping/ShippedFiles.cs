@@ -1,7 +1,9 @@
 namespace Tomada.Node.Backup.Shipping;
 
 /// <summary>Finds the essential files of a data directory that have changed.</summary>
-internal sealed class ShippedFiles(string dataDirectory)
+/// <param name="dataDirectory">The directory.</param>
+/// <param name="includes">Selects among those files by their paths. Default: all of them.</param>
+internal sealed class ShippedFiles(string dataDirectory, Func<string, bool>? includes = null)
 {
     // Guards against a cycle of symbolic links.
     private const int DepthMax = 8;
@@ -27,7 +29,7 @@ internal sealed class ShippedFiles(string dataDirectory)
     public bool Scan()
     {
         DateTime now = DateTime.UtcNow;
-        _found = List(dataDirectory).ToDictionary(
+        _found = List(dataDirectory).Where(x => includes?.Invoke(x.Path) != false).ToDictionary(
             each => each.Path,
             each => new Stamp(
                 each.File.Length, each.File.LastWriteTimeUtc,

@@ -19,6 +19,13 @@ internal sealed record ShippedTable(
     public string KeyCondition =>
         string.Join(" AND ", Keys.Select((key, at) => $"{Quote(key)} IS ?{at + 1}"));
 
+    /// <summary>The statement that stores a shipped row.</summary>
+    public string Insert => $"INSERT OR REPLACE INTO {Quote(Name)} ({ColumnList}) "
+        + $"VALUES ({string.Join(", ", Columns.Select((_, at) => $"?{at + 1}"))})";
+
+    /// <summary>The statement that deletes a row by its key.</summary>
+    public string Delete => $"DELETE FROM {Quote(Name)} WHERE {KeyCondition}";
+
     public static string Quote(string name) =>
         $"`{name.Replace("`", "``", StringComparison.Ordinal)}`";
 }
@@ -64,20 +71,27 @@ internal static class ShippedTables
     public static IEnumerable<string> In(string dataDirectory) =>
         Databases.Where(each => File.Exists(Path.Combine(dataDirectory, each)));
 
-    /// <summary>Returns whether the events hold all tables of a database.</summary>
-    public static bool IsWhole(string database) => !s_excluded.ContainsKey(database);
+    /// <summary>Lists the tables of a database that are not shipped.</summary>
+    /// <param name="database">Its file name.</param>
+    /// <param name="isForStandby">Whether the reader is a standby. It must authorize cards as soon
+    /// as it takes over, so it cannot wait for the other members' lists.</param>
+    public static string[] ExcludedFrom(string database, bool isForStandby) =>
+        isForStandby && database == CardDatabase.FileName
+            ? []
+            : s_excluded.GetValueOrDefault(database, []);
 
-    public static List<ShippedTable> Of(SqliteConnection db, string database) =>
-    [
-        .. db.Select(
-                "SELECT name FROM sqlite_schema WHERE type = 'table' "
-                + "AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'shipping_*' ORDER BY name",
-                row => row.GetString(0))
-            .Except(s_excluded.GetValueOrDefault(database, []))
-            .Select(name => Describe(db, name)),
-    ];
+    public static IEnumerable<string> NamesOf(
+        SqliteConnection db, string database, bool isForStandby) => db.Select(
+            "SELECT name FROM sqlite_schema WHERE type = 'table' "
+            + "AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'shipping_*' ORDER BY name",
+            row => row.GetString(0))
+        .Except(ExcludedFrom(database, isForStandby));
 
-    private static ShippedTable Describe(SqliteConnection db, string table)
+    public static List<ShippedTable> Of(
+        SqliteConnection db, string database, bool isForStandby = false) =>
+        [.. NamesOf(db, database, isForStandby).Select(name => Describe(db, name))];
+
+    public static ShippedTable Describe(SqliteConnection db, string table)
     {
         List<(string Name, long Key)> columns = db.Select(
             "SELECT name, pk FROM pragma_table_info(?1)",

@@ -18,7 +18,7 @@ internal sealed partial class RecoveryStore
         + "blocks; run 'tomada network recover'";
 
     /// <summary>The meta row that <c>tomada restore</c> writes.</summary>
-    private const string RestoredKey = "restored";
+    public const string RestoredKey = "restored";
 
     private const string RecordKey = "recovery";
 

@@ -11,28 +11,6 @@ using Tomada.Node.Configuration;
 
 namespace Tomada.Node.Devices.Broker;
 
-/// <summary>What a worker does with a message.</summary>
-/// <param name="Read">Parses a message. A rejected one is counted and returns null.</param>
-/// <param name="Log">Stores the message.</param>
-/// <param name="Arrived">Receives the stored message.</param>
-internal sealed record Intake(
-    Intake.Reader Read, DeviceLog Log, ChannelWriter<Received> Arrived)
-{
-    public delegate Received? Reader(MqttApplicationMessage message, out byte[] payload);
-
-    /// <summary>The task ends when the message is on disk, if it must be.</summary>
-    public Task Keep(
-        MqttApplicationMessage message, out Received? received, CancellationToken ct)
-    {
-        received = Read(message, out byte[] payload);
-        return received is not { IsLogged: true }
-            || message.QualityOfServiceLevel == MqttQualityOfServiceLevel.AtMostOnce
-            ? Task.CompletedTask
-            : Log.AppendAsync(
-                new LoggedMessage(received.From.User, received.Topic.Path, payload), ct);
-    }
-}
-
 /// <summary>
 /// One of the node's connections to an external broker. Its MQTT session is persistent: the broker
 /// queues messages while it is disconnected, and redelivers unacknowledged ones.
@@ -297,7 +275,10 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private async Task TakeAsync(CancellationToken ct)
     {
         List<(Given Given, Received? Received, Task Kept)> batch = [];
-        while (await _given.Reader.WaitToReadAsync(ct).ConfigureAwait(false))
+
+        // Behind a closed gate, messages stay unacknowledged, so the next node receives them.
+        while (await _given.Reader.WaitToReadAsync(ct).ConfigureAwait(false)
+            && _intake.Gate.TryEnter())
         {
             batch.Clear();
             while (batch.Count < BrokerLimits.LogBatchMax && _given.Reader.TryRead(out Given? next))
@@ -321,6 +302,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
                     await AcknowledgeAsync(given.Args, ct).ConfigureAwait(false);
                 }
             }
+
+            _intake.Gate.Leave();
         }
     }
 

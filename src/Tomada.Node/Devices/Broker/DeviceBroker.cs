@@ -73,6 +73,9 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
     /// </summary>
     public abstract bool KeepsOrder { get; }
 
+    /// <summary>Stops accepting messages before a handover.</summary>
+    internal IntakeGate Gate { get; } = new();
+
     protected Channel<Received> Arrivals { get; } =
         Channel.CreateBounded<Received>(BrokerLimits.InboxMax);
 

@@ -128,6 +128,7 @@ public sealed class EmbeddedBroker : DeviceBroker
             Send(session, DescribeNode() with { Online = false });
         }
 
+        Gate.End();
         await _app.StopAsync().ConfigureAwait(false);
         await _app.DisposeAsync().ConfigureAwait(false);
         Arrivals.Writer.TryComplete();
@@ -271,6 +272,26 @@ public sealed class EmbeddedBroker : DeviceBroker
             return;
         }
 
+        if (!Gate.TryEnter())
+        {
+            // The device gets no PUBACK, so it sends the message again to the next node.
+            await Gate.Ended.ConfigureAwait(false);
+            args.CloseConnection = true;
+            return;
+        }
+
+        try
+        {
+            await AcceptAsync(session, args).ConfigureAwait(false);
+        }
+        finally
+        {
+            Gate.Leave();
+        }
+    }
+
+    private async Task AcceptAsync(DeviceSession session, InterceptingPublishEventArgs args)
+    {
         Publication publication = Publication.Of(args.ApplicationMessage);
         if (MessageReader.Read(
             publication, session.Login, out Received? received, out byte[] payload) is { } refusal)

@@ -34,7 +34,7 @@ public sealed class ExternalBroker : DeviceBroker
         _logger = logger;
         _root = $"{DeviceAddress.Root}{registry.Company}/";
         string filter = $"$share/{options.Group}/{_root}+/+/up/#";
-        Intake intake = new(Read, log, new PacedArrivals(Arrivals.Writer, wall));
+        Intake intake = new(Read, log, new PacedArrivals(Arrivals.Writer, wall), Gate);
         _workers =
         [
             .. Enumerable.Range(1, options.Workers).Select(number => new BrokerWorker(

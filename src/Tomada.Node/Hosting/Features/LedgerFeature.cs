@@ -37,7 +37,14 @@ internal sealed class LedgerFeature(
         Client.ExpectFollowers(BlockFollowers);
         peers.Network.EnterNetwork(genesis.NetworkId, () => Client.State);
         status.Runs(Loop, store);
-        await Loop.SyncAsync(cancellationToken);
+        if (settings.Warm is null)
+        {
+            // A promoted standby is current, so it does not wait for peers to offer a snapshot.
+            await Loop.SyncAsync(cancellationToken);
+        }
+
+        // Otherwise that state would stay in memory for as long as the node runs.
+        settings.Warm = null;
         status.Network?.Runs(Client);
         tasks.Add(Loop.RunAsync);
         tasks.Watch(store.Failed);

@@ -20,7 +20,11 @@ internal sealed class ShippingFeature(
         string data = Path.GetFullPath(settings.DataDirectory);
         if (settings.Config.Backup?.ShipTo is not { } shipTo)
         {
-            StopRecording(data);
+            if (settings.Config.Standby is null)
+            {
+                StopRecording(data);
+            }
+
             return Task.CompletedTask;
         }
 

@@ -55,6 +55,17 @@ public sealed record InstanceFile(
         return begun;
     }
 
+    /// <summary>Records that a newer copy exists, so that only a takeover starts this.</summary>
+    /// <param name="dataDirectory">A directory that no node uses.</param>
+    /// <param name="generation">The newest generation that is known.</param>
+    public static void MarkStale(string dataDirectory, long generation)
+    {
+        InstanceFile stored = Read(Path.Combine(dataDirectory, FileName), out _)
+            ?? new(new InstanceMark(0, 0, 0), []);
+        long newest = Math.Max(generation, (stored.Newer ?? stored.Own).Generation);
+        (stored with { Newer = new InstanceMark(newest, 0, 0) }).TrySave(dataDirectory);
+    }
+
     /// <summary>The error that stops a stale copy.</summary>
     /// <param name="dataDirectory">The stale directory.</param>
     /// <param name="source">Where the proof came from.</param>

@@ -47,6 +47,7 @@ export const t = texts({
   'check.backup-old': ['Recent backup', 'Backup recente'],
   'check.postgres-behind': ['PostgreSQL copy', 'Cópia no PostgreSQL'],
   'check.shipping-behind': ['Continuous backup', 'Backup contínuo'],
+  'check.standby-not-ready': ['Standby node', 'Nó reserva'],
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],
   'check.no-peers': ['Discovery of other nodes', 'Descoberta de outros nós'],

@@ -1,0 +1,127 @@
+using System.Net;
+using Tomada.Api.Public;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Control;
+using Tomada.Node.Following;
+using Tomada.Node.Handlers;
+using Tomada.Node.Hosting.Features;
+using Tomada.Node.Keys;
+using Tomada.Node.Standby;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Hosting;
+
+/// <summary>Runs a node that has a standby: as the voter, or as a follower of the voter.</summary>
+internal sealed class PairServices(
+    NodeSettings settings, ILoggerFactory logs, Action<IServiceProvider>? started) : IDisposable
+{
+    private const long HourMs = 3_600_000;
+
+    private static readonly TimeSpan s_drainPoll = TimeSpan.FromMilliseconds(10);
+
+    private readonly HttpClient _public =
+        new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
+
+    private NodeSettings _next = settings with { TakesOver = false };
+
+    public async Task RunAsync(StandbyConfig config, CancellationToken stop)
+    {
+        string directory = settings.DataDirectory;
+        PairHost host = new(
+            VoteAsync,
+            FollowAsync,
+            () => NodeStore.OpenFile(directory, NodeHost.Extensions),
+            record => LocalRestore.Finish(directory, record));
+        using PairNode node =
+            new(directory, config, host, TimeProvider.System, logs.CreateLogger<PairNode>());
+        await node.RunAsync(settings.TakesOver, stop);
+    }
+
+    public void Dispose() => _public.Dispose();
+
+    private static async Task DrainAsync(
+        NodeStatus status, DeviceHandlers devices, LedgerClient ledger, CancellationToken stop)
+    {
+        status.IsHandingOver = true;
+        devices.Broker.Gate.Close();
+
+        // One look can fall between a handler's input and its submission.
+        for (int idle = 0; idle < 3; idle = devices.IsIdle && !ledger.IsAwaited ? idle + 1 : 0)
+        {
+            await Task.Delay(s_drainPoll, stop);
+        }
+    }
+
+    private Task VoteAsync(Action<Voter> serves, CancellationToken stop)
+    {
+        NodeSettings own = _next;
+        _next = _next with { Warm = null };
+        return NodeHost.RunVoterAsync(
+            own,
+            logs,
+            services =>
+            {
+                started?.Invoke(services);
+                serves(VoterOf(services));
+            },
+            stop);
+    }
+
+    private async Task FollowAsync(
+        PairClient active, Action<NodeStore> opened, CancellationToken stop)
+    {
+        NodeConfig config = settings.Config;
+        FollowerOptions options = new(settings.DataDirectory, [active.Address])
+        {
+            Listen = config.Http.Listen,
+            Metrics = config.Metrics?.Listen,
+            KeepBlocksFor = config.KeepBlocksFor,
+            TrustedProxies = config.TrustedProxies ?? [],
+            Connect = _ => active.CreateHandler(),
+            IsCompanyDirectory = true,
+        };
+        _next = _next with
+        {
+            Warm = await FollowerHost.RunAsync(
+                options, logs, null, all => opened(all.GetRequiredService<NodeStore>()), stop),
+        };
+    }
+
+    private Voter VoterOf(IServiceProvider all)
+    {
+        LedgerClient ledger = all.GetRequiredService<LedgerFeature>().Client;
+        DeviceHandlers devices = all.GetRequiredService<DeviceFeature>().Handlers;
+        NodeStatus status = all.GetRequiredService<NodeStatus>();
+        status.HasStandby = true;
+        NodeKeys keys = all.GetRequiredService<NodeKeys>();
+        IPEndPoint http = HttpServer.LocalOf(
+            IPEndPoint.Parse(all.GetRequiredService<DataDirectoryFeature>().Endpoints.Http!));
+        return new Voter(
+            all.GetRequiredService<NodeStore>(),
+            all.GetRequiredService<HealthSources>(),
+            stop => DrainAsync(status, devices, ledger, stop),
+            (path, stop) => GetAsync(new Uri($"http://{http}{path}"), ledger, keys, stop),
+            all.GetRequiredService<NodeTasks>().Stopping);
+    }
+
+    /// <summary>The active node signs the reader token, so that a standby signs nothing.</summary>
+    private async Task<HttpResponseMessage> GetAsync(
+        Uri address, LedgerClient ledger, NodeKeys keys, CancellationToken stop)
+    {
+        using HttpRequestMessage request = new(HttpMethod.Get, address);
+        LedgerState state = ledger.State;
+        if (state.Rules.RestrictedAudit == true)
+        {
+            Timestamp expires = new(((ledger.WallNow().UnixMs / HourMs) + 2) * HourMs);
+            request.Headers.Authorization = new(
+                "Bearer",
+                new ReaderToken(state.Network, keys.IdentityKey, expires).Sign(keys.SignIdentity));
+        }
+
+        return await _public.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+    }
+}

@@ -1,0 +1,226 @@
+using System.Diagnostics;
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+using Tomada.Common;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Standby;
+
+/// <summary>
+/// Applies one segment to a standby's directory. The segment stays on disk until all of it is
+/// applied, and applying it again is harmless, so a crash never leaves half of one.
+/// </summary>
+internal sealed class EventReceiver : IDisposable
+{
+    public const string FileName = "standby.events";
+
+    private const string DraftSuffix = ".new";
+    private const int EnableTriggers = 1003;
+
+    private readonly string _directory;
+    private readonly SqliteConnection _node;
+    private readonly string[] _foreign;
+    private readonly Dictionary<string, SqliteConnection> _databases = [];
+    private readonly HashSet<string> _written = [];
+    private SqliteConnection? _database;
+    private string _insert = "";
+    private string _delete = "";
+
+    private EventReceiver(string directory, SqliteConnection node, string[] foreign) =>
+        (_directory, _node, _foreign) = (directory, node, foreign);
+
+    /// <summary>Applies the segment in <see cref="FileName"/>. Then delete that file.</summary>
+    /// <param name="directory">The standby's data directory.</param>
+    /// <param name="node">Its node.db, inside a write.</param>
+    /// <param name="foreign">The folders that other programs use, which are left alone.</param>
+    /// <exception cref="InvalidDataException">The segment is damaged or too new.</exception>
+    public static SegmentHeader Apply(string directory, SqliteConnection node, string[] foreign)
+    {
+        using EventReceiver receiver = new(directory, node, foreign);
+        StoreSchema.Run(node, "PRAGMA secure_delete = ON");
+        return EventKey.Load(directory).Read(Path.Combine(directory, FileName), (header, events) =>
+        {
+            foreach (ShippedEvent each in events)
+            {
+                receiver.Apply(each);
+            }
+
+            receiver.Finish(isFull: header.Number == 0);
+            return header;
+        });
+    }
+
+    public void Dispose()
+    {
+        foreach (SqliteConnection each in _databases.Values)
+        {
+            each.Dispose();
+        }
+    }
+
+    private static void DeleteLogs(string database)
+    {
+        foreach (string part in (string[])["-wal", "-shm", "-journal"])
+        {
+            File.Delete(database + part);
+        }
+    }
+
+    private void Apply(ShippedEvent shipped)
+    {
+        switch (shipped)
+        {
+            case ShippedEvent.Schema schema:
+                Create(schema);
+                break;
+            case ShippedEvent.Table table:
+                Select(table);
+                break;
+            case ShippedEvent.Row row:
+                _database!.Execute(_insert, row.Values);
+                break;
+            case ShippedEvent.RowDeleted row:
+                _database!.Execute(_delete, row.Key);
+                break;
+            case ShippedEvent.FileContent file:
+                Write(file);
+                break;
+            case ShippedEvent.FileDeleted file:
+                Delete(file.Path);
+                break;
+            case ShippedEvent.ChainBlock block:
+                Append(block);
+                break;
+            default:
+                throw new UnreachableException(shipped.GetType().Name);
+        }
+    }
+
+    private void Finish(bool isFull)
+    {
+        foreach ((string name, SqliteConnection database) in _databases)
+        {
+            database.Execute("COMMIT");
+            database.Dispose();
+            if (_written.Contains(name))
+            {
+                DeleteLogs(PathOf(name));
+                File.Move(PathOf(name) + DraftSuffix, PathOf(name), overwrite: true);
+            }
+        }
+
+        if (isFull)
+        {
+            DeleteUnlisted();
+        }
+
+        if (IsOwn("ocpp/chargers"))
+        {
+            EventReplay.RemoveEmptyFolders(Path.Combine(_directory, "ocpp", "chargers"));
+        }
+
+        AtomicFile.SyncFolder(_directory);
+    }
+
+    /// <summary>Deletes what a full copy does not contain.</summary>
+    private void DeleteUnlisted()
+    {
+        foreach (string path in
+            ShippedFiles.List(_directory).Select(each => each.Path).Except(_written).ToArray())
+        {
+            Delete(path);
+        }
+
+        foreach (string name in ShippedTables.In(_directory).Except([StoreFile.Name, .. _written]))
+        {
+            DeleteLogs(PathOf(name));
+            File.Delete(PathOf(name));
+        }
+    }
+
+    private string PathOf(string name) =>
+        ShippedFiles.IsShipped(name) || ShippedTables.Databases.Contains(name)
+            ? Path.Combine(_directory, name)
+            : throw new InvalidDataException($"This version of Tomada has no file {name}.");
+
+    private bool IsOwn(string path) =>
+        EventFeed.IsShared(path) && !_foreign.Contains(path.Split('/')[0]);
+
+    /// <summary>Builds a database beside the old one, which stays usable until the end.</summary>
+    private void Create(ShippedEvent.Schema schema)
+    {
+        string draft = PathOf(schema.Database) + DraftSuffix;
+        DeleteLogs(draft);
+        File.Delete(draft);
+        CardDatabase.CreatePrivate(draft);
+        _written.Add(schema.Database);
+        StoreSchema.Run(Open(schema.Database, draft), schema.Sql);
+    }
+
+    private SqliteConnection Open(string name, string path)
+    {
+        SqliteConnection database = _databases[name] =
+            StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+
+        // The segment also holds the rows that the active node's triggers wrote.
+        Invariant.Require(
+            raw.sqlite3_db_config(database.Handle, EnableTriggers, 0, out int areOn) == 0
+                && areOn == 0,
+            "SQLite can turn triggers off");
+        StoreSchema.Run(
+            database,
+            "PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; "
+            + "BEGIN IMMEDIATE");
+        return database;
+    }
+
+    private void Select(ShippedEvent.Table table)
+    {
+        _database = table.Database == StoreFile.Name
+            ? _node
+            : _databases.GetValueOrDefault(table.Database)
+                ?? Open(table.Database, PathOf(table.Database));
+        (_insert, _delete) = (table.Shape.Insert, table.Shape.Delete);
+        if (table.IsFull)
+        {
+            _database.Execute($"DELETE FROM {ShippedTable.Quote(table.Shape.Name)}");
+        }
+    }
+
+    private void Write(ShippedEvent.FileContent file)
+    {
+        string path = PathOf(file.Path);
+        _written.Add(file.Path);
+        if (IsOwn(file.Path)
+            && !(File.Exists(path) && File.ReadAllBytes(path).AsSpan().SequenceEqual(file.Content)))
+        {
+            PrivateFiles.CreateDirectory(Path.GetDirectoryName(path)!);
+            AtomicFile.Replace(path, file.Content);
+        }
+    }
+
+    private void Delete(string name)
+    {
+        string path = PathOf(name);
+        if (IsOwn(name) && File.Exists(path))
+        {
+            File.Delete(path);
+            AtomicFile.SyncFolder(Path.GetDirectoryName(path)!);
+        }
+    }
+
+    /// <summary>Only a handover has blocks, and the follower is stopped for it.</summary>
+    private void Append(ShippedEvent.ChainBlock block)
+    {
+        if (block.Height == _node.Number("SELECT ifnull(max(height), 0) + 1 FROM blocks"))
+        {
+            StoredBlock stored = new(block.Height, block.FirstIndex, block.Bytes);
+            BlockRows.Write(_node, new AppendedBlock(
+                block.Height, block.FirstIndex, block.Bytes, block.Certificate,
+                [.. BlockRows.TransactionsOf(stored)]));
+        }
+    }
+}

@@ -1,0 +1,237 @@
+using System.Security.Cryptography;
+using Tomada.Node.Peers;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Standby;
+
+/// <summary>Follows the chain and copies the active node's local events until promoted.</summary>
+internal sealed partial class StandbyRole(PairNode node)
+{
+    private const string StartingText = "The standby has not received the local events yet.";
+    private const string LoadingText = "The standby is loading the ledger.";
+
+    private volatile NodeStore? _store;
+    private volatile Progress _progress = new(null, 0, StartingText);
+    private string? _cursor;
+    private string? _logged;
+
+    public long? Height => _store?.Chain.TipHeight;
+
+    public DateTimeOffset? DataUntil => _progress.Until ?? node.Role.DataUntil;
+
+    public string? Problem => _progress.Problem
+        ?? (node.Wall.GetElapsedTime(_progress.At) > StandbyLimits.LagMax
+            ? "The standby is still receiving or applying local events."
+            : null);
+
+    /// <summary>Returns once the directory is active.</summary>
+    public async Task<Promoted?> RunAsync(CancellationToken stop)
+    {
+        (_progress, _cursor, _logged) = (new(null, 0, StartingText), null, "");
+        Takeover.StandBy(node);
+        LogStandby(node.Logger, node.PartnerName);
+        using CancellationTokenSource ending =
+            CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task following = Task.Run(
+            () => node.Host.FollowAsync(node.Partner, store => _store = store, ending.Token),
+            CancellationToken.None);
+        Task<Decision> copying = Task.Run(() => CopyAsync(ending.Token), CancellationToken.None);
+        await Task.WhenAny(following, copying);
+        await ending.CancelAsync();
+        await Task.WhenAll(following, copying)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _store = null;
+        await following;
+        stop.ThrowIfCancellationRequested();
+        Decision decision = await copying;
+        using DataLock held = DataLock.Take(node.DataDirectory);
+        return decision.Handover is { Terms: { } terms } last
+            ? Takeover.Accept(node, terms, last.Until)
+            : Takeover.Force(node, decision.Forced!, DataUntil);
+    }
+
+    /// <summary>Returns whether a program may have stored data that this one cannot read.</summary>
+    internal static bool IsNewer(string version, string than) =>
+        Version.TryParse(version.Split('+', '-')[0], out Version? theirs)
+        && Version.TryParse(than.Split('+', '-')[0], out Version? own)
+        && theirs > own;
+
+    private async Task<Decision> CopyAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            Task changed = node.Changed;
+            Promotion? promotion = node.Promotion;
+            TimeSpan pause = StandbyLimits.Period;
+            try
+            {
+                if (await StepAsync(promotion, stop) is { } decision)
+                {
+                    return decision;
+                }
+            }
+            catch (Exception failure) when (PairClient.IsSilence(failure))
+            {
+                Report(node.DescribeSilence(failure));
+            }
+            catch (PairRejectedException rejected)
+            {
+                Report(rejected.Message);
+            }
+            catch (Exception failure) when (Takeover.IsUnusable(failure))
+            {
+                // Each further attempt costs the active node a full copy.
+                pause = StandbyLimits.LagMax;
+                Report($"The standby cannot store the local events: {failure.Message}");
+            }
+
+            if (promotion is { IsOverdue: true })
+            {
+                promotion.Fail($"The standby is not ready. {Problem} {ForceAdvice(promotion)}");
+            }
+
+            await node.PauseAsync(changed, pause, stop);
+        }
+    }
+
+    private static string ForceAdvice(Promotion promotion) => promotion.Request.Force
+        ? "To take over anyway, stop the active node and run the command again."
+        : "Run 'tomada standby status' to see when it is.";
+
+    private async Task<Decision?> StepAsync(Promotion? promotion, CancellationToken stop)
+    {
+        (PairStatus? other, string? silence) = await node.AskPartnerAsync(stop);
+        if (other is { Role: PairRole.Released, Ticket: { } ticket } && ticket == node.Role.Ticket)
+        {
+            // This completes a handover that a failure interrupted, even if no command waits.
+            return await RequestHandoverAsync(other, ticket, stop);
+        }
+
+        if (other is not null && (node.WhyNotOther(other) ?? WhyTooNew(other)) is { } wrong)
+        {
+            promotion?.Fail(wrong);
+            return Report(wrong);
+        }
+
+        if ((silence ?? WhyNotActive(other!)) is { } absent)
+        {
+            if (promotion is { Request.Force: true })
+            {
+                return new Decision(null, promotion);
+            }
+
+            promotion?.Fail(
+                $"{absent} If the active node is lost, run 'tomada promote --force'. See "
+                + "docs/how-to/standby.md for what that can lose.");
+            return Report(absent);
+        }
+
+        node.Save(node.Role with { Generation = other!.Generation });
+        if (_store is not { } store)
+        {
+            return Report(LoadingText);
+        }
+
+        await ReceiveAsync(other, store, stop);
+        if (promotion is not { IsOpen: true } || Problem is not null)
+        {
+            return null;
+        }
+
+        ticket = node.Role.Ticket ?? RandomNumberGenerator.GetHexString(32, lowercase: true);
+        node.Save(node.Role with { Ticket = ticket, DataUntil = DataUntil });
+        promotion.Begin();
+        return await RequestHandoverAsync(other, ticket, stop);
+    }
+
+    private static string? WhyTooNew(PairStatus other) =>
+        other.Role == PairRole.Active && IsNewer(other.Version, NodeProgram.Own.Version)
+            ? $"The active node runs Tomada {other.Version}, and the standby runs "
+                + $"{NodeProgram.Own.Version}. Upgrade the standby."
+            : null;
+
+    private string? WhyNotActive(PairStatus other) => other switch
+    {
+        { Role: PairRole.Standby } => $"The node at {node.PartnerName} is a standby too.",
+        { Role: PairRole.Released } =>
+            $"The node at {node.PartnerName} has handed over to another standby.",
+        _ when other.Generation < node.Role.Generation =>
+            $"The node at {node.PartnerName} is a stale copy.",
+        _ => null,
+    };
+
+    private async Task ReceiveAsync(PairStatus active, NodeStore store, CancellationToken stop)
+    {
+        long begun = node.Wall.GetTimestamp();
+        Download download = await node.Partner.EventsAsync(
+            new EventsRequest(active.Generation, _cursor), Takeover.SegmentPath(node), stop);
+        if (download.HasSegment)
+        {
+            // If it fails, only a full copy can follow.
+            _cursor = null;
+            _cursor = Takeover.ApplySegment(node, work => store.Write(work)).Generation;
+        }
+
+        // The stored time is only a lower bound, so it need not be written for each segment.
+        if (node.Role.DataUntil is not { } stored
+            || (download.Until - stored).Duration() > StandbyLimits.LagMax)
+        {
+            node.Save(node.Role with { DataUntil = download.Until });
+        }
+
+        _progress = _progress with { Until = download.Until, At = begun };
+        long behind = (active.Height ?? 0) - store.Chain.TipHeight;
+        Report(behind > StandbyLimits.BlocksBehindMax
+            ? "The standby is catching up with the chain."
+            : null);
+    }
+
+    private async Task<Decision> RequestHandoverAsync(
+        PairStatus other, string ticket, CancellationToken stop)
+    {
+        long height = Height ?? throw new PairRejectedException(LoadingText);
+        Download last = await node.Partner.EventsAsync(
+            new EventsRequest(other.Generation, _cursor, ticket, height),
+            Takeover.SegmentPath(node),
+            stop);
+        Invariant.Require(last is { HasSegment: true, Terms: not null }, "a handover has terms");
+        return new Decision(last, null);
+    }
+
+    private Decision? Report(string? problem)
+    {
+        _progress = _progress with { Problem = problem };
+        if (problem != _logged)
+        {
+            _logged = problem;
+            if (problem is null)
+            {
+                LogReady(node.Logger);
+            }
+            else
+            {
+                LogNotReady(node.Logger, problem);
+            }
+        }
+
+        return null;
+    }
+
+    [LoggerMessage(LogLevel.Information, "This node is the standby of the node at {Partner}.")]
+    private static partial void LogStandby(ILogger logger, string partner);
+
+    [LoggerMessage(LogLevel.Information, "The standby is ready to take over.")]
+    private static partial void LogReady(ILogger logger);
+
+    [LoggerMessage(LogLevel.Warning, "The standby is not ready. {Problem}")]
+    private static partial void LogNotReady(ILogger logger, string problem);
+
+    /// <summary>The last successful request for events, and the result of the last attempt.
+    /// </summary>
+    private sealed record Progress(DateTimeOffset? Until, long At, string? Problem);
+
+    /// <summary>Either the last segment of a handover, or the order to take over without one.
+    /// </summary>
+    private sealed record Decision(Download? Handover, Promotion? Forced);
+}

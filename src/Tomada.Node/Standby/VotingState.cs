@@ -1,0 +1,120 @@
+using System.Text;
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Chain.Recovery;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Standby;
+
+/// <summary>
+/// Moves the record of what a node has signed to its successor. Every directory that is not active
+/// is marked as having lost its votes, so however it is started, it retires the voting key. Only
+/// <see cref="Accept"/> removes that mark.
+/// </summary>
+internal static class VotingState
+{
+    // These rows describe one directory. All other meta rows belong to the company.
+    private const string SharedMeta = $"""
+        FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
+            '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}')
+        ORDER BY key
+        """;
+
+    /// <summary>The tables that are shipped only in a handover, when they no longer change.
+    /// </summary>
+    private static readonly string[] s_tables =
+        ["votes", "cosign_record", "pending", "found_evidence", "found_heads"];
+
+    public static string HashMeta(SqliteConnection db) =>
+        string.Concat(db.Select($"SELECT hex(sha256) {SharedMeta}", row => row.GetString(0)));
+
+    public static void WriteMeta(SqliteConnection db, SegmentWriter segment)
+    {
+        segment.Write(new ShippedEvent.Table(
+            StoreFile.Name, new("meta", ["key"], ["key", "bytes", "sha256"]), IsFull: false));
+        db.Select(
+            $"SELECT key, bytes, sha256 {SharedMeta}",
+            row => new ShippedEvent.Row([row.GetString(0), row.Blob(1), row.Blob(2)]))
+            .ForEach(segment.Write);
+    }
+
+    public static void WriteTables(ChangeLog log, SegmentWriter segment)
+    {
+        SqliteConnection db = log.Connection;
+        foreach (string table in log.Name == StoreFile.Name ? s_tables : [])
+        {
+            log.WriteTable(segment, ShippedTables.Describe(db, table));
+        }
+
+        // Without the counters, the successor could reuse the number of a deleted row.
+        if (db.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'sqlite_sequence'") > 0)
+        {
+            log.WriteTable(segment, ShippedTables.Describe(db, "sqlite_sequence"));
+        }
+    }
+
+    /// <summary>Marks a released directory, unless it had lost its votes already.</summary>
+    public static void Release(string dataDirectory, string ticket)
+    {
+        using SqliteConnection db = Connect(dataDirectory);
+        if (Read(db, Salvage.VotesLostKey) is null)
+        {
+            MetaRows.Write(db, new MetaRecord(Salvage.VotesLostKey, MarkOf(ticket)));
+        }
+    }
+
+    /// <summary>Reads the terms of a released directory.</summary>
+    public static HandoverTerms ReadTerms(SqliteConnection db, string ticket) => new(
+        db.Number(
+            "SELECT max(ifnull((SELECT max(height) FROM blocks), 0), "
+            + "ifnull((SELECT max(height) FROM damaged), 0))"),
+        Read(db, Salvage.VotesLostKey).AsSpan().SequenceEqual(MarkOf(ticket)),
+        Read(db, RecoveryStore.RestoredKey));
+
+    /// <summary>Marks a directory as lacking votes and blocks, as a restore does.</summary>
+    public static void Forfeit(SqliteConnection db)
+    {
+        MetaRows.Write(db, new MetaRecord(Salvage.VotesLostKey, [1]));
+        MetaRows.Write(db, new MetaRecord(RecoveryStore.RestoredKey, [.. "backup"u8]));
+    }
+
+    /// <summary>Lets a directory use the voting key, if the handover has left no gap.</summary>
+    /// <param name="db">Its node.db, with the last segment of the handover.</param>
+    /// <param name="terms">The old node's terms.</param>
+    /// <returns>Whether the voting key stays valid.</returns>
+    public static bool Accept(SqliteConnection db, HandoverTerms terms)
+    {
+        // Below the old node's tip, this node could vote a second time at the same height.
+        if (db.Number("SELECT ifnull(max(height), 0) FROM blocks") < terms.Height)
+        {
+            return false;
+        }
+
+        MetaRows.Remove(db, RecoveryStore.RestoredKey);
+        if (terms.Restored is { } restored)
+        {
+            MetaRows.Write(db, new MetaRecord(RecoveryStore.RestoredKey, restored));
+        }
+
+        if (terms.HasAllVotes)
+        {
+            MetaRows.Remove(db, Salvage.VotesLostKey);
+        }
+
+        return terms.HasAllVotes;
+    }
+
+    private static SqliteConnection Connect(string dataDirectory)
+    {
+        SqliteConnection db = StoreFile.Connect(
+            Path.Combine(dataDirectory, StoreFile.Name), SqliteOpenMode.ReadWrite);
+        StoreSchema.Run(db, "PRAGMA synchronous = FULL;");
+        return db;
+    }
+
+    private static byte[] MarkOf(string ticket) => Encoding.UTF8.GetBytes($"handover {ticket}");
+
+    private static byte[]? Read(SqliteConnection db, string key) => db
+        .Select("SELECT bytes FROM meta WHERE key = ?1", row => row.Blob(0), key).SingleOrDefault();
+}

@@ -1,0 +1,230 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Devices;
+using Tomada.Node.Hosting;
+using Tomada.Node.Hosting.Features;
+using Tomada.Node.Standby;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Tests.Standby;
+
+public sealed class HandoverTests
+{
+    private static CancellationToken Stop => PairWorld.Stop;
+
+    [Fact]
+    public async Task A_planned_handover_keeps_every_acknowledged_request_and_the_voting_key()
+    {
+        // With two members, every block needs this company's vote.
+        await using PairWorld world = await PairWorld.StartAsync(companies: 2);
+        PublicKey key = world.First.VotingKey;
+        ConcurrentBag<string> enrolled = [];
+        foreach ((PairMachine from, PairMachine to) in
+            new[] { (world.First, world.Second), (world.Second, world.First) })
+        {
+            int before = enrolled.Count;
+            Task load = EnrollUntilRejectedAsync(from, enrolled);
+            await PairWorld.UntilAsync(() => enrolled.Count > before + 3);
+            Assert.True(await to.PromoteAsync() is { IsPlanned: true, WasActive: false });
+            await load;
+
+            Assert.False(from.IsVoter);
+            Assert.Empty(enrolled.Except(to.Devices.Credentials.Select(each => each.Device.Id)));
+            await to.DecideAsync();
+            Assert.Equal(key, to.VotingKey);
+            await from.ReadyAsync();
+        }
+
+        Assert.True((await world.First.PromoteAsync()).WasActive);
+    }
+
+    [Fact]
+    public async Task Votes_and_pending_transactions_survive_a_lost_response_and_restarts()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 2);
+        (PairMachine old, PairMachine next) = (world.First, world.Second);
+        PublicKey key = old.VotingKey;
+        await next.StopAsync();
+        await old.DecideAsync();
+
+        // Without its peer, the node votes on a block that it cannot decide.
+        await world.Others[0].StopAsync();
+        using CancellationTokenSource waiting = new();
+        Task submitted = old.SubmitAsync(waiting.Token);
+        long height = old.Store.Chain.TipHeight;
+        await PairWorld.UntilAsync(() => old.Store.ReadVotes(height + 1).Count > 0);
+        string[] votes = Votes(old, height + 1);
+        TransactionId pending = Assert.Single(old.Store.ReadPending()).Id;
+        await waiting.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => submitted);
+
+        await LoseHandoverAsync(old, next);
+        await old.StopAsync();
+        await old.Start().UntilAsync(status => status.Role == PairRole.Released);
+        Assert.False(old.IsVoter);
+        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "another"));
+
+        await next.Start().ServesAsync();
+        Assert.Empty(votes.Except(Votes(next, height + 1)));
+        Assert.Equal(height, next.Store.Chain.TipHeight);
+        Assert.True(next.Store.IsPending(pending));
+        await old.ReadyAsync();
+        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "ticket"));
+
+        await world.Others[0].Start().ServesAsync();
+        await next.DecideAsync();
+        Assert.Equal(key, next.VotingKey);
+        Assert.False(next.Store.IsPending(pending));
+    }
+
+    [Fact]
+    public async Task A_forced_takeover_retires_the_voting_key_and_fences_the_old_node()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 3);
+        (PairMachine old, PairMachine next) = (world.First, world.Second);
+        PublicKey key = old.VotingKey;
+        old.Devices.Enroll(DeviceKind.Car, "ana");
+        DateTimeOffset enrolledAt = DateTimeOffset.UtcNow;
+        await next.UntilAsync(status => status.DataUntil > enrolledAt);
+        await old.StopAsync();
+
+        UserException rejected = await Assert.ThrowsAsync<UserException>(() => next.PromoteAsync());
+        Assert.Contains("--force", rejected.Message, StringComparison.Ordinal);
+        Promoted forced = await next.PromoteAsync(force: true);
+        Assert.True(forced is { IsPlanned: false, IsSuspended: false });
+        Assert.True(forced.DataUntil > enrolledAt);
+        Assert.Single(next.Devices.Credentials);
+        await PairWorld.UntilAsync(() => next.VotingKey != key);
+
+        Assert.StartsWith(
+            HealthCodes.DuplicateNode, await old.Start().FailsAsync(), StringComparison.Ordinal);
+        world.CreateStandby(old, next);
+        await old.Start().ReadyAsync();
+
+        // While the active node responds, --force is a planned handover.
+        key = next.VotingKey;
+        await world.Others[1].StopAsync();
+        Assert.True((await old.PromoteAsync(force: true)).IsPlanned);
+        await old.DecideAsync();
+        Assert.Equal(key, old.VotingKey);
+    }
+
+    [Fact]
+    public async Task A_released_node_takes_over_again_only_by_force_and_without_its_key()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 2);
+        (PairMachine old, PairMachine next) = (world.First, world.Second);
+        old.Devices.Enroll(DeviceKind.Car, "ana");
+        await next.StopAsync();
+        await LoseHandoverAsync(old, next);
+
+        await Assert.ThrowsAsync<UserException>(() => old.PromoteAsync());
+        Assert.True(await old.PromoteAsync(force: true, review: true)
+            is { IsPlanned: false, IsSuspended: true });
+        Assert.True(old.Store.Holds.IsHeld(HoldKind.Car, "ana"));
+        await PairWorld.UntilAsync(() => old.Services.GetRequiredService<LedgerFeature>()
+            .Loop.LostKey.IsNamed(old.Ledger));
+
+        // The standby's old ticket completes nothing.
+        await next.Start().ReadyAsync();
+        Assert.Equal(PairRole.Active, old.Role);
+    }
+
+    [Fact]
+    public async Task A_standby_never_starts_as_a_voter_and_strangers_get_nothing()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        string data = world.Second.Data;
+        await world.Second.StopAsync();
+        await RejectsAsync("--take-over does not apply", takesOver: true);
+        Assert.True(NodeConfig.TryLoadFile(data, out NodeConfig? config, out _));
+        (config with { Standby = null }).Save(data);
+        await RejectsAsync("no 'standby' settings");
+        File.Delete(Path.Combine(data, RoleFile.FileName));
+        await RejectsAsync("stale copy");
+
+        File.WriteAllBytes(Path.Combine(data, "keys/devices"), new byte[DeviceRegistry.SecretSize]);
+        using PairKey other = new(data);
+        using PairClient stranger = new(other, config.Standby!.Partner.ToString());
+        await Assert.ThrowsAsync<HttpRequestException>(() => stranger.StatusAsync(Stop));
+        using SocketsHttpHandler trusting = stranger.CreateHandler();
+        using PairKey own = new(world.First.Data);
+        trusting.SslOptions.RemoteCertificateValidationCallback =
+            (_, shown, _, _) => own.IsOwn(shown);
+        using HttpClient http = new(trusting);
+        await Assert.ThrowsAsync<HttpRequestException>(
+            () => http.GetAsync(new Uri(stranger.Address, PairServer.StatusPath), Stop));
+
+        async Task RejectsAsync(string text, bool takesOver = false) => Assert.Contains(
+            text,
+            (await Assert.ThrowsAsync<DataDirectoryException>(
+                () => NodeHost.RunAsync(data, Stop, takesOver))).Message,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("1.10.0+abc", "1.9.2+def", true)]
+    [InlineData("1.2.0+abc", "1.2.0+def", false)]
+    [InlineData("1.1.0", "1.2.0-rc.1", false)]
+    public void Only_a_higher_release_number_is_newer(string version, string own, bool isNewer) =>
+        Assert.Equal(isNewer, StandbyRole.IsNewer(version, own));
+
+    private static string[] Votes(PairMachine machine, long from) =>
+        [.. machine.Store.ReadVotes(from).Select(each => Convert.ToHexString(each.Bytes))];
+
+    /// <summary>Acts as a standby that crashes before it has stored the response.</summary>
+    private static async Task LoseHandoverAsync(PairMachine active, PairMachine standby)
+    {
+        (RoleFile.Read(standby.Data) with { Ticket = "ticket" }).Save(standby.Data);
+        Assert.True((await RequestAsync(active, "ticket")).Terms!.HasAllVotes);
+        Assert.Equal(PairRole.Released, active.Role);
+    }
+
+    private static async Task<Download> RequestAsync(PairMachine machine, string ticket)
+    {
+        RoleFile role = RoleFile.Read(machine.Data);
+        using TempDirectory lost = new();
+        using PairKey key = new(machine.Data);
+        using PairClient client = new(key, role.Listen!);
+        return await client.EventsAsync(
+            new EventsRequest(role.Generation, null, ticket), $"{lost.Path}/last", Stop);
+    }
+
+    private static async Task EnrollUntilRejectedAsync(PairMachine node, ConcurrentBag<string> cars)
+    {
+        using HttpClient http = new();
+        Uri address = new($"http://{NodeEndpoints.TryLoad(node.Data)!.Control}/control/v1/devices");
+        http.DefaultRequestHeaders.Authorization =
+            new("Bearer", ControlToken.LoadOrCreate(node.Data));
+        try
+        {
+            while (true)
+            {
+                string id = $"car-{Guid.NewGuid():N}"[..16];
+                using StringContent json = new(
+                    $$"""{"kind":"car","id":"{{id}}"}""", Encoding.UTF8, "application/json");
+                using HttpResponseMessage response = await http.PostAsync(address, json, Stop);
+                if (!response.IsSuccessStatusCode)
+                {
+                    Assert.Equal(HttpStatusCode.ServiceUnavailable, response.StatusCode);
+                    return;
+                }
+
+                cars.Add(id);
+            }
+        }
+        catch (HttpRequestException)
+        {
+            // The node has closed its listener.
+        }
+    }
+}
