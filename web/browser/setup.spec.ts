@@ -10,6 +10,7 @@ import { Charger } from './charger';
 import { ask } from './control';
 import { environment, program, type Company } from './network';
 import * as app from './phone';
+import { readRestricted, restrictAudit } from './restricted';
 import { expect, glance, isLong, test } from './test';
 import { initNode } from './trio';
 
@@ -137,6 +138,7 @@ async function driveTrip(page: Page, charger: Charger, members: Company[]): Prom
   await expect(page.getByText('0.100 kWh · billed R$1.70')).toBeVisible();
   await page.getByRole('link', { name: 'Receipt', exact: true }).click();
   await expect(page.getByRole('main')).toContainText('R$1.70');
+  await expect(page.getByRole('region', { name: 'Price details' })).toBeVisible();
 }
 
 newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its first trip', async ({
@@ -188,7 +190,9 @@ newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its fi
       items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 50, total: { amount: 160, currency: 'BRL' } }],
     });
   });
+  await test.step('a vote for a restricted audit', () => restrictAudit(page, members));
   await test.step('a trip on the phone', () => driveTrip(phone, charger, members));
+  await test.step('the restricted explorer', () => readRestricted(page, browser, company));
 
   await open(page, '#/drivers');
   await expect(page.getByRole('row', { name: /Ana Conceição/ })).toContainText('Signed in');

@@ -21,6 +21,7 @@ class Network {
   isReading = $state(false);
 
   readonly isLoaded = $derived(this.catalog !== undefined);
+  readonly isRestricted = $derived(this.catalog?.isRestricted ?? false);
   readonly locations = $derived(this.catalog?.locations ?? []);
   readonly tariffs = $derived(byId(this.catalog?.tariffs));
   readonly energyPrices = $derived(

@@ -40,6 +40,8 @@ export interface Catalog {
   locations: Location[];
   tariffs: PublicTariff[];
   companies: { id: string; name: string }[];
+  /** Whether the network hides its records from the public. */
+  isRestricted?: boolean;
 }
 
 export interface EvseStatus {
@@ -78,12 +80,13 @@ export async function readCatalog(): Promise<Catalog> {
   const [locations, tariffs, companies] = await Promise.all([
     list<LocationResponse>('/v1/locations'),
     readTariffs(),
-    list<Catalog['companies'][number]>('/v1/companies'),
+    list<Catalog['companies'][number] & { countsWithheld?: boolean }>('/v1/companies'),
   ]);
   return {
     locations: locations.filter((each) => each.evses.length > 0).map(locationOf),
     tariffs,
     companies: companies.map(({ id, name }) => ({ id, name })),
+    ...(companies.some((each) => each.countsWithheld) && { isRestricted: true }),
   };
 }
 

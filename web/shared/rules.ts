@@ -19,6 +19,8 @@ const names: Record<string, [en: string, pt: string]> = {
   periodMs: ['Settlement period', 'Duração do período de liquidação'],
   periodTimeZone: ['Calendar months in time zone', 'Meses civis no fuso horário'],
   reverseCharge: ['Reverse charge across borders', 'Cobrança reversa de imposto entre países'],
+  restrictedAudit: ['Restricted audit', 'Auditoria restrita'],
+  auditors: ['Admitted auditors', 'Auditores admitidos'],
   keyDelayMs: ['Key change delay', 'Espera para troca de chave'],
   paymentMs: ['Time to pay', 'Prazo de pagamento'],
 };
@@ -37,9 +39,14 @@ export function duration(ms: number, language: Language): string {
     .format(ms / size);
 }
 
-export type RuleValue = number | string | boolean;
+export interface Auditor { name: string; key: string }
+export type RuleValue = number | string | boolean | readonly Auditor[];
 
 export function ruleValue(name: string, value: RuleValue, language: Language): string {
+  if (typeof value === 'object') {
+    // Voters must be able to compare the whole key. Its groups let a line break.
+    return value.map(({ name, key }) => `${visible(name)} (${key.replace(/.{16}\B/g, '$& ')})`).join(', ');
+  }
   if (typeof value === 'string') {
     return visible(value);
   }
@@ -72,7 +79,7 @@ export function changesOf(now: Rules, next: Rules, language: Language): Change[]
   const format = (name: string, value: RuleValue | undefined) =>
     value === undefined ? null : ruleValue(name, value, language);
   return [...new Set([...Object.keys(now), ...Object.keys(next)])]
-    .filter((name) => name !== 'version' && now[name] !== next[name])
+    .filter((name) => name !== 'version' && JSON.stringify(now[name]) !== JSON.stringify(next[name]))
     .map((name) => ({
       name, label: ruleName(name, language),
       from: format(name, now[name]), to: format(name, next[name]),

@@ -8,6 +8,7 @@
   import Shell from '../../shared/ui/Shell.svelte';
   import { t } from './frame.texts';
   import { mattersOf } from './matters';
+  import ExplorerLink from './parts/ExplorerLink.svelte';
   import { renamed, sections } from './sections';
   import { invitation, open } from './settings/signIn';
   import SignIn from './settings/SignIn.svelte';
@@ -100,7 +101,7 @@
         {#if account}<strong>{visible(account)}</strong>{/if}
         <span>{$t('roles', { roles: roles.map((role) => $t(`role.${role}`)).join(', ') })}</span>
         {#if until}<span>{$t('until', { time: $when(until, 'minute') })}</span>{/if}
-        {#if explorer}<a href={explorer}>{$t('explorer')}</a>{/if}
+        {#if explorer}<ExplorerLink {explorer} text={$t('explorer')} />{/if}
       </p>
     {/if}
   {/snippet}

@@ -2192,6 +2192,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/reader-tokens": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a token that opens a restricted ledger.
+         * @description Role: control token only.
+         */
+        post: operations["createReaderToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/reader-tokens/explorer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create a token that opens a restricted ledger for one hour.
+         * @description Role: `look`.
+         */
+        post: operations["createExplorerToken"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/signed-values": {
         parameters: {
             query?: never;
@@ -4469,6 +4509,13 @@ export interface components {
             /** @description The reason for the rejection. Absent if the CPO accepts. One of OCCUPIED, FAULTED, INOPERATIVE, STATION_UNREACHABLE, STATION_REFUSED. */
             refused?: string;
         };
+        /** @description Someone outside the network who may read a restricted ledger. */
+        LedgerAuditor: {
+            /** @description The name under which the members admitted the auditor. Text of 1 to 64 UTF-8 bytes without control characters. */
+            name: string;
+            /** @description The public key that signs the auditor's reader tokens. */
+            key: components["schemas"]["Digest"];
+        };
         /** @description The details of a session that began with UseLeg. Its CPO reports it, and no charging station signs it. */
         LedgerBackendSession: {
             /** @description The location's time zone when the session started. Text of 1 to 64 UTF-8 bytes without control characters. */
@@ -5434,6 +5481,10 @@ export interface components {
             periodTimeZone?: string;
             /** @description Whether an eMSP owes a CPO in another country only the amount before tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition 3. True or false. */
             reverseCharge?: boolean;
+            /** @description Whether nodes serve the ledger's entries only to members and admitted auditors. If absent, anyone can read them. It needs edition 3. True or false. */
+            restrictedAudit?: boolean;
+            /** @description The outside auditors who may read a restricted ledger, each with a name and a public key. It needs edition 3. Auditors with different names and keys, ordered by key. */
+            auditors?: components["schemas"]["LedgerAuditor"][];
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
@@ -6472,6 +6523,21 @@ export interface components {
             enabled: boolean;
             /** @description The origins that the node may contact. Null stands for the push services of Apple, Google, Microsoft and Mozilla. */
             services: null | string[];
+        };
+        /** @description A token that opens a restricted ledger on every node of the network. */
+        ReaderToken: {
+            /** @description The bearer token for the public API. */
+            token: string;
+            /** @description The end of its validity, on the wall clock. */
+            expires: components["schemas"]["Time"];
+        };
+        /** @description A request for a token that opens a restricted ledger. */
+        ReaderTokenRequest: {
+            /**
+             * Format: int64
+             * @description How long the token is valid, from one minute to 366 days.
+             */
+            validMs: number;
         };
         /** @description A meter reading. */
         Reading: {
@@ -10431,6 +10497,58 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Rules"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createReaderToken: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReaderTokenRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReaderToken"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    createExplorerToken: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReaderToken"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -5,7 +5,7 @@
   import { fromBilled, itemize, type BilledLine, type PricedLine } from '../../shared/priceLines';
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
-  import type { Receipt } from './api';
+  import { fetchAs, type Receipt } from './api';
   import { t } from './receipts.texts';
 
   interface Cdr {
@@ -17,7 +17,7 @@
 
   const cdr = $derived(props.cdr);
   // A node that has pruned the CDR has no lines. The receipt is complete without them.
-  const found = resource((signal) => request<Cdr>(`/v1/cdrs/${cdr}`, { signal }));
+  const found = resource((signal) => request<Cdr>(`/v1/cdrs/${cdr}`, { signal, fetch: fetchAs() }));
   const lines = $derived(found.data?.price?.lines.map(fromBilled) ?? found.data?.lines ?? []);
 </script>
 

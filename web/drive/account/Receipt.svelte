@@ -8,6 +8,7 @@
   import Copy from '../../shared/ui/Copy.svelte';
   import Loaded from '../../shared/ui/Loaded.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import { network } from '../network.svelte';
   import { call, type Receipt } from './api';
   import Breakdown from './Breakdown.svelte';
   import { company } from './company.svelte';
@@ -58,7 +59,7 @@
         <Printer aria-hidden="true" />{$t('print')}
       </button>
       <ReportFault evse={place.evse} />
-      {#if cdr !== undefined}
+      {#if cdr !== undefined && !network.isRestricted}
         <a href="/{link(['bills', cdr])}" target="_blank">{$t('record')}</a>
       {/if}
     </div>

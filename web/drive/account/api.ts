@@ -1,6 +1,6 @@
 // The node's routes for a driver's own data. They use the credential of the MQTT connection.
 import { get } from 'svelte/store';
-import { HttpError, request, textOf, type RequestOptions } from '../../shared/http';
+import { HttpError, request, textOf, type Fetch, type RequestOptions } from '../../shared/http';
 import { driver } from '../driver.svelte';
 import { t } from './errors.texts';
 
@@ -56,17 +56,21 @@ export interface Report {
   isResolved: boolean;
 }
 
+/** Sends the driver's credential, which also opens their own records in a restricted ledger. */
+export function fetchAs(credential = driver.credential): Fetch {
+  const headers = credential && { authorization: `Bearer ${credential.car}:${credential.secret}` };
+  return (url, init) => fetch(url, { ...init, headers: { ...(init?.headers as object), ...headers } });
+}
+
 /** Calls a route. A rejection is thrown with a message in the driver's language. */
 export async function call<T>(
   path: string, options: RequestOptions = {}, credential = driver.credential,
 ): Promise<T> {
-  const headers = credential && { authorization: `Bearer ${credential.car}:${credential.secret}` };
   try {
     return await request<T>(`/drive/api/${path}`, {
       timeoutMs: 15_000,
       ...options,
-      fetch: (url, init) =>
-        fetch(url, { ...init, headers: { ...(init?.headers as object), ...headers } }),
+      fetch: fetchAs(credential),
     });
   } catch (cause) {
     const key = `rejected.${cause instanceof HttpError ? textOf(cause.body, 'code') : ''}`;

@@ -171,7 +171,7 @@
         onclick={() => (dialog = 'cancelAll')}>{$t('cancel.trip')}</button
       >
     {/if}
-    <a href="/#/trips/{trip.id}" target="_blank">{$t('record')}</a>
+    {#if !network.isRestricted}<a href="/#/trips/{trip.id}" target="_blank">{$t('record')}</a>{/if}
   </div>
 </WithMap>
 

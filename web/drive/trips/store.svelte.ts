@@ -1,5 +1,6 @@
 // The driver's trips. The node has all of them; the browser stores a copy for offline use.
 import { request } from '../../shared/http';
+import { fetchAs } from '../account/api';
 import type { Journey, Leg, Reply, Reservation, ReserveReply } from '../contract';
 import { driver, type Order } from '../driver.svelte';
 import { Limits } from '../limits';
@@ -95,7 +96,8 @@ class Trips {
   }
 
   private async readRecord(id: string, hasEnded: boolean): Promise<void> {
-    const record = await request<{ legs: PublicLeg[] }>(`/v1/trips/${id}`).catch(() => null);
+    const record = await request<{ legs: PublicLeg[] }>(`/v1/trips/${id}`, { fetch: fetchAs() })
+      .catch(() => null);
     const trip = this.stored.get(id);
     if (record && trip) {
       this.stored.put(withRecord(trip, record.legs, hasEnded));

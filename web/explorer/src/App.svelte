@@ -1,10 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { ownZone } from '../../shared/format';
+  import { ownZone, visible } from '../../shared/format';
   import Navigation from '../../shared/ui/Navigation.svelte';
   import Shell from '../../shared/ui/Shell.svelte';
+  import { keepToken } from './access';
   import { tolerance } from './i18n/translate';
-  import { readAhead } from './load.svelte';
+  import { readAhead, readNames } from './load.svelte';
   import Alarm from './parts/Alarm.svelte';
   import Breaks from './parts/Breaks.svelte';
   import ConnectionState from './parts/ConnectionState.svelte';
@@ -12,7 +13,7 @@
   import Verified from './parts/Verified.svelte';
   import { sections } from './sections';
   import View from './View.svelte';
-  import { language, live, nameOf, nodes, route, t, utc, when } from './world';
+  import { language, live, locked, nameOf, nodes, route, t, utc, when } from './world';
 
   const network = $derived($live.network);
   const connection = $derived($live.connection);
@@ -31,10 +32,15 @@
     return () => live.stop();
   });
 
+  function signOut() {
+    keepToken(null);
+    location.reload();
+  }
+
   const connections = $derived($live.connections);
   $effect(() => {
     if (connections > 0) {
-      void readAhead();
+      void ($locked ? readNames() : readAhead());
     }
   });
 </script>
@@ -86,6 +92,10 @@
         <p>{$t('footer.text')} {network ? tolerance($language, network) : ''}</p>
       </div>
       <div class="row">
+        {#if network?.reader}
+          <span>{$t('access.reader', { name: visible(network.reader) })}</span>
+          <button type="button" class="link" onclick={signOut}>{$t('access.signOut')}</button>
+        {/if}
         <a href="/openapi/v1.json">{$t('footer.api')}</a>
         {#if ownZone() !== 'UTC'}
           <button type="button" class="link" onclick={() => utc.update((isOn) => !isOn)}>

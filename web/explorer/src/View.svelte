@@ -4,6 +4,7 @@
   import { visible } from '../../shared/format';
   import Lazy from '../../shared/ui/Lazy.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
+  import { needsToken } from './access';
   import type { Key } from './i18n/translate';
   import Bill from './views/Bill.svelte';
   import Block from './views/Block.svelte';
@@ -23,7 +24,7 @@
   import Transactions from './views/Transactions.svelte';
   import Trip from './views/Trip.svelte';
   import Trips from './views/Trips.svelte';
-  import { route, t } from './world';
+  import { locked, route, t } from './world';
 
   type OnDemand = [title: Key, script: () => Promise<{ default: Component }>];
   const onDemand = {
@@ -33,9 +34,12 @@
     prices: ['nav.prices', () => import('./views/Prices.svelte')],
     waiting: ['nav.waiting', () => import('./views/Waiting.svelte')],
   } satisfies Record<string, OnDemand>;
+  const signIn = () => import('./views/SignIn.svelte');
 </script>
 
-{#if $route.view === 'overview'}<Overview />
+{#if $locked && needsToken($route.view)}
+  <Lazy script={signIn}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
+{:else if $route.view === 'overview'}<Overview />
 {:else if $route.view === 'ledger'}<Ledger />
 {:else if $route.view === 'blocks'}<Blocks />
 {:else if $route.view === 'block'}<Block height={$route.height} />

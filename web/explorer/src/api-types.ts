@@ -28,7 +28,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get each member's participation in consensus and the latency, as this node sees them. */
+        /**
+         * Get each member's participation in consensus and the latency, as this node sees them.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getConsensus"];
         put?: never;
         post?: never;
@@ -198,7 +201,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List all pending membership changes, oldest first. */
+        /**
+         * List all pending membership changes, oldest first.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listProposals"];
         put?: never;
         post?: never;
@@ -215,7 +221,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a pending membership change. */
+        /**
+         * Get a pending membership change.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getProposal"];
         put?: never;
         post?: never;
@@ -232,7 +241,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List blocks, newest first. */
+        /**
+         * List blocks, newest first.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listBlocks"];
         put?: never;
         post?: never;
@@ -249,7 +261,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a block with its entries. */
+        /**
+         * Get a block with its entries.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getBlock"];
         put?: never;
         post?: never;
@@ -266,7 +281,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get this node's certificate, which proves that the block was decided. */
+        /**
+         * Get this node's certificate, which proves that the block was decided.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getCertificate"];
         put?: never;
         post?: never;
@@ -283,7 +301,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the unverified votes that this node received for a height. They are available from a few seconds after the block until a day later. After a fork, they can contain evidence that is in no certificate. */
+        /**
+         * Get the unverified votes that this node received for a height. They are available from a few seconds after the block until a day later. After a fork, they can contain evidence that is in no certificate.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getHeardVotes"];
         put?: never;
         post?: never;
@@ -300,7 +321,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List transactions, newest first. A transaction must match all given filters. */
+        /**
+         * List transactions, newest first. A transaction must match all given filters.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listTransactions"];
         put?: never;
         post?: never;
@@ -317,7 +341,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a transaction. */
+        /**
+         * Get a transaction.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getTransaction"];
         put?: never;
         post?: never;
@@ -334,7 +361,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List trips, newest first. */
+        /**
+         * List trips, newest first.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listTrips"];
         put?: never;
         post?: never;
@@ -351,7 +381,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a trip with its legs. */
+        /**
+         * Get a trip with its legs.
+         * @description If the network restricts its audit, this route needs a reader token or the driver's credential.
+         */
         get: operations["getTrip"];
         put?: never;
         post?: never;
@@ -368,7 +401,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List waiting trips in the order in which they are served. */
+        /**
+         * List waiting trips in the order in which they are served.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listWaiting"];
         put?: never;
         post?: never;
@@ -385,7 +421,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a charging session. */
+        /**
+         * Get a charging session.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getSession"];
         put?: never;
         post?: never;
@@ -402,7 +441,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List CDRs, those of the newest trip or ad hoc session first. The CDRs of a trip stay on one page, even if they exceed the limit. */
+        /**
+         * List CDRs, those of the newest trip or ad hoc session first. The CDRs of a trip stay on one page, even if they exceed the limit.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listCdrs"];
         put?: never;
         post?: never;
@@ -419,7 +461,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a charge detail record (CDR). */
+        /**
+         * Get a charge detail record (CDR).
+         * @description If the network restricts its audit, this route needs a reader token or the driver's credential.
+         */
         get: operations["getCdr"];
         put?: never;
         post?: never;
@@ -436,7 +481,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List settlement periods, newest first. */
+        /**
+         * List settlement periods, newest first.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listSettlements"];
         put?: never;
         post?: never;
@@ -453,7 +501,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a settlement period. */
+        /**
+         * Get a settlement period.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getSettlement"];
         put?: never;
         post?: never;
@@ -487,7 +538,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a tile of hashes or a bundle of entries (C2SP tlog-tiles). */
+        /**
+         * Get a tile of hashes or a bundle of entries (C2SP tlog-tiles).
+         * @description If the network restricts its audit, entries need a reader token.
+         */
         get: operations["getTile"];
         put?: never;
         post?: never;
@@ -572,7 +626,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a receipt for a transaction (c2sp.org/tlog-proof@v1). */
+        /**
+         * Get a receipt for a transaction (c2sp.org/tlog-proof@v1).
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getTransactionReceipt"];
         put?: never;
         post?: never;
@@ -589,7 +646,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a receipt for the entry that confirmed a trip. */
+        /**
+         * Get a receipt for the entry that confirmed a trip.
+         * @description If the network restricts its audit, this route needs a reader token or the driver's credential.
+         */
         get: operations["getTripReceipt"];
         put?: never;
         post?: never;
@@ -606,7 +666,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a receipt for a log entry. */
+        /**
+         * Get a receipt for a log entry.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getEntryReceipt"];
         put?: never;
         post?: never;
@@ -623,7 +686,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a state record after a block, or its absence, with a proof. */
+        /**
+         * Get a state record after a block, or its absence, with a proof.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getStateRow"];
         put?: never;
         post?: never;
@@ -640,7 +706,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the state record at a path after a block, or its absence, with a proof. */
+        /**
+         * Get the state record at a path after a block, or its absence, with a proof.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getState"];
         put?: never;
         post?: never;
@@ -657,7 +726,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List all evidence of equivocation, ordered by id. */
+        /**
+         * List all evidence of equivocation, ordered by id.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["listEvidence"];
         put?: never;
         post?: never;
@@ -674,7 +746,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Download evidence as a file that can be verified offline. */
+        /**
+         * Download evidence as a file that can be verified offline.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getEvidence"];
         put?: never;
         post?: never;
@@ -691,7 +766,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Stream blocks as server-sent events. */
+        /**
+         * Stream blocks as server-sent events.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["streamEvents"];
         put?: never;
         post?: never;
@@ -708,7 +786,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Export transactions as CSV (RFC 4180). */
+        /**
+         * Export transactions as CSV (RFC 4180).
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["exportCsv"];
         put?: never;
         post?: never;
@@ -725,7 +806,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Export transactions as JSON Lines. */
+        /**
+         * Export transactions as JSON Lines.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["exportJsonLines"];
         put?: never;
         post?: never;
@@ -742,7 +826,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Export transactions as Parquet. */
+        /**
+         * Export transactions as Parquet.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["exportParquet"];
         put?: never;
         post?: never;
@@ -759,7 +846,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the totals that an export of the same range must match. */
+        /**
+         * Get the totals that an export of the same range must match.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["exportManifest"];
         put?: never;
         post?: never;
@@ -776,7 +866,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get daily totals for energy, money, rejections and waiting, and a year's uptime. */
+        /**
+         * Get daily totals for energy, money, rejections and waiting, and a year's uptime.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["getStatistics"];
         put?: never;
         post?: never;
@@ -793,10 +886,144 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Export the daily totals as CSV (RFC 4180). */
+        /**
+         * Export the daily totals as CSV (RFC 4180).
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
         get: operations["exportStatistics"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/follow/genesis": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the genesis in binary. */
+        get: operations["followGenesis"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/follow/blocks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get certified blocks and the latest checkpoint in binary.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["followBlocks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/follow/forecasts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the CPOs' signed availability forecasts in binary. */
+        get: operations["followForecasts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/follow/headers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the block headers that prove a snapshot, in binary.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["followHeaders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/follow/snapshot": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the description of the latest snapshot in binary.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["followSnapshot"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/follow/snapshot/{height}/{part}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a part of a snapshot in binary.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["followSnapshotPart"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/plans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Plan a journey with charging stops. The request and response bodies are those of the MQTT request plan. */
+        post: operations["planJourney"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1136,6 +1363,8 @@ export interface components {
             page?: string;
             /** @description The public key that can replace its other keys without a vote. Absent if it has none. */
             recoveryKey?: components["schemas"]["Digest"];
+            /** @description True if the audit is restricted and the request has no valid reader token. The counts of legs and the reliability are then zero. Otherwise absent. */
+            countsWithheld?: boolean;
         };
         /** @description One company's totals for a day. */
         CompanyDay: {
@@ -1518,6 +1747,34 @@ export interface components {
             /** @description RFC 6962 root of the log's first `to` entries. */
             root: components["schemas"]["Digest"];
         };
+        /** @description The state of a follower, which verifies and serves the chain without voting. */
+        Follower: {
+            /**
+             * Format: int64
+             * @description The height that its source last reported.
+             */
+            sourceHeight: number;
+            /**
+             * Format: int64
+             * @description How many of those blocks it has not applied.
+             */
+            blocksBehind: number;
+            /**
+             * Format: int64
+             * @description Milliseconds since it last had every block of a member that was ready. It checks every second. Absent until it has caught up once.
+             */
+            lagMs?: number;
+            /**
+             * Format: int32
+             * @description The number of its sources.
+             */
+            sources: number;
+            /**
+             * Format: int32
+             * @description How many of them have no current failure.
+             */
+            workingSources: number;
+        };
         /** @description The eMSP accepts a CDR, so that its amount can be netted. */
         LedgerAcceptCdr: {
             /** @description Trip/number/attempt. */
@@ -1558,6 +1815,13 @@ export interface components {
         LedgerAttemptFailed: {
             /** @description Trip/number/attempt. */
             session: string;
+        };
+        /** @description Someone outside the network who may read a restricted ledger. */
+        LedgerAuditor: {
+            /** @description The name under which the members admitted the auditor. Text of 1 to 64 UTF-8 bytes without control characters. */
+            name: string;
+            /** @description The public key that signs the auditor's reader tokens. */
+            key: components["schemas"]["Digest"];
         };
         /** @description The proof that a block was decided, which is stored with the block and served to auditors. It contains the decision certificate and, for a ballot above 0, that ballot's justification. */
         LedgerBlockProof: {
@@ -2561,6 +2825,10 @@ export interface components {
             periodTimeZone?: string;
             /** @description Whether an eMSP owes a CPO in another country only the amount before tax. A company's country is the start of its id. If absent, the tax is owed. It needs edition 3. True or false. */
             reverseCharge?: boolean;
+            /** @description Whether nodes serve the ledger's entries only to members and admitted auditors. If absent, anyone can read them. It needs edition 3. True or false. */
+            restrictedAudit?: boolean;
+            /** @description The outside auditors who may read a restricted ledger, each with a name and a public key. It needs edition 3. Auditors with different names and keys, ordered by key. */
+            auditors?: components["schemas"]["LedgerAuditor"][];
         };
         /** @description A quorum voted for these network rules. They apply from this block on. */
         LedgerRulesChanged: {
@@ -3181,7 +3449,7 @@ export interface components {
             liarsToFork: number;
             /** @description The ledger's clock. */
             clock: components["schemas"]["Clock"];
-            /** @description The company whose node sent this response. */
+            /** @description The company whose node sent this response. A follower has no company and sends zz-000. */
             self: string;
             /** @description The latest checkpoint, as a signed note. Absent until the first one exists. */
             checkpoint?: string;
@@ -3192,6 +3460,12 @@ export interface components {
             blocksFrom: number;
             /** @description The recoveries from a lost quorum, oldest first. Absent if there are none. */
             recoveries?: components["schemas"]["Recovery"][];
+            /** @description True if only members and admitted auditors can read entries. Otherwise absent. */
+            restrictedAudit?: boolean;
+            /** @description The member's id or the auditor's name, if the audit is restricted and the request has a valid reader token. Otherwise absent. */
+            reader?: string;
+            /** @description How far behind this node is. Present only on a follower. */
+            follower?: components["schemas"]["Follower"];
         };
         /** @description The outcome of a transaction. */
         Outcome: {
@@ -5016,6 +5290,182 @@ export interface operations {
                 };
                 content: {
                     "text/csv": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followGenesis: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followBlocks: {
+        parameters: {
+            query: {
+                /** @description The first block height. */
+                from: number;
+                /** @description The height of the checkpoint that you have. */
+                checkpoint?: number;
+                /** @description How many signatures of it you have. */
+                signatures?: number;
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
+                wait?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followForecasts: {
+        parameters: {
+            query?: {
+                /** @description The cursor of the previous response. */
+                after?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followHeaders: {
+        parameters: {
+            query: {
+                /** @description The first block height. */
+                from: number;
+                /** @description The last block height. */
+                to: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followSnapshot: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followSnapshotPart: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The height number, starting at 1. */
+                height: number;
+                /** @description The part's number, starting at 0. */
+                part: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    planJourney: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, unknown>;
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -1,11 +1,11 @@
 // Who decides and by which rules: the changes of the members that wait, the rules in force, and the
 // other rules that members ask for.
 import type { Rows } from '../../shared/proof/state';
-import type { Rules } from '../../shared/rules';
+import type { Auditor, Rules, RuleValue } from '../../shared/rules';
 import type { Api, Proposal } from './api';
 import type { components } from './api-types';
 import type { Claim } from './claims';
-import { integer, object } from './reading';
+import { integer, list, object, record, text } from './reading';
 
 export interface Governance {
   members: string[];
@@ -16,9 +16,16 @@ export interface Governance {
   wishes: (Rules | null)[];
 }
 
+function ruleOf(name: string, value: unknown): RuleValue {
+  if (name === 'auditors') {
+    return list(record<Auditor>({ name: text, key: text }))(value, name);
+  }
+  return typeof value === 'string' || typeof value === 'boolean' ? value : integer(value, name);
+}
+
 const rulesOf = (row: unknown): Rules | null => row === null ? null : Object.fromEntries(
   Object.entries(object(row, 'rules')).map(([name, value]) =>
-    [name, typeof value === 'string' || typeof value === 'boolean' ? value : integer(value, name)]));
+    [name, ruleOf(name, value)]));
 
 export async function readGovernance(
   api: Pick<Api, 'network' | 'proposals' | 'row'>, signal?: AbortSignal,

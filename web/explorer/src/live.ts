@@ -1,5 +1,6 @@
 // The newest blocks, followed over server-sent events. Framework-free: it is a Svelte store by
 // having `subscribe`, and the tests give it their own stream, clock and timers.
+import { isLocked } from './access';
 import { readBlockSummary, type BlockSummary, type Network, type Page } from './api';
 import { Limits } from './limits';
 
@@ -124,6 +125,10 @@ export class LiveBlocks {
         return;
       }
       this.adopt(network);
+      if (isLocked(network)) {
+        this.poll();
+        return;
+      }
       if (!this.listed) {
         const page = await this.world.blocks({ limit: Limits.livePageSize });
         if (isOver()) {
@@ -137,6 +142,16 @@ export class LiveBlocks {
         this.lost();
       }
     }
+  }
+
+  /** A restricted network streams no blocks without a token, so the network is polled. */
+  private poll(): void {
+    this.attempts = 0;
+    this.listed = false;
+    const { connection, connections } = this.live;
+    const isNew = connection.state !== 'live';
+    this.set({ connection: { state: 'live' }, blocks: [], connections: connections + Number(isNew) });
+    this.cancelRetry = this.world.after(Limits.networkEveryMs, () => void this.connect());
   }
 
   /** A node may come back with another network, or with less of it than we saw: then begin anew. */

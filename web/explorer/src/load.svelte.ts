@@ -30,7 +30,7 @@ let namesAgain: ReturnType<typeof setTimeout> | undefined;
  * The lists that name companies and places, for every sentence of the page. What came too late is
  * asked for again here, for nothing else would.
  */
-async function readNames(): Promise<void> {
+export async function readNames(): Promise<void> {
   clearTimeout(namesAgain);
   try {
     await learnNames();

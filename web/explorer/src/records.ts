@@ -24,7 +24,7 @@ export const readNetwork = part<Contract['Network']>()({
   members: or(list(text), []), n: integer, f: integer, q: integer,
   crashesSurvived: integer, liarsToFork: integer,
   clock: part<Contract['Clock']>()({ now: text, factor: or(integer, 1), simulated: truth }),
-  self: maybe(text),
+  self: maybe(text), restrictedAudit: truth, reader: maybe(text),
   recoveries: or(list(part<Contract['Recovery']>()({
     height: integer, kind: text, participants: or(list(text), []), removed: or(list(text), []),
   })), []),

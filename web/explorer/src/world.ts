@@ -1,5 +1,6 @@
 // The state that all views share: the node, the live blocks, the address and the ledger clock.
 import { derived, get, writable } from 'svelte/store';
+import { isLocked } from './access';
 import { Api } from './api';
 import { ledgerNow, visible } from '../../shared/format';
 import { language, wallMs, zone } from '../../shared/reader';
@@ -43,6 +44,9 @@ nodes.subscribe((reading) => {
     live.reopen();
   }
 });
+
+/** Whether the node withholds entries and state proofs from this browser. */
+export const locked = derived(live, ($live) => isLocked($live.network));
 
 /** Names of companies, sites and EVSEs, as far as they were read. */
 export const names = writable<Names>(new Map());

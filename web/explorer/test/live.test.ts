@@ -40,6 +40,8 @@ class FakeNode {
           treeSize: 2 * this.height,
           members: [],
           recoveries: [],
+          restrictedAudit: false,
+          reader: null,
           n: 3,
           f: 0,
           q: 2,

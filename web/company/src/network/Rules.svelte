@@ -1,10 +1,13 @@
 <script lang="ts">
   // The rules in force, and a form that proposes new ones.
   import { go } from '../../../shared/router';
-  import { changesOf, ruleName, ruleValue, type Rules, type RuleValue } from '../../../shared/rules';
+  import {
+    changesOf, ruleName, ruleValue, type Auditor, type Rules, type RuleValue,
+  } from '../../../shared/rules';
   import type { RulesAnswer } from '../answers';
   import Action from '../parts/Action.svelte';
   import { control, language, may } from '../world';
+  import Auditors from './Auditors.svelte';
   import Changes from './Changes.svelte';
   import { label, t } from './network.texts';
   import { entryOf, fields, isDuration, unitMs, valueOf, type Entry, type Field } from './ruleFields';
@@ -15,9 +18,11 @@
   /** The entries that the user changed; null while the form is closed. */
   let edits = $state<Record<string, Entry> | null>(null);
 
-  /** The two rules that are not numbers, as they are typed. They need edition 3. */
+  /** The rules that are not numbers, as they are typed. They need edition 3. */
   let zone = $state('');
   let reverseCharge = $state(false);
+  let restrictedAudit = $state(false);
+  let auditors = $state.raw<readonly Auditor[]>([]);
 
   const entry = (field: Field) =>
     edits?.[field.name] ?? entryOf(field, rules[field.name] as number | undefined);
@@ -29,6 +34,8 @@
     ...Object.fromEntries(fields.map((field) => [field.name, valueOf(field, entry(field))])),
     periodTimeZone: zone.trim() === '' ? undefined : zone.trim(),
     reverseCharge: reverseCharge ? true : undefined,
+    restrictedAudit: restrictedAudit ? true : undefined,
+    auditors: auditors.length > 0 ? auditors : undefined,
     version: current.rules.version + 1,
   } as Rules);
   const hasTwoPeriods = $derived(edits !== null
@@ -41,6 +48,8 @@
     edits = {};
     zone = current.rules.periodTimeZone ?? '';
     reverseCharge = current.rules.reverseCharge ?? false;
+    restrictedAudit = current.rules.restrictedAudit ?? false;
+    auditors = current.rules.auditors ?? [];
   }
 
   async function propose() {
@@ -142,6 +151,23 @@
             <input type="checkbox" aria-label={ruleName('reverseCharge', $language)} bind:checked={reverseCharge} />
           {/if}
         </li>
+      {/if}
+      {#if group === 'security' && (current.rules.edition ?? 1) >= 3}
+        <li class="row spread">
+          <div class="name">
+            <p>{ruleName('restrictedAudit', $language)}</p>
+            <p class="soft small">{$t('help.restrictedAudit')}</p>
+          </div>
+          {#if edits === null}
+            <strong>{ruleValue('restrictedAudit', current.rules.restrictedAudit ?? false, $language)}</strong>
+          {:else}
+            <input type="checkbox" aria-label={ruleName('restrictedAudit', $language)} bind:checked={restrictedAudit} />
+          {/if}
+        </li>
+        <Auditors
+          auditors={edits === null ? current.rules.auditors ?? [] : auditors}
+          change={edits === null ? null : (next) => (auditors = next)}
+        />
       {/if}
     </ul>
   </section>

@@ -190,6 +190,27 @@ export const t = texts({
     'A empresa deve a uma operadora de outro país apenas o valor sem impostos. Os motoristas '
     + 'continuam vendo os preços com impostos.',
   ],
+  'help.restrictedAudit': [
+    'Only members and admitted auditors can read trips, sessions and payments. Turning it off '
+    + 'makes the whole history public.',
+    'Só membros e auditores admitidos podem ler viagens, sessões e pagamentos. Desativá-la torna '
+    + 'público todo o histórico.',
+  ],
+  'help.auditors': [
+    'They can read the whole ledger while the audit is restricted. Confirm each key with its auditor.',
+    'Eles podem ler todo o livro-razão enquanto a auditoria for restrita. Confirme cada chave com '
+    + 'o respectivo auditor.',
+  ],
+  'auditor.none': ['None', 'Nenhum'],
+  'auditor.name': ['Auditor’s name', 'Nome do auditor'],
+  'auditor.key': ['Public key', 'Chave pública'],
+  'auditor.add': ['Add auditor', 'Adicionar auditor'],
+  'auditor.remove': ['Remove', 'Remover'],
+  'auditor.invalid': [
+    'Enter a new name of up to 64 bytes and a new key of 64 hexadecimal digits. The limit is 32 auditors.',
+    'Informe um nome novo de até 64 bytes e uma chave nova de 64 dígitos hexadecimais. O limite é '
+    + 'de 32 auditores.',
+  ],
   'rules.twoPeriods': [
     'Clear either the settlement period or this time zone.',
     'Apague a duração do período de liquidação ou este fuso horário.',

@@ -1,5 +1,6 @@
 // The network rules that staff can propose, and how their values are typed.
 import { decimalDigits } from '../../../shared/format';
+import type { Auditor } from '../../../shared/rules';
 import { parseDecimal } from '../finance/amounts';
 
 export const unitMs = { second: 1_000, minute: 60_000, hour: 3_600_000, day: 86_400_000 };
@@ -67,4 +68,13 @@ export function valueOf(field: Field, { text, unit }: Entry): number | null | un
   }
   const value = isDuration(field) ? typed * (unitMs[unit] / 1_000) : typed;
   return value >= field.min && value <= field.max ? value : null;
+}
+
+/** Returns the auditors with one more, in the ledger's order; null if the ledger would reject it. */
+export function withAuditor(all: readonly Auditor[], typedName: string, typedKey: string): Auditor[] | null {
+  const [name, key] = [typedName.trim(), typedKey.trim().toLowerCase()];
+  const isValid = /^\P{Cc}+$/u.test(name) && new TextEncoder().encode(name).length <= 64
+    && /^[0-9a-f]{64}$/.test(key) && all.length < 32
+    && all.every((each) => each.name !== name && each.key !== key);
+  return isValid ? [...all, { name, key }].sort((a, b) => (a.key < b.key ? -1 : 1)) : null;
 }

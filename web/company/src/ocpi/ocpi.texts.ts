@@ -23,10 +23,10 @@ export const t = texts({
     'Seus preços de roaming são públicos e iguais para todos os membros.',
   ],
   'terms.sessions': [
-    'The time, charge point, energy and companies of each roaming session are public. Card IDs '
-      + 'are not.',
+    'The time, charge point, energy and companies of each roaming session are public, unless the '
+      + 'network restricts its audit. Card IDs are not.',
     'O horário, o ponto de recarga, a energia e as empresas de cada sessão de roaming são '
-      + 'públicos. Os IDs dos cartões não são.',
+      + 'públicos, a menos que a rede restrinja a auditoria. Os IDs dos cartões não são.',
   ],
   'terms.owed': [
     'The ledger’s price is what is owed. If your backend’s total differs, it is listed here.',

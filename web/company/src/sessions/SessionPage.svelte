@@ -10,6 +10,7 @@
   import type { Facts } from '../answers';
   import DisputeForm from '../finance/DisputeForm.svelte';
   import DisputePanel from '../finance/DisputePanel.svelte';
+  import ExplorerLink from '../parts/ExplorerLink.svelte';
   import { cash, control, during, language, named, when } from '../world';
   import Driver from './Driver.svelte';
   import { asOwed, isEstimate, toneOf, type Detail } from './history';
@@ -99,9 +100,11 @@
               <code>{session.id.replace(/^(.{12})[0-9a-f]+/, '$1…')}</code>
               <Copy value={session.id} what="ID" />
               {#if explorer && (cdr ?? fee)}
-                <a href={explorer + link(cdr ? ['bills', cdr.session] : ['trips', id.slice(0, 64)])}>
-                  {$t('publicRecord')}
-                </a>
+                <ExplorerLink
+                  {explorer}
+                  path={link(cdr ? ['bills', cdr.session] : ['trips', id.slice(0, 64)])}
+                  text={$t(facts.rules?.rules.restrictedAudit ? 'ledgerRecord' : 'publicRecord')}
+                />
               {/if}
             </dd>
           </dl>

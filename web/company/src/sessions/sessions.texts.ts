@@ -89,6 +89,7 @@ export const t = texts({
   debtor: ['Charged to', 'Cobrada de'],
   settledIn: ['Settlement', 'Liquidação'],
   period: ['Period {n}', 'Período {n}'],
+  ledgerRecord: ['Ledger record', 'Registro no livro-razão'],
   publicRecord: ['Public record', 'Registro público'],
   cause: ['Cause', 'Causa'],
   'cause.FAULTED': ['The charge point had a fault', 'O ponto de recarga apresentou falha'],

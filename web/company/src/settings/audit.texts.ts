@@ -74,6 +74,8 @@ export const t = texts({
   'action.saveDriver': ['Save driver', 'Salvar motorista'],
   'action.createDriverLink': ['Create driver sign-in link', 'Criar link de acesso de motorista'],
   'action.previewImport': ['Preview import', 'Gerar prévia da importação'],
+  'action.createExplorerToken': ['Open restricted explorer', 'Abrir explorador restrito'],
+  'action.createReaderToken': ['Create reader token', 'Criar token de leitura'],
   'action.startImport': ['Publish import', 'Publicar importação'],
   'action.addMeterKey': ['Add meter key', 'Cadastrar chave de medidor'],
   'action.joinNetwork': ['Join network', 'Entrar na rede'],

@@ -9,10 +9,10 @@ export const t = texts({
   'overview.lead': [
     'This network lets electric car drivers reserve and use the chargers of {n|# company|# '
       + 'independent companies} with a single account. Prices, reservations and payments between '
-      + 'the companies are recorded in a public ledger that anyone can verify.',
+      + 'the companies are recorded in a shared ledger that you can verify.',
     'Esta rede permite que motoristas de carros elétricos reservem e usem os carregadores de '
       + '{n|# empresa|# empresas independentes} com uma única conta. Preços, reservas e '
-      + 'pagamentos entre as empresas ficam em um livro-razão público que qualquer pessoa pode '
+      + 'pagamentos entre as empresas ficam em um livro-razão compartilhado que você pode '
       + 'verificar.',
   ],
   'overview.find': ['Find a charger', 'Encontrar carregador'],

@@ -33,6 +33,8 @@ export const t = texts({
   ],
   'footer.api': ['API', 'API'],
 
+  'access.reader': ['Signed in as {name}', 'Conectado como {name}'],
+  'access.signOut': ['Sign out', 'Sair'],
   'connection.connecting': ['Connecting…', 'Conectando…'],
   'connection.live': ['Live', 'Ao vivo'],
   'connection.reconnecting': ['Reconnecting…', 'Reconectando…'],

@@ -18,7 +18,7 @@
   import { anySite, endsOf, lastEnd, positionOf, sitesNow } from '../sites';
   import { pricesClaim, pricesOf } from '../stateClaims';
   import { shownBy, withCity } from '../station';
-  import { api, language, ledgerMs, t } from '../world';
+  import { api, language, ledgerMs, locked, t } from '../world';
 
   interface Props {
     id: string;
@@ -100,10 +100,12 @@
           </ul>
         </section>
         {#if mapped.length > 0}<div class="map"><SiteMap sites={mapped} /></div>{/if}
-        <section class="card" aria-labelledby="hours">
-          <h2 id="hours">{$t('site.hours')}</h2>
-          <Hours site={id} zone={site.timeZone} />
-        </section>
+        {#if !$locked}
+          <section class="card" aria-labelledby="hours">
+            <h2 id="hours">{$t('site.hours')}</h2>
+            <Hours site={id} zone={site.timeZone} />
+          </section>
+        {/if}
       </div>
       <section class="card stack" aria-labelledby="prices">
         <h2 id="prices">{$t('price.title')}</h2>
@@ -113,7 +115,7 @@
           {#if tariff}<PriceList {tariff} powerW={price.powerW} />
           {:else}<p class="soft">{$t(tariffs.loading ? 'loading' : 'site.noPrices')}</p>{/if}
         {/each}
-        {#if tariffs.data && prices.length > 0}
+        {#if tariffs.data && prices.length > 0 && !$locked}
           <Proven
             what={$t('proven.prices')}
             claim={pricesClaim(id)}
