@@ -203,9 +203,7 @@ public static class LedgerLimits
     /// <summary>How far ahead an EVSE's published availability can extend.</summary>
     public const long AvailabilityMaxMs = 30L * 24 * 60 * 60 * 1_000;
 
-    /// <summary>
-    /// Size at which a snapshot part is full. The record that fills it is included.
-    /// </summary>
+    /// <summary>Size at which a snapshot part is full. Its last record can exceed it.</summary>
     public const int SnapshotPartBytes = 512 * 1_024;
 
     /// <summary>
@@ -271,9 +269,7 @@ public static class LedgerLimits
     /// </summary>
     public const int ProposalVotesMax = 2_000;
 
-    /// <summary>
-    /// How long a Ready confirmation for a membership change counts, in real time.
-    /// </summary>
+    /// <summary>How long a Ready report for a membership change counts, in real time.</summary>
     public const long ReadyValidMs = 60_000;
 
     /// <summary>
@@ -288,9 +284,7 @@ public static class LedgerLimits
     /// </summary>
     public const int GuiltsPerCompanyMax = 16;
 
-    /// <summary>
-    /// Maximum length of free text, such as a name or an address, in UTF-8 bytes.
-    /// </summary>
+    /// <summary>Maximum length of free text, such as a name or address, in UTF-8 bytes.</summary>
     public const int TextMax = 200;
 
     /// <summary>Maximum number of effects in one log entry. No transaction needs more.</summary>

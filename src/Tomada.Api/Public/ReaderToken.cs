@@ -40,7 +40,8 @@ public sealed record ReaderToken(Digest Network, PublicKey Key, Timestamp Expire
         }
 
         PublicKey key = new(bytes.AsSpan(Digest.Size, PublicKey.Size));
-        long expires = BinaryPrimitives.ReadInt64BigEndian(bytes.AsSpan(ContentSize - sizeof(long)));
+        long expires =
+            BinaryPrimitives.ReadInt64BigEndian(bytes.AsSpan(ContentSize - sizeof(long)));
         return verify(key, Signing.Message(Tag, bytes[..ContentSize]), bytes.AsSpan(ContentSize))
             ? new(new Digest(bytes.AsSpan(0, Digest.Size)), key, new Timestamp(expires))
             : null;

@@ -89,7 +89,6 @@ internal static class ControlServer
         routes.MapSetup(status, dataDirectory, config, app.Lifetime.ApplicationStopping);
         new Ocpi.OcpiEndpoints(status).Map(routes);
         routes.MapRules(status);
-        routes.MapReaderTokens(status);
         routes.MapSignedValues(status);
         routes.MapMembership(status);
         routes.MapSignIns(status, staff);

@@ -5,12 +5,17 @@ using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Control;
 
-/// <summary>The route for the network's rules and the votes to change them.</summary>
+/// <summary>The routes for the network's rules, the votes on them, and reader tokens.</summary>
 internal static class RulesEndpoint
 {
-    public static void MapRules(this ControlRoutes routes, NodeStatus status) => routes.Get(
-        new("/rules", "getRules", StaffRole.Look, "Get the network's rules and proposed changes."),
-        _ => Describe(status.RequireLedger().State));
+    public static void MapRules(this ControlRoutes routes, NodeStatus status)
+    {
+        routes.Get(
+            new("/rules", "getRules", StaffRole.Look,
+                "Get the network's rules and proposed changes."),
+            _ => Describe(status.RequireLedger().State));
+        routes.MapReaderTokens(status);
+    }
 
     private static RulesAnswer Describe(LedgerState state) => new(
         state.Rules,

@@ -52,6 +52,7 @@ internal sealed class PublicRoutes(
         MapTrips(routes);
         MapLog(routes);
         MapProofs(routes);
+        MapEvidence(routes);
         MapStreams(routes);
         MapStatistics(routes);
         follow.Map(routes);
@@ -321,6 +322,10 @@ internal sealed class PublicRoutes(
                 AtHeight,
                 Wait),
             states.PathAsync);
+    }
+
+    private void MapEvidence(ApiRoutes routes)
+    {
         EvidenceEndpoints evidence = new(chronicle);
         routes.Json(
             new("/v1/evidence", "listEvidence",

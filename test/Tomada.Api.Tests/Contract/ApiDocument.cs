@@ -23,6 +23,8 @@ namespace Tomada.Api.Tests.Contract;
 /// </summary>
 internal static class ApiDocument
 {
+    private const string IfRestricted = "If the network restricts its audit,";
+
     private static readonly ApiContract s_public = new(
         "Tomada public API",
         "The read-only API that every node serves without a login. For the rules that apply to all "
@@ -31,6 +33,15 @@ internal static class ApiDocument
         typeof(ProblemAnswer))
     {
         OtherTypes = [typeof(AliveAnswer)],
+        FinishOperation = (operation, metadata, _) => operation.Description =
+            metadata.OfType<Audience>().SingleOrDefault() switch
+            {
+                null => $"{IfRestricted} this route needs a reader token.",
+                { LegOf: not null } =>
+                    $"{IfRestricted} this route needs a reader token or the driver's credential.",
+                var audience when audience == Audience.Everyone => null,
+                _ => $"{IfRestricted} entries need a reader token.",
+            },
     };
 
     /// <summary>Generates the document of the public API.</summary>

@@ -39,6 +39,7 @@ internal sealed class CodecSchemas(OpenApiDocument document, bool listsTransacti
     public IOpenApiSchema Of(Type type, string? allowed = null)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
+        type = type == typeof(Auditors) ? typeof(ImmutableArray<Auditor>) : type;
         if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>))
         {
             return new OpenApiSchema

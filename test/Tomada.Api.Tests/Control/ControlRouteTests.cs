@@ -35,7 +35,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("POST /transactions", Json(new ClosePeriod(1)));
         foreach (string path in (string[])
             [
-                "/health",
+                "/health", "/shipping",
                 "/status", "/stations", "/chain", "/chain/progress", "/openapi.json", "/published",
                 "/prices", "/sessions", "/cars/ana/trips", $"/trips/{trip}/timeline", "/money",
                 "/cdrs", "/cdrs?before=5", "/statements/1?company=br-bbb", "/statements/2",
@@ -54,7 +54,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /signed-values?session=0123abcd", null, 404);
         await _node.CallAsync("GET /signed-values/export?session=0123abcd", null, 404);
         await UseInvoicesAsync();
-        await _node.CallAsync("GET /shipping");
+        await CreateReaderTokensAsync();
         await SupportDriversAsync();
         await _node.CallAsync("GET /restore");
         await _node.CallAsync("POST /restore/confirmed", """{"stations":true}""");
@@ -343,6 +343,13 @@ public sealed class ControlRouteTests : IAsyncLifetime
         ProposeTrip trip = new(Digest.Zero, PriorityClass.Normal, 60_000, [leg]);
         return (await _node.CallAsync("POST /transactions", Json(trip), 409))
             .GetProperty("id").GetString()!;
+    }
+
+    private async Task CreateReaderTokensAsync()
+    {
+        await _node.CallAsync("POST /reader-tokens", """{"validMs":60000}""");
+        await _node.CallAsync("POST /reader-tokens", """{"validMs":59999}""", 400);
+        await _node.CallAsync("POST /reader-tokens/explorer", "{}");
     }
 
     private async Task RecoverAsync()

@@ -57,6 +57,7 @@ public class TypedValuesTests
             KeyDelayMs = 5_000,
             PeriodTimeZone = "America/Sao_Paulo",
             ReverseCharge = true,
+            RestrictedAudit = true,
         };
         Assert.Equal(
             JsonNode.Parse(Rules.Codec.EncodeJson(all))!.AsObject().Select(each => each.Key)

@@ -37,6 +37,7 @@ internal static class Format
         Of("MemberRecord", MemberRecord.Codec),
         Of("SignedMember", SignedMember.Codec),
         Of("Rules", Rules.Codec),
+        Of("Auditor", Auditor.Codec),
         Of("ClockAnchor", ClockAnchor.Codec),
         Of("GenesisDraft", GenesisDraft.Codec),
         Of("Genesis", Genesis.Codec),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Spec.Tests;
@@ -26,6 +27,11 @@ internal static class TypeNames
             string range = allowed.Replace("a list of ", string.Empty, StringComparison.Ordinal)
                 .Replace(" items", string.Empty, StringComparison.Ordinal);
             return $"list of {range} {NameOf(type.GetGenericArguments()[0])}";
+        }
+
+        if (type == typeof(Auditors))
+        {
+            return $"list of 1 to {LedgerLimits.AuditorsMax} {nameof(Auditor)}";
         }
 
         bool isPlain = type == typeof(long) || type == typeof(int) || type == typeof(string)

@@ -16,6 +16,7 @@ public partial class LimitReferenceTests
     [
         ("MQTT API", "DeviceApi", "DeviceLimits"),
         ("Public API", "Node", "PublicApiLimits"),
+        ("Restricted audit", "Node", "ReaderLimits"),
         ("Staff accounts and the audit log", "Node", "StaffLimits"),
         ("Dashboard and EVSE history", "Node", "EvseLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),

@@ -32,6 +32,9 @@ internal sealed partial class PublicApiFeature(
     TimeProvider clock,
     ILoggerFactory logs) : NodeFeature
 {
+    /// <summary>Everything that the listener maps, once it has started.</summary>
+    public IEnumerable<Endpoint> Routes { get; private set; } = [];
+
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         ReplicationLoop loop = ledger.Loop;
@@ -63,6 +66,7 @@ internal sealed partial class PublicApiFeature(
             Http = api.Endpoint.ToString(),
             Mqtt = handlers.Broker.Address,
         });
+        Routes = api.Routes;
         status.Map = api.Map;
         status.Keys = keys;
         status.Explorer = PageAddress.Of(api.Endpoint);
