@@ -22,7 +22,7 @@ public sealed class HistoryTests(Database database)
             .. Release.All.SelectMany(x => x.ChainNames, (each, chain) => $"{each.Name}/{chain}"),
             .. Enumerable.Range(2, 40).Select(seed => $"random/{seed}"),
         ]
-        : [Edition1 + "/network", Edition2 + "/network", Disputes, "random/4"];
+        : [Edition1 + "/network", Edition2 + "/network", Disputes, "random/2"];
 
     private static bool IsLong => Environment.GetEnvironmentVariable("TOMADA_LONG") is not null;
 
@@ -221,6 +221,16 @@ public sealed class HistoryTests(Database database)
               LATERAL (VALUES (creditor, total), (debtor, -total)) x (company, amount)
             GROUP BY period, company, currency HAVING sum(amount) <> 0
             """)).Order());
+
+        Assert.Equal(
+            state.TariffHashes.Select(each => $"{each.Key}|{each.Value}").Order(),
+            (await database.QueryAsync(
+                schema,
+                """
+                SELECT * FROM (SELECT DISTINCT ON (tariff_id) tariff_id, tariff_hash
+                  FROM tariff_versions ORDER BY tariff_id, log_index DESC) newest
+                WHERE tariff_hash IS NOT NULL
+                """)).Order());
 
         ChargeSource[] all = [.. Pages(history).SelectMany(each => each.Sources)];
         Assert.Equal(

@@ -80,6 +80,7 @@ internal static class PostgresBench
                 "bytes", "tables and indexes for each trip"),
         ];
         BenchReport.PrintCriteria(AnsiConsole.Console, results);
+        Console.WriteLine($"{results[^1].Measured} bytes of {results[^1].Title}");
         bool passed = results.All(each => each.Passed);
         if (json is not null)
         {

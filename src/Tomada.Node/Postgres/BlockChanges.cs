@@ -11,6 +11,9 @@ namespace Tomada.Node.Postgres;
 /// </summary>
 internal sealed class BlockChanges(HistoryView history)
 {
+    /// <summary>The edition of the next block. Set it before adding the first one.</summary>
+    public Edition Edition { get; set; }
+
     public HashSet<TripId> Trips { get; } = [];
 
     /// <summary>Trips that may have lost a leg or a session.</summary>
@@ -31,6 +34,7 @@ internal sealed class BlockChanges(HistoryView history)
     public List<SqlRow> Add(BlockView block)
     {
         List<SqlRow> rows = [LedgerRows.Of(block)];
+        Edition next = Edition;
         foreach (EntryView entry in block.Entries)
         {
             if (entry.Outcome is { IsApplied: true })
@@ -43,9 +47,11 @@ internal sealed class BlockChanges(HistoryView history)
             foreach (Effect effect in DayCounts.EffectsOf(entry))
             {
                 Note(SubjectOf(effect), entry.Index, block.Seal.Time);
+                next = effect is RulesChanged changed ? Edition.Of(changed.Rules) : next;
             }
         }
 
+        Edition = next;
         return rows;
     }
 
@@ -93,7 +99,7 @@ internal sealed class BlockChanges(HistoryView history)
             PutLocation x => [LedgerRows.Of(x)],
             PutEvse x => [LedgerRows.Of(x, history.State)],
             PutTariff x => Version(x.Id, new TariffContent(x.Tariff, null)),
-            PutOcpiTariff x => Version(x.Id, new TariffContent(null, x.Tariff)),
+            PutOcpiTariff x => Version(x.Id, new TariffContent(null, Stored(x.Tariff))),
             WithdrawTariff x => [LedgerRows.Of(x.Id, index, at, null)],
             ReportCharge { Content: { } tariff } => [LedgerRows.Of(tariff)],
             _ => [],
@@ -102,6 +108,10 @@ internal sealed class BlockChanges(HistoryView history)
         SqlRow[] Version(TariffId id, TariffContent tariff) =>
             [LedgerRows.Of(tariff), LedgerRows.Of(id, index, at, tariff.Hash())];
     }
+
+    /// <summary>Repeats the change that the ledger makes to a tariff before it hashes it.</summary>
+    private OcpiTariff Stored(OcpiTariff tariff) =>
+        Edition.ChecksZonesAndCurrencies ? tariff.WithZonesOf(Edition) : tariff;
 
     private void Note(object? subject, long index, Timestamp at)
     {

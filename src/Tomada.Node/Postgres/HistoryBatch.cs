@@ -41,6 +41,9 @@ internal sealed class HistoryBatch(
             await AddStateAsync(Read(first).Seal);
         }
 
+        // Without the first blocks, the newest edition is the only one that is known.
+        _changes.Edition = status.Edition is { } number ? new Edition(number)
+            : Edition.Of(first == 1 ? State.Genesis.Draft.Rules : State.Rules);
         BlockView last = await AddBlocksAsync(from, status.Digest);
         await AddChangesAsync(isWhole: first == 1);
         if (written?.Target != State.Periods)
@@ -56,11 +59,13 @@ internal sealed class HistoryBatch(
         await sql.RunAsync(
             """
             UPDATE sync_status SET first_height = $1, height = $2, block_digest = $3,
-              block_time = $4, ledger_height = $5, written_at = clock_timestamp()
+              block_time = $4, ledger_height = $5, edition = $6, written_at = clock_timestamp()
             """,
             first, last.Seal.Height, last.Digest.ToString(), last.Seal.Time.ToDateTimeOffset(),
-            State.Height);
-        return new SyncStatus(first, last.Seal.Height, last.Digest.ToString(), State.Height);
+            State.Height, _changes.Edition.Number);
+        return new SyncStatus(
+            first, last.Seal.Height, last.Digest.ToString(), State.Height,
+            _changes.Edition.Number);
     }
 
     /// <summary>A node that keeps all blocks fetches missing ones, so the writer waits for them.

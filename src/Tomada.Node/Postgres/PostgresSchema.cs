@@ -11,8 +11,9 @@ namespace Tomada.Node.Postgres;
 /// <param name="Height">The last block that was written.</param>
 /// <param name="Digest">The hash of that block.</param>
 /// <param name="LedgerHeight">The newest state that any row was read from.</param>
+/// <param name="Edition">The edition of the next block; null before the first write.</param>
 internal sealed record SyncStatus(
-    long? FirstHeight, long Height, string? Digest, long LedgerHeight);
+    long? FirstHeight, long Height, string? Digest, long LedgerHeight, int? Edition);
 
 /// <summary>Creates and migrates the schema, and rejects one that this node must not write.
 /// </summary>
@@ -61,10 +62,10 @@ internal static partial class PostgresSchema
         }
 
         return (await sql.SelectAsync(
-            "SELECT first_height, height, block_digest, ledger_height FROM sync_status",
+            "SELECT first_height, height, block_digest, ledger_height, edition FROM sync_status",
             row => new SyncStatus(
                 row.GetFieldValue<long?>(0), row.GetInt64(1), row.GetValue(2) as string,
-                row.GetInt64(3))))[0];
+                row.GetInt64(3), row.GetFieldValue<int?>(4))))[0];
     }
 
     /// <summary>Checks that this node can write to the database, and changes nothing.</summary>

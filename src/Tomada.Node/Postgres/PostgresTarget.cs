@@ -1,3 +1,5 @@
+using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Text.RegularExpressions;
 using Npgsql;
 using Tomada.Common;
@@ -64,7 +66,10 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
         PostgresException { IsTransient: false } rejected => UserException.Configuration(
             $"PostgreSQL at {Name} returned an error: {rejected.MessageText.TrimEnd('.')}. "
             + Advice(rejected.SqlState)),
-        NpgsqlException or TimeoutException or IOException or System.Net.Sockets.SocketException =>
+        { InnerException: AuthenticationException } => UserException.Configuration(
+            $"The TLS handshake with PostgreSQL at {Name} failed. Check that the server's "
+            + "certificate is valid for this host, and that sslrootcert contains its issuer."),
+        NpgsqlException or TimeoutException or IOException or SocketException =>
             UserException.Unreachable(
                 $"Cannot use PostgreSQL at {Name}: {Cause(failure).TrimEnd('.')}. Check that the "
                 + "server is running, and that the URL and the password are correct."),

@@ -10,6 +10,7 @@ CREATE TABLE sync_status (
   height bigint NOT NULL DEFAULT 0, -- The last block that was written.
   block_digest text, -- The hash of that block.
   block_time timestamptz, -- The time of that block.
+  edition integer, -- The version of the ledger rules after that block.
   ledger_height bigint NOT NULL DEFAULT 0, -- The newest block of the node at the last write. If it equals height, the tables show the ledger exactly at that block.
   created_at timestamptz NOT NULL DEFAULT now(), -- When the schema was created, by the database's clock.
   written_at timestamptz -- When the last block was written, by the database's clock.
