@@ -15,6 +15,7 @@ internal static class BenchCommand
         Consensus(),
         Trips(),
         MetricsBench.Create(),
+        FollowerBench.Create(),
         Sync(),
         BackupBench.Create(),
         PostgresBench.Create(),

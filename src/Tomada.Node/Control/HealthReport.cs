@@ -37,7 +37,7 @@ internal sealed class HealthReport(HealthMonitor? monitor)
             Ready: ListNotReady(status).Length == 0,
             [.. problems.Select(Describe)],
             [
-                .. HealthCodes.All.Select(check => new HealthCheckAnswer(
+                .. HealthCodes.All.Where(IsOfMember).Select(check => new HealthCheckAnswer(
                     check.Code,
                     NameOf(check.Severity),
                     problems.All(each => each.Code != check.Code),
@@ -48,6 +48,9 @@ internal sealed class HealthReport(HealthMonitor? monitor)
                     Format(each.At), each.HasEnded, Describe(each.Problem))),
             ]);
     }
+
+    private static bool IsOfMember(HealthCheck check) =>
+        check.Code is not (HealthCodes.FollowerBehind or HealthCodes.SourceFailed);
 
     private static bool IsSetUp(string code, NodeStatus status) => code switch
     {

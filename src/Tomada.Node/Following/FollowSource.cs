@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Headers;
 using System.Text.Json;
 using Tomada.Consensus;
 using Tomada.Ledger;
@@ -94,7 +93,7 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
         {
             using HttpRequestMessage request = new(HttpMethod.Get, path);
             request.Headers.Authorization =
-                options.Token() is { } bearer ? new AuthenticationHeaderValue("Bearer", bearer) : null;
+                options.Token() is { } bearer ? new("Bearer", bearer) : null;
             using HttpResponseMessage response = await _http.SendAsync(
                 request, HttpCompletionOption.ResponseHeadersRead, silence.Token);
             byte[] body = await ReadAsync(response, silence);

@@ -33,7 +33,8 @@ internal sealed class FollowedChain
 
     /// <summary>Loads the newest snapshot and replays the stored blocks after it.</summary>
     public FollowedChain(
-        Genesis genesis, NodeStore store, NodeMetrics metrics, TimeProvider wall, ILogger logger)
+        Genesis genesis, NodeStore store, NodeMetrics metrics, TimeProvider wall, ILogger logger,
+        long snapshotEntriesMin)
     {
         (_store, _metrics, _recovery) = (store, metrics, RecoveryStore.Read(store));
         _verifier = new VoteVerifier(genesis.NetworkId, Ed25519.Verify);
@@ -43,7 +44,7 @@ internal sealed class FollowedChain
             new ReplicatorOptions(default, noKey, Ed25519.Verify) { SignerOf = _ => null },
             genesis);
         store.Chain.WriteGovernance(Governance.Of(_replicator.State.Members));
-        _snapshots = new SnapshotKeeper(store, logger);
+        _snapshots = new SnapshotKeeper(store, logger, snapshotEntriesMin);
         if (_snapshots.Newest(genesis) is { } snapshot)
         {
             _replicator.Resume(snapshot);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -41,6 +42,9 @@ public sealed record FollowerOptions(string DataDirectory, ImmutableArray<Uri> S
 
     /// <summary>How many blocks ahead a snapshot must be to replace executing them.</summary>
     public long SnapshotGapMin { get; init; } = ReplicationLimits.SnapshotGapMin;
+
+    /// <summary>The fewest log entries between two of its own snapshots.</summary>
+    internal long SnapshotEntriesMin { get; init; } = NodeLimits.SnapshotEntriesMin;
 
     /// <summary>Creates the connection to a source; null for ordinary HTTP.</summary>
     internal Func<Uri, HttpMessageHandler>? Connect { get; init; }

@@ -61,6 +61,7 @@ public partial class LimitReferenceTests
         ("Shipping local events", "Node", "ShippingLimits"),
         ("PostgreSQL", "Node", "PostgresLimits"),
         ("Standby and handovers", "Node", "StandbyLimits"),
+        ("Followers", "Node", "FollowLimits"),
         ("Creating a network", "Replication", "FoundingLimits"),
         ("Connections between nodes", "Node", "PeerLimits"),
         ("Calls between members", "Node", "CallLimits"),

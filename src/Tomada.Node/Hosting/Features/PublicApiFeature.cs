@@ -55,6 +55,7 @@ internal sealed partial class PublicApiFeature(
             follow: new FollowSide
             {
                 Forecasts = loop.Outlooks.Recent,
+                NetworkHeight = () => loop.NetworkHeight,
                 Plan = new PublicPlanner(ledger.Client, loop.Outlooks, devices.Roads).Plan,
             },
             stop: cancellationToken));

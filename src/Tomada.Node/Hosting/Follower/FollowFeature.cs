@@ -31,7 +31,8 @@ internal sealed class FollowFeature(
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         RecoveryStore.Accept(store, options.AcceptedBreaks);
-        Chain = new FollowedChain(genesis, store, metrics, clock, logger);
+        Chain = new FollowedChain(
+            genesis, store, metrics, clock, logger, options.SnapshotEntriesMin);
         FollowerDownloads downloads = new(Chain, sources, store, clock, logger);
         await downloads.LoadSnapshotAsync(options.SnapshotGapMin, cancellationToken);
         Loop = new FollowLoop(Chain, sources, metrics, clock, logger);

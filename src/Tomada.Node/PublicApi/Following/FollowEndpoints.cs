@@ -21,6 +21,9 @@ public sealed record FollowSide
     /// <summary>The signed forecasts to pass on; null for none.</summary>
     internal RecentForecasts? Forecasts { get; init; }
 
+    /// <summary>Returns the newest block that a member knows to exist.</summary>
+    internal Func<long> NetworkHeight { get; init; } = () => 0;
+
     /// <summary>Plans a journey; null if the node has no planner.</summary>
     internal Func<PlanRequest, Reply>? Plan { get; init; }
 
@@ -102,8 +105,10 @@ internal sealed class FollowEndpoints(
             context.RequestAborted);
         // Read the state last, so that it is at least as new as the lag and the checkpoint.
         long? lagMs = side.Follower is { } follower ? follower().LagMs
-            : ledger.IsHalted() || ledger.ListOutages().Length > 0 ? null
-            : 0;
+            : ledger.IsHalted() || ledger.ListOutages().Length > 0
+                || side.NetworkHeight() - ledger.State.Height > ReplicationLimits.FarBehindMin
+                ? null
+                : 0;
         CheckpointSignatures? checkpoint = CheckpointAfter(known);
         LedgerState state = ledger.State;
         ImmutableArray<ConsensusMessage.Decided> blocks =

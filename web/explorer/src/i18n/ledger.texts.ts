@@ -32,6 +32,7 @@ export const t = texts({
   'ledger.quorum': ['Votes needed per block', 'Votos necessários por bloco'],
   'ledger.id': ['Network ID', 'ID da rede'],
   'ledger.protocol': ['Protocol version', 'Versão do protocolo'],
+  'ledger.follower': ['A follower, which does not vote', 'Um seguidor, que não vota'],
   'ledger.servedBy': ['Served by', 'Servidor de'],
 
   'block.title': ['Block {height}', 'Bloco {height}'],

@@ -83,7 +83,10 @@
       <dt>{$t('ledger.quorum')}</dt>
       <dd>{network.q}</dd>
       <dt>{$t('ledger.servedBy')}</dt>
-      <dd><Company id={network.self ?? ''} /></dd>
+      <dd>
+        {#if network.follower}{$t('ledger.follower')}
+        {:else}<Company id={network.self ?? ''} />{/if}
+      </dd>
       <dt>{$t('ledger.id')}</dt>
       <dd><Hash value={network.id} what={$t('ledger.id')} whole /></dd>
       <dt>{$t('ledger.protocol')}</dt>

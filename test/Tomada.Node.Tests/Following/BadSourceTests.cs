@@ -1,0 +1,145 @@
+using System.Net;
+using Tomada.Consensus;
+using Tomada.Ledger;
+using Tomada.Node.Common;
+using Tomada.Node.Following;
+using Tomada.Primitives;
+using Tomada.Replication;
+
+namespace Tomada.Node.Tests.Following;
+
+/// <summary>A follower leaves a bad source, and keeps nothing that it cannot verify.</summary>
+public sealed class BadSourceTests(Members members) : IClassFixture<Members>
+{
+    [Theory]
+    [InlineData("fails", "is unreachable")]
+    [InlineData("returns an error", "returned HTTP 502")]
+    [InlineData("sends garbage", "not in Tomada's format")]
+    [InlineData("sends too much", "sent more than")]
+    [InlineData("changes an entry", "without a valid certificate")]
+    [InlineData("drops a vote", "without a valid certificate")]
+    [InlineData("forges a signature", "that a quorum did not sign")]
+    [InlineData("repeats a signer", "that a quorum did not sign")]
+    [InlineData("drops a signer", "that a quorum did not sign")]
+    [InlineData("claims blocks", "reports a newer block but does not send")]
+    [InlineData("has pruned", "has pruned block")]
+    [InlineData("changes its network", "serves another network")]
+    [InlineData("has another tip", "has a different block")]
+    public Task It_switches_when_the_source(string fault, string message) =>
+        SwitchAsync(link => Break(link, fault), message);
+
+    [Fact]
+    public Task It_switches_when_the_source_goes_silent_or_withholds_blocks() => Task.WhenAll(
+        SwitchAsync(link => link.Instead = HangAsync, "did not respond in time"),
+        SwitchAsync(Withhold, "is more current"));
+
+    [Fact]
+    public async Task It_is_not_ready_and_stores_nothing_while_its_only_source_forges()
+    {
+        using FaultyLink link = new();
+        Break(link, "drops a vote");
+        await using TestFollower follower = await TestFollower.StartAsync(
+            link.Before(new(members.NewDirectory(), [members.A.Url])));
+        await follower.LogsAsync("sent block 1 without a valid certificate");
+        using HttpClient http = new() { BaseAddress = follower.Url };
+        Uri ready = new("/readyz", UriKind.Relative);
+
+        using HttpResponseMessage before = await http.GetAsync(ready, Members.Stop);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, before.StatusCode);
+        Assert.Equal(0, follower.Store.Chain.TipHeight);
+        Assert.Contains(
+            follower.Feature.Loop.CheckHealth(), each => each.Code == HealthCodes.SourceFailed);
+
+        link.Blocks = batch => batch;
+        await follower.ReachAsync(members.A.Ledger.State.Height);
+        await Members.UntilAsync(() => follower.Feature.Loop.IsCurrent);
+        Assert.Contains("READY", await http.GetStringAsync(ready, Members.Stop));
+    }
+
+    [Fact]
+    public async Task It_inherits_the_lag_of_its_source()
+    {
+        using FaultyLink link = new() { Blocks = batch => batch with { LagMs = 60_000 } };
+        await using TestFollower follower = await TestFollower.StartAsync(
+            link.Before(new(members.NewDirectory(), [members.A.Url])));
+        await Members.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
+
+        Assert.InRange(follower.Feature.Loop.LagMs!.Value, 60_000, int.MaxValue);
+        Assert.Equal([HealthCodes.FollowerBehind], follower.Feature.Client.ListOutages());
+        Assert.Contains(
+            follower.Feature.Loop.CheckHealth(), each => each.Code == HealthCodes.FollowerBehind);
+    }
+
+    private async Task SwitchAsync(Action<FaultyLink> fault, string message)
+    {
+        using FaultyLink link = new();
+        await using TestFollower follower = await TestFollower.StartAsync(
+            link.Before(new(members.NewDirectory(), [members.A.Url, members.B.Url])));
+        await follower.ReachAsync(members.A.Ledger.State.Height);
+
+        fault(link);
+        long height = await members.GrowAsync();
+
+        await follower.LogsAsync(message);
+        await Members.UntilAsync(() => follower.Sources.Current == follower.Sources.All[1]);
+        await follower.ReachAsync(height);
+        await Members.UntilAsync(() => follower.State.Tip == members.A.Ledger.State.Tip);
+    }
+
+    /// <summary>Makes the source look like that of an idle network.</summary>
+    private void Withhold(FaultyLink link)
+    {
+        LedgerState frozen = members.A.Ledger.State;
+        link.Blocks = batch =>
+            batch with { Height = frozen.Height, Tip = frozen.Tip, Blocks = [], Checkpoint = null };
+    }
+
+    private static async Task<HttpResponseMessage> HangAsync(CancellationToken stop) =>
+        await new TaskCompletionSource<HttpResponseMessage>().Task.WaitAsync(stop);
+
+    private static void Break(FaultyLink link, string fault)
+    {
+        link.Instead = fault switch
+        {
+            "fails" => _ => throw new HttpRequestException("Connection reset"),
+            "returns an error" => _ => Respond(HttpStatusCode.BadGateway, 10),
+            "sends garbage" => _ => Respond(HttpStatusCode.OK, 10),
+            "sends too much" => _ => Respond(HttpStatusCode.OK, FollowLimits.ResponseBytesMax + 1),
+            _ => null,
+        };
+        link.Blocks = batch => fault switch
+        {
+            "changes an entry" => batch with { Blocks = [.. batch.Blocks.Select(ChangeEntry)] },
+            "drops a vote" => batch with { Blocks = [.. batch.Blocks.Select(DropVote)] },
+            "forges a signature" => Sign(batch, (a, b) => [a, b with { Head = a.Head }]),
+            "repeats a signer" => Sign(batch, (a, _) => [a, a]),
+            "drops a signer" => Sign(batch, (a, _) => [a]),
+            "claims blocks" => batch with { Height = 1_000_000, Blocks = [] },
+            "has pruned" => batch with { KeptFrom = batch.Height + 1, Blocks = [] },
+            "changes its network" => batch with { Network = Digest.Of([1]) },
+            "has another tip" => batch with { Tip = Digest.Of([1]) },
+            _ => batch,
+        };
+    }
+
+    private static Task<HttpResponseMessage> Respond(HttpStatusCode status, int bytes) =>
+        Task.FromResult(
+            new HttpResponseMessage(status) { Content = new ByteArrayContent(new byte[bytes]) });
+
+    private static ConsensusMessage.Decided ChangeEntry(ConsensusMessage.Decided block)
+    {
+        byte[] bytes = [.. block.Value];
+        bytes[bytes.AsSpan().IndexOf("Posto"u8) is >= 0 and var at ? at : bytes.Length / 2] ^= 1;
+        return BlockProof.Of(block).With(bytes);
+    }
+
+    private static ConsensusMessage.Decided DropVote(ConsensusMessage.Decided block) => new(
+        block.Value, block.Certificate with { Seals = block.Certificate.Seals[..1] },
+        block.Justification);
+
+    private static BlockBatch Sign(
+        BlockBatch batch, Func<HeadCosignature, HeadCosignature, HeadCosignature[]> change) =>
+        batch.Checkpoint is { Signatures: [var a, var b] } checkpoint
+            ? batch with { Checkpoint = checkpoint with { Signatures = [.. change(a, b)] } }
+            : batch;
+}
