@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;

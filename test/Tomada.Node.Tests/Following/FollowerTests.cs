@@ -233,6 +233,13 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
             }
         }
 
+        // A start saves the log's tree, so that the next one can prune at its first attempt.
+        await using (TestFollower saving = await TestFollower.StartAsync(options))
+        {
+            await Members.UntilAsync(
+                () => saving.Feature.Chain.Log.View.Height == saving.State.Height);
+        }
+
         await using (TestFollower pruning =
             await TestFollower.StartAsync(options with { KeepBlocksFor = TimeSpan.Zero }))
         {
