@@ -8,8 +8,8 @@ import { expect, glance } from './test';
 const keyFile = (company: Company) => join(company.data, '../auditor.key');
 
 /** The first member votes in the staff app, and the second one with the command. */
-export async function restrictAudit(staff: Page, [first, second]: Company[]): Promise<void> {
-  const [key = ''] = /[0-9a-f]{64}/.exec(await tomada('audit', 'create-key', '--out', keyFile(first!))) ?? [];
+export async function restrictAudit(staff: Page, first: Company, second: Company): Promise<void> {
+  const [key = ''] = /[0-9a-f]{64}/.exec(await tomada('audit', 'create-key', '--out', keyFile(first))) ?? [];
   await staff.evaluate(() => (location.hash = '#/network/rules'));
   await staff.getByRole('button', { name: 'Propose a change' }).click();
   await staff.getByLabel('Restricted audit').check();
@@ -24,8 +24,8 @@ export async function restrictAudit(staff: Page, [first, second]: Company[]): Pr
   await expect(staff).toHaveURL(/network\/votes$/);
   await tomada(
     'company', 'set-rules', '--restricted-audit', 'on', '--add-auditor', `Ipê=${key}`,
-    '--data', second!.data);
-  await expect.poll(() => ask(first!, '/rules')).toMatchObject({ rules: { restrictedAudit: true } });
+    '--data', second.data);
+  await expect.poll(() => ask(first, '/rules')).toMatchObject({ rules: { restrictedAudit: true } });
 }
 
 /** A visitor sees only chargers, an auditor signs in, and staff follow their link. */

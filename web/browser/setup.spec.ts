@@ -190,7 +190,7 @@ newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its fi
       items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 50, total: { amount: 160, currency: 'BRL' } }],
     });
   });
-  await test.step('a vote for a restricted audit', () => restrictAudit(page, members));
+  await test.step('a vote for a restricted audit', () => restrictAudit(page, company, partner!));
   await test.step('a trip on the phone', () => driveTrip(phone, charger, members));
   await test.step('the restricted explorer', () => readRestricted(page, browser, company));
 

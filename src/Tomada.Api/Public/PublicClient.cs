@@ -48,8 +48,15 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     private static ApiAnswers Json => ApiAnswers.Default;
 
     /// <summary>Creates a client for the demo, a fleet or a benchmark.</summary>
-    public static PublicClient ForSimulation(NodeEndpoints node) =>
-        new(new Uri($"http://{node.Http}"), s_simulationTimeout);
+    /// <param name="node">The node's addresses.</param>
+    /// <param name="dataDirectory">Its directory, if the audit can be restricted.</param>
+    public static PublicClient ForSimulation(NodeEndpoints node, string? dataDirectory = null) =>
+        new(new Uri($"http://{node.Http}"), s_simulationTimeout)
+        {
+            GetToken = dataDirectory is null
+                ? null
+                : stop => RequestTokenAsync(dataDirectory, stop),
+        };
 
     /// <summary>Creates a client for the node that runs in a data directory.</summary>
     public static PublicClient Open(string dataDirectory) =>

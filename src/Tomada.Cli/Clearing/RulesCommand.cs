@@ -149,17 +149,19 @@ internal static class RulesCommand
     private static string HowToAgree(Poll poll, Rules asked, int votes)
     {
         string missing = VoteOptions.MoreNeeded(poll.VotesNeeded - votes);
-        string options = string.Join(
-            ' ',
-            Changed(poll.Current, asked).Select(each => $"{each.Name} {each.Show(asked)}")
-                .Concat(AuditorOptions.Between(poll.Current, asked)));
+        string options = string.Concat(
+            Changed(poll.Current, asked).Select(each => $"{each.Name} {each.Show(asked)} "));
+
+        // A key gets its own line, because a wrapped command cannot be pasted.
+        string auditors = string.Concat(
+            AuditorOptions.Between(poll.Current, asked).Select(each => $" \\\n    {each}"));
         if (Edition.Of(asked) == Edition.Of(poll.Current))
         {
             return $"{missing} To cast the same vote, run:\n"
-                + $"  tomada company set-rules {options} --data DIR";
+                + $"  tomada company set-rules {options}--data DIR{auditors}";
         }
 
-        return options == ""
+        return options + auditors == ""
             ? $"{missing} To cast the same vote, run:\n  tomada network upgrade --data DIR"
             : $"{missing} To cast the same vote, submit the same JSON file.";
     }

@@ -17,7 +17,7 @@ internal sealed class FleetLedger : IDisposable
     public FleetLedger(string data, NodeEndpoints node)
     {
         _data = data;
-        _public = PublicClient.ForSimulation(node);
+        _public = PublicClient.ForSimulation(node, data);
         Log = new LogTail(_public);
     }
 

@@ -1,7 +1,6 @@
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Common;
-using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.Peers.Authentication;
