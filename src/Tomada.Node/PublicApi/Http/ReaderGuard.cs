@@ -21,6 +21,7 @@ internal sealed class ReaderGuard(
     private const string Cookie = "tomada-reader";
 
     private const string Scheme = "Bearer ";
+    private const int Status = StatusCodes.Status401Unauthorized;
 
     private const string HowToSignIn =
         "Members and admitted auditors create a token with 'tomada audit token'.";
@@ -56,7 +57,8 @@ internal sealed class ReaderGuard(
         if (Check(context, ledger, out _) is { } problem && !IsDriver(context, audience))
         {
             context.Response.Headers.WWWAuthenticate = Scheme.Trim();
-            return problem.WriteAsync(context, metrics);
+            return (problem with { Detail = $"{problem.Detail} {HowToSignIn}" })
+                .WriteAsync(context, metrics);
         }
 
         // A shared cache would serve the response to the next client without a token.
@@ -73,40 +75,41 @@ internal sealed class ReaderGuard(
         reader = null;
         if ((BearerOf(context) ?? context.Request.Cookies[Cookie]) is not { Length: > 0 } text)
         {
-            return Reject(
-                "restricted", "This network shows its entries only to members and auditors.");
+            return new(
+                Status, "restricted",
+                "This network shows its entries only to members and auditors.");
         }
 
         // A stream checks again for each write, but verifies the signature only once.
         if ((context.Features.Get<ReaderToken>() ?? ReaderToken.Verify(text, Ed25519.Verify))
             is not { } token)
         {
-            return Reject("bad-token", "The reader token is malformed or has a wrong signature.");
+            return new(Status, "bad-token", "The reader token is malformed or wrongly signed.");
         }
 
         context.Features.Set(token);
         LedgerState state = ledger.State;
         if (token.Network != state.Network)
         {
-            return Reject(
-                "bad-token",
+            return new(
+                Status, "bad-token",
                 $"The reader token is for the network {token.Network}, not {state.Network}.");
         }
 
         long now = ledger.WallNow().UnixMs;
         if (token.Expires.UnixMs <= now)
         {
-            return Reject("expired-token", "The reader token has expired.");
+            return new(Status, "expired-token", "The reader token has expired.");
         }
 
         if (token.Expires.UnixMs - now > ReaderLimits.RemainingMax.TotalMilliseconds)
         {
-            return Reject("bad-token", "The reader token is valid for more than 366 days.");
+            return new(Status, "bad-token", "The reader token is valid for more than 366 days.");
         }
 
         reader = OwnerOf(token.Key, state, ledger.Self);
-        return reader is not null ? null : Reject(
-            "unknown-reader",
+        return reader is not null ? null : new(
+            Status, "unknown-reader",
             $"The key {token.Key} belongs to neither a member nor an admitted auditor.");
     }
 
@@ -128,9 +131,6 @@ internal sealed class ReaderGuard(
         && header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
             ? header[Scheme.Length..]
             : null;
-
-    private static ApiProblem Reject(string reason, string detail) =>
-        new(StatusCodes.Status401Unauthorized, reason, $"{detail} {HowToSignIn}");
 
     private bool IsDriver(HttpContext context, Audience? audience)
     {
