@@ -18,6 +18,7 @@ internal static class BenchCommand
         FollowerBench.Create(),
         Sync(),
         BackupBench.Create(),
+        HandoverBench.Create(),
         PostgresBench.Create(),
         Cards(),
         OcpiBench.Create(),

@@ -26,7 +26,15 @@ public sealed class ControlClient : IDisposable
     /// <exception cref="UserException">The directory names no running node.</exception>
     public static ControlClient Open(string directory)
     {
-        if (NodeEndpoints.TryLoad(directory) is not { Control: { } control })
+        NodeEndpoints? endpoints = NodeEndpoints.TryLoad(directory);
+        if (endpoints is { Control: null, Http: not null })
+        {
+            throw UserException.Unreachable(
+                $"{directory} belongs to a standby or a follower, which has no control API. Run "
+                + "the command on the company's active node.");
+        }
+
+        if (endpoints is not { Control: { } control })
         {
             throw UserException.Unreachable(Directory.Exists(Path.Combine(directory, "keys"))
                 ? $"{directory} has no {NodeEndpoints.FileName}: its node is not running, or is "

@@ -21,8 +21,7 @@ internal static class CommandGroups
                 + "rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Drive and simulate", "car cars plan station fleet"),
-            ("Inspect the ledger", "trip audit"),
-            ("Develop (needs the source)", "sim bench"),
+            ("Inspect and measure (sim and bench need the source)", "trip audit sim bench"),
         ],
         ["tomada ocpp"] =
         [

@@ -81,6 +81,7 @@ internal sealed class PairServices(
             Metrics = config.Metrics?.Listen,
             KeepBlocksFor = config.KeepBlocksFor,
             TrustedProxies = config.TrustedProxies ?? [],
+            Postgres = config.Postgres,
             Connect = _ => active.CreateHandler(),
             IsCompanyDirectory = true,
         };

@@ -61,9 +61,9 @@ internal sealed class EventReceiver : IDisposable
         }
     }
 
-    private static void DeleteLogs(string database)
+    private static void DeleteDatabase(string database)
     {
-        foreach (string part in (string[])["-wal", "-shm", "-journal"])
+        foreach (string part in (string[])["-wal", "-shm", "-journal", ""])
         {
             File.Delete(database + part);
         }
@@ -107,8 +107,8 @@ internal sealed class EventReceiver : IDisposable
             database.Dispose();
             if (_written.Contains(name))
             {
-                DeleteLogs(PathOf(name));
-                File.Move(PathOf(name) + DraftSuffix, PathOf(name), overwrite: true);
+                DeleteDatabase(PathOf(name));
+                AtomicFile.Move(PathOf(name) + DraftSuffix, PathOf(name));
             }
         }
 
@@ -136,8 +136,7 @@ internal sealed class EventReceiver : IDisposable
 
         foreach (string name in ShippedTables.In(_directory).Except([StoreFile.Name, .. _written]))
         {
-            DeleteLogs(PathOf(name));
-            File.Delete(PathOf(name));
+            DeleteDatabase(PathOf(name));
         }
     }
 
@@ -153,8 +152,7 @@ internal sealed class EventReceiver : IDisposable
     private void Create(ShippedEvent.Schema schema)
     {
         string draft = PathOf(schema.Database) + DraftSuffix;
-        DeleteLogs(draft);
-        File.Delete(draft);
+        DeleteDatabase(draft);
         CardDatabase.CreatePrivate(draft);
         _written.Add(schema.Database);
         StoreSchema.Run(Open(schema.Database, draft), schema.Sql);

@@ -101,8 +101,27 @@ internal sealed class PairClient : IDisposable
         return download;
     }
 
-    private static void Copy(Stream body, FileStream file, CancellationToken ct) =>
-        body.CopyToAsync(file, ct).GetAwaiter().GetResult();
+    /// <summary>Reports a broken connection differently from a failed disk.</summary>
+    private static void Copy(Stream body, FileStream file, CancellationToken ct)
+    {
+        byte[] buffer = new byte[1 << 16];
+        while (Read() is > 0 and var count)
+        {
+            file.Write(buffer, 0, count);
+        }
+
+        int Read()
+        {
+            try
+            {
+                return body.ReadAsync(buffer, ct).AsTask().GetAwaiter().GetResult();
+            }
+            catch (IOException broken)
+            {
+                throw new HttpRequestException(broken.Message, broken);
+            }
+        }
+    }
 
     private async Task<T> CallAsync<T>(
         string path, byte[]? json, TimeSpan timeout,

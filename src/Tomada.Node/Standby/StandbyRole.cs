@@ -121,8 +121,11 @@ internal sealed partial class StandbyRole(PairNode node)
                 return new Decision(null, promotion);
             }
 
+            string advice = node.Role.Ticket is null || other is not null
+                ? ""
+                : " Start it, and a handover that it has begun completes by itself.";
             promotion?.Fail(
-                $"{absent} If the active node is lost, run 'tomada promote --force'. See "
+                $"{absent}{advice} If the active node is lost, run 'tomada promote --force'. See "
                 + "docs/how-to/standby.md for what that can lose.");
             return Report(absent);
         }
@@ -202,7 +205,7 @@ internal sealed partial class StandbyRole(PairNode node)
     private Decision? Report(string? problem)
     {
         _progress = _progress with { Problem = problem };
-        if (problem != _logged)
+        if (problem != _logged && problem != LoadingText)
         {
             _logged = problem;
             if (problem is null)

@@ -17,7 +17,8 @@ internal static class VotingState
     // These rows describe one directory. All other meta rows belong to the company.
     private const string SharedMeta = $"""
         FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
-            '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}')
+            '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}',
+            '{MetaRecord.PostgresKey}')
         ORDER BY key
         """;
 

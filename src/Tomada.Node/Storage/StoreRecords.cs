@@ -75,6 +75,9 @@ public sealed record MetaRecord(string Key, byte[] Bytes)
 
     /// <summary>The key of the number by which devices notice that the node restarted.</summary>
     public const string DeviceEpochKey = "devices.epoch";
+
+    /// <summary>The key of the PostgreSQL database with which this machine has started.</summary>
+    public const string PostgresKey = "postgres";
 }
 
 /// <summary>A block read back.</summary>

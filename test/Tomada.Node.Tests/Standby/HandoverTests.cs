@@ -6,6 +6,7 @@ using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
@@ -27,6 +28,13 @@ public sealed class HandoverTests
         // With two members, every block needs this company's vote.
         await using PairWorld world = await PairWorld.StartAsync(companies: 2);
         PublicKey key = world.First.VotingKey;
+
+        // A standby must also follow a network whose blocks need a reader token.
+        Rules rules = world.First.Ledger.State.Rules;
+        SetRules restrict = new(rules with { Version = rules.Version + 1, RestrictedAudit = true });
+        await world.Others[0].Ledger.SubmitAsync(restrict, Stop);
+        await world.First.Ledger.SubmitAsync(restrict, Stop);
+        await PairWorld.UntilAsync(() => world.First.Ledger.State.Rules.RestrictedAudit == true);
         ConcurrentBag<string> enrolled = [];
         foreach ((PairMachine from, PairMachine to) in
             new[] { (world.First, world.Second), (world.Second, world.First) })
@@ -41,7 +49,8 @@ public sealed class HandoverTests
             Assert.Empty(enrolled.Except(to.Devices.Credentials.Select(each => each.Device.Id)));
             await to.DecideAsync();
             Assert.Equal(key, to.VotingKey);
-            await from.ReadyAsync();
+            long height = to.Store.Chain.TipHeight;
+            await from.UntilAsync(status => status.Problem is null && status.Height >= height);
         }
 
         Assert.True((await world.First.PromoteAsync()).WasActive);
@@ -56,8 +65,8 @@ public sealed class HandoverTests
         await next.StopAsync();
         await old.DecideAsync();
 
-        // Without its peer, the node votes on a block that it cannot decide.
-        await world.Others[0].StopAsync();
+        // While its peer cannot write, the node votes on a block that it cannot decide.
+        using IDisposable stall = world.Others[0].StallDisk();
         using CancellationTokenSource waiting = new();
         Task submitted = old.SubmitAsync(waiting.Token);
         long height = old.Store.Chain.TipHeight;
@@ -80,7 +89,7 @@ public sealed class HandoverTests
         await old.ReadyAsync();
         await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "ticket"));
 
-        await world.Others[0].Start().ServesAsync();
+        stall.Dispose();
         await next.DecideAsync();
         Assert.Equal(key, next.VotingKey);
         Assert.False(next.Store.IsPending(pending));

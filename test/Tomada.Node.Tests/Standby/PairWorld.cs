@@ -170,6 +170,16 @@ internal sealed class PairMachine(string data)
 
     public Task StopAsync() => Interlocked.Exchange(ref _stop, () => Task.CompletedTask)();
 
+    /// <summary>Blocks every write to node.db until the result is disposed.</summary>
+    public IDisposable StallDisk()
+    {
+        Stall stall = new();
+        TaskCompletionSource begun = new();
+        new Thread(() => Store.Write(_ => begun.TrySetResult() && stall.Ended.Task.Result)).Start();
+        begun.Task.Wait(PairWorld.Stop);
+        return stall;
+    }
+
     /// <summary>Waits for the node to exit by itself with an error.</summary>
     public async Task<string> FailsAsync()
     {
@@ -207,4 +217,11 @@ internal sealed class PairMachine(string data)
 
     public async Task DecideAsync() =>
         Assert.Equal(TransactionEnd.Decided, (await SubmitAsync(PairWorld.Stop)).End);
+
+    private sealed class Stall : IDisposable
+    {
+        public TaskCompletionSource<bool> Ended { get; } = new();
+
+        public void Dispose() => Ended.TrySetResult(true);
+    }
 }

@@ -12,7 +12,7 @@ namespace Tomada.Node.Hosting.Features;
 /// </summary>
 internal sealed class PostgresCheckFeature(NodeConfig config, NodeStore store) : NodeFeature
 {
-    private const string CheckedKey = "postgres";
+    private const string CheckedKey = MetaRecord.PostgresKey;
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
