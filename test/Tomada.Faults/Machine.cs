@@ -169,6 +169,9 @@ public sealed class Machine
         }
     }
 
+    internal Task WaitForExitAsync(CancellationToken stop) =>
+        _node?.WaitForExitAsync(stop) ?? Task.CompletedTask;
+
     internal string LastError()
     {
         string[] lines = [.. File.ReadLines(LogFile).TakeLast(200)];

@@ -45,16 +45,20 @@ public static partial class Operator
         Machine standby = site.Standby!;
         await standby.KillAsync();
         string backup = await BackUpAsync(site, stop);
+        string[] create = ["standby", "create", backup, "--data", standby.DataDirectory];
         if (Directory.Exists(standby.DataDirectory))
         {
-            Directory.Delete(standby.DataDirectory, recursive: true);
+            await standby.RunAsync([.. create, "--replace"], stop);
+            Directory.Delete(Path.Combine(standby.DataDirectory, "replaced"), recursive: true);
+        }
+        else
+        {
+            await standby.RunAsync(create, stop);
+            RememberLinks(site.Active, standby)();
+            standby.Configure(standby.Listening);
+            NamePartner(site, standby);
         }
 
-        await standby.RunAsync(
-            ["standby", "create", backup, "--data", standby.DataDirectory], stop);
-        RememberLinks(site.Active, standby)();
-        standby.Configure(standby.Listening);
-        NamePartner(site, standby);
         standby.Start();
         await StandbyReadyAsync(site, stop);
     }

@@ -16,10 +16,10 @@ public sealed class FaultTests
         LinkQuality slow = new(DelayMs: 50, LossPercent: 2, BitsPerSecond: 10_000_000);
         Round[] rounds =
         [
+            Brief(new FullDisk(2), new SlowLink(1, slow, IsEverywhere: true)),
             Brief(new Kill(1) { PrefersLeader = true }),
             Brief(new Pause(2) { PrefersLeader = true }),
             Brief(new Partition(3, PartitionShape.Outgoing) { PrefersLeader = true }),
-            Brief(new SlowLink(1, slow, IsEverywhere: true), new FullDisk(2)),
             Brief(new ClockJump(3, Seconds: 90), new Handover(0)),
             Brief(new Restore(1, WithEvents: true)),
             Brief(new Takeover(0, Outage.Killed)),

@@ -33,15 +33,20 @@ public sealed record Pause(int Company) : Fault(Company)
 /// <summary>The disk has no free byte. The node may exit with code 5, and is restarted.</summary>
 public sealed record FullDisk(int Company) : Fault(Company)
 {
+    /// <summary>SQLite reuses its files, so a node can work for a while on a full disk.</summary>
+    private static readonly TimeSpan s_untilExitMax = TimeSpan.FromSeconds(10);
+
     public override FaultKind Kind => FaultKind.FullDisk;
 
     public override string Describe(Machine machine) => $"fill the disk of {machine}";
 
-    internal override Task<Healing> InjectAsync(Target target, CancellationToken stop)
+    internal override async Task<Healing> InjectAsync(Target target, CancellationToken stop)
     {
+        Task exited = target.Machine.WaitForExitAsync(stop);
         target.Machine.ExpectedExitCode = ExitCodes.Disk;
         target.Machine.Disk.Fill();
-        return HealedBy(target.Machine.Disk.Free);
+        await Task.WhenAny(exited, Task.Delay(s_untilExitMax, stop));
+        return await HealedBy(target.Machine.Disk.Free);
     }
 }
 
