@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Demo.Scenario;
 using Tomada.Faults.Lan;
 using Tomada.Node.Configuration;
+using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -125,6 +126,7 @@ public sealed class Cluster : IAsyncDisposable
             Seeds: [.. Machines.Select(each => HostPort.Parse($"{each.Peer}"))],
             Backup: new BackupConfig(ShipTo: events))
             .Save(machine.DataDirectory);
+        DeviceKeys.Create(site.Id, machine.DataDirectory, TimeProvider.System);
         NodeKeys.Create(machine.DataDirectory, site.Id, TimeProvider.System).Dispose();
         Operator.NamePartner(site, machine);
     }
