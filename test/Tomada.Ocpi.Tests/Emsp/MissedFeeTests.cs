@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Emsp.EmspNode;
 using ReservationKind = Tomada.Node.Ocpi.Bookings.ReservationKind;
@@ -10,13 +11,21 @@ namespace Tomada.Ocpi.Tests.Emsp;
 
 public class MissedFeeTests
 {
-    [Fact]
-    public async Task A_no_show_fee_gets_one_CDR_after_its_trip_has_left_the_state()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_no_show_fee_gets_one_CDR_after_its_trip_has_left_the_state(bool isKnown)
     {
         await using EmspNode node = await StartAsync();
         using BookingsModule bookings = BookingsModule.Create(node.Context, node.Module);
         LegId leg = await ReserveAsync(node);
         await bookings.NoteMissedFeesAsync(Stop);
+        if (isKnown)
+        {
+            // This stores the session, as when the driver presents a card but does not charge.
+            await node.Service.Backends.NoteRetiredAsync(leg, EmspNode.Evse, Stop);
+            Assert.Empty(await node.PullAsync("cdrs"));
+        }
 
         // The node sees none of these blocks.
         for (int period = 1; node.Ledger.State.Trips.ContainsKey(leg.Trip); period++)
@@ -38,6 +47,12 @@ public class MissedFeeTests
         Assert.Equal(5.5m, (decimal)fee["total_cost"]!["incl_vat"]!);
         Assert.Equal("B1", (string?)fee["authorization_reference"]);
         Assert.Empty(node.Context.Database.Read(ReservationRows.ListUnsettled));
+
+        // After an upgrade or a crash, a leg whose CDR was sent is unsettled.
+        await node.Context.Database.WriteAsync(
+            db => db.Execute("UPDATE reservation_legs SET is_settled = 0"));
+        await bookings.NoteMissedFeesAsync(Stop);
+        Assert.True(JsonNode.DeepEquals(fee, Assert.Single(await node.PullAsync("cdrs"))));
     }
 
     private static async Task<LegId> ReserveAsync(EmspNode node)

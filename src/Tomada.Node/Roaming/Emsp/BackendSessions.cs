@@ -42,9 +42,12 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
         }
     }
 
-    /// <summary>Reports a no-show fee whose trip has left the state, unless it is known.</summary>
-    public Task NoteRetiredAsync(LegId id, EvseId evse, CancellationToken ct) => store.WriteAsync(
-        rows => rows.Find(id) is not { Backend: not null } && Note(rows, id, evse), ct);
+    /// <summary>
+    /// Reports a no-show fee whose trip has left the state. A known session is reported too,
+    /// because it may have been compared before the history had the fee.
+    /// </summary>
+    public Task NoteRetiredAsync(LegId id, EvseId evse, CancellationToken ct) =>
+        store.WriteAsync(rows => Note(rows, id, evse), ct);
 
     /// <summary>Gets the backend's decision if the card is a backend's. It runs before the store's
     /// write, so that a slow backend delays no other card.</summary>
