@@ -3,6 +3,7 @@ using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -298,6 +299,44 @@ public sealed class RoutePlanningTests : IDisposable
             StopBody stop = Assert.Single(found.Plans[0].Stops);
             return (stop.Evse, stop.Keeps);
         }
+    }
+
+    [Fact]
+    public void Locations_beyond_the_limit_are_reported_and_those_off_the_map_do_not_count()
+    {
+        RoutePlanning small = new(ShortJourney.Roads(), sitesMax: 1);
+        PutLocation site = _ledger.State.Locations[s_site];
+        Submit(site with { Location = LocationId.Parse("br-aaa/far"), LatitudeE6 = 50_000_000 });
+        Assert.IsType<PlanResult.Found>(small.Plan(Query, World()));
+        Assert.Empty(small.CheckHealth());
+
+        PutLocation second = site with { Location = LocationId.Parse("br-aaa/up") };
+        Submit(second);
+        Assert.IsType<PlanResult.Found>(small.Plan(Query, World()));
+        HealthFinding finding = Assert.Single(small.CheckHealth());
+        Assert.Equal(HealthCodes.PlannerLimit, finding.Code);
+        Assert.Contains("1 location(s), from br-aaa/up", finding.Message, StringComparison.Ordinal);
+
+        Submit(second with { LatitudeE6 = 50_000_000 });
+        small.Plan(Query, World());
+        Assert.Empty(small.CheckHealth());
+    }
+
+    [Fact]
+    public void A_location_with_more_EVSEs_than_the_planner_uses_is_reported()
+    {
+        PutEvse first = _ledger.State.Evses[s_evse].Published;
+        for (int i = 1; i < RoutingLimits.EvsesPerSiteMax; i++)
+        {
+            Submit(first with { Evse = EvseId.Parse($"br-aaa/more-{i}") });
+        }
+
+        Assert.NotNull(Plan(Query));
+        Assert.Empty(_planning.CheckHealth());
+
+        Submit(first with { Evse = EvseId.Parse("br-aaa/more-0") });
+        Assert.NotNull(Plan(Query));
+        Assert.Equal("br-aaa/site", Assert.Single(_planning.CheckHealth()).Subject);
     }
 
     private Reply Ask(string from, string to, int socPermille, PlanWorld? world = null)

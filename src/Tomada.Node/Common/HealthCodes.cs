@@ -37,6 +37,7 @@ public static class HealthCodes
     public const string CheckFailed = "check-failed";
     public const string OcpiBackendOffline = "ocpi-backend-offline";
     public const string OcpiReviewNeeded = "ocpi-review-needed";
+    public const string PlannerLimit = "planner-limit";
 
     /// <summary>Every check, the critical ones first. Each has an entry in the runbook.</summary>
     public static ImmutableArray<HealthCheck> All { get; } =
@@ -73,6 +74,7 @@ public static class HealthCodes
         new(NoPeers, HealthSeverity.Warning),
         new(OcpiBackendOffline, HealthSeverity.Warning),
         new(OcpiReviewNeeded, HealthSeverity.Warning),
+        new(PlannerLimit, HealthSeverity.Warning),
     ];
 }
 

@@ -73,14 +73,13 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         ReceiptHandler receipts = new(broker, store, options.Receipts);
         Statuses = new EvseStatuses(_ledger, _stations);
-        PlanHandler plans =
-            new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger);
-        BackendTrips = new BackendTrips(_ledger, plans, _loop, options.Owners);
+        Plans = new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger);
+        BackendTrips = new BackendTrips(_ledger, Plans, _loop, options.Owners);
         _own = new OwnTrips(
             _ledger, store, new EndSearch(options.Store, _inputs.Writer.WriteAsync));
         _trips = new TripHandler(
             _ledger, broker, store, _submitter, options.Wall, receipts,
-            new ReplanHandler(plans, _inputs.Writer.WriteAsync), _own,
+            new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
             options.Owners?.Silent ?? (() => []));
         _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
         _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
@@ -90,10 +89,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _adHoc = options.Cpo is null
             ? null
             : new AdHocHandler(options, broker, store, _stations, _conflicts, _charging, _loop);
-        _requests =
-            new RequestHandler(
-                _ledger, broker, store, registry, _stations, _trips, plans, options.Wall,
-                receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
+        _requests = new RequestHandler(
+            _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
+            receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
     }
 
     /// <summary>Enrols and revokes devices.</summary>
@@ -110,6 +108,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>Plans and prices the trips of the company's OCPI backends.</summary>
     internal BackendTrips BackendTrips { get; }
+
+    internal PlanHandler Plans { get; }
 
     /// <summary>Whether no accepted message waits for a handler.</summary>
     internal bool IsIdle => Broker.Gate.IsEmpty && Broker.Inbox.Count + _inputs.Reader.Count == 0;

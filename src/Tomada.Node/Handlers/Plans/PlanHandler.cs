@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -25,6 +26,8 @@ internal sealed partial class PlanHandler(
 {
     private readonly RoutePlanning? _planning = roads is null ? null : new RoutePlanning(roads);
     private int _running;
+
+    public IEnumerable<HealthFinding> CheckHealth() => _planning?.CheckHealth() ?? [];
 
     /// <summary>
     /// Begins to plan, and gives the one reply when it is there. Null when it has begun; otherwise

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -14,6 +15,9 @@ namespace Tomada.Node.Handlers.Plans;
 internal sealed class PublicPlanner(LedgerClient ledger, OutlookExchange outlooks, RoadGraph roads)
 {
     private readonly Lazy<RoutePlanning> _planning = new(() => new RoutePlanning(roads));
+
+    public IEnumerable<HealthFinding> CheckHealth() =>
+        _planning.IsValueCreated ? _planning.Value.CheckHealth() : [];
 
     public Reply Plan(PlanRequest request) => _planning.Value.Plan(
         new MessageId(Guid.CreateVersion7()),

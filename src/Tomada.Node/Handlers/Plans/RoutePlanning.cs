@@ -1,4 +1,5 @@
 using Tomada.DeviceApi;
+using Tomada.Node.Common;
 using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
@@ -16,11 +17,11 @@ public sealed class RoutePlanning
     private readonly RoadSnap _snap;
     private readonly SiteCatalog _sites;
 
-    public RoutePlanning(RoadGraph roads)
+    public RoutePlanning(RoadGraph roads, int sitesMax = RoutingLimits.SitesMax)
     {
         _roads = roads;
         _snap = new RoadSnap(roads);
-        _sites = new SiteCatalog(roads, _snap);
+        _sites = new SiteCatalog(roads, _snap, sitesMax);
     }
 
     /// <summary>How many answers were given without planning.</summary>
@@ -28,6 +29,9 @@ public sealed class RoutePlanning
 
     /// <summary>How many tables of drives were made.</summary>
     public int LegTablesMade => _sites.LegTablesMade;
+
+    /// <summary>Reports the locations and EVSEs that the latest plan had to ignore.</summary>
+    internal IEnumerable<HealthFinding> CheckHealth() => _sites.Findings;
 
     /// <summary>
     /// Answers a plan request; a refusal names the field or says what would help.

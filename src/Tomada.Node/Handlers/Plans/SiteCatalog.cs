@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -12,7 +13,8 @@ namespace Tomada.Node.Handlers.Plans;
 /// </summary>
 /// <param name="roads">The company's road graph.</param>
 /// <param name="snap">Finds the graph's nearest place.</param>
-internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap)
+/// <param name="sitesMax">The most locations that the planner gets.</param>
+internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap, int sitesMax)
 {
     // The planner is pure and knows no threads; its table of drives is the one long work.
     private readonly LegCache _legs = new(
@@ -20,6 +22,10 @@ internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap)
     private object? _locations;
     private object? _evses;
     private TripPlanner? _planner;
+    private volatile HealthFinding[] _findings = [];
+
+    /// <summary>The limits that the newest planner's sites exceeded. Thread-safe.</summary>
+    public IEnumerable<HealthFinding> Findings => _findings;
 
     /// <summary>How many tables of drives were made so far.</summary>
     public int LegTablesMade => _legs.Made;
@@ -49,24 +55,46 @@ internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap)
             .Where(evse => evse.Published.Guarantee != ReservationGuarantee.None)
             .ToLookup(evse => evse.Published.Location);
         List<ChargingSite> sites = [];
+        List<LocationId> ignored = [];
+        List<HealthFinding> findings = [];
         foreach (PutLocation location in state.Locations.Values
             .Where(each => byLocation.Contains(each.Location)
-                || !state.Of(Tables.SiteEvses).ContainsKey(each.Location))
-            .Take(RoutingLimits.SitesMax))
+                || !state.Of(Tables.SiteEvses).ContainsKey(each.Location)))
         {
             GeoPoint at = new(location.LatitudeE6, location.LongitudeE6);
-            if (snap.Nearest(at, TripPlanLimits.SiteDistanceMaxM) is { } place)
+            if (snap.Nearest(at, TripPlanLimits.SiteDistanceMaxM) is not { } place)
             {
-                sites.Add(new ChargingSite(
-                    location.Location,
-                    location.Name,
-                    place.Id,
-                    at,
-                    [.. byLocation[location.Location]
-                        .Take(RoutingLimits.EvsesPerSiteMax).Select(PlannerEvseOf)]));
+                continue;
+            }
+
+            if (sites.Count == sitesMax)
+            {
+                ignored.Add(location.Location);
+                continue;
+            }
+
+            IEnumerable<Evse> evses = byLocation[location.Location];
+            sites.Add(new ChargingSite(
+                location.Location, location.Name, place.Id, at,
+                [.. evses.Take(RoutingLimits.EvsesPerSiteMax).Select(PlannerEvseOf)]));
+            if (evses.Count() is > RoutingLimits.EvsesPerSiteMax and int count)
+            {
+                findings.Add(new(
+                    HealthCodes.PlannerLimit, location.Location.ToString(),
+                    $"The trip planner uses only {RoutingLimits.EvsesPerSiteMax} of the {count} "
+                    + $"EVSEs at {location.Location}. Ask its CPO to split the location."));
             }
         }
 
+        if (ignored.Count > 0)
+        {
+            findings.Insert(0, new(
+                HealthCodes.PlannerLimit, "",
+                $"The trip planner ignores {ignored.Count} location(s), from {ignored[0]} on, "
+                + $"because it uses at most {sitesMax}. Import a road map of a smaller region."));
+        }
+
+        _findings = [.. findings];
         return [.. sites];
     }
 

@@ -60,6 +60,7 @@ internal sealed class DeviceFeature(
             },
             tasks.Stopping));
         health.Add(Handlers.Broker.CheckHealth);
+        health.Add(Handlers.Plans.CheckHealth);
         status.Cpo = Handlers.Cpo;
         tasks.Add(Handlers.RunAsync);
         tasks.Add(stop => loop.Outlooks.RunAsync(Handlers.StationsAsync, stop));

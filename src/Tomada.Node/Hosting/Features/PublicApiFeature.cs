@@ -23,6 +23,7 @@ internal sealed partial class PublicApiFeature(
     NodeStore store,
     NodeStatus status,
     NodeMetrics metrics,
+    HealthSources health,
     DataDirectoryFeature directory,
     PeerFeature peers,
     LedgerFeature ledger,
@@ -39,6 +40,8 @@ internal sealed partial class PublicApiFeature(
     {
         ReplicationLoop loop = ledger.Loop;
         DeviceHandlers handlers = devices.Handlers;
+        PublicPlanner planner = new(ledger.Client, loop.Outlooks, devices.Roads);
+        health.Add(planner.CheckHealth);
         PublicApiHost api = Own(await PublicApiHost.StartAsync(
             config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,
             live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock)
@@ -56,7 +59,7 @@ internal sealed partial class PublicApiFeature(
             {
                 Forecasts = loop.Outlooks.Recent,
                 NetworkHeight = () => loop.NetworkHeight,
-                Plan = new PublicPlanner(ledger.Client, loop.Outlooks, devices.Roads).Plan,
+                Plan = planner.Plan,
             },
             stop: cancellationToken));
         status.DevicesRun(new CompanyDevices(

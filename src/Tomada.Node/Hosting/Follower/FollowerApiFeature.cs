@@ -19,6 +19,7 @@ internal sealed partial class FollowerApiFeature(
     FollowerOptions options,
     NodeStore store,
     NodeMetrics metrics,
+    HealthSources health,
     FollowFeature follow,
     FollowerTelemetryFeature telemetry,
     TimeProvider clock,
@@ -34,6 +35,8 @@ internal sealed partial class FollowerApiFeature(
         {
             OutlookExchange outlooks = follow.Chain.Outlooks;
             RoadGraph roads = DeviceFeature.LoadRoads(options.DataDirectory);
+            PublicPlanner planner = new(follow.Client, outlooks, roads);
+            health.Add(planner.CheckHealth);
             PublicApiHost api = Own(await PublicApiHost.StartAsync(
                 listen, follow.Client, store, follow.Chain.Log, metrics, clock, logger,
                 live: new LiveSources(
@@ -45,7 +48,7 @@ internal sealed partial class FollowerApiFeature(
                 follow: new FollowSide
                 {
                     Forecasts = outlooks.Recent,
-                    Plan = new PublicPlanner(follow.Client, outlooks, roads).Plan,
+                    Plan = planner.Plan,
                     Follower = follow.Loop.Describe,
                 },
                 stop: cancellationToken));
