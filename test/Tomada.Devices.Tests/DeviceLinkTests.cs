@@ -57,6 +57,37 @@ public class DeviceLinkTests
     }
 
     [Fact]
+    public async Task After_a_restart_of_the_node_a_device_repeats_itself_on_the_same_connection()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        NodeBody node = BrokerWorld.Node;
+        await using BrokerWorld world = await BrokerWorld.StartAsync(node: () => node);
+        await using DeviceLink link = new(world.LinkOf(BrokerWorld.Car));
+        int introductions = 0;
+        link.OnConnected = _ => Task.FromResult(++introductions);
+        using CancellationTokenSource over = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task running = link.RunAsync(over.Token);
+        await link.WaitForNetworkAsync(stop).WaitAsync(s_watchdog, stop);
+        _ = link.RequestAsync(RequestOp.History, new HistoryRequest(), over.Token);
+        MessageId first = await NextRequestAsync();
+        Task lost = link.Lost;
+
+        node = node with { Epoch = node.Epoch + 1 };
+        world.Broker.AnnounceNode();
+
+        Assert.Equal(first, await NextRequestAsync());
+        Assert.Equal(2, introductions);
+        Assert.False(lost.IsCompleted);
+        await over.CancelAsync();
+        await running.WaitAsync(s_watchdog, stop);
+
+        async Task<MessageId> NextRequestAsync() =>
+            await world.NextAsync().WaitAsync(s_watchdog, stop) is { Topic: UpTopic.Request } next
+                ? next.Envelope.Id
+                : await NextRequestAsync();
+    }
+
+    [Fact]
     public async Task While_the_network_is_cut_nothing_is_sent_and_afterwards_everything_is()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

@@ -16,6 +16,7 @@ public sealed class DeviceLink : IAsyncDisposable
     private readonly Channel<Incoming> _inbox =
         Channel.CreateBounded<Incoming>(ClientLimits.InboxMax);
     private readonly PendingRequests _requests = new();
+    private readonly NodeRestarts _restarts = new();
     private readonly Lock _gate = new();
     private readonly MessageNumbers _numbers;
     private readonly Heartbeat _heartbeat;
@@ -23,7 +24,6 @@ public sealed class DeviceLink : IAsyncDisposable
     private TaskCompletionSource _founded = Signal.New();
     private TaskCompletionSource _lost = Signal.New();
     private TaskCompletionSource _reachable = Signal.Given();
-    private long _epoch;
 
     public DeviceLink(LinkOptions options)
     {
@@ -55,7 +55,7 @@ public sealed class DeviceLink : IAsyncDisposable
     public ChannelReader<Incoming> Inbox => _inbox.Reader;
 
     /// <summary>
-    /// After each connection, before anything else is sent; a station says its state here.
+    /// Called after each connection and each restart of the node. A station sends its state here.
     /// </summary>
     public Func<CancellationToken, Task>? OnConnected { get; set; }
 
@@ -86,7 +86,7 @@ public sealed class DeviceLink : IAsyncDisposable
                 await _reachable.Task.WaitAsync(ct).ConfigureAwait(false);
                 await ConnectAsync(ct).ConfigureAwait(false);
                 pause = ClientLimits.ReconnectMin;
-                await _lost.Task.WaitAsync(ct).ConfigureAwait(false);
+                await _restarts.FollowAsync(_lost.Task, OnConnected, ct).ConfigureAwait(false);
             }
             catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
@@ -168,7 +168,7 @@ public sealed class DeviceLink : IAsyncDisposable
             while (!request.Final.Task.IsCompleted)
             {
                 await _connected.Task.WaitAsync(ct).ConfigureAwait(false);
-                Task lost = _lost.Task;
+                (Task lost, Task restarted) = (_lost.Task, _restarts.Next);
                 Published? sent =
                     await TrySendAsync(request.Topic, request.Payload, ct).ConfigureAwait(false);
                 if (sent is { Accepted: false })
@@ -178,7 +178,7 @@ public sealed class DeviceLink : IAsyncDisposable
 
                 if (sent is not null)
                 {
-                    await Task.WhenAny(request.Final.Task, lost).WaitAsync(ct)
+                    await Task.WhenAny(request.Final.Task, lost, restarted).WaitAsync(ct)
                         .ConfigureAwait(false);
                 }
                 else
@@ -293,7 +293,7 @@ public sealed class DeviceLink : IAsyncDisposable
         {
             case DownTopic.Node when envelope.TryRead(out NodeBody? node, out _):
                 Learn(node, envelope.Ts);
-                Follow(node);
+                _restarts.Note(node.Epoch, _connected.Task.IsCompleted);
                 break;
             case DownTopic.Reply at when envelope.TryRead(out Reply? reply, out _):
                 _requests.Answer(reply, OnAwaited);
@@ -320,19 +320,6 @@ public sealed class DeviceLink : IAsyncDisposable
             Clock.Set(node.Now, saidAt, node.Factor);
             _founded.TrySetResult();
             OnLearned?.Invoke(node, saidAt);
-        }
-    }
-
-    /// <summary>
-    /// A node that started anew behind a broker that did not: it knows nothing of this device, and
-    /// may have lost what it was asked. A new connection says and asks all of it again.
-    /// </summary>
-    private void Follow(NodeBody node)
-    {
-        long before = Interlocked.Exchange(ref _epoch, node.Epoch);
-        if (before > 0 && node.Epoch > before && _connected.Task.IsCompleted)
-        {
-            _ = LetGoAsync();
         }
     }
 
