@@ -61,6 +61,9 @@ public static class MosquittoConf
         string folder = Path.GetFullPath(
             Path.Combine(dataDirectory, MosquittoFiles.FolderName));
         PrivateFiles.CreateDirectory(folder);
+
+        // A folder that a node shares with its standby must outlive either data directory.
+        folder = Directory.ResolveLinkTarget(folder, returnFinalTarget: true)?.FullName ?? folder;
         using DeviceAuthority authority =
             DeviceAuthority.LoadOrCreate(company, dataDirectory, wall);
         WriteSecrets(folder);
