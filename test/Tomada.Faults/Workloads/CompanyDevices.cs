@@ -21,6 +21,8 @@ internal sealed class CompanyDevices(WorkloadSite site, Staff staff, string fold
     public const string Now = "now";
     public const string Trip = "trip";
     public const string Card = "card";
+    public const string LongStay = "long-stay";
+    public const string LongCard = "long-card";
 
     private const string StationName = "road";
     private const string ChargerName = "town";
@@ -122,7 +124,8 @@ internal sealed class CompanyDevices(WorkloadSite site, Staff staff, string fold
     {
         LinkOptions link = await EnrollAsync(DeviceKind.Station, StationName, stop);
         EvseId[] evses = await PublishEvsesAsync(
-            link.Folder, [Booked, $"{Now}-1", $"{Now}-2", $"{Trip}-1", $"{Trip}-2"], stop);
+            link.Folder, [Booked, LongStay, $"{Now}-1", $"{Now}-2", $"{Trip}-1", $"{Trip}-2"],
+            stop);
         _station = new Station(
             new StationOptions
             {
@@ -137,7 +140,7 @@ internal sealed class CompanyDevices(WorkloadSite site, Staff staff, string fold
     private async Task StartChargerAsync(CancellationToken stop)
     {
         EvseId[] evses = await PublishEvsesAsync(
-            Gateway.FolderOf(folder, ChargerName), [$"{Card}-1", $"{Card}-2"], stop);
+            Gateway.FolderOf(folder, ChargerName), [$"{Card}-1", $"{Card}-2", LongCard], stop);
         ChargerConfig config = new(
             ChargerName, ChargerName, Secret: "",
             [.. evses.Select((each, at) => new ChargerEvse(each, PowerW, [at + 1]))]);

@@ -53,24 +53,19 @@ public sealed class DeviceServers : IDisposable
                 servers.AddressOf(0), servers.AddressOf(1), servers.AddressOf(2), servers.Broker),
             [], TimeProvider.System);
         await servers.LaunchAsync(
-            servers.BrokerLog, " running",
+            servers.BrokerLog, () => File.Exists(Path.Combine(folder, MosquittoFiles.PidFile)),
             ["mosquitto", "-c", Path.Combine(folder, MosquittoConf.FileName)], stop);
         return servers;
     }
 
-    /// <summary>Links a stopped node to the shared folders, and sets its broker.</summary>
-    public void Connect(Machine machine)
+    /// <summary>Links a new node to the shared folders, and sets its broker.</summary>
+    private void Connect(Machine machine)
     {
         foreach (string name in s_shared)
         {
-            string link = Path.Combine(machine.DataDirectory, name);
-            if (Directory.Exists(link))
-            {
-                Directory.Delete(link, recursive: true);
-            }
-
             Directory.CreateSymbolicLink(
-                link, Directory.CreateDirectory(Path.Combine(_folder, name)).FullName);
+                Path.Combine(machine.DataDirectory, name),
+                Directory.CreateDirectory(Path.Combine(_folder, name)).FullName);
         }
 
         ExternalMqttConfig external = new(
@@ -104,7 +99,8 @@ public sealed class DeviceServers : IDisposable
         GatewayConfig config = GatewayFile.Load(file) with { Listen = $"{AddressOf(4)}" };
         GatewayFile.Save(_folder, config, config.Chargers);
         await LaunchAsync(
-            GatewayLog, "\"Listening\"",
+            GatewayLog,
+            () => File.ReadAllText(GatewayLog).Contains("Listening", StringComparison.Ordinal),
             [
                 "dotnet", Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "ocpp", "--config",
                 file,
@@ -116,17 +112,17 @@ public sealed class DeviceServers : IDisposable
     private IPEndPoint AddressOf(int listener) => new(Cluster.HostAddress, _firstPort + listener);
 
     private async Task LaunchAsync(
-        string log, string ready, string[] command, CancellationToken stop)
+        string log, Func<bool> isReady, string[] command, CancellationToken stop)
     {
         await File.WriteAllTextAsync(log, "", stop);
         Process process = Process.Start(
             "sh", ["-c", "exec \"$@\" < /dev/null >> \"$0\" 2>&1", log, .. command]);
         _processes.Add(process);
         await Wait.UntilAsync(
-            $"{ready} in {log}",
+            $"the server that writes {log} to start",
             () => process.HasExited
                 ? throw UserException.Failed($"{command[0]} exited: {File.ReadAllText(log)}")
-                : File.ReadAllText(log).Contains(ready, StringComparison.Ordinal),
+                : isReady(),
             stop);
     }
 }

@@ -11,11 +11,15 @@ namespace Tomada.Faults.Workloads;
 /// <param name="car">Their connection to it.</param>
 /// <param name="cables">The folder in which simulated stations list their sockets.</param>
 /// <param name="journal">Receives the operations.</param>
-internal sealed class Driver(CompanyId company, DeviceLink car, string cables, Journal journal)
+/// <param name="isPatient">See <see cref="WorkloadOptions.IsPatient"/>.</param>
+internal sealed class Driver(
+    CompanyId company, DeviceLink car, string cables, Journal journal, bool isPatient)
 {
     private long _mark = 1_000;
 
     public LedgerClock Clock => car.Clock;
+
+    private TimeSpan Timeout => isPatient ? WorkloadLimits.StallMax : WorkloadLimits.ResponseMax;
 
     /// <summary>Returns the confirmed legs, or none.</summary>
     public async Task<ImmutableArray<ReservedLegBody>> ReserveAsync(
@@ -26,7 +30,8 @@ internal sealed class Driver(CompanyId company, DeviceLink car, string cables, J
         Reply? reply = await RequestAsync(
             RequestOp.Reserve,
             new ReserveRequest(
-                [.. stops.Select(each => new LegBody(each.Evse, each.Window, mark))]),
+                [.. stops.Select(each => new LegBody(each.Evse, each.Window, mark))],
+                isPatient ? Ledger.Rules.Default.DecisionMaxMs : null),
             stop);
         ReserveReply? body = null;
         reply?.TryRead(out body, out _);
@@ -54,18 +59,16 @@ internal sealed class Driver(CompanyId company, DeviceLink car, string cables, J
     /// <summary>Plugs in, charges for a time and unplugs. Returns false if it failed.</summary>
     /// <param name="charge">The EVSE and the energy to draw.</param>
     /// <param name="plug">The secret or the card.</param>
-    /// <param name="duration">How long the car stays.</param>
+    /// <param name="stay">Runs while the car charges.</param>
     /// <param name="stop">Abandons the session.</param>
     public async Task<bool> ChargeAsync(
-        Charge charge, CableLine plug, TimeSpan duration, CancellationToken stop)
+        Charge charge, CableLine plug, Func<Task> stay, CancellationToken stop)
     {
         DateTimeOffset from = Journal.Now;
         CableLine? last = null;
-        using CancellationTokenSource late = WorkloadLimits.StartTimeout(stop);
-        late.CancelAfter(duration + WorkloadLimits.ResponseMax);
         try
         {
-            last = await DrawAsync(charge, plug, duration, late.Token);
+            last = await DrawAsync(charge, plug, stay, stop);
         }
         catch (Exception failure) when (!stop.IsCancellationRequested
             && failure is OperationCanceledException or IOException or SocketException)
@@ -93,28 +96,32 @@ internal sealed class Driver(CompanyId company, DeviceLink car, string cables, J
     };
 
     private async Task<CableLine?> DrawAsync(
-        Charge charge, CableLine plug, TimeSpan duration, CancellationToken stop)
+        Charge charge, CableLine plug, Func<Task> stay, CancellationToken stop)
     {
+        using CancellationTokenSource start = WorkloadLimits.StartTimeout(Timeout, stop);
         await using Cable cable =
-            await Cable.PlugAsync(cables, charge.Evse, TimeProvider.System, stop);
-        await cable.SendAsync(plug, stop);
-        CableLine? line = await cable.ReadAsync(stop);
+            await Cable.PlugAsync(cables, charge.Evse, TimeProvider.System, start.Token);
+        await cable.SendAsync(plug, start.Token);
+        CableLine? line = await cable.ReadAsync(start.Token);
         if (line?.Kind != CableKind.Started)
         {
             return line;
         }
 
-        await WorkloadLimits.PauseAsync(duration / 2, stop);
         await cable.SendAsync(new CableLine(CableKind.Draw, EnergyWh: charge.EnergyWh / 2), stop);
-        await WorkloadLimits.PauseAsync(duration / 2, stop);
+        await stay();
         await cable.SendAsync(new CableLine(CableKind.Unplug, EnergyWh: charge.EnergyWh), stop);
+        using CancellationTokenSource end = WorkloadLimits.StartTimeout(Timeout, stop);
         do
         {
-            line = await cable.ReadAsync(stop);
+            line = await cable.ReadAsync(end.Token);
         }
-        while (line?.Kind is CableKind.Stop or CableKind.Limit);
+        while (line?.Kind is CableKind.Limit);
 
-        return line;
+        // A driver whose session was stopped early still gets the final reading.
+        return line?.Kind == CableKind.Stop && await cable.ReadAsync(end.Token) is { } last
+            ? last with { Why = $"stopped early: {line.Why}" }
+            : line;
     }
 
     /// <summary>Sends a request, always with the same ID. Returns null after the timeout.</summary>
@@ -122,7 +129,7 @@ internal sealed class Driver(CompanyId company, DeviceLink car, string cables, J
         where T : class, IDeviceBody<T>
     {
         MessageId id = car.NewId();
-        using CancellationTokenSource late = WorkloadLimits.StartTimeout(stop);
+        using CancellationTokenSource late = WorkloadLimits.StartTimeout(Timeout, stop);
         try
         {
             while (true)

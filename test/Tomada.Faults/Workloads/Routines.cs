@@ -34,6 +34,8 @@ internal sealed class Routines(
 
     private long NowMs => driver.Clock.Now.UnixMs;
 
+    private CableLine CardPlug => new(CableKind.Plug) { Card = CompanyDevices.CardOf(number) };
+
     /// <summary>Returns a random time of half to one and a half pauses.</summary>
     public TimeSpan DrawPause(Random random) => pause * (0.5 + random.NextDouble());
 
@@ -42,12 +44,17 @@ internal sealed class Routines(
 
     private static long Floor(long ms, long stepMs) => ms - (ms % stepMs);
 
-    /// <summary>Books two stops for tomorrow, and cancels them again.</summary>
-    private async Task BookAsync(Random random, CancellationToken stop)
+    private static CableLine PlugOf(ReservedLegBody leg) =>
+        new(CableKind.Plug, Secret: Convert.ToHexStringLower(leg.Secret));
+
+    private Task BookAsync(Random random, CancellationToken stop) =>
+        BookAsync(random.Next(companies.Count), () => StayAsync(random), random, stop);
+
+    /// <summary>Books stops for tomorrow at a CPO and the next one, and cancels them.</summary>
+    public async Task BookAsync(int cpo, Func<Task> hold, Random random, CancellationToken stop)
     {
         // The windows move on, because a booking without a response keeps its own.
         long firstMs = Floor(NowMs + DayMs, 2 * SlotsPerLeg * GridMs);
-        int cpo = random.Next(companies.Count);
         ImmutableArray<ReservedLegBody> legs = await driver.ReserveAsync(
             [.. Enumerable.Range(0, 2).Select(leg => StopAt(
                 new EvseId(companies[(cpo + leg) % companies.Count], CompanyDevices.Booked),
@@ -56,9 +63,41 @@ internal sealed class Routines(
             stop);
         if (!legs.IsEmpty)
         {
-            await WorkloadLimits.PauseAsync(DrawPause(random), enough);
+            await hold();
             await driver.CancelAsync(legs[0].Leg.Trip, stop);
         }
+    }
+
+    /// <summary>
+    /// Runs an action while two cars charge at the next company, one with a reservation and one
+    /// with a card. Returns false without running it if a session did not start.
+    /// </summary>
+    public async Task<bool> TryChargeDuringAsync(
+        Func<Task> action, Random random, CancellationToken stop)
+    {
+        CompanyId cpo = companies[(number + 1) % companies.Count];
+        Stop now = StopAt(new(cpo, CompanyDevices.LongStay), Floor(NowMs + MarginMs, GridMs), 10);
+        bool hasRun = false;
+        foreach (ReservedLegBody leg in await driver.ReserveAsync([now], stop))
+        {
+            await driver.Clock.WaitUntilAsync(leg.Window.From, stop);
+            await WorkloadLimits.PauseAsync(WorkloadLimits.Poll, stop);
+            await driver.ChargeAsync(
+                DrawCharge(leg.Evse, leg.Leg, random),
+                PlugOf(leg),
+                () => driver.ChargeAsync(
+                    DrawCharge(new EvseId(cpo, CompanyDevices.LongCard), null, random),
+                    CardPlug,
+                    () =>
+                    {
+                        hasRun = true;
+                        return action();
+                    },
+                    stop),
+                stop);
+        }
+
+        return hasRun;
     }
 
     /// <summary>Reserves one stop whose window has begun, and charges there.</summary>
@@ -83,8 +122,8 @@ internal sealed class Routines(
 
     private Task<bool> TapCardAsync(Random random, CancellationToken stop) => driver.ChargeAsync(
         DrawCharge(EvseAt(CompanyDevices.Card, random.Next(1, 3)), null, random),
-        new CableLine(CableKind.Plug) { Card = CompanyDevices.CardOf(number) },
-        DrawPause(random),
+        CardPlug,
+        () => StayAsync(random),
         stop);
 
     private async Task DriveAsync(ImmutableArray<Stop> stops, Random random, CancellationToken stop)
@@ -96,16 +135,18 @@ internal sealed class Routines(
 
             // A real driver needs longer to plug in than the station needs to learn of the trip.
             await WorkloadLimits.PauseAsync(WorkloadLimits.Poll, enough);
-            CableLine plug = new(CableKind.Plug, Secret: Convert.ToHexStringLower(leg.Secret));
             if (enough.IsCancellationRequested
                 || !await driver.ChargeAsync(
-                    DrawCharge(leg.Evse, leg.Leg, random), plug, DrawPause(random), stop))
+                    DrawCharge(leg.Evse, leg.Leg, random), PlugOf(leg), () => StayAsync(random),
+                    stop))
             {
                 await driver.CancelAsync(leg.Leg.Trip, stop);
                 return;
             }
         }
     }
+
+    private Task StayAsync(Random random) => WorkloadLimits.PauseAsync(DrawPause(random), enough);
 
     private EvseId EvseAt(string use, int distance) =>
         new(companies[(number + distance) % companies.Count], $"{use}-{distance}");

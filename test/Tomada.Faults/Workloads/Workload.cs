@@ -4,6 +4,12 @@ using Tomada.Primitives;
 
 namespace Tomada.Faults.Workloads;
 
+/// <summary>How a workload differs from that of a fault run.</summary>
+/// <param name="Servers">The brokers and gateways of the companies that have their own.</param>
+/// <param name="IsPatient">Whether drivers wait for minutes, and give CPOs the longest time to
+/// accept. Then a slow machine does not look like a lost request.</param>
+public sealed record WorkloadOptions(IReadOnlyList<DeviceServers> Servers, bool IsPatient);
+
 /// <summary>
 /// Drivers and staff who use a network of three or more companies: trips, card sessions and
 /// settlements. In the end, it compares every response with the ledger.
@@ -26,6 +32,7 @@ public sealed class Workload : IAsyncDisposable
     private readonly CompanyDevices[] _devices;
     private readonly CancellationTokenSource _enough = new();
     private readonly CancellationTokenSource _stop = new();
+    private readonly List<Routines> _routines = [];
     private readonly List<Task> _running = [];
 
     private Workload(IReadOnlyList<WorkloadSite> sites, string folder)
@@ -48,19 +55,18 @@ public sealed class Workload : IAsyncDisposable
     /// <param name="cluster">A new network. The workload keeps its files in the folder.</param>
     /// <param name="seed">Decides the drivers' choices.</param>
     /// <param name="stop">Cancels the start.</param>
-    /// <param name="servers">The brokers and gateways of companies that have their own.</param>
+    /// <param name="options">Default: embedded brokers, and drivers who give up soon.</param>
     public static async Task<Workload> StartAsync(
-        Cluster cluster, int seed, CancellationToken stop,
-        IReadOnlyList<DeviceServers>? servers = null)
+        Cluster cluster, int seed, CancellationToken stop, WorkloadOptions? options = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(cluster.Sites.Count, 3);
         Workload workload = new(
             [.. cluster.Sites.Select(site =>
-                new WorkloadSite(site, servers?.SingleOrDefault(each => each.Site == site)))],
+                new WorkloadSite(site, options?.Servers.SingleOrDefault(x => x.Site == site)))],
             Path.Combine(cluster.Folder, "workload"));
         try
         {
-            await workload.BeginAsync(new Random(seed), stop);
+            await workload.BeginAsync(new Random(seed), options?.IsPatient == true, stop);
             return workload;
         }
         catch
@@ -103,6 +109,33 @@ public sealed class Workload : IAsyncDisposable
             throw UserException.Failed(
                 $"No progress in {WorkloadLimits.StallMax.TotalSeconds} s for "
                 + $"{string.Join(", ", missing)}. See the files in {_folder}.");
+        }
+    }
+
+    /// <summary>
+    /// Runs an action while two cars charge at a company from before its start until after its
+    /// end. Meanwhile, a driver of that company reserves and cancels there without a pause.
+    /// </summary>
+    /// <exception cref="UserException">The sessions did not start.</exception>
+    public async Task WhileBusyAsync(Site site, Func<Task> action, CancellationToken stop)
+    {
+        int number = _sites.Index().Single(each => each.Item.Site == site).Index;
+        Routines visitors = _routines[(number + _sites.Count - 1) % _sites.Count];
+        Random random = new(number);
+        Task acting = Task.CompletedTask;
+        string[] failed = await UntilNoneAsync(
+            async () => await visitors.TryChargeDuringAsync(BookDuringAsync, random, stop)
+                ? []
+                : [$"Cars cannot start charging at {site}. See the files in {_folder}."],
+            stop);
+        await (failed is [var why] ? throw UserException.Failed(why) : acting);
+
+        async Task BookDuringAsync()
+        {
+            for (acting = action(); !acting.IsCompleted;)
+            {
+                await _routines[number].BookAsync(number, () => Task.CompletedTask, random, stop);
+            }
         }
     }
 
@@ -208,7 +241,7 @@ public sealed class Workload : IAsyncDisposable
         await File.WriteAllLinesAsync(Path.Combine(_folder, "findings.log"), findings);
     }
 
-    private async Task BeginAsync(Random seeds, CancellationToken stop)
+    private async Task BeginAsync(Random seeds, bool isPatient, CancellationToken stop)
     {
         SetRules vote = new(Rules.Default with { Version = 2, GridMs = Routines.GridMs });
         await Task.WhenAll(_sites.Select(site => _staff.SubmitUntilDecidedAsync(site, vote, stop)));
@@ -218,8 +251,9 @@ public sealed class Workload : IAsyncDisposable
         {
             Routines routines = new(
                 companies, number,
-                new Driver(companies[number], _devices[number].Car, Cables, _journal),
+                new Driver(companies[number], _devices[number].Car, Cables, _journal, isPatient),
                 s_pausePerCompany * companies.Length, _enough.Token);
+            _routines.Add(routines);
             foreach (Func<Random, CancellationToken, Task> routine in routines.All)
             {
                 _running.Add(RepeatAsync(

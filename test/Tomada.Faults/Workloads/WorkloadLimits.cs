@@ -9,7 +9,7 @@ internal static class WorkloadLimits
     /// <summary>Inconsistencies that a report lists. It counts the others.</summary>
     public const int ProblemsMax = 50;
 
-    /// <summary>How long a client waits for a response. After that, the result is unknown.</summary>
+    /// <summary>How long a client waits for a response before it gives up.</summary>
     public static TimeSpan ResponseMax { get; } = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a healthy network may make no progress before a wait fails.</summary>
@@ -21,11 +21,11 @@ internal static class WorkloadLimits
     /// <summary>The time between two attempts, or two looks at a condition.</summary>
     public static TimeSpan Poll { get; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Returns a source that is canceled after <see cref="ResponseMax"/>.</summary>
-    public static CancellationTokenSource StartTimeout(CancellationToken stop)
+    /// <summary>Returns a source that is canceled after a time.</summary>
+    public static CancellationTokenSource StartTimeout(TimeSpan time, CancellationToken stop)
     {
         CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        late.CancelAfter(ResponseMax);
+        late.CancelAfter(time);
         return late;
     }
 

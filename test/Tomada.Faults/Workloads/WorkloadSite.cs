@@ -25,7 +25,8 @@ internal sealed record WorkloadSite(Site Site, DeviceServers? Servers)
     public async Task<T> CallAsync<T>(
         Func<ControlClient, CancellationToken, Task<T>> call, CancellationToken stop)
     {
-        using CancellationTokenSource late = WorkloadLimits.StartTimeout(stop);
+        using CancellationTokenSource late =
+            WorkloadLimits.StartTimeout(WorkloadLimits.ResponseMax, stop);
         using ControlClient control = ControlClient.Open(Site.DataDirectory);
         return await call(control, late.Token);
     }

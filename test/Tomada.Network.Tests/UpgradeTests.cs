@@ -1,0 +1,92 @@
+using Tomada.Devices;
+using Tomada.Faults.Workloads;
+
+namespace Tomada.Network.Tests;
+
+/// <summary>
+/// Companies replace both of their node processes by handover while drivers reserve and charge.
+/// Their devices use Mosquitto and a separate OCPP gateway. The new processes run the same program,
+/// because no released version has a standby yet.
+/// </summary>
+public sealed class UpgradeTests
+{
+    private const int Seed = 41;
+
+    [Fact]
+    public Task One_company_upgrades_without_losing_a_request_or_a_connection() => RunAsync(3, 1);
+
+    [Fact]
+    public Task All_companies_upgrade_in_turn_without_losing_a_request_or_a_connection()
+    {
+        Assert.SkipUnless(Sandboxed.IsLongCheck, "./check --long runs it.");
+        return RunAsync(4, 4);
+    }
+
+    private static Task RunAsync(int companies, int upgrading)
+    {
+        Assert.SkipWhen(DeviceServers.Missing is not null, DeviceServers.Missing ?? "");
+        return Sandboxed.RunAsync(async stop =>
+        {
+            string folder = Directory.CreateTempSubdirectory("tomada-upgrade-").FullName;
+            Sandboxed.Log($"If this test fails, its logs stay in {folder}");
+            await using (Cluster cluster = new(folder, companies, upgrading, Seed))
+            {
+                DeviceServers[] servers = await Task.WhenAll(cluster.Sites.Take(upgrading)
+                    .Select(site => DeviceServers.StartAsync(cluster, site, stop)));
+                await UpgradeAsync(cluster, servers, stop);
+                Array.ForEach(servers, each => each.Dispose());
+            }
+
+            Directory.Delete(folder, recursive: true);
+        });
+    }
+
+    private static async Task UpgradeAsync(
+        Cluster cluster, DeviceServers[] servers, CancellationToken stop)
+    {
+        await cluster.StartAsync(stop);
+        await using Workload workload = await Workload.StartAsync(
+            cluster, Seed, stop, new WorkloadOptions(servers, IsPatient: true));
+
+        // A standby that was just started stands for one that runs the new version.
+        await Task.WhenAll(servers.Select(each => Operator.CreateStandbyAsync(each.Site, stop)));
+        await workload.ProgressAsync(stop);
+        DateTimeOffset since = TimeProvider.System.GetUtcNow();
+        int disconnects = workload.Disconnects;
+        int[] logins = [.. servers.Select(each => each.CountDeviceLogins())];
+        foreach (Site site in servers.Select(each => each.Site))
+        {
+            Machine old = site.Active;
+            await workload.WhileBusyAsync(site, () => Operator.HandOverAsync(site, stop), stop);
+            await old.StopAsync();
+            old.Start();
+            await Operator.StandbyReadyAsync(site, stop);
+            Sandboxed.Log($"{site.Active} is active, and {old} has restarted as its standby");
+        }
+
+        await workload.ProgressAsync(stop);
+        WorkloadReport report = await workload.FinishAsync(stop);
+        report.Describe().ToList().ForEach(Sandboxed.Log);
+        Assert.True(report.Problems.IsEmpty, string.Join('\n', report.Problems));
+        string[] lost =
+            [.. report.History.Where(x => x.From >= since && IsLost(x)).Select(x => x.Describe())];
+        Assert.True(lost.Length == 0, string.Join('\n', lost));
+        Assert.Equal(disconnects, workload.Disconnects);
+        Assert.DoesNotContain(0, logins);
+        Assert.Equal(logins, servers.Select(each => each.CountDeviceLogins()));
+    }
+
+    private static bool IsLost(Operation operation) => operation switch
+    {
+        // Staff use the control API, whose address changes. They submit again.
+        Submission => false,
+
+        // A gateway rejects a card if the node takes too long, and the driver presents it again.
+        Charge { Leg: null, Response: Response.Failed } =>
+            operation.Until - operation.From < ClientLimits.AuthorizeTimeout,
+
+        // A session has a reason if it was rejected or stopped early.
+        Charge => operation is not { Response: Response.Accepted, Why: null },
+        _ => operation.Response is Response.None or Response.Failed,
+    };
+}
