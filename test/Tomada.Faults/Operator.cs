@@ -6,7 +6,7 @@ using Tomada.Node.Configuration;
 
 namespace Tomada.Faults;
 
-/// <summary>Performs the manual's procedures with the commands that an operator would use.</summary>
+/// <summary>Performs the manual's procedures with an operator's commands.</summary>
 public static partial class Operator
 {
     /// <summary>Backs up the active node, and returns the file.</summary>

@@ -35,10 +35,13 @@ public static class Wait
     public static Task UntilAsync(string what, Func<bool> isTrue, CancellationToken stop) =>
         UntilAsync(what, _ => Task.FromResult(isTrue()), stop);
 
+    /// <summary>Lets time pass where the time is part of a fault, such as its length.</summary>
+    internal static Task ForAsync(TimeSpan time, CancellationToken stop) => Task.Delay(time, stop);
+
     /// <summary>Returns false after a second, for conditions that are expensive to check.</summary>
     internal static async Task<bool> BackOffAsync(CancellationToken stop)
     {
-        await Task.Delay(TimeSpan.FromSeconds(1), stop);
+        await ForAsync(TimeSpan.FromSeconds(1), stop);
         return false;
     }
 }

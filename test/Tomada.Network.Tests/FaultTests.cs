@@ -6,7 +6,7 @@ using Tomada.Faults.Runs;
 
 namespace Tomada.Network.Tests;
 
-/// <summary>Runs schedules of faults against real nodes, as <c>tomada sim faults</c> does.</summary>
+/// <summary>Injects faults into real nodes, as <c>tomada sim faults</c> does.</summary>
 public sealed class FaultTests
 {
     /// <summary>Each round lasts until the other companies have had a decision.</summary>

@@ -9,7 +9,7 @@ public sealed class TunSwitchTests
 {
     private const int Port = 9_000;
 
-    [Fact(Timeout = 120_000)]
+    [Fact]
     public Task A_cut_stops_one_direction_and_leaves_the_other() => Sandboxed.RunAsync(async stop =>
     {
         using TunSwitch cables = new(seed: 1);

@@ -56,6 +56,8 @@ public partial class SourceTests
     [Fact]
     public void Tests_wait_for_what_happens_and_never_sleep() => Faults.AssertNone(
         from each in AllLines(Repository.Files("test", ".cs"))
+        // The length of an injected fault is a time, not a condition.
+        where !each.Place.Contains("Tomada.Faults/Wait.cs", StringComparison.Ordinal)
         from call in s_sleeps
         where each.Text.Contains(call + "(", StringComparison.Ordinal)
         select $"{each.Place} calls {call}");

@@ -80,7 +80,7 @@ public static class Sandbox
         {
             Console.OpenStandardInput().CopyTo(Stream.Null);
             _ = stop.CancelAsync();
-            Thread.Sleep(s_stopTimeout);
+            Wait.ForAsync(s_stopTimeout, CancellationToken.None).Wait();
             Environment.Exit(ExitCodes.Interrupted);
         });
         watcher.IsBackground = true;

@@ -132,7 +132,7 @@ public sealed class FaultRun
         }
 
         await Task.WhenAll(
-            Task.Delay(round.Hold, stop),
+            Wait.ForAsync(round.Hold, stop),
             Probe.DecideAsync(Unaffected(aimed), $"during round {number}", stop));
         long healed = Stopwatch.GetTimestamp();
         await Task.WhenAll(healings.Select(heal => heal(stop)));
@@ -166,7 +166,7 @@ public sealed class FaultRun
         ];
     }
 
-    /// <summary>Returns the companies that must keep deciding. Without a quorum, none must.</summary>
+    /// <summary>Returns the companies that must keep deciding, if a quorum is left.</summary>
     private Site[] Unaffected((Fault Fault, Target Target)[] aimed)
     {
         Site[] down = [.. aimed.Where(x => x.Fault.StopsVoting).Select(x => x.Target.Site)];

@@ -3,7 +3,7 @@ using Tomada.Faults.Lan;
 
 namespace Tomada.Faults.Runs;
 
-/// <summary>Faults at different companies, which are injected in order and healed together.</summary>
+/// <summary>Faults at different companies, injected in order and healed together.</summary>
 /// <param name="Hold">The shortest time for which all of them are in effect.</param>
 /// <param name="Faults">The faults.</param>
 public sealed record Round(TimeSpan Hold, params Fault[] Faults);
@@ -11,7 +11,7 @@ public sealed record Round(TimeSpan Hold, params Fault[] Faults);
 /// <summary>Draws an endless series of rounds from a seed.</summary>
 public sealed class Schedule(int seed, int companies, int standbys)
 {
-    /// <summary>Mostly short, and sometimes longer than the timeouts of links and devices.</summary>
+    /// <summary>Mostly short, and sometimes longer than the timeouts of links.</summary>
     private static readonly int[] s_holdSeconds = [0, 1, 2, 3, 5, 5, 8, 8, 12, 35];
 
     private static readonly int[] s_jumpSeconds = [3, 10, 90, 3_600, -3, -10, -90, -3_600];
@@ -62,7 +62,7 @@ public sealed class Schedule(int seed, int companies, int standbys)
     }
 
     // Two members that retire their voting keys together can leave no quorum to accept new ones.
-    // Two links that are degraded together would be healed by the same step.
+    // Two slow links could replace each other, and two wrong clocks could agree on a wrong time.
     private static bool Conflicts(FaultKind one, FaultKind other) =>
         (one is FaultKind.Restore or FaultKind.Takeover
             && other is FaultKind.Restore or FaultKind.Takeover)
