@@ -62,9 +62,10 @@ internal static class HandoverBench
         DemoCompany company = system.Companies[^1];
         string[] data = [company.DataDirectory, Path.Combine(folder, "standby")];
         IPEndPoint[] links = [FreeAddress(), FreeAddress()];
-        await system.RestartAsync(Nodes - 1, () => Configure(data[0], links[0], links[1]), stop);
+        await system.RestartAsync(
+            Nodes - 1, () => Pair(data[0], links[0], links[1], config => config), stop);
         CreateStandby(data[0], data[1], Path.Combine(folder, "backup"));
-        Configure(data[1], links[1], links[0]);
+        Pair(data[1], links[1], links[0], WithFreePorts);
         using Load load = await Load.StartAsync(system, [0], Submitters, rate, stop);
         List<double> seconds = [];
         await using ChildProcess second = ChildProcess.Start(
@@ -96,23 +97,28 @@ internal static class HandoverBench
         return (IPEndPoint)listener.LocalEndpoint;
     }
 
-    private static void Configure(string data, IPEndPoint listen, IPEndPoint partner)
+    private static void Pair(
+        string data, IPEndPoint listen, IPEndPoint partner, Func<NodeConfig, NodeConfig> change)
     {
         if (!NodeConfig.TryLoadFile(data, out NodeConfig? config, out string? why))
         {
             throw UserException.Configuration(why);
         }
 
+        StandbyConfig link = new(listen, HostPort.Parse(partner.ToString()));
+        change(config with { Standby = link }).Save(data);
+    }
+
+    private static NodeConfig WithFreePorts(NodeConfig config)
+    {
         ListenConfig any = new(new IPEndPoint(IPAddress.Loopback, 0));
-        NodeConfig paired = config with
+        return config with
         {
             Peer = any,
             Http = any,
             Control = any,
             Mqtt = config.Mqtt with { Listen = any.Listen },
-            Standby = new StandbyConfig(listen, HostPort.Parse(partner.ToString())),
         };
-        paired.Save(data);
     }
 
     private static void CreateStandby(string active, string standby, string archive)
