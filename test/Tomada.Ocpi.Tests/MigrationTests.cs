@@ -1,4 +1,3 @@
-using Tomada.Ledger;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
