@@ -71,6 +71,9 @@ public sealed class UpgradeTests
         string[] lost =
             [.. report.History.Where(x => x.From >= since && IsLost(x)).Select(x => x.Describe())];
         Assert.True(lost.Length == 0, string.Join('\n', lost));
+        Array.ForEach(
+            [.. report.History.Where(each => each.Response == Response.Failed)],
+            each => Sandboxed.Log(each.Describe()));
         Assert.Equal(disconnects, workload.Disconnects);
         Assert.DoesNotContain(0, logins);
         Assert.Equal(logins, servers.Select(each => each.CountDeviceLogins()));

@@ -29,6 +29,9 @@ internal sealed class Routines(
     /// <summary>Few windows, so that bookings often collide.</summary>
     private const int SlotsPerLeg = 3;
 
+    /// <summary>Drivers arrive a little late, because the devices' clocks differ.</summary>
+    private static readonly TimeSpan s_arrival = TimeSpan.FromSeconds(2);
+
     public IEnumerable<Func<Random, CancellationToken, Task>> All =>
         [BookAsync, ChargeNowAsync, TravelAsync, TapCardAsync];
 
@@ -80,7 +83,7 @@ internal sealed class Routines(
         bool hasRun = false;
         foreach (ReservedLegBody leg in await driver.ReserveAsync([now], stop))
         {
-            await driver.Clock.WaitUntilAsync(leg.Window.From, stop);
+            await driver.Clock.WaitUntilAsync(leg.Window.From.Plus(s_arrival), stop);
             await WorkloadLimits.PauseAsync(WorkloadLimits.Poll, stop);
             await driver.ChargeAsync(
                 DrawCharge(leg.Evse, leg.Leg, random),
@@ -130,7 +133,7 @@ internal sealed class Routines(
     {
         foreach (ReservedLegBody leg in await driver.ReserveAsync(stops, stop))
         {
-            await driver.Clock.WaitUntilAsync(leg.Window.From, enough)
+            await driver.Clock.WaitUntilAsync(leg.Window.From.Plus(s_arrival), enough)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
             // A real driver needs longer to plug in than the station needs to learn of the trip.

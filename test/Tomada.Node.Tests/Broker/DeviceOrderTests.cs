@@ -80,6 +80,18 @@ public sealed class DeviceOrderTests
     }
 
     [Fact]
+    public void A_retained_message_from_before_the_nodes_start_opens_no_gap()
+    {
+        DeviceOrder order = new(s_held, s_ask);
+        Assert.Equal([1L], Seqs(order.Take(Heartbeat(4, 1) with { IsRetained = true }, 0)));
+        Assert.Equal(4, order.BootOf(s_station));
+        Assert.Equal([900L], Seqs(order.Take(Heartbeat(4, 900), 0)));
+        Assert.Empty(order.Take(Heartbeat(4, 902), 0));
+        Assert.Equal([902L], Seqs(order.Overdue(250)));
+        Assert.Equal(new Gap(s_station, 4, 901, 902), Assert.Single(order.Due(10_000)));
+    }
+
+    [Fact]
     public void A_new_start_ends_the_waiting_for_the_one_before()
     {
         DeviceOrder order = new(s_held, s_ask);

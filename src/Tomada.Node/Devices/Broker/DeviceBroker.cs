@@ -22,6 +22,9 @@ public sealed record Received(
     /// <summary>What the topic says that it is, read once at the border.</summary>
     internal object? Body { get; init; }
 
+    /// <summary>Whether a broker sent its stored copy because the node subscribed.</summary>
+    internal bool IsRetained { get; init; }
+
     /// <summary>When the node read it, as a Stopwatch timestamp.</summary>
     internal long? ArrivedAt { get; init; }
 
@@ -91,7 +94,7 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
         ReplyRoute? route = body is Reply reply ? _routes.Find(to, reply) : null;
         return TrySend(to, new Outgoing(
             route?.Topic ?? to.DownPrefix + topic.Path,
-            Encode(id, describeNode().Epoch, body, exp),
+            Encode(id, WallNow, describeNode().Epoch, body, exp),
             topic.Retained,
             route?.CorrelationData));
     }
@@ -121,15 +124,19 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
         }
     }
 
-    /// <summary>dn/node, as it is said to a device.</summary>
+    /// <summary>Encodes dn/node for a device, with the ledger time of this moment.</summary>
     protected Outgoing Encode(DeviceAddress to, NodeBody node)
     {
+        // Devices set their clock by the difference of these two, so both are read together.
+        (Timestamp ledgerNow, Timestamp wallNow) = (describeNode().Now, WallNow);
         DownTopic topic = new DownTopic.Node();
         return new Outgoing(
-            to.DownPrefix + topic.Path, Encode(NewId(), node.Epoch, node, null), topic.Retained);
+            to.DownPrefix + topic.Path,
+            Encode(NewId(), wallNow, node.Epoch, node with { Now = ledgerNow }, null),
+            topic.Retained);
     }
 
-    private byte[] Encode<T>(MessageId id, long epoch, T body, Timestamp? exp)
+    private byte[] Encode<T>(MessageId id, Timestamp sentAt, long epoch, T body, Timestamp? exp)
         where T : class, IDeviceBody<T> => Envelope.Encode(
-        id, WallNow, epoch, Interlocked.Increment(ref _sequence), body, exp);
+        id, sentAt, epoch, Interlocked.Increment(ref _sequence), body, exp);
 }

@@ -29,12 +29,20 @@ internal sealed class DeviceOrder(TimeSpan heldFor, TimeSpan askAfter)
     {
         if (!_lines.TryGetValue(message.From.User, out Line? line))
         {
-            // The first that is heard of a device tells nothing about what was before.
-            _lines[message.From.User] = line = new Line(message.From)
-            {
-                Boot = message.Envelope.Bs,
-                Next = message.Envelope.Seq,
-            };
+            _lines[message.From.User] = line = new Line(message.From);
+        }
+
+        // The first new message of a device tells nothing about earlier ones. A retained message
+        // can be days old, so counting from it would make the device resend everything it has.
+        if (!line.HasBegun && message.Envelope.Bs >= line.Boot)
+        {
+            (line.Boot, line.Next) = (message.Envelope.Bs, message.Envelope.Seq);
+            line.HasBegun = !message.IsRetained;
+        }
+
+        if (!line.HasBegun)
+        {
+            return [message];
         }
 
         List<Received> ready = [];
@@ -120,6 +128,8 @@ internal sealed class DeviceOrder(TimeSpan heldFor, TimeSpan askAfter)
         public long Boot { get; set; }
 
         public long Next { get; set; }
+
+        public bool HasBegun { get; set; }
 
         public List<Missing> Gaps { get; } = [];
 

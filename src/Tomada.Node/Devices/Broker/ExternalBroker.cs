@@ -207,7 +207,9 @@ public sealed class ExternalBroker : DeviceBroker
             BrokerMetrics.Refused(refusal.Reason);
         }
 
-        return received;
+        return message.Retain && received is not null
+            ? received with { IsRetained = true }
+            : received;
     }
 
     private Refusal? Read(
