@@ -111,7 +111,8 @@ internal static class StandbyCommand
                     BackupConsole.ReadPassphrase(parsed.GetValue(passphrase)),
                     directory.FullName,
                     parsed.GetValue(replace),
-                    BackupConsole.Progress(stop));
+                    BackupConsole.Progress(stop),
+                    keepsLinks: true);
                 bool hasConfig = StandbyDirectory.Install(restoration, directory.FullName);
                 BackupConsole.Describe(restoration.Manifest);
                 if (restoration.Replaced is { } replaced)

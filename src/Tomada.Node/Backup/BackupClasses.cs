@@ -54,9 +54,6 @@ public static class BackupClasses
         ("standby.events", BackupClass.Excluded),
         ("last-backup.json", BackupClass.Excluded),
 
-        // Every restore writes it again.
-        ("ocpp/chargers/*/first-transaction", BackupClass.Excluded),
-
         // Kept for diagnosis only.
         ("last-import.json", BackupClass.Excluded),
         ("evse-status.db", BackupClass.Excluded),

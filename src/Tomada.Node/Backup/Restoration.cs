@@ -55,15 +55,17 @@ public sealed class Restoration : IDisposable
     /// <param name="replace">Whether the target may hold a stopped node of the same company.
     /// </param>
     /// <param name="progress">Receives the progress.</param>
+    /// <param name="keepsLinks">Whether the caller keeps a symbolic link at <c>ocpp/</c>, so that a
+    /// gateway behind it may keep running.</param>
     /// <exception cref="UserException">The backup or the target is rejected.</exception>
     public static Restoration Stage(
         string archive, byte[]? passphrase, string dataDirectory, bool replace,
-        BackupProgress progress)
+        BackupProgress progress, bool keepsLinks = false)
     {
         Restoration? restoration = null;
         try
         {
-            RequireUnused(dataDirectory);
+            RequireUnused(dataDirectory, keepsLinks);
             using ArchiveReader reader = Open(archive, passphrase, progress);
             RequireReplaceable(dataDirectory, reader.Manifest, replace);
             restoration = new Restoration(dataDirectory, reader.Manifest);
@@ -176,17 +178,15 @@ public sealed class Restoration : IDisposable
     }
 
     /// <summary>Rejects a directory that a node, a gateway or a backup is using.</summary>
-    private static void RequireUnused(string directory)
+    private static void RequireUnused(string directory, bool keepsLinks)
     {
         if (File.Exists(directory))
         {
             throw UserException.Configuration($"{directory} is a file. Choose another --data.");
         }
 
-        // A gateway behind a link is not disturbed, because only the link is moved.
-        string[] gateway = new DirectoryInfo(Path.Combine(directory, "ocpp")).LinkTarget is null
-            ? ["ocpp/gateway.lock"]
-            : [];
+        bool isLink = new DirectoryInfo(Path.Combine(directory, "ocpp")).LinkTarget is not null;
+        string[] gateway = keepsLinks && isLink ? [] : ["ocpp/gateway.lock"];
         foreach (string path in ((string[])[LockName, BackupMaker.LockName, .. gateway])
             .Select(name => Path.Combine(directory, name))
             .Where(File.Exists))

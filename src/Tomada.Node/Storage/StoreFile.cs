@@ -195,6 +195,9 @@ public sealed class StoreFile : IDisposable
             DataSource = path,
             Mode = mode,
             Pooling = false,
+
+            // Otherwise the change log would miss the rows that INSERT OR REPLACE deletes.
+            RecursiveTriggers = mode != SqliteOpenMode.ReadOnly,
         }.ToString());
         connection.Open();
         return connection;

@@ -91,6 +91,23 @@ public sealed class BadBackupTests : IDisposable
     }
 
     [Fact]
+    public void A_gateway_behind_a_link_may_run_only_if_the_link_is_kept()
+    {
+        _site.BackUp();
+        _site.Restore();
+        string shared = Directory.CreateDirectory(Path.Combine(_site.Root, "shared")).FullName;
+        Directory.CreateSymbolicLink(Path.Combine(_site.Target, "ocpp"), shared);
+        using FileStream gateway =
+            File.Open($"{shared}/gateway.lock", FileMode.Create, FileAccess.Write, FileShare.None);
+
+        UserException used = Assert.Throws<UserException>(() => _site.Restore(replace: true));
+        Assert.Contains("is in use", used.Message, StringComparison.Ordinal);
+        Restoration.Stage(
+            _site.Archive, null, _site.Target, replace: true, BackupSite.Silent, keepsLinks: true)
+            .Dispose();
+    }
+
+    [Fact]
     public void A_directory_with_files_is_replaced_only_on_request_and_only_by_its_own_backup()
     {
         _site.BackUp();

@@ -58,8 +58,10 @@ internal sealed class ShippingNode : IAsyncDisposable
     {
         List<string> lines =
         [
-            .. ShippedFiles.List(data).Select(each => $"{each.Path} {Text(
-                SHA256.HashData(File.ReadAllBytes(each.File.FullName)))}"),
+            // A restore writes first-transaction and last_restore itself.
+            .. from each in ShippedFiles.List(data)
+               where each.File.Name != "first-transaction"
+               select $"{each.Path} {Text(SHA256.HashData(File.ReadAllBytes(each.File.FullName)))}",
         ];
         foreach (string name in ShippedTables.Databases.Where(x => File.Exists($"{data}/{x}")))
         {
