@@ -139,7 +139,12 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
                 () =>
                 {
                     stop.ThrowIfCancellationRequested();
-                    Shipment.RequireRoom(dataDirectory);
+
+                    // The reserve is for a running node. A released one must finish its handover.
+                    if (request.Ticket is null)
+                    {
+                        Shipment.RequireRoom(dataDirectory);
+                    }
                 });
             spool.Flush();
         }

@@ -104,6 +104,9 @@ internal sealed class EventReceiver : IDisposable
         foreach ((string name, SqliteConnection database) in _databases)
         {
             database.Execute("COMMIT");
+
+            // With a rollback journal, a backup of the standby would block every later write.
+            StoreSchema.Run(database, "PRAGMA journal_mode = WAL");
             database.Dispose();
             if (_written.Contains(name))
             {

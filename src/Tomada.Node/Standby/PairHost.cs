@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Tomada.Node.Common;
 using Tomada.Node.Storage;
 
@@ -43,6 +44,15 @@ internal sealed class Promotion(
     private long _begunAt = wall.GetTimestamp();
 
     public PromoteRequest Request => request;
+
+    /// <summary>
+    /// Each command has a new ticket. A copy of the directory may hold an earlier one, and would
+    /// then take over too, with the same voting key.
+    /// </summary>
+    public string Ticket { get; } = RandomNumberGenerator.GetHexString(32, lowercase: true);
+
+    /// <summary>Whether the operator still wants a takeover without the other node.</summary>
+    public bool MayForce => request.Force && IsOpen;
 
     public Task<Promoted> Done => _done.Task;
 

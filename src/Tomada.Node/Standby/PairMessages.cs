@@ -59,8 +59,9 @@ public sealed record PromoteRequest(bool Force, bool Review);
 /// <param name="Cursor">The ID of the last segment that it applied; null for a full copy.</param>
 /// <param name="Ticket">Set to request a handover.</param>
 /// <param name="Height">Its newest block. A handover includes all later ones.</param>
+/// <param name="Block">The checksum of that block, which the active node compares.</param>
 internal sealed record EventsRequest(
-    long Generation, string? Cursor, string? Ticket = null, long Height = 0);
+    long Generation, string? Cursor, string? Ticket = null, long Height = 0, string? Block = null);
 
 /// <summary>What the successor must know before it uses the released voting key.</summary>
 /// <param name="Height">The old node has deleted its votes up to this block.</param>

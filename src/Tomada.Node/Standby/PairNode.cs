@@ -125,7 +125,7 @@ internal sealed class PairNode : IDisposable
         {
             return (await Partner.StatusAsync(stop), null);
         }
-        catch (Exception failure) when (PairClient.IsSilence(failure))
+        catch (Exception failure) when (PairClient.IsSilence(failure) || failure is IOException)
         {
             return (null, DescribeSilence(failure));
         }
@@ -166,7 +166,9 @@ internal sealed class PairNode : IDisposable
             Voter voter = Voter ?? throw new PairRejectedException(ActiveRole.NotServingText);
             using CancellationTokenSource either =
                 CancellationTokenSource.CreateLinkedTokenSource(ct, voter.Stopping);
-            return await ReadAsync(() => Feed.Read(request, either.Token), either.Token);
+            return voter.Store.Read(db => VotingState.WhyOtherChain(db, request)) is { } why
+                ? throw new PairRejectedException(why)
+                : await ReadAsync(() => Feed.Read(request, either.Token), either.Token);
         }
 
         if (Role.Role == PairRole.Active)

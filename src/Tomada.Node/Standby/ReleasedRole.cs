@@ -45,7 +45,7 @@ internal sealed partial class ReleasedRole(PairNode node)
                 // The successor is alive and still collects the handover.
                 bool isCollected =
                     other is { Role: PairRole.Standby } && other.Ticket == role.Ticket;
-                if (promotion is { Request.Force: true } && !isCollected)
+                if (promotion is { MayForce: true } && !isCollected)
                 {
                     Unseal();
                     return Takeover.Force(node, promotion, role.DataUntil);

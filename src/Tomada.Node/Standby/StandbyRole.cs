@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -116,7 +115,7 @@ internal sealed partial class StandbyRole(PairNode node)
 
         if ((silence ?? WhyNotActive(other!)) is { } absent)
         {
-            if (promotion is { Request.Force: true })
+            if (promotion is { MayForce: true })
             {
                 return new Decision(null, promotion);
             }
@@ -142,10 +141,9 @@ internal sealed partial class StandbyRole(PairNode node)
             return null;
         }
 
-        ticket = node.Role.Ticket ?? RandomNumberGenerator.GetHexString(32, lowercase: true);
-        node.Save(node.Role with { Ticket = ticket, DataUntil = DataUntil });
+        node.Save(node.Role with { Ticket = promotion.Ticket, DataUntil = DataUntil });
         promotion.Begin();
-        return await RequestHandoverAsync(other, ticket, stop);
+        return await RequestHandoverAsync(other, promotion.Ticket, stop);
     }
 
     private static string? WhyTooNew(PairStatus other) =>
@@ -167,8 +165,11 @@ internal sealed partial class StandbyRole(PairNode node)
     private async Task ReceiveAsync(PairStatus active, NodeStore store, CancellationToken stop)
     {
         long begun = node.Wall.GetTimestamp();
+        (long height, string? block) = store.Read(VotingState.ReadTip);
         Download download = await node.Partner.EventsAsync(
-            new EventsRequest(active.Generation, _cursor), Takeover.SegmentPath(node), stop);
+            new EventsRequest(active.Generation, _cursor, null, height, block),
+            Takeover.SegmentPath(node),
+            stop);
         if (download.HasSegment)
         {
             // If it fails, only a full copy can follow.

@@ -55,6 +55,35 @@ internal static class VotingState
         }
     }
 
+    /// <summary>Reads the height and the checksum of the newest block.</summary>
+    public static (long Height, string? Block) ReadTip(SqliteConnection db) => db.Select(
+        "SELECT height, hex(sha256) FROM blocks ORDER BY height DESC LIMIT 1",
+        row => (row.GetInt64(0), (string?)row.GetString(1))).SingleOrDefault();
+
+    /// <summary>
+    /// Explains why a standby's chain is not a part of this one; null if it is. A restore and a
+    /// recovery can abandon blocks that the standby has, and it would then continue that branch.
+    /// </summary>
+    public static string? WhyOtherChain(SqliteConnection db, EventsRequest request)
+    {
+        const string Advice = "back up the active node and run 'tomada standby create' on the "
+            + "standby with --replace.";
+        long tip = ReadTip(db).Height;
+        if (request.Height > tip)
+        {
+            return $"The standby has block {request.Height}, but the active node is at block "
+                + $"{tip}. Wait until it has caught up. If the network was recovered, {Advice}";
+        }
+
+        string? own = db.Select(
+            "SELECT hex(sha256) FROM blocks WHERE height = ?1", row => row.GetString(0),
+            request.Height).SingleOrDefault();
+        return own is null || request.Block is null || own == request.Block
+            ? null
+            : $"The two nodes have different blocks at height {request.Height}. To follow the "
+                + $"active node's chain, {Advice}";
+    }
+
     /// <summary>Marks a released directory, unless it had lost its votes already.</summary>
     public static void Release(string dataDirectory, string ticket)
     {

@@ -1,11 +1,13 @@
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
+using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Shipping;
+using Tomada.Ocpp;
 
 namespace Tomada.Node.Tests.Standby;
 
@@ -116,6 +118,58 @@ public sealed class EventFeedTests : IAsyncDisposable
         Assert.All(own, path => Assert.Equal("own", File.ReadAllText($"{_standby}/{path}")));
         Assert.False(File.Exists(Path.Combine(_standby, "keys/voting.next.seed")));
     }
+
+    [Fact]
+    public void A_row_that_was_replaced_and_then_deleted_leaves_the_standby()
+    {
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, CardDatabase.FileName);
+        own.Execute("CREATE TABLE t (number INTEGER PRIMARY KEY, id TEXT UNIQUE)");
+        own.Execute("INSERT INTO t VALUES (1, 'ana')");
+        Copy();
+        own.Execute("INSERT OR REPLACE INTO t VALUES (2, 'ana')");
+        own.Execute("DELETE FROM t");
+
+        Assert.Equal(1, Copy()!.Number);
+        AssertEqual();
+    }
+
+    [Fact]
+    public void A_backup_of_the_standby_does_not_block_the_next_segment()
+    {
+        Copy();
+        using DatabaseSnapshot backup = new(_standby, ShippedTables.In(_standby));
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, CardDatabase.FileName);
+        own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
+
+        Assert.Equal(1, Copy()!.Number);
+    }
+
+    [Fact]
+    public void The_standby_skips_the_OCPP_transaction_numbers_that_a_restore_skipped()
+    {
+        const string First = "ocpp/chargers/cp-1/first-transaction";
+        _active.Write("ocpp/chargers/cp-1/key", "key");
+        RestoredNumbers.Skip(Path.Combine(_active.Data, "ocpp"), _active.Wall.GetUtcNow());
+        Copy();
+
+        Assert.Equal(
+            File.ReadAllText($"{_active.Data}/{First}"), File.ReadAllText($"{_standby}/{First}"));
+    }
+
+    /// <summary>
+    /// An upgraded standby inserts the rows of the previous release into its migrated node.db, so a
+    /// new migration never sees them. Read "Versions" in docs/internals/handover.md before you
+    /// change this list.
+    /// </summary>
+    [Fact]
+    public void Each_migration_of_the_main_database_was_checked_against_an_older_active_node() =>
+        Assert.Equal(
+            [
+                "core 2", "cpo 3", "devices 5", "disputes 1", "driver-app 1", "evidence 1",
+                "heads 1", "restore 1", "signed-values 1",
+            ],
+            _store.Read(db => db.Select(
+                "SELECT name || ' ' || version FROM parts ORDER BY 1", row => row.GetString(0))));
 
     [Fact]
     public void A_truncated_segment_leaves_the_databases_as_they_were()

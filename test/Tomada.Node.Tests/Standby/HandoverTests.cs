@@ -7,6 +7,7 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Backup;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
@@ -14,6 +15,7 @@ using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
+using Tomada.Node.Tests.Backup;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Standby;
@@ -117,6 +119,7 @@ public sealed class HandoverTests
         Assert.StartsWith(
             HealthCodes.DuplicateNode, await old.Start().FailsAsync(), StringComparison.Ordinal);
         world.CreateStandby(old, next);
+        (RoleFile.Read(old.Data) with { Ticket = "copied" }).Save(old.Data);
         await old.Start().ReadyAsync();
 
         // While the active node responds, --force is a planned handover.
@@ -125,6 +128,9 @@ public sealed class HandoverTests
         Assert.True((await old.PromoteAsync(force: true)).IsPlanned);
         await old.DecideAsync();
         Assert.Equal(key, old.VotingKey);
+
+        // Any copy of the directory has the ticket of an earlier, failed command.
+        Assert.NotEqual("copied", RoleFile.Read(old.Data).Ticket);
     }
 
     [Fact]
@@ -177,6 +183,38 @@ public sealed class HandoverTests
             text,
             (await Assert.ThrowsAsync<DataDirectoryException>(
                 () => NodeHost.RunAsync(data, Stop, takesOver))).Message,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_standby_with_blocks_that_the_active_node_abandoned_is_not_ready()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        (PairMachine active, PairMachine standby) = (world.First, world.Second);
+        string archive = world.BackUp(active);
+        await active.DecideAsync();
+        long height = active.Store.Chain.TipHeight;
+        await standby.UntilAsync(status => status.Height >= height && status.Problem is null);
+
+        // A sole member cannot get the blocks after its backup again.
+        await active.StopAsync();
+        await standby.UntilAsync(status => status.Problem is not null);
+        using (Restoration restoration =
+            Restoration.Stage(archive, null, active.Data, replace: true, BackupSite.Silent))
+        {
+            restoration.Install();
+        }
+
+        await active.Start().ServesAsync();
+        long generation = RoleFile.Read(active.Data).Generation;
+        string? problem = null;
+        await standby.UntilAsync(status => status.Generation == generation
+            && (problem = status.Problem)?.StartsWith("The standby has", StringComparison.Ordinal)
+                != false);
+        Assert.Contains("but the active node is at block", problem, StringComparison.Ordinal);
+        Assert.Contains(
+            "different blocks at height 1",
+            active.Store.Read(db => VotingState.WhyOtherChain(db, new(0, null, null, 1, "00"))),
             StringComparison.Ordinal);
     }
 

@@ -95,12 +95,17 @@ internal sealed class PairWorld : IAsyncDisposable
         }
     }
 
-    public void CreateStandby(PairMachine standby, PairMachine active)
+    public string BackUp(PairMachine machine)
     {
         string archive = Path.Combine(_root.Path, $"{Guid.NewGuid():N}.backup");
-        new BackupMaker(active.Data, BackupSite.Silent, TimeProvider.System).Run(archive, null);
-        using Restoration restoration =
-            Restoration.Stage(archive, null, standby.Data, replace: true, BackupSite.Silent);
+        new BackupMaker(machine.Data, BackupSite.Silent, TimeProvider.System).Run(archive, null);
+        return archive;
+    }
+
+    public void CreateStandby(PairMachine standby, PairMachine active)
+    {
+        using Restoration restoration = Restoration.Stage(
+            BackUp(active), null, standby.Data, replace: true, BackupSite.Silent, keepsLinks: true);
         Assert.True(StandbyDirectory.Install(restoration, standby.Data));
     }
 
