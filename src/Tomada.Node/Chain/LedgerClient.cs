@@ -89,6 +89,17 @@ public sealed class LedgerClient
     /// <summary>Whether the node has stopped at a decided block that it cannot repeat.</summary>
     internal Func<bool> IsHalted { get; set; } = () => false;
 
+    /// <inheritdoc cref="RestrictionRecord"/>
+    internal long RestrictedAt
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Whether only members and auditors may read this node's entries.</summary>
+    internal bool IsRestricted =>
+        State is var state && (state.Rules.RestrictedAudit == true || state.Height < RestrictedAt);
+
     /// <summary>Returns the codes of the failed health checks that stop the ledger here.</summary>
     internal Func<string[]> ListOutages { get; set; } = () => [];
 

@@ -34,6 +34,7 @@ internal sealed partial class OutputWriter(
         // A height that this very write decides is never voted on again.
         votes.RemoveAll(row => row.Height <= decided?.Seal.Height);
         ImmutableArray<MetaRecord> meta = lostKey.Keep(outputs) is { } lost ? [lost] : [];
+        meta = meta.AddRange(RestrictionRecord.Raise(desk, blocks));
         return new StoreBatch
         {
             Votes = [.. votes.ConvertAll(

@@ -18,8 +18,8 @@ public static class ReaderLimits
     public static readonly TimeSpan StaffValidity = TimeSpan.FromHours(1);
 
     /// <summary>
-    /// Ledger time for which a former member with no open business still receives blocks, so that
-    /// its node gets the block that ended its membership.
+    /// How long a former member still receives blocks after its membership or its last open
+    /// business has ended, so that its node gets that block.
     /// </summary>
     public static readonly TimeSpan FormerMemberGrace = TimeSpan.FromMinutes(10);
 

@@ -57,6 +57,7 @@ internal sealed class FollowedChain
         {
             WhyPaused = () => "this node is a follower and cannot submit transactions",
             IsHalted = () => Halt is not null,
+            RestrictedAt = RestrictionRecord.Read(store),
         };
         Log = new PublicLog(Client, null, store, peers, wall, logger);
         Outlooks = new OutlookExchange(Client, noKey, peers, wall, logger);
@@ -216,11 +217,12 @@ internal sealed class FollowedChain
             return;
         }
 
+        ImmutableArray<MetaRecord> meta = RestrictionRecord.Raise(Client, executed);
         _store.Write(new StoreBatch
         {
             Blocks = [.. executed.Select(ChainRows.Of)],
             Meta = edition != Client.State.Edition
-                && EditionRecord.Missing(_store, edition) is { } raised ? [raised] : [],
+                && EditionRecord.Missing(_store, edition) is { } raised ? meta.Add(raised) : meta,
         });
         foreach (Replication.AppendedBlock block in executed)
         {

@@ -115,7 +115,7 @@ internal sealed class PairServices(
     {
         using HttpRequestMessage request = new(HttpMethod.Get, address);
         LedgerState state = ledger.State;
-        if (state.Rules.RestrictedAudit == true)
+        if (ledger.IsRestricted)
         {
             Timestamp expires = new(((ledger.WallNow().UnixMs / HourMs) + 2) * HourMs);
             request.Headers.Authorization = new(

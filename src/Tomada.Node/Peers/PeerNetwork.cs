@@ -141,8 +141,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// </summary>
     /// <param name="network">The hash of the genesis.</param>
     /// <param name="state">The newest state, from any thread.</param>
-    public void EnterNetwork(Digest network, Func<LedgerState> state) =>
-        _links.Enter(new Joined(new NetworkId(network), state));
+    /// <param name="restrictedAt">The audit counts as restricted below this height.</param>
+    public void EnterNetwork(Digest network, Func<LedgerState> state, long restrictedAt = 0) =>
+        _links.Enter(new Joined(new NetworkId(network), state, restrictedAt));
 
     /// <summary>Dials an endpoint that nobody announced, as an invitation names them.</summary>
     public void AddSeed(HostPort seed) => Run(_connector.KeepSeedAsync(seed));

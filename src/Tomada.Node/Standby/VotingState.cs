@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
@@ -18,7 +19,7 @@ internal static class VotingState
     private const string SharedMeta = $"""
         FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
             '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}',
-            '{MetaRecord.PostgresKey}')
+            '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}')
         ORDER BY key
         """;
 

@@ -92,7 +92,9 @@ public class RestrictedAuditTests
         await Assert.ThrowsAsync<UserException>(() => other.Blocks(1).ToListAsync(Stop).AsTask());
         using PublicClient own = PublicClient.Open(leaver.DataDirectory);
         Assert.NotEmpty(await own.Blocks(1).ToListAsync(Stop));
-        Assert.NotEmpty(PeerReaders.Filter(world.A.State, keys, frames));
+        PeerReaders readers = new(TimeProvider.System);
+        Joined joined = new(new NetworkId(leaver.State.Network), () => world.A.State);
+        Assert.NotEmpty(readers.Filter(joined, keys, frames));
 
         // A fast ledger clock ends the grace time.
         await OcpiWorld.UntilAsync(async () =>
@@ -101,8 +103,38 @@ public class RestrictedAuditTests
             SetRules vote = new(rules with { Version = rules.Version + 1, ClockFactor = 600 });
             await world.A.Ledger.Submit(vote, Stop);
             await world.B.Ledger.Submit(vote, Stop);
-            return PeerReaders.Filter(world.A.State, keys, frames).Length == 0;
+            return readers.Filter(joined, keys, frames).Length == 0;
         });
+    }
+
+    [Fact]
+    public async Task A_former_member_gets_the_block_that_ends_its_last_debt()
+    {
+        await using RestrictedWorld world = new(await OcpiWorld.StartAsync());
+        (WorldNode a, WorldNode b) = (world.Network.A, world.Network.B);
+        await world.PlantAsync();
+        await world.Network.SetRulesAsync(rules => rules with { RestrictedAudit = true });
+        await OcpiWorld.UntilAsync(() => a.State.Cdrs.Values.Single().State == CdrState.Accepted);
+        await a.SubmitAsync(new ClosePeriod(1));
+        await b.SubmitAsync(new ReportPayment(1, 1, Digest.Of([1])));
+        await b.SubmitAsync(new Leave());
+        await OcpiWorld.UntilAsync(() => a.State.Parties.Count == 1);
+
+        // A fast ledger clock ends the grace time after leaving.
+        Timestamp late = a.State.Time.Plus(TimeSpan.FromMinutes(11));
+        await OcpiWorld.UntilAsync(async () =>
+        {
+            Rules rules = a.State.Rules;
+            int factor = a.Ledger.Now() > late ? 1 : 600;
+            await a.Ledger.Submit(
+                new SetRules(rules with { Version = rules.Version + 1, ClockFactor = factor }),
+                Stop);
+            return a.State.Time > late && a.State.Clock.Factor == 1;
+        });
+        await a.SubmitAsync(new ConfirmPayment(1, 1, Digest.Of([1])));
+
+        Assert.False(Obligations.Has(a.State, b.Company));
+        await OcpiWorld.UntilAsync(() => !Obligations.Has(b.State, b.Company));
     }
 
     private static string TokenOf(RestrictedWorld world, double days = 1, Digest? network = null) =>

@@ -35,7 +35,8 @@ internal sealed class LedgerFeature(
             genesis, settings.Config.Company, keys, store, peers.Network, clock, logger, metrics,
             look: settings.Look.InNetworkOf(age, clock), warm: settings.Warm);
         Client.ExpectFollowers(BlockFollowers);
-        peers.Network.EnterNetwork(genesis.NetworkId, () => Client.State);
+        Client.RestrictedAt = RestrictionRecord.Read(store);
+        peers.Network.EnterNetwork(genesis.NetworkId, () => Client.State, Client.RestrictedAt);
         status.Runs(Loop, store);
         if (settings.Warm is null)
         {

@@ -1,23 +1,30 @@
+using System.Collections.Concurrent;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.Peers.Authentication;
 
 /// <summary>Decides what a peer may receive when the network restricts its audit.</summary>
-internal static class PeerReaders
+internal sealed class PeerReaders(TimeProvider wall)
 {
+    /// <summary>When each former member was last seen to have open business.</summary>
+    private readonly ConcurrentDictionary<CompanyId, long> _openAt = [];
+
     /// <summary>
     /// Returns the frames that a peer may receive. One that may not read still gets requests,
     /// because a node that is far behind does not know the members that have its missing blocks.
     /// </summary>
-    public static byte[][] Filter(LedgerState? state, MemberRecord peer, byte[][] frames) =>
-        state?.Rules.RestrictedAudit != true || MayRead(state, peer)
-            ? frames
-            : [.. frames.Where(HasNoEntries)];
+    public byte[][] Filter(Joined? joined, MemberRecord peer, byte[][] frames) =>
+        joined?.State() is { } state
+        && (state.Rules.RestrictedAudit == true || state.Height < joined.RestrictedAt)
+        && !MayRead(state, peer)
+            ? [.. frames.Where(HasNoEntries)]
+            : frames;
 
-    private static bool MayRead(LedgerState state, MemberRecord peer)
+    private bool MayRead(LedgerState state, MemberRecord peer)
     {
         if (KnownCompanies.Of(state, peer) <= Acquaintance.Stranger)
         {
@@ -29,7 +36,15 @@ internal static class PeerReaders
             return true;
         }
 
-        return Obligations.Has(state, peer.Company)
+        if (Obligations.Has(state, peer.Company))
+        {
+            _openAt[peer.Company] = wall.GetTimestamp();
+            return true;
+        }
+
+        // Without the block that ended its business, its node would show that as open for ever.
+        return (_openAt.TryGetValue(peer.Company, out long openAt)
+                && wall.GetElapsedTime(openAt) <= ReaderLimits.FormerMemberGrace)
             || state.Time.UnixMs - state.Parties[peer.Company].Since.UnixMs
                 <= ReaderLimits.FormerMemberGrace.TotalMilliseconds;
     }

@@ -21,6 +21,7 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     // Of companies that the ledger knows, so it is no longer than that list.
     private readonly SortedDictionary<CompanyId, HeardProgram> _left = [];
     private readonly long _started = wall.GetTimestamp();
+    private readonly PeerReaders _readers = new(wall);
     private volatile Joined? _joined;
     private ImmutableSortedSet<CompanyId> _told = [];
 
@@ -289,7 +290,7 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     }
 
     private byte[][] Filter(PeerLink link, byte[][] frames) =>
-        PeerReaders.Filter(_joined?.State(), link.Member.Member, frames);
+        _readers.Filter(_joined, link.Member.Member, frames);
 
     private bool IsCutOffBy(LedgerState state)
     {

@@ -92,6 +92,7 @@ internal sealed class Exports(
         HttpContext context, string contentType, string name, Func<IExportFile> create)
     {
         (long from, long to) = RangeOf(context);
+        ReaderGuard.Confirm(context);
         using IDisposable place = Begin(context);
         try
         {

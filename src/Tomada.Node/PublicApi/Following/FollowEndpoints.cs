@@ -115,14 +115,6 @@ internal sealed class FollowEndpoints(
             from > state.Height || from < store.Chain.KeptHeight
                 ? []
                 : await reads.RunAsync(() => _chain.ReadBlocks(from), context.RequestAborted);
-        if (!ReaderGuard.MayRead(context, ledger))
-        {
-            // A vote or an expiry ended the right while the request waited.
-            throw new ApiProblemException(new ApiProblem(
-                StatusCodes.Status401Unauthorized, "restricted",
-                "This network shows its blocks only to members and auditors."));
-        }
-
         await SendAsync(context, BlockBatch.Codec.Encode(new BlockBatch(
             state.Network, state.Height, state.Tip, store.Chain.KeptHeight, lagMs, blocks,
             checkpoint)));

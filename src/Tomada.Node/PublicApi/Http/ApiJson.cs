@@ -50,6 +50,7 @@ internal static class ApiJson
 
     public static async Task SendAsync(HttpContext context, string contentType, byte[] bytes)
     {
+        ReaderGuard.Confirm(context);
         context.Response.ContentType = contentType;
         context.Response.ContentLength = bytes.Length;
         if (!HttpMethods.IsHead(context.Request.Method))

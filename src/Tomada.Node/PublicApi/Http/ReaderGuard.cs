@@ -26,39 +26,55 @@ internal sealed class ReaderGuard(
     private const string HowToSignIn =
         "Members and admitted auditors create a token with 'tomada audit token'.";
 
-    /// <summary>Returns whether the network's rules restrict who reads entries.</summary>
-    public static bool IsRestricted(LedgerState state) => state.Rules.RestrictedAudit == true;
-
     /// <summary>Returns the member or auditor whose valid token a request has, or null.</summary>
     public static string? ReaderOf(HttpContext context, LedgerClient ledger) =>
         Check(context, ledger, out string? reader) is null ? reader : null;
 
     /// <summary>
-    /// Returns whether a request may read entries now. A response that waits for new blocks must
-    /// call this before it sends them, because a vote or an expiry can end its right.
+    /// Returns whether a request may read entries now. A stream must call this before each
+    /// write, because a vote or an expiry can end its right.
     /// </summary>
     public static bool MayRead(HttpContext context, LedgerClient ledger) =>
-        !IsRestricted(ledger.State) || ReaderOf(context, ledger) is not null;
+        !ledger.IsRestricted || ReaderOf(context, ledger) is not null;
+
+    /// <summary>
+    /// Checks a request again once its response is ready. A request can wait for blocks, and they
+    /// may have restricted the audit or removed its reader.
+    /// </summary>
+    /// <exception cref="ApiProblemException">The response must not be sent.</exception>
+    public static void Confirm(HttpContext context)
+    {
+        if (context.Response.StatusCode == StatusCodes.Status200OK
+            && context.Features.Get<ReaderGuard>()?.Admit(context) is { } problem)
+        {
+            throw new ApiProblemException(problem);
+        }
+    }
 
     public Task PassAsync(HttpContext context, RequestDelegate next)
     {
+        context.Features.Set(this);
+        return Admit(context) is { } problem ? problem.WriteAsync(context, metrics) : next(context);
+    }
+
+    private ApiProblem? Admit(HttpContext context)
+    {
         // Static files and the responses 404 and 405 have no route.
-        if (!IsRestricted(ledger.State) || context.GetEndpoint() is not RouteEndpoint route)
+        if (!ledger.IsRestricted || context.GetEndpoint() is not RouteEndpoint route)
         {
-            return next(context);
+            return null;
         }
 
         Audience? audience = route.Metadata.GetMetadata<Audience>();
         if (audience?.IsOpen(context) == true)
         {
-            return next(context);
+            return null;
         }
 
         if (Check(context, ledger, out _) is { } problem && !IsDriver(context, audience))
         {
             context.Response.Headers.WWWAuthenticate = Scheme.Trim();
-            return (problem with { Detail = $"{problem.Detail} {HowToSignIn}" })
-                .WriteAsync(context, metrics);
+            return problem;
         }
 
         // A shared cache would serve the response to the next client without a token.
@@ -67,7 +83,7 @@ internal sealed class ReaderGuard(
             context.Response.Headers.CacheControl = "private, no-store";
             return Task.CompletedTask;
         });
-        return next(context);
+        return null;
     }
 
     private static ApiProblem? Check(HttpContext context, LedgerClient ledger, out string? reader)

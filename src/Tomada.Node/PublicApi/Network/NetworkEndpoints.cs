@@ -22,7 +22,7 @@ internal sealed class NetworkEndpoints(
         _ = new ApiQuery(context);
         LedgerState state = desk.State;
         int n = state.Members.Count;
-        bool isRestricted = ReaderGuard.IsRestricted(state);
+        bool isRestricted = desk.IsRestricted;
         string? reader = isRestricted ? ReaderGuard.ReaderOf(context, desk) : null;
         return new NetworkAnswer(
             state.Network,

@@ -34,6 +34,7 @@ internal sealed class StatisticsEndpoints(
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
         List<DaySum> sums =
             await reads.RunAsync(() => Sums(history, days), context.RequestAborted);
+        ReaderGuard.Confirm(context);
         context.Response.ContentType = "text/csv; charset=utf-8; header=present";
         context.Response.Headers.CacheControl = ApiJson.NoCache;
         context.Response.Headers.ContentDisposition = "attachment; filename=\"statistics.csv\"";

@@ -167,11 +167,7 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
         HttpContext context, string contentType, string caching, byte[] bytes)
     {
         context.Response.Headers.CacheControl = caching;
-        context.Response.ContentType = contentType;
-        context.Response.ContentLength = bytes.Length;
-        return HttpMethods.IsHead(context.Request.Method)
-            ? Task.CompletedTask
-            : context.Response.Body.WriteAsync(bytes, context.RequestAborted).AsTask();
+        return ApiJson.SendAsync(context, contentType, bytes);
     }
 
     private sealed record Note(CosignedHead Head, byte[] Bytes);
