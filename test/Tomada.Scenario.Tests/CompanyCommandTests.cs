@@ -107,6 +107,13 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         await TypeAsync(A, "set-availability indiaroba-1 inoperative", "is no longer offered");
         await TypeAsync(A, "set-availability br-aaa/indiaroba-1 available --for 30d", "reserved");
         await TypeAsync(A, "withdraw-evse indiaroba-2", "Withdrew EVSE br-aaa/indiaroba-2.");
+
+        // A file from before the restriction must not publish the ledger.
+        await TypeAsync(A, "set-rules --restricted-audit on", "1 more vote is needed.");
+        await TypeAsync(B, "set-rules --restricted-audit on", "now in force");
+        rules["version"] = 4;
+        Write("rules.json", $$"""{"rules": {{rules.ToJsonString()}} }""");
+        await TypeAsync(A, "set-rules rules.json", "omits restrictedAudit", Usage);
     }
 
     [Fact(Timeout = Waiting.TestMs)]

@@ -72,9 +72,16 @@ internal static class RulesCommand
             : Content.Read(file, content => Content.Read(content, file, SetRules.Codec));
         using ControlClient control = ControlClient.Open(folder);
         CompanyNode node = await CompanyNode.ReadAsync(control, stop);
+        Poll poll = await Poll.ReadAsync(node);
+        if (vote is { Rules.RestrictedAudit: null } && poll.Current.RestrictedAudit == true)
+        {
+            throw Typed.Error(
+                $"'{file}' omits restrictedAudit, which would make the whole ledger public; set it "
+                + "to true to keep the restriction, or to false to end it");
+        }
+
         if (vote is null)
         {
-            Poll poll = await Poll.ReadAsync(node);
             if (option is null)
             {
                 Screen.Write(string.Join('\n', Show(poll, node.Names)));
