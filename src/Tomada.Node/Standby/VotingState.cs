@@ -123,7 +123,8 @@ internal static class VotingState
         }
 
         MetaRows.Remove(db, RecoveryStore.RestoredKey);
-        if (terms.Restored is { } restored)
+        // The generated JSON code sends a null array as an empty one.
+        if (terms.Restored is { Length: > 0 } restored)
         {
             MetaRows.Write(db, new MetaRecord(RecoveryStore.RestoredKey, restored));
         }
