@@ -55,13 +55,19 @@ install_test_tools() {
 # Debian's package would create and start a cluster, but the tests start their own.
 install_postgresql() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null && return 0
-  install_packages postgresql-common
-  local settings=/etc/postgresql-common/createcluster.d/tomada.conf
-  if [ "$(id -u)" -eq 0 ] && [ -d /etc/postgresql-common ]; then
-    mkdir -p "${settings%/*}" && echo 'create_main_cluster = false' > "$settings"
-    install_packages postgresql
-    rm -f "$settings"
+  # The package would start the clusters that a removed installation left behind.
+  if [ "$(id -u)" -ne 0 ] || compgen -G '/etc/postgresql/*/*' > /dev/null; then
+    echo "check: skipping the tests that need postgresql. Install it to run all tests." >&2
+    return 0
   fi
+  install_packages postgresql-common
+  [ -d /etc/postgresql-common ] || return 0
+  (
+    settings=/etc/postgresql-common/createcluster.d/tomada.conf
+    trap 'rm -f "$settings"' EXIT
+    mkdir -p "${settings%/*}" && echo 'create_main_cluster = false' > "$settings" \
+      && install_packages postgresql
+  )
 }
 
 install_packages() { # Debian package names
