@@ -18,6 +18,8 @@ public sealed class Database : IAsyncLifetime
     private PostgresServer? _server;
     private int _schemas;
 
+    public static bool IsLong => Environment.GetEnvironmentVariable("TOMADA_LONG") == "1";
+
     internal PostgresServer Server
     {
         get
@@ -26,6 +28,8 @@ public sealed class Database : IAsyncLifetime
             return _server;
         }
     }
+
+    public static void SkipUnlessLong() => Assert.SkipUnless(IsLong, "./check --long runs it.");
 
     public static async Task UntilAsync(Func<Task<bool>> isDone)
     {

@@ -6,6 +6,8 @@ using Tomada.Node.Postgres;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using static Tomada.Postgres.Tests.Database;
 using static Tomada.Postgres.Tests.StoredChain;
 
 namespace Tomada.Postgres.Tests;
@@ -22,9 +24,7 @@ public sealed class HistoryTests(Database database)
             .. Release.All.SelectMany(x => x.ChainNames, (each, chain) => $"{each.Name}/{chain}"),
             .. Enumerable.Range(2, 40).Select(seed => $"random/{seed}"),
         ]
-        : [Edition1 + "/network", Edition2 + "/network", Disputes, "random/2"];
-
-    private static bool IsLong => Environment.GetEnvironmentVariable("TOMADA_LONG") is not null;
+        : [Disputes, "random/2"];
 
     [Theory]
     [MemberData(nameof(Chains))]
@@ -60,7 +60,7 @@ public sealed class HistoryTests(Database database)
     public async Task Every_block_that_changes_a_row_names_its_trip_or_session()
     {
         int changed = 0;
-        foreach (int seed in Enumerable.Range(2, IsLong ? 150 : 5))
+        foreach (int seed in Enumerable.Range(2, IsLong ? 150 : 2))
         {
             await using StoredChain chain = new(Read($"random/{seed}"));
             Dictionary<object, (string Rows, string Keys)> before = [];
@@ -88,7 +88,7 @@ public sealed class HistoryTests(Database database)
             }
         }
 
-        Assert.InRange(changed, 200, int.MaxValue);
+        Assert.InRange(changed, 50, int.MaxValue);
     }
 
     [Fact]
@@ -123,6 +123,18 @@ public sealed class HistoryTests(Database database)
     }
 
     [Fact]
+    public async Task Unwritten_blocks_are_kept_until_the_disk_is_nearly_full()
+    {
+        await using StoredChain chain = new(Read(Disputes));
+        PostgresWriter writer = chain.Writer(database.NewSchema(), () => 5);
+        Assert.Equal(1, writer.FirstNeeded(null));
+
+        await WriteAsync(writer);
+        Assert.Equal(6, writer.FirstNeeded(new DiskSpace(50L << 30, 100L << 30)));
+        Assert.Equal(long.MaxValue, writer.FirstNeeded(new DiskSpace(1L << 30, 100L << 30)));
+    }
+
+    [Fact]
     public async Task The_writer_waits_while_the_history_index_is_rebuilt()
     {
         await using StoredChain chain = new(Read(Disputes), isIndexed: false);
@@ -146,6 +158,11 @@ public sealed class HistoryTests(Database database)
         PostgresWriter writer = chain.Writer(schema);
         Assert.Contains("a different block 5", await FailAsync(writer));
 
+        // After a restore, the database can also be ahead of the new chain.
+        await WriteAsync(chain.Writer(schema, () => 4));
+        await database.QueryAsync(schema, "UPDATE blocks SET digest = 'other' WHERE height = 4");
+        Assert.Contains("a different block 4", await FailAsync(chain.Writer(schema, () => 4)));
+
         await database.QueryAsync(schema, $"DROP SCHEMA {schema.Schema} CASCADE");
         await WriteAsync(writer);
         await AssertLedgerAsync(chain.Newest, schema);
@@ -154,6 +171,9 @@ public sealed class HistoryTests(Database database)
     [Fact]
     public async Task Any_text_and_the_largest_amounts_are_stored()
     {
+        // PostgreSQL would reject this character, and one member could then stop every writer.
+        Assert.False(Codecs.Text(1, 9).TryDecode(new byte[] { 0x61, 0 }, out _, out _));
+
         await using StoredChain chain = new(Read(Disputes));
         PostgresConfig schema = database.NewSchema();
         await WriteAsync(chain.Writer(schema, () => 1));
@@ -171,7 +191,7 @@ public sealed class HistoryTests(Database database)
             await rows.AddAsync(
             [
                 LedgerRows.Of(new PutLocation(
-                    new LocationId(company, "a"), "São\0'; --", @"\u0000", "⚡🚗", -1, 0, "UTC")),
+                    new LocationId(company, "a"), "São'; --", @"\u0000", "⚡🚗", -1, 0, "UTC")),
                 .. LedgerRows.Of(
                     new Period(9, PeriodState.Final, new(0), null, [.. positions], [])),
             ]);
@@ -181,7 +201,7 @@ public sealed class HistoryTests(Database database)
 
         Assert.Equal(
             [
-                "São\uFFFD'; --|\\u0000|⚡🚗|-0.000001",
+                "São'; --|\\u0000|⚡🚗|-0.000001",
                 "0.00", "-1000000000000000", "999999999999.999",
             ],
             await database.QueryAsync(

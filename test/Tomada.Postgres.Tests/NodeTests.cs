@@ -40,6 +40,7 @@ public sealed class NodeTests(Database database) : IDisposable
     public async Task After_a_kill_in_the_middle_of_a_write_the_lines_equal_the_statements(
         string release, bool killsNode)
     {
+        Assert.SkipUnless(killsNode || Database.IsLong, "./check --long runs it.");
         using Unpacked unpacked = Release.Of(release).Unpack();
         await using StoredChain chain = new(Read($"{release}/network"));
         PostgresConfig schema = database.NewSchema();
@@ -73,6 +74,7 @@ public sealed class NodeTests(Database database) : IDisposable
     [Fact]
     public async Task A_node_keeps_deciding_and_restarts_while_its_database_is_down()
     {
+        Database.SkipUnlessLong();
         PostgresConfig schema = database.NewSchema();
         string data = Create(schema);
         await using ChildProcess first = Start(data);
@@ -134,6 +136,7 @@ public sealed class NodeTests(Database database) : IDisposable
     [Fact]
     public async Task A_follower_writes_the_history_and_stops_at_once_without_its_database()
     {
+        Database.SkipUnlessLong();
         using Unpacked unpacked = Release.Of(Edition2).Unpack();
         IReadOnlyList<AppliedBlock> blocks = Read(Edition2 + "/network");
         string source = Isolate(unpacked, null);
@@ -176,7 +179,7 @@ public sealed class NodeTests(Database database) : IDisposable
         return closed;
     }
 
-    private static NodeConfig Configure(CompanyId company, NetworkConfig network) => new(
+    internal static NodeConfig Configure(CompanyId company, NetworkConfig network) => new(
         company, "Test", network, null, s_free, new MqttConfig(MqttMode.Embedded, s_free.Listen),
         s_free, s_free);
 
@@ -199,12 +202,13 @@ public sealed class NodeTests(Database database) : IDisposable
         return ControlClient.Open(data);
     }
 
-    private static async Task PublishAsync(string data, string name)
+    internal static async Task PublishAsync(string data, string name)
     {
         using ControlClient node = await ConnectAsync(data);
-        await node.SubmitAsync(
+        SubmitAnswer answer = await node.SubmitAsync(
             new PutLocation(new(s_company, name), name, "BR-324", "Salvador", 0, 0, "UTC"),
             Stop);
+        Assert.Equal(nameof(OutcomeCode.Applied), answer.Outcome);
     }
 
     private static async Task<bool> IsBehindAsync(string data)

@@ -29,6 +29,8 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     public int Port { get; } = FreePort();
 
+    public string ProcessId => File.ReadLines(Path.Combine(_folder, "postmaster.pid")).First();
+
     /// <summary>The URL without the password.</summary>
     public string Url => $"postgresql://{User}@127.0.0.1:{Port}/postgres";
 

@@ -124,8 +124,7 @@ internal sealed class BlockChanges(HistoryView history)
                 Trips.Add(leg.Trip);
                 break;
             case AcceptLegs many:
-                // It can name legs that do not exist.
-                Trips.UnionWith(many.Legs.Select(leg => leg.Trip).Where(IsTrip));
+                Trips.UnionWith(many.Legs.Select(leg => leg.Trip));
                 break;
             case TripServed served:
                 Reshape(served.Trip);
@@ -179,9 +178,6 @@ internal sealed class BlockChanges(HistoryView history)
             Trips.Add(session.Leg.Trip);
         }
     }
-
-    private bool IsTrip(TripId trip) => Trips.Contains(trip)
-        || history.State.Trips.ContainsKey(trip) || history.Trip(trip) is not null;
 
     private void Reshape(TripId trip)
     {

@@ -68,6 +68,22 @@ internal sealed class HistoryBatch(
             _changes.Edition.Number);
     }
 
+    /// <summary>Checks that a database that is not behind has the node's newest block.</summary>
+    /// <exception cref="UserException">It has another block at that height.</exception>
+    public static async Task RequireSameTipAsync(SqlTransaction sql, LedgerState state)
+    {
+        if (await sql.SelectAsync(
+            "SELECT 1 FROM blocks WHERE height = $1 AND digest <> $2",
+            _ => true, state.Height, state.Tip.ToString()) is not [])
+        {
+            throw DifferentBlock(state.Height);
+        }
+    }
+
+    private static UserException DifferentBlock(long height) => UserException.Failed(
+        $"PostgreSQL has a different block {height} than this node. The network was probably "
+        + "restored to an earlier block. Drop the schema, and the node writes it again.");
+
     /// <summary>A node that keeps all blocks fetches missing ones, so the writer waits for them.
     /// </summary>
     private long FirstAvailable() => chain.KeptHeight == 1
@@ -110,10 +126,7 @@ internal sealed class HistoryBatch(
             BlockView block = Read(height);
             if (entries == 0 && previous is not null && block.Seal.Previous.ToString() != previous)
             {
-                throw UserException.Failed(
-                    $"PostgreSQL has a different block {height - 1} than this node. The network "
-                    + "was probably restored to an earlier block. Drop the schema, and the node "
-                    + "writes it again.");
+                throw DifferentBlock(height - 1);
             }
 
             await _rows.AddAsync(_changes.Add(block));

@@ -54,7 +54,7 @@ internal static partial class PostgresSchema
                 "INSERT INTO sync_status (schema_version, network_id, network_name) "
                 + "VALUES ($1, $2, $3)",
                 migrations.Length, genesis?.NetworkId.ToString() ?? "",
-                genesis?.Draft.Name.Replace('\0', '\uFFFD') ?? "");
+                genesis?.Draft.Name ?? "");
         }
         else if (version < migrations.Length)
         {

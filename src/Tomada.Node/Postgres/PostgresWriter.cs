@@ -37,6 +37,13 @@ internal sealed partial class PostgresWriter(
     /// <summary>The size of a batch. Tests lower it.</summary>
     public int BatchEntries { get; init; } = PostgresLimits.BatchEntriesMax;
 
+    /// <summary>
+    /// Returns the first block that must not be pruned. A nearly full disk ends the hold, because
+    /// a follower can close a gap in the reports, but a full disk would stop the node.
+    /// </summary>
+    public long FirstNeeded(DiskSpace? space) =>
+        space is { IsLow: true } ? long.MaxValue : (Height ?? 0) + 1;
+
     /// <summary>The health check. It reads only memory.</summary>
     public IEnumerable<HealthFinding> Check()
     {
@@ -101,9 +108,13 @@ internal sealed partial class PostgresWriter(
         SyncStatus status = await PostgresSchema.PrepareAsync(
             sql, target, state.Genesis, PostgresSchema.Migrations);
         _periods = status == _status ? _periods : null;
-        // A node that is behind another writer would replace rows with older versions.
-        if (status.Height < state.Height && status.LedgerHeight <= state.Height)
+        if (status.Height >= state.Height)
         {
+            await HistoryBatch.RequireSameTipAsync(sql, state);
+        }
+        else if (status.LedgerHeight <= state.Height)
+        {
+            // Otherwise this node is behind another writer, and would write older rows.
             HistoryBatch batch = new(sql, store.Chain, new(state, store.History), BatchEntries);
             bool isFirst = status.FirstHeight is null;
             status = await batch.WriteAsync(status, _periods);

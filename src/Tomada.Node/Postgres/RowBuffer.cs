@@ -91,7 +91,7 @@ internal sealed class RowBuffer(SqlTransaction sql)
             json.WriteEndArray();
         }
 
-        return ReplaceNul(bytes.WrittenSpan.ToArray());
+        return bytes.WrittenSpan.ToArray();
     }
 
     private static void Write(Utf8JsonWriter json, object value)
@@ -114,23 +114,5 @@ internal sealed class RowBuffer(SqlTransaction sql)
                 json.WriteStringValue(Convert.ToString(value, CultureInfo.InvariantCulture));
                 break;
         }
-    }
-
-    /// <summary>
-    /// PostgreSQL cannot store the character 0. One in any member's text would stop every writer.
-    /// </summary>
-    private static byte[] ReplaceNul(byte[] json)
-    {
-        for (Span<byte> rest = json; rest.IndexOf((byte)'\\') is >= 0 and var at;)
-        {
-            if (rest[at..].StartsWith(@"\u0000"u8))
-            {
-                @"\uFFFD"u8.CopyTo(rest[at..]);
-            }
-
-            rest = rest[(at + 2)..];
-        }
-
-        return json;
     }
 }

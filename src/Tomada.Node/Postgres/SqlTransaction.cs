@@ -6,25 +6,34 @@ namespace Tomada.Node.Postgres;
 /// One database transaction that has the schema to itself among all nodes. Disposing it rolls back
 /// everything unless <see cref="SaveAsync"/> was called.
 /// </summary>
+/// <remarks>
+/// Npgsql blocks the thread that cancels a statement until the server responds. It therefore never
+/// gets the node's token, so that a hung server cannot delay a shutdown or a handover.
+/// </remarks>
 internal sealed class SqlTransaction : IAsyncDisposable
 {
-    private readonly NpgsqlConnection _connection;
+    private readonly CancellationTokenSource _abandoned = new();
     private readonly CancellationToken _stop;
+    private NpgsqlConnection? _connection;
     private NpgsqlTransaction? _transaction;
+    private Task _running = Task.CompletedTask;
 
-    private SqlTransaction(NpgsqlConnection connection, CancellationToken stop) =>
-        (_connection, _stop) = (connection, stop);
+    private SqlTransaction(CancellationToken stop) => _stop = stop;
 
     /// <summary>Connects, and waits until no other node is writing to the schema.</summary>
     public static async Task<SqlTransaction> BeginAsync(
         PostgresTarget target, CancellationToken stop)
     {
-        SqlTransaction sql = new(await target.OpenAsync(stop), stop);
+        SqlTransaction sql = new(stop);
         try
         {
-            // Npgsql's default isolation level lets later statements see what the last holder of
-            // the lock wrote, whatever the server's default is.
-            sql._transaction = await sql._connection.BeginTransactionAsync(stop);
+            await sql.CallAsync(async abandoned =>
+            {
+                sql._connection = await target.OpenAsync(abandoned);
+                // Npgsql's default isolation level lets later statements see what the last holder
+                // of the lock wrote, whatever the server's default is.
+                sql._transaction = await sql._connection.BeginTransactionAsync(abandoned);
+            });
             await sql.RunAsync(
                 """
                 SELECT set_config('search_path', quote_ident($1), true),
@@ -41,37 +50,58 @@ internal sealed class SqlTransaction : IAsyncDisposable
         }
     }
 
-    public async Task RunAsync(string text, params object[] values)
+    public Task RunAsync(string text, params object[] values) => CallAsync(async abandoned =>
     {
         await using NpgsqlCommand command = Command(text, values);
-        await command.ExecuteNonQueryAsync(_stop);
-    }
+        await command.ExecuteNonQueryAsync(abandoned);
+    });
 
     /// <summary>Runs a migration, which can take long on large tables.</summary>
-    public async Task MigrateAsync(string script)
+    public Task MigrateAsync(string script) => CallAsync(async abandoned =>
     {
         await using NpgsqlCommand command = Command(script, []);
         command.CommandTimeout = (int)PostgresLimits.MigrationTimeout.TotalSeconds;
-        await command.ExecuteNonQueryAsync(_stop);
-    }
+        await command.ExecuteNonQueryAsync(abandoned);
+    });
 
     public async Task<List<T>> SelectAsync<T>(
         string text, Func<NpgsqlDataReader, T> read, params object[] values)
     {
-        await using NpgsqlCommand command = Command(text, values);
-        await using NpgsqlDataReader reader = await command.ExecuteReaderAsync(_stop);
         List<T> rows = [];
-        while (await reader.ReadAsync(_stop))
+        await CallAsync(async abandoned =>
         {
-            rows.Add(read(reader));
-        }
-
+            await using NpgsqlCommand command = Command(text, values);
+            await using NpgsqlDataReader reader = await command.ExecuteReaderAsync(abandoned);
+            while (await reader.ReadAsync(abandoned))
+            {
+                rows.Add(read(reader));
+            }
+        });
         return rows;
     }
 
-    public Task SaveAsync() => _transaction!.CommitAsync(_stop);
+    public Task SaveAsync() => CallAsync(_transaction!.CommitAsync);
 
-    public ValueTask DisposeAsync() => _connection.DisposeAsync();
+    /// <summary>Closes the connection. After a stop, that continues in the background.</summary>
+    public async ValueTask DisposeAsync() => await CloseAsync().WaitAsync(_stop)
+        .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    private async Task CloseAsync()
+    {
+        using (_abandoned)
+        {
+            await _abandoned.CancelAsync();
+            await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await (_connection?.DisposeAsync() ?? ValueTask.CompletedTask);
+        }
+    }
+
+    private Task CallAsync(Func<CancellationToken, Task> call)
+    {
+        _stop.ThrowIfCancellationRequested();
+        _running = call(_abandoned.Token);
+        return _running.WaitAsync(_stop);
+    }
 
     private NpgsqlCommand Command(string text, object[] values)
     {

@@ -18,14 +18,15 @@ internal sealed class PostgresFeature(
     PostgresSource source,
     NodeStore store,
     HealthSources health,
+    DiskWatch disk,
     NodeTasks tasks,
     TimeProvider clock,
     ILogger<PostgresWriter> logger) : NodeFeature
 {
     private PostgresWriter? _writer;
 
-    /// <summary>The first block that has not been written yet, which must not be pruned.</summary>
-    public long FirstNeeded => _writer is null ? long.MaxValue : (_writer.Height ?? 0) + 1;
+    /// <summary>The first block that must not be pruned.</summary>
+    public long FirstNeeded => _writer?.FirstNeeded(disk.Space) ?? long.MaxValue;
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
