@@ -18,11 +18,18 @@
   /** The entries that the user changed; null while the form is closed. */
   let edits = $state<Record<string, Entry> | null>(null);
 
-  /** The rules that are not numbers, as they are typed. They need edition 3. */
-  let zone = $state('');
-  let reverseCharge = $state(false);
-  let restrictedAudit = $state(false);
-  let auditors = $state.raw<readonly Auditor[]>([]);
+  /**
+   * The rules that are not numbers, as they are typed. They need edition 3. Each one follows the
+   * rules in force until the user changes it, so that an open form does not undo another vote.
+   */
+  let typed = $state.raw<{
+    zone?: string; reverseCharge?: boolean; restrictedAudit?: boolean; auditors?: readonly Auditor[];
+  }>({});
+  const set = (change: typeof typed) => (typed = { ...typed, ...change });
+  const zone = $derived(typed.zone ?? current.rules.periodTimeZone ?? '');
+  const reverseCharge = $derived(typed.reverseCharge ?? current.rules.reverseCharge ?? false);
+  const restrictedAudit = $derived(typed.restrictedAudit ?? current.rules.restrictedAudit ?? false);
+  const auditors = $derived(typed.auditors ?? current.rules.auditors ?? []);
 
   const entry = (field: Field) =>
     edits?.[field.name] ?? entryOf(field, rules[field.name] as number | undefined);
@@ -46,10 +53,7 @@
 
   function startEditing() {
     edits = {};
-    zone = current.rules.periodTimeZone ?? '';
-    reverseCharge = current.rules.reverseCharge ?? false;
-    restrictedAudit = current.rules.restrictedAudit ?? false;
-    auditors = current.rules.auditors ?? [];
+    typed = {};
   }
 
   async function propose() {
@@ -135,7 +139,7 @@
                 aria-label={ruleName('periodTimeZone', $language)}
                 aria-invalid={hasTwoPeriods}
                 placeholder={$t('notSet')}
-                bind:value={zone}
+                bind:value={() => zone, (next) => set({ zone: next })}
               />
             </span>
           {/if}
@@ -148,7 +152,11 @@
           {#if edits === null}
             <strong>{ruleValue('reverseCharge', current.rules.reverseCharge ?? false, $language)}</strong>
           {:else}
-            <input type="checkbox" aria-label={ruleName('reverseCharge', $language)} bind:checked={reverseCharge} />
+            <input
+              type="checkbox"
+              aria-label={ruleName('reverseCharge', $language)}
+              bind:checked={() => reverseCharge, (next) => set({ reverseCharge: next })}
+            />
           {/if}
         </li>
       {/if}
@@ -161,12 +169,16 @@
           {#if edits === null}
             <strong>{ruleValue('restrictedAudit', current.rules.restrictedAudit ?? false, $language)}</strong>
           {:else}
-            <input type="checkbox" aria-label={ruleName('restrictedAudit', $language)} bind:checked={restrictedAudit} />
+            <input
+              type="checkbox"
+              aria-label={ruleName('restrictedAudit', $language)}
+              bind:checked={() => restrictedAudit, (next) => set({ restrictedAudit: next })}
+            />
           {/if}
         </li>
         <Auditors
           auditors={edits === null ? current.rules.auditors ?? [] : auditors}
-          change={edits === null ? null : (next) => (auditors = next)}
+          change={edits === null ? null : (next) => set({ auditors: next })}
         />
       {/if}
     </ul>
