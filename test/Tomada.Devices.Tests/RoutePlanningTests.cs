@@ -84,6 +84,7 @@ public sealed class RoutePlanningTests : IDisposable
     {
         TripQuery query = Query;
         PlanStop free = Plan(query)!.Stops.Single();
+        Plan(query with { StartSocPermille = 310 });
         Submit(new ProposeTrip(
             Digest.Of([7]),
             PriorityClass.Normal,
@@ -103,6 +104,7 @@ public sealed class RoutePlanningTests : IDisposable
             ]));
         PlanStop later = Plan(query)!.Stops.Single();
         Assert.False(later.Window.Overlaps(free.Window));
+        Assert.Equal(1, _planning.AnswersKept); // The other result held an old ledger state.
         Assert.Equal(0, _planning.AnswersAgain);
     }
 

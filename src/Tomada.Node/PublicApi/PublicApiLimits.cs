@@ -105,6 +105,9 @@ public static class PublicApiLimits
     /// <summary>Plan requests that run or wait. Further ones get 503.</summary>
     public const int PlansWaitingMax = 8;
 
+    /// <summary>Plan requests that run or wait per client address. Further ones get 503.</summary>
+    public const int PlansWaitingPerAddressMax = 4;
+
     /// <summary>
     /// Maximum range of daily statistics in one response, enough for a year and a month.
     /// </summary>

@@ -16,7 +16,8 @@ public delegate void RunParts(int parts, Action<int> run);
 /// </summary>
 /// <param name="roads">The roads of all tables.</param>
 /// <param name="runParts">Runs the parts of making a table; default: one after the other.</param>
-public sealed class LegCache(RoadGraph roads, RunParts? runParts = null)
+/// <param name="legsMax">The most drives in all tables together.</param>
+public sealed class LegCache(RoadGraph roads, RunParts? runParts = null, int legsMax = int.MaxValue)
 {
     private readonly List<(Key Key, LegTable Legs)> _tables = [];
 
@@ -25,7 +26,8 @@ public sealed class LegCache(RoadGraph roads, RunParts? runParts = null)
     /// <summary>How many tables were made so far.</summary>
     public int Made { get; private set; }
 
-    internal LegTable Get(VehicleModel car, int speedMaxKmh, ImmutableArray<int> nodes)
+    /// <summary>Returns a car's table; null if it has too many drives.</summary>
+    internal LegTable? Get(VehicleModel car, int speedMaxKmh, ImmutableArray<int> nodes)
     {
         Key key = new(car.Consumption, car.BatteryWh, speedMaxKmh);
         int at = _tables.FindIndex(each => each.Key == key
@@ -48,9 +50,20 @@ public sealed class LegCache(RoadGraph roads, RunParts? runParts = null)
             new DriveArcs(roads, car, speedMaxKmh),
             car.BatteryWh,
             nodes,
-            runParts ?? InTurn);
+            runParts ?? InTurn,
+            legsMax);
         Made++;
+        if (!made.IsComplete)
+        {
+            return null;
+        }
+
         _tables.Add((key, made));
+        while (_tables.Sum(each => (long)each.Legs.Count) > legsMax)
+        {
+            _tables.RemoveAt(0);
+        }
+
         return made;
     }
 

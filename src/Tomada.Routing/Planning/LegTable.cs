@@ -29,8 +29,10 @@ internal sealed class LegTable
     /// <param name="batteryWh">Most energy of a drive.</param>
     /// <param name="nodes">The nodes that have sites, ascending.</param>
     /// <param name="runParts">Runs the parts of the work.</param>
+    /// <param name="legsMax">The number of drives above which the work stops.</param>
     public LegTable(
-        DriveArcs arcs, int batteryWh, ImmutableArray<int> nodes, RunParts runParts)
+        DriveArcs arcs, int batteryWh, ImmutableArray<int> nodes, RunParts runParts,
+        int legsMax = int.MaxValue)
     {
         Arcs = arcs;
         BoundWh = batteryWh;
@@ -55,8 +57,13 @@ internal sealed class LegTable
         });
         _firstOut = new int[nodes.Length + 1];
         _firstIn = new int[nodes.Length + 1];
-        (_out, _in) = FindAll(runParts);
+        (Leg[] Out, Leg[] In)? all = FindAll(runParts, legsMax);
+        IsComplete = all is not null;
+        (_out, _in) = all ?? ([], []);
     }
+
+    /// <summary>Whether the drives fit within the limit. If not, the table is unusable.</summary>
+    public bool IsComplete { get; }
 
     public DriveArcs Arcs { get; }
 
@@ -87,13 +94,19 @@ internal sealed class LegTable
     /// The drives out of every stop and into it. A part takes stops that lie near each other in
     /// number, writes to its own places only, and searches in its own memory.
     /// </summary>
-    private (Leg[] Out, Leg[] In) FindAll(RunParts runParts)
+    private (Leg[] Out, Leg[] In)? FindAll(RunParts runParts, int legsMax)
     {
         int parts = Math.Clamp(
             Nodes.Length / RoutingLimits.StopsPerPart, 1, RoutingLimits.LegPartsMax);
         List<Leg>[] found = new List<Leg>[parts];
         int[][] into = new int[parts][];
-        runParts(parts, part => (found[part], into[part]) = Find(FirstOf(part), FirstOf(part + 1)));
+        // A part stops early only if the total is too large, so the order changes no result.
+        runParts(parts, part => (found[part], into[part]) =
+            Find(FirstOf(part), FirstOf(part + 1), Room()));
+        if (Room() < 0)
+        {
+            return null;
+        }
 
         // The drives of each part into a stop go after those of the parts before it.
         int all = 0;
@@ -124,15 +137,17 @@ internal sealed class LegTable
         });
         return (outward, inward);
 
+        long Room() => legsMax - found.Sum(each => (long)(each?.Count ?? 0));
+
         int FirstOf(int part) => (int)((long)Nodes.Length * part / parts);
     }
 
     /// <summary>The drives out of some stops, and how many of them lead to each stop.</summary>
-    private (List<Leg> Found, int[] Into) Find(int first, int end)
+    private (List<Leg> Found, int[] Into) Find(int first, int end, long room)
     {
         LegSearch search = NewSearch();
         List<Leg> found = [];
-        for (int stop = first; stop < end; stop++)
+        for (int stop = first; stop < end && found.Count <= room; stop++)
         {
             int before = found.Count;
             search.Between(found, Nodes[stop], BoundWh, isBackward: false);

@@ -74,6 +74,15 @@ public sealed class TripPlanner
             before = place;
         }
 
+        VehicleModel car = DrivingConditions.Of(query);
+        if (_legs.Get(car, query.SpeedMaxKmh, _nodes) is not { } legs)
+        {
+            return new PlanResult.InvalidQuery(
+                "sites",
+                "this car can drive between more locations than this node can plan with; ask a "
+                    + "follower, or your own company over MQTT");
+        }
+
         BestPlan found = Search(query);
         if (found.IsTooLarge)
         {
@@ -86,12 +95,8 @@ public sealed class TripPlanner
                 [.. found.Ranked().Select(end => OtherStops.AddTo(
                     found.Journey, end, PlanReader.Read(found.Journey, end)))]);
 
-        BestPlan Search(TripQuery asked)
-        {
-            VehicleModel car = DrivingConditions.Of(asked);
-            return new BestPlan(new Journey(
-                asked, car, _legs.Get(car, asked.SpeedMaxKmh, _nodes), _sites, view));
-        }
+        // The searches for advice change neither the car nor its conditions.
+        BestPlan Search(TripQuery asked) => new(new Journey(asked, car, legs, _sites, view));
     }
 
     /// <summary>

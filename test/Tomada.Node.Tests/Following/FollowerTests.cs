@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Following;
@@ -105,6 +106,38 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
             _ => body,
         };
         Assert.Equal(status, (int)(await PlanAsync(members.A.Url, body)).Status);
+    }
+
+    [Fact]
+    public async Task One_address_cannot_fill_the_queue_of_plans_or_hold_a_pool_thread()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode member = new(directory.Path);
+        member.Start(long.MaxValue);
+        using ManualResetEventSlim finish = new();
+        bool usesPool = false;
+        await using PublicApiHost api = await member.ServeAsync(new()
+        {
+            Plan = _ =>
+            {
+                usesPool |= Thread.CurrentThread.IsThreadPoolThread;
+                finish.Wait(TimeSpan.FromSeconds(60));
+                return Reply.Refused(new(Guid.CreateVersion7()), ReplyCode.NotFound, "no road");
+            },
+        });
+        string journey = Journey.Replace("\"DEPARTURE\"", "null", StringComparison.Ordinal);
+
+        Task<(HttpStatusCode Status, string Body)>[] plans =
+        [
+            .. Enumerable.Range(0, PublicApiLimits.PlansWaitingPerAddressMax + 1)
+                .Select(_ => PlanAsync(new($"http://{api.Endpoint}"), journey)),
+        ];
+        HttpStatusCode first = (await await Task.WhenAny(plans)).Status;
+        finish.Set();
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, first);
+        Assert.Single(await Task.WhenAll(plans), each => each.Status == first);
+        Assert.False(usesPool);
     }
 
     [Fact]

@@ -9,6 +9,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Following;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -114,9 +115,9 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     }
 
     /// <summary>The public API of the running node.</summary>
-    public Task<PublicApiHost> ServeAsync() => PublicApiHost.StartAsync(
+    public Task<PublicApiHost> ServeAsync(FollowSide? follow = null) => PublicApiHost.StartAsync(
         new IPEndPoint(IPAddress.Loopback, 0), Desk, Store, Published, _metrics,
-        TimeProvider.System);
+        TimeProvider.System, follow: follow);
 
     public async Task StopAsync()
     {

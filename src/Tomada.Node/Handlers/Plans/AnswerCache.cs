@@ -31,6 +31,16 @@ internal sealed class AnswerCache
 
     public void Keep(string query, PlanWorld world, PlanResult answer)
     {
+        // A result holds its whole ledger state in memory, and an older calendar never returns.
+        foreach ((string old, Kept kept) in _kept)
+        {
+            if (kept.World.State.Height < world.State.Height
+                && !ReferenceEquals(kept.World.State.Calendar, world.State.Calendar))
+            {
+                _kept.Remove(old);
+            }
+        }
+
         if (_kept.Count >= TripPlanLimits.AnswersKept && !_kept.ContainsKey(query))
         {
             _kept.Remove(_kept.MinBy(each => each.Value.Asked).Key);

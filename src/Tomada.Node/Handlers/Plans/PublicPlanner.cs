@@ -11,10 +11,14 @@ namespace Tomada.Node.Handlers.Plans;
 /// <summary>
 /// Plans for the public API from the ledger and the CPOs' forecasts alone, so that members and
 /// followers return the same plans. It never makes the company's own drivers wait for its lock.
+/// Anyone can describe a new car, which needs a new table of drives. So it uses one core and keeps
+/// at most <paramref name="drivesMax"/> drives.
 /// </summary>
-internal sealed class PublicPlanner(LedgerClient ledger, OutlookExchange outlooks, RoadGraph roads)
+internal sealed class PublicPlanner(
+    LedgerClient ledger, OutlookExchange outlooks, RoadGraph roads, int drivesMax)
 {
-    private readonly Lazy<RoutePlanning> _planning = new(() => new RoutePlanning(roads));
+    private readonly Lazy<RoutePlanning> _planning =
+        new(() => new RoutePlanning(new LegCache(roads, legsMax: drivesMax)));
 
     public IEnumerable<HealthFinding> CheckHealth() =>
         _planning.IsValueCreated ? _planning.Value.CheckHealth() : [];

@@ -17,15 +17,24 @@ public sealed class RoutePlanning
     private readonly RoadSnap _snap;
     private readonly SiteCatalog _sites;
 
+    /// <summary>Creates a planner that computes its tables of drives on all cores.</summary>
     public RoutePlanning(RoadGraph roads, int sitesMax = RoutingLimits.SitesMax)
+        : this(new LegCache(roads, (parts, run) => Parallel.For(0, parts, run)), sitesMax)
     {
-        _roads = roads;
-        _snap = new RoadSnap(roads);
-        _sites = new SiteCatalog(roads, _snap, sitesMax);
+    }
+
+    public RoutePlanning(LegCache legs, int sitesMax = RoutingLimits.SitesMax)
+    {
+        _roads = legs.Roads;
+        _snap = new RoadSnap(_roads);
+        _sites = new SiteCatalog(legs, _snap, sitesMax);
     }
 
     /// <summary>How many answers were given without planning.</summary>
     public int AnswersAgain => _answers.Hits;
+
+    /// <summary>How many results are cached.</summary>
+    internal int AnswersKept => _answers.Count;
 
     /// <summary>How many tables of drives were made.</summary>
     public int LegTablesMade => _sites.LegTablesMade;

@@ -11,14 +11,11 @@ namespace Tomada.Node.Handlers.Plans;
 /// EVSE is in it, offered or not, so that an offer that ends changes no drive between sites.
 /// EVSEs that never take reservations are left out, or they would use up the planner's limits.
 /// </summary>
-/// <param name="roads">The company's road graph.</param>
+/// <param name="legs">The drives between sites.</param>
 /// <param name="snap">Finds the graph's nearest place.</param>
 /// <param name="sitesMax">The most locations that the planner gets.</param>
-internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap, int sitesMax)
+internal sealed class SiteCatalog(LegCache legs, RoadSnap snap, int sitesMax)
 {
-    // The planner is pure and knows no threads; its table of drives is the one long work.
-    private readonly LegCache _legs = new(
-        roads, (parts, run) => Parallel.For(0, parts, run));
     private object? _locations;
     private object? _evses;
     private TripPlanner? _planner;
@@ -28,7 +25,7 @@ internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap, int sitesMax)
     public IEnumerable<HealthFinding> Findings => _findings;
 
     /// <summary>How many tables of drives were made so far.</summary>
-    public int LegTablesMade => _legs.Made;
+    public int LegTablesMade => legs.Made;
 
     /// <summary>
     /// The planner of a state's sites; null, with the reason, when they do not fit.
@@ -39,7 +36,7 @@ internal sealed class SiteCatalog(RoadGraph roads, RoadSnap snap, int sitesMax)
         if (_planner is null || !ReferenceEquals(_locations, state.Locations)
             || !ReferenceEquals(_evses, state.Evses))
         {
-            _planner = TripPlanner.TryCreate(_legs, SitesOf(state), out TripPlanner? made, out why)
+            _planner = TripPlanner.TryCreate(legs, SitesOf(state), out TripPlanner? made, out why)
                 ? made
                 : null;
             _locations = state.Locations;

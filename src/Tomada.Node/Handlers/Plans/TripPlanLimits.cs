@@ -12,6 +12,15 @@ public static class TripPlanLimits
     /// <summary>Points in the paths of one plan. With more, the paths are simplified.</summary>
     public const int PathPointsMax = 1_500;
 
+    /// <summary>
+    /// Drives between locations that a member or standby keeps for <c>POST /v1/plans</c>, at 32
+    /// bytes each. A car that needs more gets 422.
+    /// </summary>
+    public const int MemberDrivesMax = 2_000_000;
+
+    /// <summary>The same limit on a follower.</summary>
+    public const int FollowerDrivesMax = 32_000_000;
+
     /// <summary>Planning results in the cache. The least recently used is dropped.</summary>
     public const int AnswersKept = 256;
 

@@ -40,7 +40,8 @@ internal sealed partial class PublicApiFeature(
     {
         ReplicationLoop loop = ledger.Loop;
         DeviceHandlers handlers = devices.Handlers;
-        PublicPlanner planner = new(ledger.Client, loop.Outlooks, devices.Roads);
+        PublicPlanner planner =
+            new(ledger.Client, loop.Outlooks, devices.Roads, TripPlanLimits.MemberDrivesMax);
         health.Add(planner.CheckHealth);
         PublicApiHost api = Own(await PublicApiHost.StartAsync(
             config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,

@@ -35,7 +35,10 @@ internal sealed partial class FollowerApiFeature(
         {
             OutlookExchange outlooks = follow.Chain.Outlooks;
             RoadGraph roads = DeviceFeature.LoadRoads(options.DataDirectory);
-            PublicPlanner planner = new(follow.Client, outlooks, roads);
+            int drivesMax = options.IsCompanyDirectory
+                ? TripPlanLimits.MemberDrivesMax
+                : TripPlanLimits.FollowerDrivesMax;
+            PublicPlanner planner = new(follow.Client, outlooks, roads, drivesMax);
             health.Add(planner.CheckHealth);
             PublicApiHost api = Own(await PublicApiHost.StartAsync(
                 listen, follow.Client, store, follow.Chain.Log, metrics, clock, logger,

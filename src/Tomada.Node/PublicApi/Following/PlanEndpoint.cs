@@ -13,9 +13,11 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
 {
     public const string Path = "/v1/plans";
 
+    private readonly AddressShares _waiting =
+        new(PublicApiLimits.PlansWaitingMax, PublicApiLimits.PlansWaitingPerAddressMax);
+
     private readonly Lock _gate = new();
     private Task _last = Task.CompletedTask;
-    private int _waiting;
 
     public static ApiRoute Route { get; } = ApiRoute.Open(
         Path, "planJourney",
@@ -25,7 +27,7 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
     public async Task PlanAsync(HttpContext context)
     {
         _ = new ApiQuery(context);
-        Reply reply = await RunAsync(await ReadAsync(context), context.RequestAborted);
+        Reply reply = await RunAsync(context, await ReadAsync(context));
         if (reply.Body is not { } plans || !reply.Ok)
         {
             throw new ApiProblemException(reply.Code == ReplyCode.Invalid
@@ -59,22 +61,20 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
     private static ApiProblem Invalid(string why) => new(
         StatusCodes.Status400BadRequest, "bad-body", $"Invalid plan request: {why.TrimEnd('.')}.");
 
-    private Task<Reply> RunAsync(PlanRequest request, CancellationToken aborted)
+    private async Task<Reply> RunAsync(HttpContext context, PlanRequest request)
     {
+        using IDisposable share =
+            (plan is null ? null : _waiting.TryTake(context.Connection.RemoteIpAddress))
+            ?? throw new ApiProblemException(
+                ApiProblem.Busy("The planner is busy. Retry later, or ask a follower."));
+        TaskCompletionSource<Reply> result =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_gate)
         {
-            if (plan is null || _waiting >= PublicApiLimits.PlansWaitingMax)
-            {
-                throw new ApiProblemException(
-                    ApiProblem.Busy("The planner is busy. Retry later, or ask a follower."));
-            }
-
-            _waiting++;
-            TaskCompletionSource<Reply> result =
-                new(TaskCreationOptions.RunContinuationsAsynchronously);
-            _last = RunAfterAsync(_last, request, result, aborted);
-            return result.Task;
+            _last = RunAfterAsync(_last, request, result, context.RequestAborted);
         }
+
+        return await result.Task;
     }
 
     private async Task RunAfterAsync(
@@ -83,13 +83,10 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
     {
         await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         long begun = wall.GetTimestamp();
-        Task<Reply> planning = Task.Run(() => plan!(request), aborted);
+        // A plan can take seconds, so it must not hold a pool thread that consensus needs.
+        Task<Reply> planning = Task.Factory.StartNew(
+            () => plan!(request), aborted, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         await ((Task)planning).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        lock (_gate)
-        {
-            _waiting--;
-        }
-
         result.SetFromTask(planning);
         await Task.Delay(
             rests ? wall.GetElapsedTime(begun) : TimeSpan.Zero, wall, CancellationToken.None);
