@@ -25,6 +25,7 @@ export const readNetwork = part<Contract['Network']>()({
   crashesSurvived: integer, liarsToFork: integer,
   clock: part<Contract['Clock']>()({ now: text, factor: or(integer, 1), simulated: truth }),
   self: maybe(text), restrictedAudit: truth, reader: maybe(text),
+  follower: maybe(part<Contract['Follower']>()({ sources: integer })),
   recoveries: or(list(part<Contract['Recovery']>()({
     height: integer, kind: text, participants: or(list(text), []), removed: or(list(text), []),
   })), []),

@@ -41,6 +41,7 @@ class FakeNode {
           members: [],
           recoveries: [],
           restrictedAudit: false,
+          follower: null,
           reader: null,
           n: 3,
           f: 0,

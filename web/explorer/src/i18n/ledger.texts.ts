@@ -136,6 +136,12 @@ export const t = texts({
     'As seen from the server of {company}.',
     'Conforme observado pelo servidor de {company}.',
   ],
+  'consensus.follower': [
+    'This server is a follower, so it cannot see which companies are online or how they vote. '
+      + 'Open the explorer of a member for that.',
+    'Este servidor é um seguidor e não vê quais empresas estão online nem como elas votam. '
+      + 'Para isso, abra o explorador de um membro.',
+  ],
   'consensus.company': ['Company', 'Empresa'],
   'consensus.now': ['Status', 'Status'],
   'consensus.self': ['Online (this server)', 'Online (este servidor)'],

@@ -38,104 +38,110 @@
 {/snippet}
 
 <div class="stack">
-  <Result from={loaded}>
-    {#snippet children({ members, decisions })}
-      {#if network}
-        {@const standing = standingOf(members, network.q)}
-        <div class="standing {standing.tone}">
-          <p role="status">{$t(standing.text, standing.values)}</p>
-          <p class="soft small">
-            {$t('consensus.seenBy', { company: $nameOf(self) })}
-          </p>
-        </div>
-      {/if}
-      <section class="card" aria-labelledby="who">
-        <h2 id="who">{$t('nav.companies')}</h2>
-        <table class="folds">
-          <thead>
-            <tr>
-              <th scope="col">{$t('consensus.company')}</th>
-              <th scope="col">{$t('consensus.now')}</th>
-              <th scope="col" class="number">{$t('consensus.missed')}</th>
-              <th scope="col" class="number">{$t('consensus.voted')}</th>
-              <th scope="col" class="number">{$t('consensus.signed')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {#each members as member (member.company)}
-              {@const missed = member.blocks - member.voted}
-              <tr>
-                <td data-name={$t('consensus.company')}><Company id={member.company} linked /></td>
-                <td
-                  data-name={$t('consensus.now')}
-                  class:here={member.here && !isMute(member)}
-                  class:bad={!member.here || isMute(member)}
-                  ><span class="dot" aria-hidden="true">{member.here ? '●' : '○'}</span>
-                  {presence(member)}</td
-                >
-                <td data-name={$t('consensus.missed')} class="number"
-                  >{member.blocks === 0
-                    ? '—'
-                    : $t('consensus.missedOf', { missed, n: member.blocks })}</td
-                >
-                <td data-name={$t('consensus.voted')} class="number"
-                  >{@render block(member.newestVoted)}</td
-                >
-                <td data-name={$t('consensus.signed')} class="number"
-                  >{@render block(member.newestCosigned)}</td
-                >
-              </tr>
-            {/each}
-          </tbody>
-        </table>
-        {#if network && network.n > 1}
-          <p class="soft small hint">{$t('consensus.how', { q: network.q, n: network.n })}</p>
-        {/if}
-      </section>
-      <section class="card" aria-labelledby="took">
-        <h2 id="took">{$t('took.title')}</h2>
-        {#if decisions.count === 0}
-          <p class="soft">{$t('took.none', { minutes: decisions.minutes })}</p>
-        {:else}
-          <p>
-            {$t('took.text', {
-              n: decisions.count, minutes: decisions.minutes,
-            })}
-          </p>
-          <div class="both">
-            <DecisionChart took={decisions.took} />
-            <table>
-              <tbody>
-                <tr>
-                  <th scope="row">{$t('took.half')}</th>
-                  <td class="number">{said(decisions.p50Ms)}</td>
-                </tr>
-                <tr>
-                  <th scope="row">{$t('took.most')}</th>
-                  <td class="number">{said(decisions.p95Ms)}</td>
-                </tr>
-                <tr>
-                  <th scope="row">{$t('took.nearlyAll')}</th>
-                  <td class="number">{said(decisions.p99Ms)}</td>
-                </tr>
-                {#each promisesMs as ms (ms)}
-                  <tr>
-                    <th scope="row">{$t('took.over', { time: duration(ms, $language) })}</th>
-                    <td class="number">{integer(over(decisions.took, ms), $language)}</td>
-                  </tr>
-                {/each}
-              </tbody>
-            </table>
+  {#if network?.follower}
+    <p class="soft">{$t('consensus.follower')}</p>
+  {:else}
+    <Result from={loaded}>
+      {#snippet children({ members, decisions })}
+        {#if network}
+          {@const standing = standingOf(members, network.q)}
+          <div class="standing {standing.tone}">
+            <p role="status">{$t(standing.text, standing.values)}</p>
+            <p class="soft small">
+              {$t('consensus.seenBy', { company: $nameOf(self) })}
+            </p>
           </div>
-          <p class="soft small">
-            {$t('took.lines', {
-              two: duration(promisesMs[0], $language), three: duration(promisesMs[1], $language),
-            })}
-          </p>
         {/if}
-      </section>
-    {/snippet}
-  </Result>
+        <section class="card" aria-labelledby="who">
+          <h2 id="who">{$t('nav.companies')}</h2>
+          <table class="folds">
+            <thead>
+              <tr>
+                <th scope="col">{$t('consensus.company')}</th>
+                <th scope="col">{$t('consensus.now')}</th>
+                <th scope="col" class="number">{$t('consensus.missed')}</th>
+                <th scope="col" class="number">{$t('consensus.voted')}</th>
+                <th scope="col" class="number">{$t('consensus.signed')}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {#each members as member (member.company)}
+                {@const missed = member.blocks - member.voted}
+                <tr>
+                  <td data-name={$t('consensus.company')}
+                    ><Company id={member.company} linked /></td
+                  >
+                  <td
+                    data-name={$t('consensus.now')}
+                    class:here={member.here && !isMute(member)}
+                    class:bad={!member.here || isMute(member)}
+                    ><span class="dot" aria-hidden="true">{member.here ? '●' : '○'}</span>
+                    {presence(member)}</td
+                  >
+                  <td data-name={$t('consensus.missed')} class="number"
+                    >{member.blocks === 0
+                      ? '—'
+                      : $t('consensus.missedOf', { missed, n: member.blocks })}</td
+                  >
+                  <td data-name={$t('consensus.voted')} class="number"
+                    >{@render block(member.newestVoted)}</td
+                  >
+                  <td data-name={$t('consensus.signed')} class="number"
+                    >{@render block(member.newestCosigned)}</td
+                  >
+                </tr>
+              {/each}
+            </tbody>
+          </table>
+          {#if network && network.n > 1}
+            <p class="soft small hint">{$t('consensus.how', { q: network.q, n: network.n })}</p>
+          {/if}
+        </section>
+        <section class="card" aria-labelledby="took">
+          <h2 id="took">{$t('took.title')}</h2>
+          {#if decisions.count === 0}
+            <p class="soft">{$t('took.none', { minutes: decisions.minutes })}</p>
+          {:else}
+            <p>
+              {$t('took.text', {
+                n: decisions.count, minutes: decisions.minutes,
+              })}
+            </p>
+            <div class="both">
+              <DecisionChart took={decisions.took} />
+              <table>
+                <tbody>
+                  <tr>
+                    <th scope="row">{$t('took.half')}</th>
+                    <td class="number">{said(decisions.p50Ms)}</td>
+                  </tr>
+                  <tr>
+                    <th scope="row">{$t('took.most')}</th>
+                    <td class="number">{said(decisions.p95Ms)}</td>
+                  </tr>
+                  <tr>
+                    <th scope="row">{$t('took.nearlyAll')}</th>
+                    <td class="number">{said(decisions.p99Ms)}</td>
+                  </tr>
+                  {#each promisesMs as ms (ms)}
+                    <tr>
+                      <th scope="row">{$t('took.over', { time: duration(ms, $language) })}</th>
+                      <td class="number">{integer(over(decisions.took, ms), $language)}</td>
+                    </tr>
+                  {/each}
+                </tbody>
+              </table>
+            </div>
+            <p class="soft small">
+              {$t('took.lines', {
+                two: duration(promisesMs[0], $language), three: duration(promisesMs[1], $language),
+              })}
+            </p>
+          {/if}
+        </section>
+      {/snippet}
+    </Result>
+  {/if}
 </div>
 
 <style>

@@ -52,7 +52,9 @@
     <a class="button primary" href="#/stations">
       <MapPin aria-hidden="true" />{$t('overview.find')}
     </a>
-    <a class="button" href="/drive"><Smartphone aria-hidden="true" />{$t('overview.drive')}</a>
+    {#if !$live.network?.follower}
+      <a class="button" href="/drive"><Smartphone aria-hidden="true" />{$t('overview.drive')}</a>
+    {/if}
   </div>
 </section>
 
