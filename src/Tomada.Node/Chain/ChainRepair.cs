@@ -131,6 +131,7 @@ internal sealed partial class ChainRepair(
             if (!SealedBlock.TryRead(proof.Value, out SealedBlock? block)
                 || block.Seal.Height != height
                 || block.Seal.Previous != previous
+                || !RecoveryProof.Fits(proof.Certificate, block.Block)
                 || !BlockProof.Of(proof).Proves(
                     block.Digest, height, MemberSets.Of(governance), _verifier, breaks))
             {

@@ -43,7 +43,9 @@ public static class ChainRows
         seal.Height,
         seal.FirstIndex,
         proof.Value,
-        BlockProof.Codec.Encode(BlockProof.Of(proof)),
+        // Ballot 0 needs no justification, so nothing has verified one that a sender attached.
+        BlockProof.Codec.Encode(new BlockProof(
+            proof.Certificate, proof.Certificate.Ballot == 0 ? null : proof.Justification)),
         [
             .. transactions.Index()
                 .Where(each => each.Item is not null)

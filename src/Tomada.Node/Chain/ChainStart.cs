@@ -193,6 +193,7 @@ internal sealed partial class ChainStart(
             MemberSet members = MemberSets.Of(Governance.Of(replicator.State.Members));
             VoteVerifier verifier = new(replicator.State.Network, Keys.Ed25519.Verify);
             if (!SealedBlock.TryRead(proof.Value, out SealedBlock? block)
+                || !RecoveryProof.Fits(proof.Certificate, block.Block)
                 || !BlockProof.Of(proof).Proves(
                     block.Digest, height, members, verifier, RecoveryStore.Read(store).Accepted))
             {

@@ -27,7 +27,7 @@ public static class FollowLimits
 
     /// <summary>
     /// How often a follower asks its other sources for their height. It switches to one whose
-    /// blocks the current source has not delivered by the next check.
+    /// certified blocks the current source has not delivered by the next check.
     /// </summary>
     public static readonly TimeSpan ComparePeriod = TimeSpan.FromSeconds(2);
 
@@ -53,4 +53,18 @@ public static class FollowLimits
 
     /// <summary>Forecast messages in one response. The follower asks again for the rest.</summary>
     public const int ForecastsPerResponseMax = 64;
+
+    /// <summary>Responses with blocks that a source prepares or sends at once. Further ones get
+    /// 503. Forecasts have the same limit.</summary>
+    public const int ResponsesMax = 128;
+
+    /// <summary>The share of those responses for one client address.</summary>
+    public const int ResponsesPerAddressMax = 32;
+
+    /// <summary>Responses of snapshot downloads that a source prepares or sends at once. Further
+    /// ones get 503.</summary>
+    public const int SnapshotResponsesMax = 16;
+
+    /// <summary>The share of those responses for one client address.</summary>
+    public const int SnapshotResponsesPerAddressMax = 4;
 }

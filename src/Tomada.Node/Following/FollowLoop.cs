@@ -70,8 +70,13 @@ internal sealed partial class FollowLoop(
     }
 
     /// <summary>Follows until stopped.</summary>
-    public Task RunAsync(CancellationToken stop) =>
-        Together.RunAsync(stop, FollowAsync, CompareAsync);
+    public Task RunAsync(CancellationToken stop) => Together.RunAsync(
+        stop,
+        [
+            FollowAsync,
+            .. sources.All.Select<FollowSource, Func<CancellationToken, Task>>(
+                each => ending => CompareAsync(each, ending)),
+        ]);
 
     private async Task FollowAsync(CancellationToken stop)
     {
@@ -109,10 +114,11 @@ internal sealed partial class FollowLoop(
     {
         long before = _ledger.State.Height;
         // The first request does not wait, so that the follower is ready at once.
-        BlockBatch batch = await source.PollAsync(
-            before + 1, _checkpoint, _logged == source ? FollowLimits.PollWait : TimeSpan.Zero,
-            stop);
-        long receivedAtMs = wall.MonotonicMs();
+        TimeSpan wait = _logged == source ? FollowLimits.PollWait : TimeSpan.Zero;
+        long dueAtMs = wall.MonotonicMs() + (long)wait.TotalMilliseconds;
+        BlockBatch batch = await source.PollAsync(before + 1, _checkpoint, wait, stop);
+        // A response that arrives slowly describes the source as it was when it was due.
+        long asOfMs = Math.Min(wall.MonotonicMs(), dueAtMs);
         RequireOwnNetwork(batch);
         chain.Apply(batch.Blocks, stop);
         LedgerState state = _ledger.State;
@@ -135,7 +141,7 @@ internal sealed partial class FollowLoop(
         // A source that has fewer blocks than this follower proves nothing about the newest one.
         if (batch.Height >= before && batch.Height <= state.Height && batch.LagMs is { } lagMs)
         {
-            Interlocked.Exchange(ref _currentAtMs, Math.Max(_currentAtMs, receivedAtMs - lagMs));
+            Interlocked.Exchange(ref _currentAtMs, Math.Max(_currentAtMs, asOfMs - lagMs));
         }
 
         Report(source, state.Height, batch.Height);
@@ -187,27 +193,28 @@ internal sealed partial class FollowLoop(
     }
 
     /// <summary>
-    /// Detects a source that withholds blocks, which looks like an idle network. Another source's
-    /// height is only a claim, so it leads to a switch and never counts as lag.
+    /// Detects that the current source withholds blocks, which looks like an idle network. Each
+    /// other source is compared separately, so that a slow one does not hide the rest.
     /// </summary>
-    private async Task CompareAsync(CancellationToken stop)
+    private async Task CompareAsync(FollowSource other, CancellationToken stop)
     {
         while (true)
         {
             FollowSource current = sources.Current;
-            (FollowSource Source, BlockBatch? Batch)[] others = await Task.WhenAll(sources.All
-                .Where(each => each != current && !sources.IsDistrusted(each))
-                .Select(async each => (each, await ProbeAsync(each, stop))));
+            BlockBatch? batch = other == current || sources.IsDistrusted(other)
+                ? null
+                : await ProbeAsync(other, stop);
             await Task.Delay(FollowLimits.ComparePeriod, wall, stop);
             long height = _ledger.State.Height;
-            _better = sources.Current != current ? null : others
-                .Where(each => each.Batch is { } other && IsBetter(other, height))
-                .OrderByDescending(each => each.Batch!.Height)
-                .Select(each => each.Source)
-                .FirstOrDefault();
-            if (_better is { } better && SourceHeight == height)
+            if (batch is null || sources.Current != current || !IsBetter(batch, height))
             {
-                LogStale(logger, current.Name, height, better.Name);
+                continue;
+            }
+
+            _better = other;
+            if (SourceHeight == height)
+            {
+                LogStale(logger, current.Name, height, other.Name);
             }
         }
     }
@@ -224,6 +231,7 @@ internal sealed partial class FollowLoop(
         {
             BlockBatch batch = await source.ProbeAsync(stop);
             RequireOwnNetwork(batch);
+            batch = batch with { Height = await ProveHeightAsync(source, batch.Height, stop) };
             sources.Succeed(source);
             return batch;
         }
@@ -232,6 +240,32 @@ internal sealed partial class FollowLoop(
             sources.Fail(source, failure);
             return null;
         }
+    }
+
+    /// <summary>
+    /// Returns the height that a source can prove. Otherwise a source could claim any height, draw
+    /// the follower away from a good one and then stall it.
+    /// </summary>
+    private async Task<long> ProveHeightAsync(
+        FollowSource source, long claimed, CancellationToken stop)
+    {
+        LedgerState state = _ledger.State;
+        if (claimed <= state.Height)
+        {
+            return claimed;
+        }
+
+        // After a change of members, only the next block can be checked.
+        foreach (long height in (long[])[claimed, state.Height + 1])
+        {
+            if (await source.BlocksAsync(height, stop) is { Blocks: [var block, ..] }
+                && chain.IsCertified(block, height, state))
+            {
+                return height;
+            }
+        }
+
+        throw new SourceException("reports newer blocks but sends no valid certificate for them");
     }
 
     [LoggerMessage(

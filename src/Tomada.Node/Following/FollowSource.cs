@@ -113,7 +113,9 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
         catch (Exception failed) when (failed is HttpRequestException or IOException)
         {
             stop.ThrowIfCancellationRequested();
-            throw new SourceException($"is unreachable ({failed.GetBaseException().Message})");
+            // The message can quote a malformed response.
+            throw new SourceException(
+                $"is unreachable ({Sanitize(failed.GetBaseException().Message)})");
         }
     }
 
@@ -149,15 +151,17 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
         _ => $"returned HTTP {(int)status}{DetailOf(body)}",
     };
 
-    /// <summary>Quotes a problem document, without anything that could forge a log line.</summary>
+    /// <summary>Shortens a source's text, and removes anything that could forge a log line.
+    /// </summary>
+    private static string Sanitize(string text) => string.Concat(
+        text.Where(each => !char.IsControl(each)).Take(DetailLengthMax)).TrimEnd('.');
+
     private static string DetailOf(byte[] body)
     {
         try
         {
             using JsonDocument problem = JsonDocument.Parse(body);
-            string detail = problem.RootElement.GetProperty("detail").GetString() ?? "";
-            return ": " + string.Concat(
-                detail.Where(each => !char.IsControl(each)).Take(DetailLengthMax)).TrimEnd('.');
+            return ": " + Sanitize(problem.RootElement.GetProperty("detail").GetString() ?? "");
         }
         catch (Exception other) when (other
             is JsonException or KeyNotFoundException or InvalidOperationException)

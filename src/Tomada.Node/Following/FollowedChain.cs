@@ -152,6 +152,13 @@ internal sealed class FollowedChain
             isInvalid: true);
     }
 
+    /// <summary>Returns whether the members of a state certified a later block. Thread-safe.
+    /// </summary>
+    public bool IsCertified(ConsensusMessage.Decided block, long height, LedgerState state) =>
+        BlockProof.Of(block).Proves(
+            block.Certificate.Digest, height, MemberSets.Of(state),
+            new VoteVerifier(state.Network, Ed25519.Verify), _recovery.Accepted);
+
     /// <summary>Begins to download a snapshot; null while stored blocks are missing.</summary>
     public SnapshotFetch? BeginFetch(long gapMin) => !_start.IsWhole ? null : new(
         _replicator.State,

@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Consensus;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Following;
 using Tomada.Primitives;
@@ -12,7 +13,7 @@ namespace Tomada.Node.Tests.Following;
 public sealed class BadSourceTests(Members members) : IClassFixture<Members>
 {
     [Theory]
-    [InlineData("fails", "is unreachable")]
+    [InlineData("fails", "is unreachable (Connection reset)")]
     [InlineData("returns an error", "returned HTTP 502")]
     [InlineData("sends garbage", "not in Tomada's format")]
     [InlineData("sends too much", "sent more than")]
@@ -70,6 +71,66 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
             follower.Feature.Loop.CheckHealth(), each => each.Code == HealthCodes.FollowerBehind);
     }
 
+    [Fact]
+    public async Task A_slow_response_counts_as_lag()
+    {
+        const int SlowMs = 400;
+        int responses = 0;
+        using FaultyLink link = new();
+        // The third response is the first with blocks, and the only one that reports no lag.
+        link.Blocks = batch => responses == 3 ? batch : batch with { LagMs = null };
+        link.Hold = () =>
+        {
+            long dueMs = TimeProvider.System.MonotonicMs() + (++responses == 3 ? SlowMs : 0);
+            return Members.UntilAsync(() => TimeProvider.System.MonotonicMs() >= dueMs);
+        };
+        await using TestFollower follower = await TestFollower.StartAsync(
+            link.Before(new(members.NewDirectory(), [members.A.Url])));
+        await Members.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
+
+        Assert.InRange(follower.Feature.Loop.LagMs!.Value, SlowMs, int.MaxValue);
+    }
+
+    [Fact]
+    public async Task It_does_not_switch_to_a_source_that_only_claims_blocks()
+    {
+        using FaultyLink link = new();
+        Break(link, "claims blocks");
+        FollowerOptions options = link.Before(new(members.NewDirectory(), [members.B.Url]));
+        await using TestFollower follower = await TestFollower.StartAsync(
+            options with { Sources = [members.A.Url, members.B.Url] });
+
+        await follower.LogsAsync("reports newer blocks but sends no valid certificate");
+        Assert.False(follower.Logged("is more current"));
+    }
+
+    [Fact]
+    public async Task It_drops_promises_that_a_source_attaches_to_a_first_ballot()
+    {
+        Justification forged =
+            new(1, 1, [new(members.B.Company, 0, Digest.Of([1]), new byte[64])], null);
+        using FaultyLink link = new()
+        {
+            Blocks = batch => batch with
+            {
+                Blocks = [.. batch.Blocks.Select(
+                    each => each with { Justification = each.Justification ?? forged })],
+            },
+        };
+        long height = await members.GrowAsync();
+        await using TestFollower follower = await TestFollower.StartAsync(
+            link.Before(new(members.NewDirectory(), [members.A.Url])));
+        await follower.ReachAsync(height);
+
+        ConsensusMessage.Decided[] firstBallots =
+        [
+            .. new ChainReader(follower.Store).ReadBlocks(1)
+                .Where(each => each.Certificate.Ballot == 0),
+        ];
+        Assert.NotEmpty(firstBallots);
+        Assert.All(firstBallots, each => Assert.Null(each.Justification));
+    }
+
     private async Task SwitchAsync(Action<FaultyLink> fault, string message)
     {
         using FaultyLink link = new();
@@ -101,7 +162,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
     {
         link.Instead = fault switch
         {
-            "fails" => _ => throw new HttpRequestException("Connection reset"),
+            "fails" => _ => throw new HttpRequestException("Connection \u001b\nreset"),
             "returns an error" => _ => Respond(HttpStatusCode.BadGateway, 10),
             "sends garbage" => _ => Respond(HttpStatusCode.OK, 10),
             "sends too much" => _ => Respond(HttpStatusCode.OK, FollowLimits.ResponseBytesMax + 1),

@@ -109,6 +109,9 @@ internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler { 
     /// <summary>Changes the body of a response to a path.</summary>
     public Func<string, byte[], byte[]> Body { get; set; } = (_, body) => body;
 
+    /// <summary>Holds back each response.</summary>
+    public Func<Task> Hold { get; set; } = () => Task.CompletedTask;
+
     /// <summary>Puts this link before the first source.</summary>
     public FollowerOptions Before(FollowerOptions options) => options with
     {
@@ -119,6 +122,7 @@ internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler { 
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
         HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
+        await Hold();
         if (Instead is { } instead)
         {
             response.Dispose();

@@ -40,6 +40,16 @@ internal sealed class FollowEndpoints(
 
     private readonly ChainReader _chain = new(store);
 
+    // A response can have megabytes, and stays in memory until its client has read it.
+    private readonly AddressShares _blocks =
+        new(FollowLimits.ResponsesMax, FollowLimits.ResponsesPerAddressMax);
+
+    private readonly AddressShares _forecasts =
+        new(FollowLimits.ResponsesMax, FollowLimits.ResponsesPerAddressMax);
+
+    private readonly AddressShares _snapshots =
+        new(FollowLimits.SnapshotResponsesMax, FollowLimits.SnapshotResponsesPerAddressMax);
+
     /// <inheritdoc cref="FollowSide.Follower"/>
     public Func<FollowerAnswer>? Follower => side.Follower;
 
@@ -103,6 +113,7 @@ internal sealed class FollowEndpoints(
             () => ledger.State.Height >= from || CheckpointAfter(known) is not null,
             query.Wait(),
             context.RequestAborted);
+        using IDisposable share = _blocks.Take(context, "block downloads");
         // Read the state last, so that it is at least as new as the lag and the checkpoint.
         long? lagMs = side.Follower is { } follower ? follower().LagMs
             : ledger.IsHalted() || ledger.ListOutages().Length > 0
@@ -145,12 +156,13 @@ internal sealed class FollowEndpoints(
         await ending.CancelAsync();
     }
 
-    private Task ForecastsAsync(HttpContext context)
+    private async Task ForecastsAsync(HttpContext context)
     {
         long after = new ApiQuery(context).Number("after", 0, long.MaxValue) ?? 0;
+        using IDisposable share = _forecasts.Take(context, "forecast downloads");
         (long cursor, ImmutableArray<SignedOutlook> forecasts) =
             side.Forecasts?.After(after, FollowLimits.ForecastsPerResponseMax) ?? (0, []);
-        return SendAsync(context, ForecastBatch.Codec.Encode(new(cursor, forecasts)));
+        await SendAsync(context, ForecastBatch.Codec.Encode(new(cursor, forecasts)));
     }
 
     private Task HeadersAsync(HttpContext context)
@@ -160,12 +172,12 @@ internal sealed class FollowEndpoints(
             context, new SyncMessage.SealsAsked(Height(query, "from"), Height(query, "to")));
     }
 
-    private async Task SyncAsync(HttpContext context, SyncMessage request)
+    internal async Task SyncAsync(HttpContext context, SyncMessage request)
     {
         _ = new ApiQuery(context);
-        SyncMessage response =
-            await reads.RunAsync(() => _chain.Respond(request)!, context.RequestAborted);
-        await SendAsync(context, SyncMessage.Codec.Encode(response));
+        using IDisposable share = _snapshots.Take(context, "snapshot downloads");
+        await SendAsync(context, await reads.RunAsync(
+            () => SyncMessage.Codec.Encode(_chain.Respond(request)!), context.RequestAborted));
     }
 
     private static long Height(ApiQuery query, string name) =>
