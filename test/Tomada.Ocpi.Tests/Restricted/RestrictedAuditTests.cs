@@ -108,7 +108,7 @@ public class RestrictedAuditTests
     }
 
     [Fact]
-    public async Task A_former_member_gets_the_block_that_ends_its_last_debt()
+    public async Task A_former_member_catches_up_with_the_block_that_ends_its_last_debt()
     {
         await using RestrictedWorld world = new(await OcpiWorld.StartAsync());
         (WorldNode a, WorldNode b) = (world.Network.A, world.Network.B);
@@ -131,7 +131,9 @@ public class RestrictedAuditTests
                 Stop);
             return a.State.Time > late && a.State.Clock.Factor == 1;
         });
+        await b.StopAsync();
         await a.SubmitAsync(new ConfirmPayment(1, 1, Digest.Of([1])));
+        await b.StartAsync();
 
         Assert.False(Obligations.Has(a.State, b.Company));
         await OcpiWorld.UntilAsync(() => !Obligations.Has(b.State, b.Company));
