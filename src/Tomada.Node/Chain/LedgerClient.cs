@@ -96,9 +96,16 @@ public sealed class LedgerClient
         set => Volatile.Write(ref field, value);
     }
 
+    /// <summary>Whether this is a follower that cannot know who may read its entries.</summary>
+    internal bool IsLockedOut
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Whether only members and auditors may read this node's entries.</summary>
-    internal bool IsRestricted =>
-        State is var state && (state.Rules.RestrictedAudit == true || state.Height < RestrictedAt);
+    internal bool IsRestricted => IsLockedOut || (State is var state
+        && (state.Rules.RestrictedAudit == true || state.Height < RestrictedAt));
 
     /// <summary>Returns the codes of the failed health checks that stop the ledger here.</summary>
     internal Func<string[]> ListOutages { get; set; } = () => [];

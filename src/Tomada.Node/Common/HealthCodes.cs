@@ -28,7 +28,7 @@ public static class HealthCodes
     public const string RecoveryNeeded = "recovery-needed";
     public const string RecoveryConflict = "recovery-conflict";
     public const string FollowerBehind = "follower-behind";
-    public const string SourceFailed = "source-failed";
+    public const string SourceUnusable = "source-unusable";
     public const string NodeBehind = "node-behind";
     public const string RuleFailed = "rule-failed";
     public const string MemberFaulty = "member-faulty";
@@ -58,7 +58,7 @@ public static class HealthCodes
         new(MemberNotVoting, HealthSeverity.Warning),
         new(MemberFaulty, HealthSeverity.Warning),
         new(NodeBehind, HealthSeverity.Warning),
-        new(SourceFailed, HealthSeverity.Warning),
+        new(SourceUnusable, HealthSeverity.Warning),
         new(ClockSkew, HealthSeverity.Warning),
         new(DiskSlow, HealthSeverity.Warning),
         new(DeviceLoginsRejected, HealthSeverity.Warning),

@@ -50,7 +50,7 @@ internal sealed class HealthReport(HealthMonitor? monitor)
     }
 
     private static bool IsOfMember(HealthCheck check) =>
-        check.Code is not (HealthCodes.FollowerBehind or HealthCodes.SourceFailed);
+        check.Code is not (HealthCodes.FollowerBehind or HealthCodes.SourceUnusable);
 
     private static bool IsSetUp(string code, NodeStatus status) => code switch
     {

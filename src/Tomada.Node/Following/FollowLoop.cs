@@ -11,7 +11,8 @@ namespace Tomada.Node.Following;
 /// one fails, sends invalid data or falls behind the others.
 /// </summary>
 internal sealed partial class FollowLoop(
-    FollowedChain chain, SourceList sources, NodeMetrics metrics, TimeProvider wall, ILogger logger)
+    FollowedChain chain, SourceList sources, Lockout lockout, NodeMetrics metrics,
+    TimeProvider wall, ILogger logger)
 {
     private const long Never = long.MinValue;
 
@@ -56,7 +57,9 @@ internal sealed partial class FollowLoop(
             yield return new(HealthCodes.FollowerBehind, "",
                 $"This follower has not been current for {lagMs / 1000} s. It is at block "
                 + $"{_ledger.State.Height}, and its source last reported block {SourceHeight}. "
-                + "Check the sources if it does not catch up.");
+                + (_ledger.IsLockedOut
+                    ? "It serves its entries to nobody until --token-file holds a valid token."
+                    : "Check the sources if it does not catch up."));
         }
 
         foreach (FollowSource source in sources.All)
@@ -64,7 +67,8 @@ internal sealed partial class FollowLoop(
             if (sources.ProblemOf(source) is { } problem)
             {
                 yield return new(
-                    HealthCodes.SourceFailed, source.Name, $"The source {source.Name} {problem}.");
+                    HealthCodes.SourceUnusable, source.Name,
+                    $"The source {source.Name} {problem}.");
             }
         }
     }
@@ -99,7 +103,7 @@ internal sealed partial class FollowLoop(
             catch (SourceException failure)
             {
                 metrics.Refused("follow", failure.IsInvalid ? "invalid" : "unavailable");
-                sources.Fail(source, failure);
+                Fail(source, failure);
                 sources.MoveOn();
             }
 
@@ -142,9 +146,21 @@ internal sealed partial class FollowLoop(
         if (batch.Height >= before && batch.Height <= state.Height && batch.LagMs is { } lagMs)
         {
             Interlocked.Exchange(ref _currentAtMs, Math.Max(_currentAtMs, asOfMs - lagMs));
+            lockout.Open(_currentAtMs);
         }
 
         Report(source, state.Height, batch.Height);
+    }
+
+    private void Fail(FollowSource source, SourceException failure)
+    {
+        // One source must not close a follower that another source keeps current.
+        if (failure.IsDenied && (source == sources.Current || !IsCurrent))
+        {
+            lockout.Close();
+        }
+
+        sources.Fail(source, failure);
     }
 
     private void RequireOwnNetwork(BlockBatch batch)
@@ -237,7 +253,7 @@ internal sealed partial class FollowLoop(
         }
         catch (SourceException failure)
         {
-            sources.Fail(source, failure);
+            Fail(source, failure);
             return null;
         }
     }

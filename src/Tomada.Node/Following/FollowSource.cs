@@ -16,6 +16,9 @@ internal sealed class SourceException(string problem, bool isInvalid = false) : 
 #pragma warning restore CA1032, CA1064
 {
     public bool IsInvalid => isInvalid;
+
+    /// <summary>Whether it demanded a valid token.</summary>
+    public bool IsDenied { get; init; }
 }
 
 /// <summary>
@@ -98,7 +101,10 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
             byte[] body = await ReadAsync(response, silence);
             if (response.StatusCode != HttpStatusCode.OK)
             {
-                throw new SourceException(Explain(response.StatusCode, body));
+                throw new SourceException(Explain(response.StatusCode, body))
+                {
+                    IsDenied = response.StatusCode == HttpStatusCode.Unauthorized,
+                };
             }
 
             return codec.TryDecode(body, out T? message, out _)
@@ -114,8 +120,12 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
         {
             stop.ThrowIfCancellationRequested();
             // The message can quote a malformed response.
-            throw new SourceException(
-                $"is unreachable ({Sanitize(failed.GetBaseException().Message)})");
+            string cause = Sanitize(failed.GetBaseException().Message);
+            throw new SourceException(failed
+                is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
+                ? $"failed the TLS handshake ({cause}); check its certificate, or use http:// if "
+                    + "it serves plain HTTP"
+                : $"is unreachable ({cause})");
         }
     }
 

@@ -24,6 +24,9 @@ internal sealed partial class SourceList(FollowerOptions options, TimeProvider w
     /// <summary>The height that each source reported at the start.</summary>
     public ConcurrentDictionary<FollowSource, long> FirstHeights { get; } = [];
 
+    /// <summary>Whether the last request to some source failed for lack of a valid token.</summary>
+    public bool IsAnyDenied => _failures.Values.Any(each => each.IsDenied);
+
     /// <summary>Returns why a source last failed; null if it has worked since.</summary>
     public string? ProblemOf(FollowSource source) => _failures.GetValueOrDefault(source)?.Problem;
 
@@ -52,7 +55,8 @@ internal sealed partial class SourceList(FollowerOptions options, TimeProvider w
         TimeSpan pause = before is null ? FollowLimits.RetryMin : before.Pause * 2;
         pause = pause < FollowLimits.RetryMax ? pause : FollowLimits.RetryMax;
         long nowMs = wall.MonotonicMs();
-        _failures[source] = new(failure.Message, pause, nowMs + (long)pause.TotalMilliseconds);
+        _failures[source] = new(
+            failure.Message, pause, nowMs + (long)pause.TotalMilliseconds, failure.IsDenied);
         if (failure.IsInvalid)
         {
             _distrustedUntilMs[source] = nowMs + (long)FollowLimits.DistrustFor.TotalMilliseconds;
@@ -95,5 +99,5 @@ internal sealed partial class SourceList(FollowerOptions options, TimeProvider w
     [LoggerMessage(LogLevel.Information, "The source {Source} responds again.")]
     private static partial void LogWorks(ILogger logger, string source);
 
-    private sealed record Failure(string Problem, TimeSpan Pause, long RetryAtMs);
+    private sealed record Failure(string Problem, TimeSpan Pause, long RetryAtMs, bool IsDenied);
 }

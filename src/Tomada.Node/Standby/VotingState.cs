@@ -19,7 +19,7 @@ internal static class VotingState
     private const string SharedMeta = $"""
         FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
             '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}',
-            '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}')
+            '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}', '{Following.Lockout.Key}')
         ORDER BY key
         """;
 

@@ -3,6 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Following;
+using Tomada.Node.Keys;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Following;
@@ -72,6 +73,76 @@ public sealed class RestrictionTests : IAsyncLifetime
         }
     }
 
+    [Fact]
+    public async Task A_follower_without_a_token_closes_until_it_gets_one_even_after_a_restart()
+    {
+        string? token = null;
+        using FaultyLink link = new();
+        FollowerOptions options = new(_members.NewDirectory(), [A.Url]) { Token = () => token };
+        FollowerOptions stopped = options with { DataDirectory = _members.NewDirectory() };
+        await using (TestFollower before = await TestFollower.StartAsync(stopped))
+        {
+            await before.ReachAsync(1);
+        }
+
+        await using (TestFollower running = await TestFollower.StartAsync(options))
+        {
+            await running.ReachAsync(1);
+            Assert.Equal(HttpStatusCode.OK, await StatusAsync(running.Url, "/v1/blocks/1"));
+            await A.ApplyAsync(Vote());
+            await _members.B.ApplyAsync(Vote());
+            await running.LogsAsync("serves its entries to nobody");
+            await AssertClosedAsync(running, null);
+        }
+
+        await using (TestFollower missedTheVote = await TestFollower.StartAsync(stopped))
+        {
+            await AssertClosedAsync(missedTheVote, null);
+        }
+
+        link.Instead = _ => throw new HttpRequestException("The source is down.");
+        await using TestFollower restarted = await TestFollower.StartAsync(link.Before(options));
+        await AssertClosedAsync(restarted, null);
+
+        (token, link.Instead) = (TokenOf(A.Keys.IdentityKey).Sign(A.Keys.SignIdentity), null);
+        await restarted.LogsAsync("serves its entries again");
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(restarted.Url, "/v1/blocks/1", token));
+        await AssertClosedAsync(restarted, null);
+    }
+
+    [Fact]
+    public async Task A_follower_with_the_token_of_a_removed_auditor_stops_accepting_it()
+    {
+        using Ed25519Key key = new(new byte[Digest.Size]);
+        string token = TokenOf(key.Public).Sign(key.Sign);
+        SetRules admit =
+            new(Vote().Rules with { Auditors = Auditors.Of([new("ipe", key.Public)]) });
+        await A.ApplyAsync(admit);
+        long height = await _members.B.ApplyAsync(admit);
+        await Members.UntilAsync(() => A.Ledger.State.Height >= height);
+        await using TestFollower follower = await TestFollower.StartAsync(
+            new(_members.NewDirectory(), [A.Url]) { Token = () => token });
+        await follower.ReachAsync(height);
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(follower.Url, "/v1/blocks/1", token));
+
+        SetRules remove = new(admit.Rules with { Version = 3, Auditors = null });
+        await A.ApplyAsync(remove);
+        await _members.B.ApplyAsync(remove);
+
+        await follower.LogsAsync("serves its entries to nobody");
+        await AssertClosedAsync(follower, token);
+    }
+
+    private ReaderToken TokenOf(PublicKey key) =>
+        new(A.Ledger.State.Network, key, A.Ledger.WallNow().Plus(TimeSpan.FromHours(1)));
+
+    private async Task AssertClosedAsync(TestFollower follower, string? token)
+    {
+        Assert.Equal(
+            HttpStatusCode.Unauthorized, await StatusAsync(follower.Url, "/v1/blocks/1", token));
+        Assert.Equal(HttpStatusCode.OK, await StatusAsync(follower.Url, "/v1/locations"));
+    }
+
     private static void Damage(string directory)
     {
         File.Delete(Path.Combine(directory, "snapshots.db"));
@@ -100,9 +171,11 @@ public sealed class RestrictionTests : IAsyncLifetime
         }
     }
 
-    private async Task<HttpStatusCode> StatusAsync(Uri node, string path)
+    private async Task<HttpStatusCode> StatusAsync(Uri node, string path, string? token = null)
     {
-        using HttpResponseMessage response = await _http.GetAsync(new Uri(node, path), Stop);
+        using HttpRequestMessage request = new(HttpMethod.Get, new Uri(node, path));
+        request.Headers.Authorization = token is null ? null : new("Bearer", token);
+        using HttpResponseMessage response = await _http.SendAsync(request, Stop);
         return response.StatusCode;
     }
 }

@@ -35,7 +35,13 @@ internal sealed class FollowFeature(
             genesis, store, metrics, clock, logger, options.SnapshotEntriesMin);
         FollowerDownloads downloads = new(Chain, sources, store, clock, logger);
         await downloads.LoadSnapshotAsync(options.SnapshotGapMin, cancellationToken);
-        Loop = new FollowLoop(Chain, sources, metrics, clock, logger);
+        Lockout lockout = new(Client, store, clock, logger);
+        if (sources.IsAnyDenied)
+        {
+            lockout.Close();
+        }
+
+        Loop = new FollowLoop(Chain, sources, lockout, metrics, clock, logger);
         // Only the public log reads every block from memory.
         Client.ExpectFollowers(1);
         Client.ListOutages = () =>

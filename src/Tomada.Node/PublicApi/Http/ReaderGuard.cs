@@ -74,7 +74,9 @@ internal sealed class ReaderGuard(
         if (Check(context, ledger, out _) is { } problem && !IsDriver(context, audience))
         {
             context.Response.Headers.WWWAuthenticate = Scheme.Trim();
-            return problem;
+            return ledger.IsLockedOut
+                ? problem
+                : problem with { Detail = $"{problem.Detail} {HowToSignIn}" };
         }
 
         // A shared cache would serve the response to the next client without a token.
@@ -89,6 +91,15 @@ internal sealed class ReaderGuard(
     private static ApiProblem? Check(HttpContext context, LedgerClient ledger, out string? reader)
     {
         reader = null;
+        if (ledger.IsLockedOut)
+        {
+            // The status makes this follower's own followers close too.
+            return new(
+                Status, "follower-locked-out",
+                "This follower has no valid token for its sources, so it cannot check who may read "
+                + "the ledger. Use another node, or ask its operator to renew its token.");
+        }
+
         if ((BearerOf(context) ?? context.Request.Cookies[Cookie]) is not { Length: > 0 } text)
         {
             return new(
