@@ -248,6 +248,6 @@ internal sealed class PairNode : IDisposable
                 + "that option, then run 'tomada promote'.");
         }
 
-        Save(role with { Listen = _config.Listen.ToString() });
+        Save(role with { Listen = _config.Listen.ToString(), Process = Process });
     }
 }

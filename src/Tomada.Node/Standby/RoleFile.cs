@@ -13,9 +13,10 @@ namespace Tomada.Node.Standby;
 /// <param name="HasGateway">Whether a separate gateway has used <c>ocpp/</c> since the directory
 /// was last active. Its files are then newer than any that the other node has.</param>
 /// <param name="Listen">The address at which commands reach the node.</param>
+/// <param name="Process">The <see cref="PairStatus.Process"/> of its last start.</param>
 internal sealed record RoleFile(
     PairRole Role, long Generation = 0, string? Ticket = null, DateTimeOffset? DataUntil = null,
-    bool HasGateway = false, string? Listen = null)
+    bool HasGateway = false, string? Listen = null, string? Process = null)
 {
     public const string FileName = "standby.json";
 

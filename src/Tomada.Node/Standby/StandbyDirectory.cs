@@ -58,13 +58,13 @@ public static class StandbyDirectory
     /// <summary>Asks the running node of a directory for its status.</summary>
     /// <exception cref="UserException">It has no standby settings or does not respond.</exception>
     public static Task<PairStatus> StatusAsync(string dataDirectory, CancellationToken stop) =>
-        CallAsync(dataDirectory, node => node.StatusAsync(stop));
+        CallAsync(dataDirectory, (_, status) => Task.FromResult(status), stop);
 
     /// <summary>Makes the running node of a directory active, and waits until it serves.</summary>
     /// <exception cref="UserException">It does not respond, or cannot take over.</exception>
     public static Task<Promoted> PromoteAsync(
         string dataDirectory, PromoteRequest request, CancellationToken stop) =>
-        CallAsync(dataDirectory, node => node.PromoteAsync(request, stop));
+        CallAsync(dataDirectory, (node, _) => node.PromoteAsync(request, stop), stop);
 
     /// <summary>Rejects a standby's directory for a start without standby settings.</summary>
     internal static void RequireActive(string dataDirectory)
@@ -91,14 +91,23 @@ public static class StandbyDirectory
         }
     }
 
-    private static async Task<T> CallAsync<T>(string dataDirectory, Func<PairClient, Task<T>> call)
+    private static async Task<T> CallAsync<T>(
+        string dataDirectory, Func<PairClient, PairStatus, Task<T>> call, CancellationToken stop)
     {
         IPEndPoint address = FindListener(dataDirectory);
         using PairKey key = new(dataDirectory);
         using PairClient node = new(key, address.ToString());
         try
         {
-            return await call(node);
+            // Both nodes have the same key, and a new standby has the active node's addresses.
+            PairStatus status = await node.StatusAsync(stop);
+            return status.Process == RoleFile.Read(dataDirectory).Process
+                ? await call(node, status)
+                : throw UserException.Unreachable(
+                    $"The node of {dataDirectory} is not running, and the company's other node "
+                    + $"responds at {address}. Set this machine's addresses in "
+                    + $"{NodeConfig.FileName}, including standby.listen and standby.partner, then "
+                    + "start 'tomada node'. Nothing was changed.");
         }
         catch (PairRejectedException rejected)
         {

@@ -59,6 +59,28 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    public async Task Commands_for_a_standby_with_copied_addresses_do_not_use_the_other_node()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        await world.Second.StopAsync();
+        File.Copy(
+            Path.Combine(world.First.Data, NodeConfig.FileName),
+            Path.Combine(world.Second.Data, NodeConfig.FileName), overwrite: true);
+        world.CreateStandby(world.Second, world.First);
+
+        UserException[] errors =
+        [
+            await Assert.ThrowsAsync<UserException>(() => world.Second.PromoteAsync()),
+            await Assert.ThrowsAsync<UserException>(
+                () => StandbyDirectory.StatusAsync(world.Second.Data, Stop)),
+        ];
+
+        Assert.All(errors, each => Assert.Equal(ExitCodes.Unreachable, each.ExitCode));
+        Assert.All(errors, each =>
+            Assert.Contains("other node responds", each.Message, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Votes_and_pending_transactions_survive_a_lost_response_and_restarts()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 2);
