@@ -29,9 +29,10 @@ public sealed class ControlClient : IDisposable
         NodeEndpoints? endpoints = NodeEndpoints.TryLoad(directory);
         if (endpoints is { Control: null, Http: not null })
         {
-            throw UserException.Unreachable(
-                $"{directory} belongs to a standby or a follower, which has no control API. Run "
-                + "the command on the company's active node.");
+            throw UserException.Unreachable(Directory.Exists(Path.Combine(directory, "keys"))
+                ? $"{directory} belongs to a standby. Run the command on the company's active node."
+                : $"{directory} belongs to a follower, which has no company and no control API. "
+                    + $"Check it with http://{endpoints.Http}/readyz, its log and its metrics.");
         }
 
         if (endpoints is not { Control: { } control })

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 
 namespace Tomada.Audit;
 
@@ -35,6 +36,8 @@ public sealed class LogUnreachableException : Exception
 /// <param name="time">The wall clock.</param>
 public sealed class HttpLog(HttpClient http, TimeProvider time)
 {
+    private const int ReasonLengthMax = 300;
+
     private static readonly TimeSpan s_wait = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_waitMax = TimeSpan.FromSeconds(10);
 
@@ -65,7 +68,7 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
                 {
                     throw new LogUnreachableException(
                         $"{http.BaseAddress}{path} returned HTTP {(int)answer.StatusCode}"
-                            + Explain(answer.StatusCode));
+                            + await ExplainAsync(answer, stop));
                 }
 
                 TimeSpan asked = answer.Headers.RetryAfter?.Delta ?? s_wait;
@@ -81,13 +84,30 @@ public sealed class HttpLog(HttpClient http, TimeProvider time)
         }
     }
 
-    private static string Explain(HttpStatusCode status) => status switch
+    private static async Task<string> ExplainAsync(
+        HttpResponseMessage answer, CancellationToken stop) => answer.StatusCode switch
+        {
+            HttpStatusCode.Gone =>
+                ". That node has pruned old blocks, so start the mirror from another member",
+            HttpStatusCode.Unauthorized =>
+                $". {ReasonOf(await answer.Content.ReadAsByteArrayAsync(stop))}. --token-file "
+                + "needs a valid token of a member or an admitted auditor",
+            _ => string.Empty,
+        };
+
+    /// <summary>Returns the node's reason, shortened and without control characters.</summary>
+    private static string ReasonOf(byte[] body)
     {
-        HttpStatusCode.Gone =>
-            ". That node has pruned old blocks, so start the mirror from another member",
-        HttpStatusCode.Unauthorized =>
-            ". The network restricts its audit. Pass --token-file with an unexpired token of a "
-            + "member or an admitted auditor, from 'tomada audit token'",
-        _ => string.Empty,
-    };
+        try
+        {
+            using JsonDocument problem = JsonDocument.Parse(body);
+            return string.Concat((problem.RootElement.GetProperty("detail").GetString() ?? "")
+                .Where(each => !char.IsControl(each)).Take(ReasonLengthMax)).TrimEnd('.');
+        }
+        catch (Exception other) when (other
+            is JsonException or KeyNotFoundException or InvalidOperationException)
+        {
+            return "The network restricts its audit";
+        }
+    }
 }

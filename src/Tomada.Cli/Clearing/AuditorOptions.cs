@@ -68,12 +68,26 @@ internal static class AuditorOptions
             .Select(each => $"{Add} {ShellWord.Of($"{each.Name}={each.Key}")}"),
     ];
 
+    /// <summary>Warns if other votes admit one of the new keys under another name.</summary>
+    public static string WarnOfOtherNames(Rules current, Rules own, IEnumerable<Rules> votes) =>
+        string.Concat((
+            from mine in Of(own).Except(Of(current))
+            from other in votes.SelectMany(Of).Except(Of(current))
+            where other.Key == mine.Key && other.Name != mine.Name
+            select $"Warning: another vote names this auditor '{other.Name}', not '{mine.Name}'. "
+                + "Votes count together only if the names match.\n").Distinct());
+
     public static IEnumerable<Auditor> Of(Rules rules) => rules.Auditors?.All ?? [];
 
     private static Auditor Parse(string text)
     {
         int at = text.LastIndexOf('=');
         string name = text[..Math.Max(at, 0)];
+        if (name == "NAME")
+        {
+            throw Typed.Error($"{Add}: replace NAME with a name that all members agree on");
+        }
+
         return Encoding.UTF8.GetByteCount(name) is > 0 and <= LedgerLimits.AuditorNameBytesMax
             && !name.Any(char.IsControl) && Digest.TryParse(text[(at + 1)..], out Digest key)
             ? new Auditor(name, new PublicKey(key))

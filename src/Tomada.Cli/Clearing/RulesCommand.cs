@@ -143,7 +143,10 @@ internal static class RulesCommand
         string changes = Changes(poll.Current, own.Rules);
         return changes == ""
             ? "You voted to keep the current rules. This replaces your earlier vote."
-            : $"You voted for {changes}.\n{HowToAgree(poll, own.Rules, own.Voters.Length)}";
+            : $"You voted for {changes}.\n"
+                + AuditorOptions.WarnOfOtherNames(
+                    poll.Current, own.Rules, poll.Open.Select(each => each.Rules))
+                + HowToAgree(poll, own.Rules, own.Voters.Length);
     }
 
     private static string Changes(Rules current, Rules asked) => string.Join(", ", [

@@ -15,7 +15,8 @@ internal static class CommandLine
         if (parsed.Errors.Count > 0)
         {
             await Console.Error.WriteLineAsync(
-                $"tomada: {OneLine(parsed)} See 'tomada{Words(parsed.CommandResult)} --help'.");
+                $"tomada: {MissingValue(parsed) ?? OneLine(parsed)} "
+                + $"See 'tomada{Words(parsed.CommandResult)} --help'.");
             return ExitCodes.Usage;
         }
 
@@ -68,4 +69,12 @@ internal static class CommandLine
         return string.Join(
             ' ', message.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
     }
+
+    /// <summary>Finds an option that took the next option as its value.</summary>
+    private static string? MissingValue(ParseResult parsed) => (
+        from given in parsed.CommandResult.Children.OfType<OptionResult>()
+        from value in given.Tokens
+        where parsed.CommandResult.Command.Options.Any(each => each.Name == value.Value)
+        select $"Option '{given.Option.Name}' needs a value before '{value.Value}'.")
+        .FirstOrDefault();
 }

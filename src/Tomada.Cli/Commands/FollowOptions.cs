@@ -23,7 +23,7 @@ internal sealed class FollowOptions
         $"The follower's public API and explorer. Default: 127.0.0.1:{DefaultPort}.");
 
     private readonly Option<Digest?> _network = One<Digest?>(
-        "--network", "id", text => Digest.Parse(text),
+        "--network", "id", text => ParseNetwork(text),
         "The ID of the network to follow. Default: the network of the sources at the first start.");
 
     private readonly Option<FileInfo?> _tokenFile = new("--token-file")
@@ -157,6 +157,12 @@ internal sealed class FollowOptions
             : throw new FormatException(
                 "--follow needs an http or https address without a password or query, such as "
                 + "https://aratu.example.");
+
+    private static Digest ParseNetwork(string text) => Digest.TryParse(text, out Digest id)
+        ? id
+        : throw new FormatException(
+            $"--network: '{text}' is not a network ID. Use the 64 hexadecimal digits in the field "
+            + "'id' of a member's /v1/network.");
 
     private static string ParsePostgres(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out Uri? url) && url.UserInfo.Contains(':')

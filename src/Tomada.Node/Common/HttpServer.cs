@@ -63,7 +63,7 @@ internal static class HttpServer
 
     /// <summary>Starts to listen.</summary>
     /// <param name="app">With its addresses configured.</param>
-    /// <param name="setting">Which part of tomada.json names them.</param>
+    /// <param name="setting">The part of tomada.json, or the option, that names them.</param>
     /// <param name="stop">Gives up starting.</param>
     /// <exception cref="DataDirectoryException">An address is in use, is not this machine's, or is
     /// not allowed to this user.</exception>
@@ -78,7 +78,10 @@ internal static class HttpServer
         {
             throw new DataDirectoryException(
                 $"{setting}: cannot listen on this address: {refused.Message} Free the port, or "
-                + "change the address in tomada.json.", refused);
+                + (setting.StartsWith('-')
+                    ? $"choose another address with {setting}."
+                    : "change the address in tomada.json."),
+                refused);
         }
     }
 

@@ -15,6 +15,9 @@ namespace Tomada.Node.Following;
 /// </summary>
 internal static class FollowerStart
 {
+    /// <summary>A file that every audit mirror has, and no data directory.</summary>
+    private const string MirrorFileName = "genesis";
+
     /// <summary>Returns the network's genesis, or null if no source responds.</summary>
     /// <exception cref="DataDirectoryException">The directory is a company's, or the directory, the
     /// sources and the options name different networks.</exception>
@@ -48,8 +51,9 @@ internal static class FollowerStart
             {
                 throw new DataDirectoryException(
                     $"{source.Name} serves network {genesis.NetworkId}, but "
-                    + $"{expected.Value.Origin} network {expected.Value.Id}. Correct --follow. "
-                    + "Nothing was changed.");
+                    + $"{expected.Value.Origin} network {expected.Value.Id}. Correct --follow"
+                    + (stored is null && options.Network is not null ? " or --network" : "")
+                    + ". Nothing was changed.");
             }
         }
 
@@ -99,6 +103,13 @@ internal static class FollowerStart
         if (FollowerMark.Read(directory) is { } network)
         {
             return network;
+        }
+
+        if (File.Exists(Path.Combine(directory, MirrorFileName)))
+        {
+            throw new DataDirectoryException(
+                $"{directory} holds an audit mirror, so a follower cannot use it. Give the "
+                + "follower a new directory with --data.");
         }
 
         return File.Exists(Path.Combine(directory, NodeConfig.FileName))

@@ -101,7 +101,10 @@ public static class FollowerHost
         .AddSingleton(_ => new DiskWatch(store.DataDirectory, store.Syncs, TimeProvider.System))
         .AddSingleton(all => new PostgresSource(
             all.GetRequiredService<FollowerOptions>().Postgres,
-            () => all.GetRequiredService<FollowFeature>().Client))
+            () => all.GetRequiredService<FollowFeature>().Client)
+        {
+            IsCurrent = () => all.GetRequiredService<FollowFeature>().Loop.IsCurrent,
+        })
         .AddFeature<DiskWatchFeature>()
         .AddFeature<FollowFeature>()
         .AddFeature<PostgresFeature>()

@@ -69,6 +69,11 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
         { InnerException: AuthenticationException } => UserException.Configuration(
             $"The TLS handshake with PostgreSQL at {Name} failed. Check that the server's "
             + "certificate is valid for this host, and that sslrootcert contains its issuer."),
+        // Npgsql has no error code for this case.
+        NpgsqlException when failure.Message.Contains("No SSL enabled", StringComparison.Ordinal) =>
+            UserException.Configuration(
+                $"PostgreSQL at {Name} does not offer TLS, which the URL's sslmode requires. Turn "
+                + "on 'ssl' on the server, or change sslmode."),
         NpgsqlException or TimeoutException or IOException or SocketException =>
             UserException.Unreachable(
                 $"Cannot use PostgreSQL at {Name}: {Cause(failure).TrimEnd('.')}. Check that the "

@@ -34,6 +34,9 @@ internal sealed partial class PostgresWriter(
     /// <summary>Why the last write failed; null if it succeeded.</summary>
     public string? Problem => Volatile.Read(ref _problem);
 
+    /// <summary>Returns whether the node itself has caught up with the network.</summary>
+    public Func<bool> IsNodeCurrent { get; init; } = () => true;
+
     /// <summary>The size of a batch. Tests lower it.</summary>
     public int BatchEntries { get; init; } = PostgresLimits.BatchEntriesMax;
 
@@ -82,9 +85,10 @@ internal sealed partial class PostgresWriter(
     {
         try
         {
+            bool wasNodeCurrent = IsNodeCurrent();
             SyncStatus status = await WriteAsync(stop);
             Volatile.Write(ref _status, status);
-            Report(status);
+            Report(status, wasNodeCurrent);
             return true;
         }
         catch (Exception failure) when (!stop.IsCancellationRequested)
@@ -157,7 +161,7 @@ internal sealed partial class PostgresWriter(
             && clock.GetElapsedTime(began) < PostgresLimits.IdlePeriod);
     }
 
-    private void Report(SyncStatus status)
+    private void Report(SyncStatus status, bool wasNodeCurrent)
     {
         Volatile.Write(ref _problem, null);
         bool isCurrent = status.Height == status.LedgerHeight;
@@ -166,7 +170,7 @@ internal sealed partial class PostgresWriter(
             Volatile.Write(ref _currentAt, clock.GetTimestamp());
         }
 
-        if (isCurrent && !_isAnnounced)
+        if (isCurrent && wasNodeCurrent && !_isAnnounced)
         {
             _isAnnounced = true;
             LogCurrent(logger, target.Name, status.Height);

@@ -116,7 +116,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application.MapGroup("").WithMetadata(Audience.Everyone));
-        await application.ListenAsync("http.listen", stop);
+        await application.ListenAsync(follow?.ListenSetting ?? "http.listen", stop);
         return new(application, HttpServer.EndPointOf(application, listen)) { Map = map };
     }
 

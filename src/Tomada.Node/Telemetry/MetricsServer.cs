@@ -41,10 +41,12 @@ internal sealed class MetricsServer : IAsyncDisposable
     }
 
     /// <summary>Starts to listen, and returns the bound address.</summary>
+    /// <param name="option">The option that names the address; null for tomada.json.</param>
+    /// <param name="stop">Gives up starting.</param>
     /// <exception cref="DataDirectoryException">The address cannot be used.</exception>
-    public async Task<IPEndPoint> StartAsync(CancellationToken stop)
+    public async Task<IPEndPoint> StartAsync(string? option, CancellationToken stop)
     {
-        await _app.ListenAsync("metrics.listen", stop);
+        await _app.ListenAsync(option ?? "metrics.listen", stop);
         return HttpServer.EndPointOf(_app, _listen);
     }
 

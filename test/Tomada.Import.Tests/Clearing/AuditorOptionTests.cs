@@ -30,7 +30,7 @@ public class AuditorOptionTests
         string[][] added =
         [
             [s_nextKey], [$"={s_nextKey}"], ["x=12"], [$"{new string('é', 33)}={s_nextKey}"],
-            [$"ipe={s_nextKey}"], [$"other={s_key}"],
+            [$"ipe={s_nextKey}"], [$"other={s_key}"], [$"NAME={s_nextKey}"],
             [.. Enumerable.Range(1, LedgerLimits.AuditorsMax).Select(each => $"{each}={each:x64}")],
         ];
         Assert.All(added, each =>

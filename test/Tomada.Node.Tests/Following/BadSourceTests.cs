@@ -49,7 +49,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         Assert.Equal(HttpStatusCode.ServiceUnavailable, before.StatusCode);
         Assert.Equal(0, follower.Store.Chain.TipHeight);
         Assert.Contains(
-            follower.Feature.Loop.CheckHealth(), each => each.Code == HealthCodes.SourceFailed);
+            follower.Feature.Loop.CheckHealth(), each => each.Code == HealthCodes.SourceUnusable);
 
         link.Blocks = batch => batch;
         await follower.ReachAsync(members.A.Ledger.State.Height);

@@ -209,6 +209,36 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         RejectAsync(new(members.B.Directory, [members.A.Url]), "belongs to a company's node");
 
     [Fact]
+    public async Task It_rejects_an_audit_mirror_and_leaves_it_unchanged()
+    {
+        string mirror = Directory.CreateDirectory(members.NewDirectory()).FullName;
+        await File.WriteAllBytesAsync(
+            Path.Combine(mirror, "genesis"), Genesis.Codec.Encode(members.A.Ledger.State.Genesis),
+            Members.Stop);
+        string[] before = Contents(mirror);
+
+        await RejectAsync(new(mirror, [members.A.Url]), "holds an audit mirror");
+
+        Assert.Equal(before, Contents(mirror));
+    }
+
+    [Fact]
+    public async Task A_busy_port_and_a_wrong_scheme_are_explained_in_terms_of_its_options()
+    {
+        Uri secure = new($"https://{members.A.Endpoints!.Http}");
+        UserException scheme = await Assert.ThrowsAsync<UserException>(
+            () => TestFollower.StartAsync(new(members.NewDirectory(), [secure])));
+        Assert.Contains("use http://", scheme.Message, StringComparison.Ordinal);
+
+        await RejectAsync(
+            new(members.NewDirectory(), [members.A.Url])
+            {
+                Metrics = IPEndPoint.Parse(members.A.Endpoints.Http!),
+            },
+            "choose another address with --metrics");
+    }
+
+    [Fact]
     public async Task A_first_start_without_a_working_source_creates_nothing()
     {
         FollowerOptions options = new(members.NewDirectory(), [new(members.A.Url, "/wrong")]);

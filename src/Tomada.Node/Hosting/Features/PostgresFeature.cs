@@ -11,7 +11,11 @@ namespace Tomada.Node.Hosting.Features;
 /// </summary>
 /// <param name="Config">The settings; null if the feature is off.</param>
 /// <param name="Ledger">Returns the ledger once it is loaded.</param>
-internal sealed record PostgresSource(PostgresConfig? Config, Func<LedgerClient> Ledger);
+internal sealed record PostgresSource(PostgresConfig? Config, Func<LedgerClient> Ledger)
+{
+    /// <inheritdoc cref="PostgresWriter.IsNodeCurrent"/>
+    public Func<bool> IsCurrent { get; init; } = () => true;
+}
 
 /// <summary>Writes the ledger's history to PostgreSQL if that is configured.</summary>
 internal sealed class PostgresFeature(
@@ -38,7 +42,10 @@ internal sealed class PostgresFeature(
         Parts parts = Own(new Parts(new PostgresTarget(source.Config, store.DataDirectory)));
         PostgresCheckFeature.Remember(store, parts.Target);
         LedgerClient ledger = source.Ledger();
-        PostgresWriter writer = new(parts.Target, store, () => ledger.State, clock, logger);
+        PostgresWriter writer = new(parts.Target, store, () => ledger.State, clock, logger)
+        {
+            IsNodeCurrent = source.IsCurrent,
+        };
         parts.Meter.CreateObservableGauge(
             "tomada.postgres.height",
             () => writer.Height is { } height ? [new(height)] : (Measurement<long>[])[],

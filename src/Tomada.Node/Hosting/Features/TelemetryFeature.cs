@@ -33,7 +33,7 @@ internal sealed partial class TelemetryFeature(
         }
 
         exporters.Server = new MetricsServer(listen, config.Company);
-        IPEndPoint bound = await exporters.Server.StartAsync(cancellationToken);
+        IPEndPoint bound = await exporters.Server.StartAsync(null, cancellationToken);
         directory.Publish(directory.Endpoints with { Metrics = bound.ToString() });
         LogServing(logger, bound);
     }

@@ -53,6 +53,7 @@ internal sealed partial class FollowerApiFeature(
                     Forecasts = outlooks.Recent,
                     Plan = planner.Plan,
                     Follower = follow.Loop.Describe,
+                    ListenSetting = options.IsCompanyDirectory ? null : "--listen",
                 },
                 stop: cancellationToken));
             Endpoints = Endpoints with { Http = api.Endpoint.ToString() };

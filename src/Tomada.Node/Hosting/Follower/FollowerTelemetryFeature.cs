@@ -29,7 +29,8 @@ internal sealed class FollowerTelemetryFeature(
         if (options.Metrics is { } listen)
         {
             exporters.Server = new MetricsServer(listen, FollowerAnswer.Self);
-            Endpoint = await exporters.Server.StartAsync(cancellationToken);
+            Endpoint = await exporters.Server.StartAsync(
+                options.IsCompanyDirectory ? null : "--metrics", cancellationToken);
         }
     }
 

@@ -27,6 +27,9 @@ public sealed record FollowSide
     /// <summary>Plans a journey; null if the node has no planner.</summary>
     internal Func<PlanRequest, Reply>? Plan { get; init; }
 
+    /// <summary>The option that names the address, for errors; null for tomada.json.</summary>
+    internal string? ListenSetting { get; init; }
+
     /// <summary>Describes this node if it is a follower; null on a member.</summary>
     internal Func<FollowerAnswer>? Follower { get; init; }
 }

@@ -42,7 +42,11 @@ internal sealed partial class ApiGuard(
             if (response.StatusCode >= StatusCodes.Status400BadRequest && !response.HasStarted
                 && response.ContentType is null)
             {
-                await ApiProblem.OfStatus(response.StatusCode).WriteAsync(context, metrics);
+                ApiProblem problem = response.StatusCode == StatusCodes.Status405MethodNotAllowed
+                    && context.Request.Path == PlanEndpoint.Path
+                    ? new(response.StatusCode, "read-only", $"Use POST for {PlanEndpoint.Path}.")
+                    : ApiProblem.OfStatus(response.StatusCode);
+                await problem.WriteAsync(context, metrics);
             }
         }
         catch (BadHttpRequestException malformed) when (!response.HasStarted)
