@@ -80,7 +80,7 @@ internal sealed class SqlTransaction : IAsyncDisposable
         return rows;
     }
 
-    public Task SaveAsync() => CallAsync(_transaction!.CommitAsync);
+    public Task SaveAsync() => CallAsync(stop => _transaction!.CommitAsync(stop));
 
     /// <summary>Closes the connection. After a stop, that continues in the background.</summary>
     public async ValueTask DisposeAsync() => await CloseAsync().WaitAsync(_stop)
