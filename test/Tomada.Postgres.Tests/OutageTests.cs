@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using Npgsql;
-using Tomada.Common;
 using Tomada.Golden.Tests;
 using Tomada.Lab.Bench;
 using Tomada.Node.Backup;

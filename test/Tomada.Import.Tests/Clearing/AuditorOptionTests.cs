@@ -1,7 +1,6 @@
 using Tomada.Cli.Clearing;
 using Tomada.Common;
 using Tomada.Ledger;
-using Xunit;
 
 namespace Tomada.Import.Tests.Clearing;
 

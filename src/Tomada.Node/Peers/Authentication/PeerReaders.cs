@@ -55,8 +55,8 @@ internal sealed class PeerReaders(TimeProvider wall)
             && message is PeerMessage.BlockRequest
                 or PeerMessage.Voting { Message: ConsensusMessage.Tip }
                 or PeerMessage.Syncing
-                {
-                    Message: SyncMessage.SnapshotAsked or SyncMessage.SealsAsked
+            {
+                Message: SyncMessage.SnapshotAsked or SyncMessage.SealsAsked
                         or SyncMessage.PartAsked,
-                });
+            });
 }
