@@ -45,11 +45,11 @@ public sealed class UpgradeTests
         Cluster cluster, DeviceServers[] servers, CancellationToken stop)
     {
         await cluster.StartAsync(stop);
+
+        // The standbys stand for nodes that already run the new version.
+        await Task.WhenAll(servers.Select(each => Operator.CreateStandbyAsync(each.Site, stop)));
         await using Workload workload = await Workload.StartAsync(
             cluster, Seed, stop, new WorkloadOptions(servers, IsPatient: true));
-
-        // A standby that was just started stands for one that runs the new version.
-        await Task.WhenAll(servers.Select(each => Operator.CreateStandbyAsync(each.Site, stop)));
         await workload.ProgressAsync(stop);
         DateTimeOffset since = TimeProvider.System.GetUtcNow();
         int disconnects = workload.Disconnects;
@@ -57,7 +57,7 @@ public sealed class UpgradeTests
         foreach (Site site in servers.Select(each => each.Site))
         {
             Machine old = site.Active;
-            await workload.WhileBusyAsync(site, () => Operator.HandOverAsync(site, stop), stop);
+            await workload.WhileBusyAsync(site, () => HandOverAsync(site, stop), stop);
             await old.StopAsync();
             old.Start();
             await Operator.StandbyReadyAsync(site, stop);
@@ -77,6 +77,13 @@ public sealed class UpgradeTests
         Assert.Equal(disconnects, workload.Disconnects);
         Assert.DoesNotContain(0, logins);
         Assert.Equal(logins, servers.Select(each => each.CountDeviceLogins()));
+    }
+
+    /// <summary>On a busy machine, the command can time out while it connects.</summary>
+    private static async Task HandOverAsync(Site site, CancellationToken stop)
+    {
+        await Operator.RetryAsync(site.Standby!, Operator.Promote(site), stop);
+        site.Active = site.Standby!;
     }
 
     private static bool IsLost(Operation operation) => operation switch

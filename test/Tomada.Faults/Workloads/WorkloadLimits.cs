@@ -30,10 +30,6 @@ internal static class WorkloadLimits
     }
 
     /// <summary>Paces a client. It returns early, without an exception, if it is stopped.</summary>
-    public static async Task PauseAsync(TimeSpan time, CancellationToken stop)
-    {
-        using PeriodicTimer pace = new(time);
-        await ((Task)pace.WaitForNextTickAsync(stop).AsTask())
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
+    public static async Task PauseAsync(TimeSpan time, CancellationToken stop) =>
+        await Wait.ForAsync(time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }
