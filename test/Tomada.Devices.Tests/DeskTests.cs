@@ -216,6 +216,34 @@ public sealed class DeskTests : IDisposable
             && each.Contains(leg.ToString(), StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_trip_that_is_canceled_before_its_station_is_back_is_released_there()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using BrokerWorld world = await BrokerWorld.StartAsync();
+        using TestClient station = await world.ConnectAsync(BrokerWorld.Station);
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/#");
+
+        // The previous process sent this reservation to the station.
+        LegId leg = Propose(1);
+        Assert.Equal(Outcome.Applied, _ledger.Submit(new AnswerLeg(leg, null)).Outcome);
+        StationHandler desk = new(_ledger.Desk, world.Broker, Submitter(), TimeProvider.System);
+        desk.Start(_ledger.State);
+        desk.Work(stop);
+        Assert.Equal(Outcome.Applied, _ledger.Submit(new CancelTrip(leg.Trip)).Outcome);
+        desk.On(new TripEnded(leg.Trip, TripState.Canceled));
+        desk.Work(stop);
+
+        Boot(desk, BrokerWorld.Station, s_evse);
+        desk.Work(stop);
+        world.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(CommandOp.Resend), world.Broker.NewId(),
+            new ResendCommand(new(leg, 1), 0));
+        (string topic, string payload) = await station.NextAsync();
+        Assert.EndsWith("command/release", topic);
+        Assert.Contains(leg.ToString(), payload);
+    }
+
     /// <summary>A desk whose ledger clock stands.</summary>
     private ChargingHandler Charging(Timestamp now) => new(
         _ledger.Desk with { Now = () => now }, Submitter(), null!, TimeProvider.System);

@@ -58,9 +58,7 @@ public sealed class UpgradeTests
         {
             Machine old = site.Active;
             await workload.WhileBusyAsync(site, () => HandOverAsync(site, stop), stop);
-            await old.StopAsync();
-            old.Start();
-            await Operator.StandbyReadyAsync(site, stop);
+            await RestartStandbyAsync(old, stop);
             Sandboxed.Log($"{site.Active} is active, and {old} has restarted as its standby");
         }
 
@@ -84,6 +82,19 @@ public sealed class UpgradeTests
     {
         await Operator.RetryAsync(site.Standby!, Operator.Promote(site), stop);
         site.Active = site.Standby!;
+    }
+
+    /// <summary>Reads the log, because polling with a command would slow the start down.</summary>
+    private static async Task RestartStandbyAsync(Machine standby, CancellationToken stop)
+    {
+        await standby.StopAsync();
+        int before = File.ReadLines(standby.LogFile).Count();
+        standby.Start();
+        await Wait.UntilAsync(
+            $"{standby} to be ready to take over",
+            () => File.ReadLines(standby.LogFile).Skip(before).Any(
+                line => line.EndsWith("is ready to take over.", StringComparison.Ordinal)),
+            stop);
     }
 
     private static bool IsLost(Operation operation) => operation switch

@@ -7,7 +7,8 @@ namespace Tomada.Faults.Workloads;
 /// <summary>How a workload differs from that of a fault run.</summary>
 /// <param name="Servers">The brokers and gateways of the companies that have their own.</param>
 /// <param name="IsPatient">Whether drivers wait for minutes, and give CPOs the longest time to
-/// accept. Then a slow machine does not look like a lost request.</param>
+/// accept. They also pause three times as long. Then a slow machine does not look like a lost
+/// request.</param>
 public sealed record WorkloadOptions(IReadOnlyList<DeviceServers> Servers, bool IsPatient);
 
 /// <summary>
@@ -252,7 +253,7 @@ public sealed class Workload : IAsyncDisposable
             Routines routines = new(
                 companies, number,
                 new Driver(companies[number], _devices[number].Car, Cables, _journal, isPatient),
-                s_pausePerCompany * companies.Length, _enough.Token);
+                s_pausePerCompany * companies.Length * (isPatient ? 3 : 1), _enough.Token);
             _routines.Add(routines);
             foreach (Func<Random, CancellationToken, Task> routine in routines.All)
             {

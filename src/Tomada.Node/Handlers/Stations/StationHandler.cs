@@ -42,8 +42,8 @@ internal sealed class StationHandler(
 
     /// <summary>
     /// Finds every trip that may still need something of this company's stations: open ones, and
-    /// those that ended before their time. A station may have been asked to hold such a leg by the
-    /// process before this one, so it is told of the release again.
+    /// those that ended before their time. The previous process may have sent any of their legs to
+    /// a station, so each gets a release when it ends, even if this process never sent it.
     /// </summary>
     public void Start(LedgerState state)
     {
@@ -53,7 +53,6 @@ internal sealed class StationHandler(
             if (IsOpen(trip))
             {
                 _trips.Add(trip.Id);
-                continue;
             }
 
             foreach (Leg leg in trip.Legs.Where(each => each.Owner == ledger.Self && IsAhead(each)))
