@@ -139,8 +139,14 @@ test('who looks for a free plug finds its site on the map and in the list', asyn
   // The address has what was looked for.
   await page.reload();
   await expect(page.getByText('No locations match these filters')).toBeVisible();
-  await page.getByRole('link', { name: 'Clear' }).click();
-  await page.getByRole('searchbox', { name: 'Name or city' }).fill('pituba');
+  // Typing before the page has noticed the click must not bring the cleared filters back.
+  await page.getByRole('link', { name: 'Clear' }).evaluate((clear: HTMLElement) => {
+    const search = clear.closest('form')!.querySelector('input')!;
+    clear.click();
+    search.value = 'pitub';
+    search.dispatchEvent(new Event('input', { bubbles: true }));
+  });
+  await expect(page).toHaveURL(/#\/stations\?q=pitub$/);
   await map.getByRole('button').press('Enter');
   await expect(page.getByRole('heading', { name: /Pituba/ })).toBeVisible();
   await expect(map.getByRole('button')).toHaveCount(1);

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { go } from '../../../shared/router';
+  import { go, parseAddress } from '../../../shared/router';
   import { visible } from '../../../shared/format';
   import { plugName } from '../../../shared/station';
   import type { Location } from '../api';
   import { Limits } from '../limits';
-  import { linkToStations } from '../route';
+  import { linkToStations, routeOf } from '../route';
   import { anySite, plugsOf, type Wish } from '../sites';
   import { language, nameOf, t } from '../world';
 
@@ -19,8 +19,13 @@
   const plugs = $derived(plugsOf(sites));
 
   // The filters are in the address, so that the map can be shared.
-  const narrow = (change: Partial<Wish>) =>
-    go(linkToStations({ ...wish, ...change }), { replace: true });
+  function narrow(change: Partial<Wish>): void {
+    // Just after a click on a link, the address is newer than `wish`.
+    const route = routeOf(parseAddress(location.hash));
+    if (route.view === 'stations') {
+      go(linkToStations({ ...route.wish, ...change }), { replace: true });
+    }
+  }
 </script>
 
 <form class="fields" aria-label={$t('filter.label')} onsubmit={(event) => event.preventDefault()}>
