@@ -202,7 +202,7 @@ internal static class BenchCommand
         {
             options.Nodes, options.Down, options.Peers, options.Clients, options.Rates,
             options.Seconds, options.Warmup, options.Memory, options.Transactions, options.Json,
-            options.Keep,
+            options.Keep, options.Program, options.Baseline, options.Rounds,
         };
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
         command.SetAction((parsed, stop) => Task.Run(
@@ -345,6 +345,16 @@ internal static class BenchCommand
             Description = "Keep the data and logs, and print their path.",
         };
 
+        public Option<FileInfo> Program { get; } = ProgramFile(
+            "--program", "The program of the nodes: tomada.dll or an executable of another build. "
+                + "Default: this build.");
+
+        public Option<FileInfo> Baseline { get; } = ProgramFile(
+            "--baseline", "The program of a second network to compare with. Use it with --rounds.");
+
+        public Option<int> Rounds { get; } = Number(
+            "--rounds", 1, 1, 50, "Measurements of each load, alternating between the systems");
+
         public BenchOptions Read(ParseResult parsed) => new(
             parsed.GetValue(Nodes),
             parsed.GetValue(Down),
@@ -355,6 +365,16 @@ internal static class BenchCommand
             TimeSpan.FromSeconds(parsed.GetValue(Warmup)),
             parsed.GetValue(Memory) ? parsed.GetValue(Transactions) : null,
             parsed.GetValue(Json),
-            parsed.GetValue(Keep));
+            parsed.GetValue(Keep))
+        {
+            Program = parsed.GetValue(Program),
+            Baseline = parsed.GetValue(Baseline),
+            Rounds = parsed.GetValue(Rounds),
+            CountsSyncs = true,
+        };
+
+        private static Option<FileInfo> ProgramFile(string name, string what) =>
+            new Option<FileInfo>(name) { Description = what, HelpName = "path" }
+                .AcceptExistingOnly();
     }
 }

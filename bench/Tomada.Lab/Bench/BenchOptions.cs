@@ -56,4 +56,16 @@ internal sealed record BenchOptions(
 
     /// <summary>For a system to start; three processes share two cores.</summary>
     public static readonly TimeSpan StartMax = TimeSpan.FromSeconds(60);
+
+    /// <summary>The program of the nodes; null for this build.</summary>
+    public FileInfo? Program { get; init; }
+
+    /// <summary>The program of a second network to compare with.</summary>
+    public FileInfo? Baseline { get; init; }
+
+    /// <summary>How often each load is measured on each system.</summary>
+    public int Rounds { get; init; } = 1;
+
+    /// <summary>Whether each load continues after its measurement, to count syncs.</summary>
+    public bool CountsSyncs { get; init; }
 }

@@ -6,24 +6,27 @@ namespace Tomada.Lab.Bench;
 
 /// <summary>What was measured, for people and for programs.</summary>
 internal sealed class BenchReport(
-    BenchOptions options, IReadOnlyList<Measured> all, Floor floor)
+    BenchOptions options, IReadOnlyList<Measured> rounds, Floor floor)
 {
     public IReadOnlyList<Criterion> Criteria { get; } =
     [
         .. OfFloor(floor),
-        .. all.SelectMany(each => CriteriaOf(options.Nodes, each)),
-        .. Comparison.Of(options, all, floor),
+        .. Rounds.Medians(rounds).SelectMany(each => CriteriaOf(options.Nodes, each)),
+        .. Comparison.Of(options, Rounds.Medians(rounds), floor),
+        .. Rounds.CompareWithBaseline(options.Nodes, rounds),
     ];
 
     public bool Passed => Criteria.All(each => each.Passed);
 
     public void Print(IAnsiConsole console)
     {
+        List<Measured> all = Rounds.Medians(rounds);
         PrintLoads(
             console,
             $"{options.Nodes} companies, PutLocation of {BenchBody.BodyBytes} bytes, "
             + $"{options.Window.TotalSeconds} s each",
             all);
+        PrintCosts(console, all);
         console.WriteLine(
             $"Lower bound per block: {Number(floor.BlockMs(options.Nodes))} ms. One message: "
             + $"{Number(floor.OneWay)} ms, sync: {Number(floor.Sync)} ms, sign: "
@@ -111,6 +114,30 @@ internal sealed class BenchReport(
             + $".NET {Environment.Version}");
     }
 
+    private static void PrintCosts(IAnsiConsole console, List<Measured> all)
+    {
+        console.WriteLine("Per transaction, over all nodes:");
+        Table table = new Table().AddColumns(
+            "system", "load", "CPU ms", "context switches", "syncs", "allocated kB");
+        foreach (TableColumn column in table.Columns.Skip(2))
+        {
+            column.RightAligned();
+        }
+
+        foreach (Measured each in all)
+        {
+            table.AddRow(
+                each.System, each.Load, Number(each.CpuPer1000), Number(each.Switches),
+                Number(each.Syncs), Number(each.AllocatedKb));
+        }
+
+        console.Write(table);
+        if (all.TrueForAll(each => each.Syncs is null))
+        {
+            console.WriteLine("To count syncs, install perf and run as root.");
+        }
+    }
+
     private static IEnumerable<Criterion> OfFloor(Floor floor)
     {
         Criterion Of(string id, double ms) =>
@@ -134,14 +161,20 @@ internal sealed class BenchReport(
         yield return Of("max", each.Max, "ms");
         yield return Of("cpu", each.CpuPer1000, "s/1000");
         yield return Of("memory", each.ResidentMb, "MB");
-        if (each.BlocksPerSecond is { } blocks)
+        (string What, double? Value, string Unit)[] optional =
+        [
+            ("blocks", each.BlocksPerSecond, "1/s"),
+            ("switches", each.Switches, "per transaction"),
+            ("syncs", each.Syncs, "per transaction"),
+            ("allocated", each.AllocatedKb, "kB per transaction"),
+            ("failover", each.FailoverMs, "ms"),
+        ];
+        foreach ((string what, double? value, string unit) in optional)
         {
-            yield return Of("blocks", blocks, "1/s");
-        }
-
-        if (each.FailoverMs is { } gap)
-        {
-            yield return Of("failover", gap, "ms");
+            if (value is not null)
+            {
+                yield return Of(what, value, unit);
+            }
         }
     }
 }

@@ -59,11 +59,17 @@ internal static class BenchRun
     {
         List<Measured> all = [];
         Floor floor = await Floor.MeasureAsync(folder, stop);
-        foreach (IBenchSystem system in Systems(options, folder))
+        IBenchSystem[] systems = [.. Systems(options, folder)];
+        // Systems that take turns run at the same time. Otherwise each has the machine to itself.
+        foreach (IBenchSystem[] group in systems.Chunk(options.Rounds > 1 ? systems.Length : 1))
         {
-            await using (system)
+            try
             {
-                all.AddRange(await MeasureAsync(system, options, stop));
+                all.AddRange(await MeasureAsync(group, options, stop));
+            }
+            finally
+            {
+                await Task.WhenAll(group.Select(system => system.DisposeAsync().AsTask()));
             }
         }
 
@@ -79,7 +85,17 @@ internal static class BenchRun
 
     private static IEnumerable<IBenchSystem> Systems(BenchOptions options, string folder)
     {
-        yield return new TomadaSystem(folder, options.Nodes);
+        yield return new TomadaSystem(folder, options.Nodes) { Program = options.Program };
+        if (options.Baseline is not null)
+        {
+            string own = Directory.CreateDirectory(Path.Combine(folder, Rounds.Baseline)).FullName;
+            yield return new TomadaSystem(own, options.Nodes)
+            {
+                Program = options.Baseline,
+                Name = Rounds.Baseline,
+            };
+        }
+
         foreach (string peer in options.Peers)
         {
             string missing = "";
@@ -101,34 +117,46 @@ internal static class BenchRun
     }
 
     private static async Task<List<Measured>> MeasureAsync(
-        IBenchSystem system, BenchOptions options, CancellationToken stop)
+        IBenchSystem[] systems, BenchOptions options, CancellationToken stop)
     {
+        Measurement[] turns = [.. systems.Select(system => new Measurement(system, options))];
+        foreach ((IBenchSystem system, Measurement measurement) in systems.Zip(turns))
+        {
+            await StartAsync(system, stop);
+            await measurement.WarmAsync(stop);
+        }
+
         List<Measured> all = [];
-        await StartAsync(system, stop);
-        Measurement measurement = new(system, options);
-        await measurement.WarmAsync(stop);
+        async Task TakeTurnsAsync(int rounds, Func<Measurement, Task<Measured>> load)
+        {
+            for (int round = 0; round < rounds; round++)
+            {
+                // The order alternates, so that a steady drift favors no system.
+                foreach (Measurement each in round % 2 == 0 ? turns : Enumerable.Reverse(turns))
+                {
+                    all.Add(Told(await load(each)));
+                }
+            }
+        }
+
         foreach (int submitters in options.Submitters)
         {
-            all.Add(Told(await measurement.ClosedAsync(submitters, stop)));
+            await TakeTurnsAsync(options.Rounds, each => each.ClosedAsync(submitters, stop));
         }
 
         foreach (int rate in options.Rates)
         {
-            all.Add(Told(await measurement.OpenAsync(rate, stop)));
+            await TakeTurnsAsync(options.Rounds, each => each.OpenAsync(rate, stop));
         }
 
-        if (options.Down > 0)
-        {
-            all.Add(Told(await measurement.FailoverAsync(stop)));
-        }
-
+        await TakeTurnsAsync(options.Down > 0 ? 1 : 0, each => each.FailoverAsync(stop));
         return all;
     }
 
     private static async Task<int> WatchMemoryAsync(
         BenchOptions options, int transactions, string folder, CancellationToken stop)
     {
-        await using TomadaSystem system = new(folder, options.Nodes);
+        await using TomadaSystem system = new(folder, options.Nodes) { Program = options.Program };
         await StartAsync(system, stop);
         MemoryRun run = new(system, folder, transactions);
         await run.RunAsync(BenchOptions.MemorySubmitters, stop);

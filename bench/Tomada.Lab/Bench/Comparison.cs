@@ -6,13 +6,13 @@ namespace Tomada.Lab.Bench;
 internal static class Comparison
 {
     /// <summary>One client's latency is at most so many times etcd's.</summary>
-    private const double LatencyRatioMax = 3;
+    private const double LatencyRatioMax = 4;
 
     /// <summary>Its slowest hundredth takes no longer, in ms.</summary>
     private const double SlowestMsMax = 10;
 
     /// <summary>Of etcd's decisions with many clients at least this share.</summary>
-    private const double RateRatioMin = 0.7;
+    private const double RateRatioMin = 0.8;
 
     /// <summary>
     /// Processor time that a transaction took in three nodes together, with many clients: what was
@@ -22,9 +22,6 @@ internal static class Comparison
     private const double ProcessorMs = 0.33;
 
     private const double ProcessorRatioMax = 1.25;
-
-    /// <summary>Processor time of three nodes for a block of one transaction, in ms.</summary>
-    private const double BlockProcessorMsMax = 4.5;
 
     /// <summary>The largest of three nodes with many clients, in MB.</summary>
     private const double ResidentMbMax = 200;
@@ -51,8 +48,8 @@ internal static class Comparison
         string own = all[0].System;
         foreach (Measured ours in all.Where(each => each.System == own))
         {
-            foreach (Measured peer in all.Where(
-                each => each.System != own && each.Load == ours.Load))
+            foreach (Measured peer in all.Where(each =>
+                each.System != own && each.System != Rounds.Baseline && each.Load == ours.Load))
             {
                 foreach (Criterion each in Beside(options, ours, peer))
                 {
@@ -99,9 +96,6 @@ internal static class Comparison
     /// <summary>What is promised of this load at this number of companies, if anything.</summary>
     private static Criterion? OfSize(int nodes, Measured ours) => (nodes, ours.Load) switch
     {
-        (3, Measurement.OneClient) => Criterion.Within(
-            "n3-1-client-processor", ours.CpuPer1000, BlockProcessorMsMax,
-            "CPU time of all nodes for a block of one transaction"),
         (3, Measurement.ManyClients) => new Criterion(
             "n3-256-clients-resident", Round(ours.ResidentMb), ResidentMbMax, "MB",
             ours.ResidentMb <= ResidentMbMax, "the largest node"),

@@ -23,6 +23,9 @@ internal interface IBenchSystem : IAsyncDisposable
     /// </summary>
     Task<long?> HeightAsync(int node, CancellationToken stop);
 
+    /// <summary>Returns the bytes that a node has allocated, or null if that is unknown.</summary>
+    Task<long?> AllocatedAsync(int node, CancellationToken stop) => Task.FromResult<long?>(null);
+
     /// <summary>Connects a submitter to a node.</summary>
     /// <param name="node">Its place, from 0.</param>
     /// <param name="slot">What it writes to; two of one slot overwrite each other.</param>

@@ -33,6 +33,15 @@ internal sealed record Measured(
     string? FirstFailure,
     double? FailoverMs)
 {
+    /// <summary>Context switches of all nodes per submission.</summary>
+    public double? Switches { get; init; }
+
+    /// <summary>Syncs of all nodes per submission; null if they were not counted.</summary>
+    public double? Syncs { get; init; }
+
+    /// <summary>Managed allocations of all nodes per submission, in kB; null if unknown.</summary>
+    public double? AllocatedKb { get; init; }
+
     /// <summary>Processor time of all nodes for a block, in ms; null as above.</summary>
     public double? CpuMsPerBlock =>
         BlocksPerSecond is > 0 and var blocks ? CpuPer1000 * PerSecond / blocks : null;

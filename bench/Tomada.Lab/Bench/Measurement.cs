@@ -110,7 +110,10 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
         Counters before = await CountAsync(AllNodes, stop);
         await Task.Delay(options.Window, stop);
         Counters after = await CountAsync(AllNodes, stop);
-        return Of(name, await load.EndAsync(), before, after, load);
+        double? syncs = options.CountsSyncs
+            ? await SyncCount.PerDecisionAsync(AllNodes.Select(system.ProcessId), load, stop)
+            : null;
+        return Of(name, await load.EndAsync(), before, after, load) with { Syncs = syncs };
     }
 
     private Measured Of(
@@ -137,7 +140,14 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
             after.ResidentMb,
             load.Failed,
             load.FirstFailure,
-            null);
+            null)
+        {
+            // A thread that ended in between is not counted.
+            Switches = after.Switches.Sum(thread =>
+                Math.Max(0, thread.Value - before.Switches.GetValueOrDefault(thread.Key)))
+                / thousands / 1_000,
+            AllocatedKb = (after.Allocated - before.Allocated) / thousands / 1e6,
+        };
     }
 
     private static double LongestSilence(Sample[] samples, long from, long until)
@@ -159,14 +169,29 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
     {
         long? height = await system.HeightAsync(nodes[0], stop);
         int[] processes = [.. nodes.Select(system.ProcessId)];
+        long? allocated = 0;
+        foreach (int node in nodes)
+        {
+            allocated += await system.AllocatedAsync(node, stop);
+        }
+
+        Dictionary<string, double> switches = ProcessUse.Switches(processes);
         return new Counters(
             Stopwatch.GetTimestamp(),
             height,
             processes.Sum(ProcessUse.CpuSeconds),
             ProcessUse.CpuSeconds(Environment.ProcessId),
-            processes.Max(ProcessUse.ResidentMb));
+            processes.Max(ProcessUse.ResidentMb),
+            switches,
+            allocated);
     }
 
     private sealed record Counters(
-        long At, long? Height, double NodesCpu, double OwnCpu, double ResidentMb);
+        long At,
+        long? Height,
+        double NodesCpu,
+        double OwnCpu,
+        double ResidentMb,
+        Dictionary<string, double> Switches,
+        long? Allocated);
 }

@@ -15,20 +15,18 @@ internal static class ProcessUse
     /// The same of the thread in which .NET compiles often used methods again, for speed. It ends
     /// when it has had nothing to do for seconds, and the next one counts from 0.
     /// </summary>
-    public static double CompilerSeconds(int processId)
-    {
-        try
-        {
-            return Directory.GetDirectories($"/proc/{processId}/task")
-                .Select(thread => Read(Path.Combine(thread, "stat")))
-                .Where(stat => stat?.Contains(CompilerName, StringComparison.Ordinal) == true)
-                .Sum(SecondsIn);
-        }
-        catch (IOException)
-        {
-            return 0;
-        }
-    }
+    public static double CompilerSeconds(int processId) => Threads(processId)
+        .Select(thread => Read(Path.Combine(thread, "stat")))
+        .Where(stat => stat?.Contains(CompilerName, StringComparison.Ordinal) == true)
+        .Sum(SecondsIn);
+
+    /// <summary>Returns the context switches of each living thread, by its folder.</summary>
+    public static Dictionary<string, double> Switches(IEnumerable<int> processIds) => processIds
+        .SelectMany(Threads)
+        .ToDictionary(thread => thread, thread => (Read(Path.Combine(thread, "status")) ?? "")
+            .Split('\n')
+            .Where(line => line.Contains("voluntary_ctxt_switches:", StringComparison.Ordinal))
+            .Sum(line => Number(line.Split(':')[1])));
 
     /// <summary>Resident memory in MB (10^6 bytes); 0 when it is gone.</summary>
     public static double ResidentMb(int processId) => StatusMb(processId, "VmRSS:");
@@ -38,6 +36,18 @@ internal static class ProcessUse
 
     /// <summary>Of it, what belongs to no file: heaps, stacks and compiled code.</summary>
     public static double OwnMb(int processId) => StatusMb(processId, "RssAnon:");
+
+    private static string[] Threads(int processId)
+    {
+        try
+        {
+            return Directory.GetDirectories($"/proc/{processId}/task");
+        }
+        catch (IOException)
+        {
+            return [];
+        }
+    }
 
     private static double SecondsIn(string? stat)
     {

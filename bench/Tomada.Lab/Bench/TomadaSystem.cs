@@ -19,15 +19,20 @@ internal sealed class TomadaSystem : IBenchSystem
         [.. Enumerable.Range(0, nodes).Select(i => new DemoCompany(
             CompanyId.Parse($"br-{new string((char)('a' + i), 3)}"), $"Company {i + 1}", folder))];
 
-    public string Name { get; } =
+    public string Name { get; init; } =
         $"tomada {typeof(DemoCompany).Assembly.GetName().Version?.ToString(2)}";
 
     /// <summary>Whether the nodes serve /metrics.</summary>
     public bool HasMetrics { get; init; }
 
+    /// <summary>The nodes' program, a .dll or an executable; null for this build.</summary>
+    public FileInfo? Program { get; init; }
+
     public int Nodes => _companies.Length;
 
     public IReadOnlyList<DemoCompany> Companies => _companies;
+
+    private bool HasProbe => Program is null or { Extension: ".dll" };
 
     public int ProcessId(int node) => _companies[node].NodeProcessId;
 
@@ -38,7 +43,7 @@ internal sealed class TomadaSystem : IBenchSystem
         foreach (DemoCompany company in _companies)
         {
             company.Init(network, multicast, HasMetrics);
-            company.StartNode();
+            StartNode(company);
         }
 
         foreach (DemoCompany company in _companies)
@@ -66,6 +71,9 @@ internal sealed class TomadaSystem : IBenchSystem
     public async Task<long?> HeightAsync(int node, CancellationToken stop) =>
         (await _companies[node].Control.StatusAsync(stop)).Height;
 
+    public async Task<long?> AllocatedAsync(int node, CancellationToken stop) =>
+        HasProbe ? await AllocationProbe.ReadAsync(_companies[node].NodeProcess, stop) : null;
+
     public async Task<ISubmitter> ConnectAsync(int node, int slot, CancellationToken stop)
     {
         DemoCompany company = _companies[node];
@@ -89,7 +97,7 @@ internal sealed class TomadaSystem : IBenchSystem
         await company.KillNodeAsync();
         NodeEndpoints.Remove(company.DataDirectory);
         change();
-        company.StartNode();
+        StartNode(company);
         await UntilAsync(
             async () => NodeEndpoints.TryLoad(company.DataDirectory) is { Http: not null }
                 && (await company.Control.StatusAsync(stop)).Reachable.Length == Nodes - 1,
@@ -98,6 +106,9 @@ internal sealed class TomadaSystem : IBenchSystem
 
     public async ValueTask DisposeAsync() =>
         await Task.WhenAll(_companies.Select(company => company.DisposeAsync().AsTask()));
+
+    private void StartNode(DemoCompany company) =>
+        company.StartNode(Program?.FullName, HasProbe ? [AllocationProbe.Variable] : []);
 
     private async Task UntilAsync(Func<Task<bool>> isSo, CancellationToken stop)
     {

@@ -43,20 +43,39 @@ public sealed class ChildProcess : IAsyncDisposable
     /// <summary>
     /// Starts <c>tomada arguments…</c>; what it prints also goes into the log file.
     /// </summary>
-    public static ChildProcess Start(string logFile, params ReadOnlySpan<string> arguments)
+    public static ChildProcess Start(string logFile, params ReadOnlySpan<string> arguments) =>
+        StartBuild(null, [], logFile, arguments);
+
+    /// <summary>
+    /// Starts a build of <c>tomada</c> with more environment variables. The program is a .dll, an
+    /// executable, or null for this build.
+    /// </summary>
+    public static ChildProcess StartBuild(
+        string? program,
+        IEnumerable<KeyValuePair<string, string>> variables,
+        string logFile,
+        params ReadOnlySpan<string> arguments)
     {
         // Under "dotnet tomada.dll" the process is dotnet and the program its first argument. An
         // installed program is a process of its own.
-        bool isHosted = Path.GetFileNameWithoutExtension(Environment.ProcessPath) == "dotnet";
-        return StartProgram(
-            Environment.ProcessPath!,
-            logFile,
-            isHosted ? [s_assembly, .. arguments] : arguments);
+        string own = Environment.ProcessPath!;
+        bool isHosted = Path.GetFileNameWithoutExtension(own) == "dotnet";
+        program ??= isHosted ? s_assembly : own;
+        return Path.GetExtension(program) == ".dll"
+            ? Launch(isHosted ? own : "dotnet", variables, logFile, [program, .. arguments])
+            : Launch(program, variables, logFile, arguments);
     }
 
     /// <summary>The same for another program.</summary>
     public static ChildProcess StartProgram(
-        string program, string logFile, params ReadOnlySpan<string> arguments)
+        string program, string logFile, params ReadOnlySpan<string> arguments) =>
+        Launch(program, [], logFile, arguments);
+
+    private static ChildProcess Launch(
+        string program,
+        IEnumerable<KeyValuePair<string, string>> variables,
+        string logFile,
+        ReadOnlySpan<string> arguments)
     {
         ProcessStartInfo start = new(program)
         {
@@ -71,6 +90,11 @@ public sealed class ChildProcess : IAsyncDisposable
             .Where(each => each.Path[0] != "log"))
         {
             start.Environment.Remove(each.Variable);
+        }
+
+        foreach ((string name, string value) in variables)
+        {
+            start.Environment[name] = value;
         }
 
         foreach (string argument in arguments)

@@ -82,8 +82,13 @@ public sealed class DemoCompany : IAsyncDisposable
         kept.Save(DataDirectory);
     }
 
-    public void StartNode() => _node = ChildProcess.Start(
-        Path.Combine(_logFolder, $"{Id}-node.log"), "node", "--data", DataDirectory);
+    public void StartNode() => StartNode(null, []);
+
+    /// <summary>Starts the node with another build's program, or with more variables.</summary>
+    public void StartNode(string? program, IEnumerable<KeyValuePair<string, string>> variables) =>
+        _node = ChildProcess.StartBuild(
+            program, variables, Path.Combine(_logFolder, $"{Id}-node.log"),
+            "node", "--data", DataDirectory);
 
     /// <exception cref="UserException">One of the company's processes has exited.</exception>
     public void RequireRunning()
@@ -98,6 +103,8 @@ public sealed class DemoCompany : IAsyncDisposable
             }
         }
     }
+
+    public ChildProcess NodeProcess => _node!;
 
     /// <summary>The process id of the node.</summary>
     public int NodeProcessId => _node!.Id;
