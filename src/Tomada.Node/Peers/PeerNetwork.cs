@@ -41,6 +41,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     private readonly LinkRunner _runner;
     private readonly RejectionLog _refusals;
     private readonly PeerWatch _watch;
+    private readonly ReaderThreads? _readers;
     private WebApplication? _server;
 
     private PeerNetwork(
@@ -64,8 +65,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
             _links,
             new HandshakeExchange(Self, keys, invitation, _links, _refusals, Fence),
             _discovery, _incoming, _founding.Writer, calls, Fence, wall, log, _stopping.Token);
+        _readers = ReaderThreads.TryStart();
         _connector = new PeerConnector(
-            config.Company, keys, _links, _runner.RunAsync, wall, log, _stopping.Token);
+            config.Company, keys, _links, _runner.RunAsync, _readers, wall, log, _stopping.Token);
         _discovery.Found = peer => Run(_connector.KeepConnectedAsync(peer));
     }
 
@@ -199,6 +201,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         }
 
         await Task.WhenAll(tasks).ConfigureAwait(false);
+        _readers?.Dispose();
         _incoming.End();
         _founding.Writer.TryComplete();
     }
@@ -214,7 +217,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
             keys,
             new Admissions(wall, _refusals.Connection, _discovery.IsMembers),
             _runner.RunAsync,
-            stop).ConfigureAwait(false);
+            stop,
+            readers: _readers).ConfigureAwait(false);
 
     private void Begin(IEnumerable<HostPort> seeds)
     {

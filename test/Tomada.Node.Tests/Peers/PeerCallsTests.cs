@@ -58,6 +58,44 @@ public sealed class PeerCallsTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_reader_thread_runs_the_loop_and_calls_do_not_wait_for_it()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Other systems have no reader threads.");
+        using ManualResetEventSlim disk = new();
+        TaskCompletionSource stepping = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Task loop = Task.CompletedTask;
+
+        // A frame can arrive before the reader waits. Then the pool brings it.
+        while (!stepping.Task.IsCompleted)
+        {
+            loop = StepAsync();
+            _a.Network.Send(_b.Company, new byte[] { 1 });
+            await await Task.WhenAny(loop, stepping.Task);
+        }
+
+        Assert.Equal([7], await CallAsync(s_echo, [7]));
+        _a.Network.Send(_b.Company, new byte[] { 2 });
+        Assert.Equal([2], (await _b.NextArrivedAsync(Stop)).Bytes.ToArray());
+        disk.Set();
+        await loop;
+
+        async Task StepAsync()
+        {
+            while (await _b.Network.Incoming.ReadAsync(Stop).ConfigureAwait(false)
+                is not PeerEvent.Arrived)
+            {
+                // Only a frame counts.
+            }
+
+            if (Thread.CurrentThread.Name == ReaderThreadsTests.ThreadName)
+            {
+                stepping.SetResult();
+                disk.Wait(Stop);
+            }
+        }
+    }
+
+    [Fact]
     public async Task Only_members_under_edition_3_call_each_other()
     {
         GenesisDraft draft = _genesis.Draft;

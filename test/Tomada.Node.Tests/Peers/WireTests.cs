@@ -19,13 +19,15 @@ public sealed class WireTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(true, true)]
-    [InlineData(true, false)]
-    [InlineData(false, true)]
-    [InlineData(false, false)]
+    [InlineData(true, true, true)]
+    [InlineData(true, true, false)]
+    [InlineData(true, false, true)]
+    [InlineData(false, true, true)]
+    [InlineData(false, false, false)]
     public async Task Frames_are_bare_where_both_can_and_else_go_by_grpc(
-        bool dialerCan, bool listenerCan)
+        bool dialerCan, bool listenerCan, bool hasReaders)
     {
+        using ReaderThreads? readers = hasReaders ? ReaderThreads.TryStart() : null;
         using TempDirectory one = new();
         using TempDirectory other = new();
         using NodeKeys dialer = KeysIn(one, "br-aaa");
@@ -42,7 +44,7 @@ public sealed class WireTests
                     await stream.WriteAsync(frame, several: false, ended);
                 }
             },
-            Stop, listenerCan);
+            Stop, listenerCan, readers);
         await using WebApplication ending = server;
 
         bool? isBare = null;
@@ -65,7 +67,7 @@ public sealed class WireTests
 
                 isBare = stream.IsBare;
             },
-            Stop, dialerCan);
+            Stop, dialerCan, readers);
         Assert.Equal(dialerCan && listenerCan, isBare);
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Peers.Links;
@@ -8,7 +9,7 @@ namespace Tomada.Node.Peers.Links;
 /// <summary>
 /// Frames that wait for the node's loop: a bounded queue for each company, read in turn, one frame
 /// each. Whose queue is full is read no further until there is room; nobody else waits for that.
-/// One reader.
+/// One reader. If it is waiting, it continues on the reader thread that brought the frame.
 /// </summary>
 internal sealed class IncomingQueues : ChannelReader<PeerEvent>
 {
@@ -16,10 +17,9 @@ internal sealed class IncomingQueues : ChannelReader<PeerEvent>
 
     // Who has frames waiting, each once, the next to be served first.
     private readonly Queue<Lane> _ready = [];
-    private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(
-        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
-
+    private readonly WakeSignal _signal = new();
     private PeerEvent.ReachableChanged? _reachable;
+    private bool _isEnded;
 
     /// <summary>
     /// A queue for a stream of a company: the one where frames of an earlier stream wait, so that
@@ -44,11 +44,19 @@ internal sealed class IncomingQueues : ChannelReader<PeerEvent>
             _reachable = new PeerEvent.ReachableChanged(reachable);
         }
 
-        _signal.Writer.TryWrite(true);
+        _signal.WakeOnPool();
     }
 
     /// <summary>Nothing comes any more; what waits can still be read.</summary>
-    public void End() => _signal.Writer.TryComplete();
+    public void End()
+    {
+        lock (_gate)
+        {
+            _isEnded = true;
+        }
+
+        _signal.WakeOnPool();
+    }
 
     public override bool TryRead([MaybeNullWhen(false)] out PeerEvent item)
     {
@@ -84,21 +92,17 @@ internal sealed class IncomingQueues : ChannelReader<PeerEvent>
     {
         while (true)
         {
+            Task next = _signal.Next;
             lock (_gate)
             {
-                if (_reachable is not null || _ready.Count > 0)
+                bool hasAny = _reachable is not null || _ready.Count > 0;
+                if (hasAny || _isEnded)
                 {
-                    return true;
+                    return hasAny;
                 }
             }
 
-            if (!await _signal.Reader.WaitToReadAsync(cancellationToken).ConfigureAwait(false))
-            {
-                return false;
-            }
-
-            // A signal may be older than what was read since; then the look above finds nothing.
-            _signal.Reader.TryRead(out _);
+            await _signal.WaitAsync(next, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -158,7 +162,7 @@ internal sealed class IncomingQueues : ChannelReader<PeerEvent>
                 }
             }
 
-            all._signal.Writer.TryWrite(true);
+            all._signal.WakeSoon();
             return null;
         }
     }

@@ -20,19 +20,20 @@ internal static class PeerDialer
     /// <param name="run">Has the stream for as long as it runs.</param>
     /// <param name="stop">Ends it.</param>
     /// <param name="offersBare">False: gRPC alone, as the first release speaks.</param>
+    /// <param name="readers">Serves the connection; null leaves that to the runtime.</param>
     /// <exception cref="Exception">The connection failed or broke, or somebody listens and says
     /// nothing: what <see cref="LinkRunner.IsBrokenStream"/> names.</exception>
     public static async Task DialAsync(
         IPEndPoint endPoint, NodeKeys keys, Func<PeerStream, CancellationToken, Task> run,
-        CancellationToken stop, bool offersBare = true)
+        CancellationToken stop, bool offersBare = true, ReaderThreads? readers = null)
     {
         using CancellationTokenSource inTime =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         inTime.CancelAfter(PeerLimits.HandshakeTimeout);
         using Socket socket = new(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        socket.NoDelay = true;
-        await socket.ConnectAsync(endPoint, inTime.Token).ConfigureAwait(false);
-        await using SslStream secured = new(new NetworkStream(socket, ownsSocket: true));
+        Stream connected =
+            await ConnectAsync(socket, endPoint, readers, inTime.Token).ConfigureAwait(false);
+        await using SslStream secured = new(connected);
         await secured.AuthenticateAsClientAsync(OptionsOf(keys, offersBare), inTime.Token)
             .ConfigureAwait(false);
         Digest shown = NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!);
@@ -47,7 +48,24 @@ internal static class PeerDialer
         }
 
         Task RunAsync(IAsyncStreamReader<Frame> reader, IAsyncStreamWriter<Frame> writer) =>
-            run(new PeerStream(reader, writer, shown, endPoint.Address, admission: null), stop);
+            run(
+                new PeerStream(
+                    reader, writer, shown, endPoint.Address, admission: null,
+                    reader is BareFrames ? connected as PeerSocket : null),
+                stop);
+    }
+
+    private static async Task<Stream> ConnectAsync(
+        Socket socket, IPEndPoint to, ReaderThreads? readers, CancellationToken stop)
+    {
+        if (readers is not null)
+        {
+            return await PeerSocket.ConnectAsync(socket, to, readers, stop).ConfigureAwait(false);
+        }
+
+        socket.NoDelay = true;
+        await socket.ConnectAsync(to, stop).ConfigureAwait(false);
+        return new NetworkStream(socket, ownsSocket: true);
     }
 
     private static SslClientAuthenticationOptions OptionsOf(NodeKeys keys, bool offersBare) => new()

@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Wire;
@@ -35,10 +36,11 @@ internal static class PeerServer
     /// <param name="accept">Has a stream for as long as it runs.</param>
     /// <param name="stop">Gives up starting.</param>
     /// <param name="offersBare">False: gRPC alone, as the first release speaks.</param>
+    /// <param name="readers">Serves the connections; null leaves that to the runtime.</param>
     public static async Task<(WebApplication App, IPEndPoint EndPoint)> StartAsync(
         IPEndPoint listen, NodeKeys keys, Admissions admissions,
         Func<PeerStream, CancellationToken, Task> accept, CancellationToken stop,
-        bool offersBare = true)
+        bool offersBare = true, ReaderThreads? readers = null)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
         {
@@ -49,6 +51,12 @@ internal static class PeerServer
         builder.Logging.ClearProviders();
         builder.Configuration.Sources.Clear();
         builder.ExpectBusyConnections();
+        if (readers is not null)
+        {
+            builder.Services.Replace(ServiceDescriptor.Singleton<IConnectionListenerFactory>(
+                new PeerListener.Factory(readers)));
+        }
+
         builder.WebHost.UseKestrelHttpsConfiguration();
         PeerEndpoint endpoint = new(accept);
         builder.WebHost.ConfigureKestrel(kestrel =>
@@ -124,7 +132,8 @@ internal static class PeerServer
             await accept(
                 new PeerStream(
                     frames, frames, NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!),
-                    ((IPEndPoint)connection.RemoteEndPoint!).Address, admission),
+                    ((IPEndPoint)connection.RemoteEndPoint!).Address, admission,
+                    connection.Features.Get<PeerSocket>()),
                 connection.ConnectionClosed).ConfigureAwait(false);
 
             // A refusal is short and still goes out; what a link has written may never be taken.

@@ -16,9 +16,10 @@ namespace Tomada.Node.Peers.Transport;
 /// <param name="remote">Its address, as this side sees it.</param>
 /// <param name="admission">Of a connection that was accepted; null for one that was
 /// dialled.</param>
+/// <param name="socket">The connection, if reader threads may serve it.</param>
 internal sealed class PeerStream(
     IAsyncStreamReader<Frame> reader, IAsyncStreamWriter<Frame> writer,
-    Digest presentedKey, IPAddress remote, Admission? admission)
+    Digest presentedKey, IPAddress remote, Admission? admission, PeerSocket? socket = null)
 {
     private ReadOnlyMemory<byte> _several;
 
@@ -55,8 +56,12 @@ internal sealed class PeerStream(
     /// <summary>Increases when a part of a large frame arrives.</summary>
     public long Progress => (reader as BareFrames)?.Progress ?? 0;
 
-    /// <summary>The other side has shown who it is: what strangers may not is over.</summary>
-    public void Proven() => admission?.Prove();
+    /// <summary>Lifts the limits for unauthenticated clients.</summary>
+    public void Proven()
+    {
+        admission?.Prove();
+        socket?.IsAuthenticated = true;
+    }
 
     /// <summary>Cuts the connection, whatever still waits in it.</summary>
     public void Cut() => admission?.Cut();
