@@ -40,8 +40,11 @@ public interface IValueRules
 /// <param name="FailedAttempts">Failed ballots of this height: the batch is halved so many
 /// times.</param>
 /// <param name="LedgerNow">The ledger clock.</param>
+/// <param name="BytesWanted">The size that the uplink carries in time. Work that cannot be split
+/// may exceed it.</param>
 public sealed record MakeRequest(
-    long Height, int Ballot, byte[]? ParentCertificate, int FailedAttempts, Timestamp LedgerNow);
+    long Height, int Ballot, byte[]? ParentCertificate, int FailedAttempts, Timestamp LedgerNow,
+    int BytesWanted = Limits.ValueBytesMax);
 
 /// <summary>The answer of <see cref="IValueRules.Check"/>.</summary>
 public abstract record ValueCheck

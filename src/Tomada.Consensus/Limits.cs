@@ -55,8 +55,41 @@ public static class Limits
     /// </summary>
     public const int DerivedBaseTimeoutMsMax = 10_000;
 
-    /// <summary>Longest ballot timeout, as a multiple of T0.</summary>
+    /// <summary>
+    /// Longest ballot timeout, as a multiple of T0, without the extra time for a large value.
+    /// </summary>
     public const int TimeoutFactorMax = 64;
+
+    /// <summary>
+    /// Time in which a leader aims to send a proposal to all members. Transactions that its uplink
+    /// cannot carry in this time wait for the next block.
+    /// </summary>
+    public const int ProposalTransferMs = 400;
+
+    /// <summary>
+    /// Uplink in kbit/s that a member assumes until it has timed its own large proposals.
+    /// </summary>
+    public const int InitialUplinkKbitsPerSecond = 10_000;
+
+    /// <summary>
+    /// Lowest estimate of an uplink in kbit/s, so that stalls and slow peers cannot shrink blocks
+    /// without bound.
+    /// </summary>
+    public const int UplinkKbitsPerSecondMin = 2_000;
+
+    /// <summary>
+    /// Largest value that gets no extra time. A leader sends its Endorse ahead of a larger one.
+    /// </summary>
+    public const int SmallValueBytesMax = 8 * 1024;
+
+    /// <summary>Extra time for a large value, as a multiple of its estimated transfer.</summary>
+    public const int TransferTimeFactor = 3;
+
+    /// <summary>
+    /// Longest extra time that a ballot gets for a large value, as a multiple of T0. It bounds the
+    /// delay from a leader that announces a value and never sends it.
+    /// </summary>
+    public const int ExtraTimeFactorMax = 1;
 
     /// <summary>
     /// Longest time before an idle replica announces its height again, as a multiple of T0.

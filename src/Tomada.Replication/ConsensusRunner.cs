@@ -182,6 +182,7 @@ internal sealed class ConsensusRunner
     /// <summary>How long messages take.</summary>
     public void Measure(ReplicatorInput.RoundTrips trips, OutputBuilder output)
     {
+        _early.RoundTripsMs = trips.Ms;
         if (trips.OfQuorum(Tip.Members) is { } ms)
         {
             Drive(new Input.RoundTrip(ms), output);

@@ -16,6 +16,9 @@ internal sealed class Intake(
     private const string SkippedText =
         "a block that this node skipped used its sequence number; look it up on the ledger";
 
+    // Own transactions that were submitted while this node led, and that no peer has received.
+    private readonly List<SignedTransaction> _withheld = [];
+    private readonly List<SignedTransaction> _resent = [];
     private ImmutableSortedDictionary<CompanyId, MemberRecord>? _signers;
     private ImmutableSortedDictionary<CompanyId, Party>? _formerSigners;
 
@@ -28,7 +31,8 @@ internal sealed class Intake(
     /// <param name="blockTime">The earliest time that the next block can have.</param>
     /// <param name="leads">
     /// Whether this company proposes next: the others get it with the proposal, and are sent it by
-    /// itself only when it still waits at the next round (<see cref="SendOwn"/>).
+    /// itself only when it still waits at the next round (<see cref="SendOwn"/>) or change of
+    /// leader (<see cref="SendWithheld"/>).
     /// </param>
     /// <param name="output">Takes the effects.</param>
     public void Submit(
@@ -68,7 +72,11 @@ internal sealed class Intake(
         {
             pending.Add(transaction);
             output.PendingAdded.Add(transaction);
-            if (!leads)
+            if (leads)
+            {
+                _withheld.Add(transaction);
+            }
+            else
             {
                 Send([transaction], output);
             }
@@ -122,8 +130,35 @@ internal sealed class Intake(
     }
 
     /// <summary>Sends the own oldest again: a message may have been lost.</summary>
-    public void SendOwn(OutputBuilder output) =>
-        Send([.. pending.Of(self).Take(ReplicationLimits.RegossipMax)], output);
+    public void SendOwn(OutputBuilder output)
+    {
+        _withheld.RemoveAll(each => !pending.Contains(each.Id));
+
+        // The leader is working through the last round. More copies would only delay the votes.
+        if (_resent.RemoveAll(each => !pending.Contains(each.Id)) > 0 && _resent.Count > 0)
+        {
+            return;
+        }
+
+        int bytes = 0;
+        _resent.Clear();
+        _resent.AddRange(pending.Of(self).Take(ReplicationLimits.RegossipMax).TakeWhile(
+            each => (bytes += each.Bytes.Length) <= ReplicationLimits.RegossipBytesMax));
+        Send([.. _resent], output);
+    }
+
+    /// <summary>Makes the next round resend in any case, for a peer that has connected.</summary>
+    public void ForgetResent() => _resent.Clear();
+
+    /// <summary>Sends what this node would have proposed itself, now that another leads.</summary>
+    public void SendWithheld(OutputBuilder output)
+    {
+        if (_withheld.Count > 0)
+        {
+            Send([.. _withheld.Where(each => pending.Contains(each.Id))], output);
+            _withheld.Clear();
+        }
+    }
 
     /// <summary>
     /// Whether a block of this time could hold any of them. One whose time has passed waits for the

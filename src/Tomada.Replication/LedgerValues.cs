@@ -30,6 +30,7 @@ internal sealed class LedgerValues(
     // Executed on the present tip: a leader checks its own value, and a re-proposed one comes
     // again. So many as consensus keeps; an older one is executed again.
     private readonly OrderedDictionary<Digest, LedgerValue> _executed = [];
+    private readonly BatchSize _batchSize = new();
     private VoteVerifier? _votes;
 
     // Consensus asks about one and the same bytes several times in a row.
@@ -153,7 +154,7 @@ internal sealed class LedgerValues(
             return null;
         }
 
-        List<SignedTransaction> batch = TakeBatch(request.FailedAttempts, time);
+        List<SignedTransaction> batch = TakeBatch(request, time);
         List<SignedTransaction> culprits = [];
         bool isTrimmed = false;
         while (true)
@@ -196,18 +197,19 @@ internal sealed class LedgerValues(
             }
 
             Report(attempt);
+            _batchSize.Record(batch, bytes.Length, request.BytesWanted);
             Remember(made, bytes).ParksOnlyFailures = true;
             return bytes;
         }
     }
 
-    private List<SignedTransaction> TakeBatch(int failedAttempts, Timestamp time)
+    private List<SignedTransaction> TakeBatch(MakeRequest request, Timestamp time)
     {
         // Never less than one: a height where much failed must still be able to decide something.
-        int halvings = Math.Min(failedAttempts, 30);
+        int halvings = Math.Min(request.FailedAttempts, 30);
         return quarantine.Screen(Tip, pending.Take(
             Math.Max(1, LedgerLimits.BlockTransactionsMax >> halvings),
-            Math.Max(1, ReplicationLimits.BatchBytesMax >> halvings),
+            Math.Max(1, _batchSize.For(request.BytesWanted) >> halvings),
             each => Quarantine.Refuse(Tip, each, time, VerifiedSignatures.Before) is null));
     }
 

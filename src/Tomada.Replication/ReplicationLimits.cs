@@ -21,10 +21,16 @@ public static class ReplicationLimits
     public const int EmergencyShare = 4;
 
     /// <summary>
-    /// How long leg acceptances that do not complete a trip wait for those of the other CPOs. They
-    /// then get their own block.
+    /// How long leg acceptances that do not complete a trip wait for those of the other CPOs, in
+    /// addition to the round trip to the farthest of them. They then get their own block.
     /// </summary>
     public const long EarlyAcceptanceMs = 40;
+
+    /// <summary>
+    /// Longest round trip that is added to this wait. It is half of the shortest ballot timeout, so
+    /// a distant CPO cannot make a leader look unresponsive.
+    /// </summary>
+    public const int EarlyAcceptanceRoundTripMsMax = 250;
 
     /// <summary>
     /// Leg acceptances that can wait for others, enough for all but one leg of the longest trip. A
@@ -34,8 +40,8 @@ public static class ReplicationLimits
 
     // The leader does not wait for a fuller batch: waiting 15 or 40 ms confirms no more trips.
     /// <summary>
-    /// Total size of the transactions that a leader puts into one block. The rest wait for the next
-    /// block.
+    /// Total size of the transactions that a leader puts into one block, if its uplink is fast
+    /// enough. The rest wait for the next block.
     /// </summary>
     public const int BatchBytesMax = 512 * 1024;
 
@@ -73,6 +79,9 @@ public static class ReplicationLimits
     /// The node's own waiting transactions that are resent in one round, oldest first.
     /// </summary>
     public const int RegossipMax = 256;
+
+    /// <summary>Total size of the transactions that are resent in one round.</summary>
+    public const int RegossipBytesMax = 128 * 1024;
 
     /// <summary>Interval at which the node resends its own waiting transactions.</summary>
     public const long RegossipMs = 1_000;

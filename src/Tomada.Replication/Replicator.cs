@@ -192,6 +192,7 @@ public sealed class Replicator
                 _consensus.Reach(reachable.Peers, _output);
                 _follower.Reach(reachable.Peers, _output);
                 _recovery.Reach(reachable.Peers);
+                _intake.ForgetResent();
                 _regossipAtMs = _clock.NowMs;
                 break;
             case ReplicatorInput.Recover request:
@@ -216,6 +217,11 @@ public sealed class Replicator
 
     private ReplicatorOutput TakeOutput()
     {
+        if (!StandsStill && !_consensus.Leads)
+        {
+            _intake.SendWithheld(_output);
+        }
+
         _recovery.Settle(_output);
         _quarantine.MoveTo(_output, State.Height);
         _faults.MoveTo(_output);

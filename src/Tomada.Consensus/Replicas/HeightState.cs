@@ -71,6 +71,15 @@ internal sealed class HeightState(Input.StartHeight started)
     /// <summary>Locks whose certificates were checked, by ballot and digest.</summary>
     public SortedDictionary<(int Ballot, Digest Digest), Lock> CheckedLocks { get; } = [];
 
+    /// <summary>The size of the larger of the locked value and the endorsed one.</summary>
+    public int BoundValueBytes => Math.Max(
+        Lock?.Value.Length ?? 0,
+        Endorsed.TryGetValue(Ballot, out Digest digest) ? FindValue(digest)?.Bytes.Length ?? 0 : 0);
+
+    /// <summary>Whether this ballot's leader has endorsed a proposal that is not here.</summary>
+    public bool AwaitsProposal => !_proposals.ContainsKey(Ballot)
+        && Endorses.Find(LeaderOf(Ballot).Company, Ballot) is not null;
+
     public Member LeaderOf(int ballot) => Members.Leader(started.Start, ballot);
 
     public KnownValue? FindValue(Digest digest) => _values.Find(value => value.Digest == digest);

@@ -71,6 +71,7 @@ internal sealed class Learner(ReplicaCore core)
         ValueCheck check =
             value.Checked ?? core.Rules.Check(value.Bytes, core.LedgerNow, fresh: false);
         now.IsDecided = true;
+        core.Uplink.OnDecided(now.Height, core.WallMs);
         if (check is ValueCheck.CheckedValue known && known.Digest == value.Digest
             && known.Height == now.Height && known.Previous == now.Previous
             && known.Time > now.PreviousTime)

@@ -17,8 +17,14 @@ internal sealed class Outbox
 
     public void Persist(DurableRecord row) => _persist.Add(row);
 
-    public void Send(CompanyId? to, ConsensusMessage message) =>
-        _send.Add(new Outgoing(to, message));
+    public void Send(CompanyId? to, ConsensusMessage message)
+    {
+        // The leader's Endorse goes ahead of its large proposal, so that the others wait for it.
+        bool announces = message is ConsensusMessage.Endorse
+            && _send is [.., { Message: ConsensusMessage.Propose last }]
+            && last.Value.Length > Limits.SmallValueBytesMax;
+        _send.Insert(announces ? _send.Count - 1 : _send.Count, new Outgoing(to, message));
+    }
 
     public void Refuse(CompanyId from, RefusalReason reason, string detail) =>
         _refusals.Add(new Refusal(from, reason, detail));

@@ -8,6 +8,8 @@ internal sealed class Pacemaker(ReplicaCore core, BallotChanger ballots, Voter v
     private (long Height, int Ballot) _timed;
     private long? _timerStartMs;
     private long _lastTipMs;
+    private long? _announcedMs;
+    private long? _arrivedMs;
 
     /// <summary>The next instant at which something is due, in wall milliseconds.</summary>
     public long WakeAtMs
@@ -24,8 +26,23 @@ internal sealed class Pacemaker(ReplicaCore core, BallotChanger ballots, Voter v
     private long LastSendMs => Math.Max(_lastTipMs, core.LastBroadcastMs);
 
     private long ResendPeriodMs => IsEngaged
-        ? core.BaseTimeoutMs * 6L / 10
+        ? (core.BaseTimeoutMs * 6L / 10) + SendingMs
         : (long)core.BaseTimeoutMs * Limits.IdleResendFactor;
+
+    private int ExtraMsMax => core.BaseTimeoutMs * Limits.ExtraTimeFactorMax;
+
+    /// <summary>Extra time for sending this ballot's value, in a proposal or a Promise.</summary>
+    private long SendingMs => core.Now.BoundValueBytes is > Limits.SmallValueBytesMax and int bytes
+        ? Math.Min(
+            Limits.TransferTimeFactor * core.Uplink.TransferMs(bytes, core.ReachablePeers),
+            ExtraMsMax)
+        : 0;
+
+    /// <summary>
+    /// Extra time for receiving an announced proposal: the maximum until it arrives, and then the
+    /// time that it took.
+    /// </summary>
+    private long ReceivingMs => _announcedMs is { } since ? _arrivedMs - since ?? ExtraMsMax : 0;
 
     /// <summary>Whether this height is under way or should be.</summary>
     private bool IsEngaged => core.Current is { IsDecided: false } now
@@ -41,7 +58,16 @@ internal sealed class Pacemaker(ReplicaCore core, BallotChanger ballots, Voter v
         if (_timed != (now.Height, now.Ballot))
         {
             _timed = (now.Height, now.Ballot);
-            _timerStartMs = null;
+            (_timerStartMs, _announcedMs, _arrivedMs) = (null, null, null);
+        }
+
+        if (now.AwaitsProposal)
+        {
+            _announcedMs ??= core.WallMs;
+        }
+        else if (_announcedMs is not null)
+        {
+            _arrivedMs ??= core.WallMs;
         }
 
         if (!MayTime())
@@ -123,12 +149,16 @@ internal sealed class Pacemaker(ReplicaCore core, BallotChanger ballots, Voter v
     private int TimeoutMs(int ballot)
     {
         HeightState now = core.Now;
-        if (core.Silent.Contains(now.LeaderOf(ballot).Company))
+        CompanyId leader = now.LeaderOf(ballot).Company;
+        if (core.Silent.Contains(leader))
         {
             return 0;
         }
 
         int doublings = Math.Clamp(ballot - now.Members.F, 0, 30);
-        return core.BaseTimeoutMs * Math.Min(1 << doublings, Limits.TimeoutFactorMax);
+        int extraMs = leader == core.Self || core.Reachable.Contains(leader)
+            ? (int)Math.Min(ReceivingMs + SendingMs, ExtraMsMax)
+            : 0;
+        return (core.BaseTimeoutMs * Math.Min(1 << doublings, Limits.TimeoutFactorMax)) + extraMs;
     }
 }

@@ -39,7 +39,8 @@ internal sealed class Proposer(ReplicaCore core)
             core.Now.Ballot,
             core.Now.Parent is { } parent ? Certificate.Codec.Encode(parent.Certificate) : null,
             core.Now.FailedBallots,
-            core.LedgerNow))
+            core.LedgerNow,
+            core.Uplink.ValueBytesFor(core.ReachablePeers)))
         : null;
 
     private Justification Justify(List<ConsensusMessage.Promise> promises)
@@ -73,6 +74,7 @@ internal sealed class Proposer(ReplicaCore core)
         now.Proposed.Add(now.Ballot, propose);
         byte[] row = ConsensusMessage.Propose.Codec.Encode(propose);
         core.Persist(DurableKind.Proposed, now.Ballot, row);
+        core.Uplink.OnProposed(now.Height, value.Length, core.ReachablePeers, core.WallMs);
         core.Broadcast(propose);
     }
 }

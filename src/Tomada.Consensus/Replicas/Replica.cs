@@ -92,6 +92,7 @@ public sealed class Replica
                 break;
             case Input.RoundTrip roundTrip:
                 _core.SetRoundTrip(roundTrip.Ms);
+                _core.Uplink.RoundTripMs = roundTrip.Ms;
                 break;
             default:
                 throw new UnreachableException(input.ToString());

@@ -20,6 +20,8 @@ internal sealed class ReplicaCore(
         (int)Math.Min(
             Limits.BaseTimeoutRoundTrips * (long)milliseconds, Limits.DerivedBaseTimeoutMsMax));
 
+    public Uplink Uplink { get; } = new();
+
     public IValueRules Rules => rules;
 
     public VoteVerifier Verifier { get; } = new(options.Network, verify);
@@ -61,6 +63,10 @@ internal sealed class ReplicaCore(
     public bool SeesQuorum =>
         Now.Members.Members.Count(each => each.Company == Self || Reachable.Contains(each.Company))
             >= Now.Quorum;
+
+    /// <summary>The other members that receive a broadcast.</summary>
+    public int ReachablePeers =>
+        Now.Members.Members.Count(each => each.Company != Self && Reachable.Contains(each.Company));
 
     public byte[] Sign(in VoteContent content) =>
         sign(content.SignedBytes(options.Network, Now.Members.Hash));

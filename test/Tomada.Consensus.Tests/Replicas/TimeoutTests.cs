@@ -26,6 +26,54 @@ public class TimeoutTests
     }
 
     [Fact]
+    public void A_leader_that_announces_a_proposal_and_never_sends_it_gains_one_base_timeout()
+    {
+        OneReplica one = Announced();
+
+        one.Replica.Step(new Input.Tick(StartMs + (2 * DefaultMs) - 1, OneReplica.Now));
+        one.Hear(one.Endorse(0, 0, OneReplica.Value(1)));
+        one.Hear(one.Endorse(0, 0, OneReplica.Value(2)));
+        Assert.Equal(0, one.Replica.Ballot);
+        one.Replica.Step(new Input.Tick(StartMs + (2 * DefaultMs), OneReplica.Now));
+        Assert.Equal(1, one.Replica.Ballot);
+    }
+
+    [Fact]
+    public void An_announced_proposal_adds_the_time_that_it_took_to_arrive()
+    {
+        OneReplica one = Announced();
+        one.Replica.Step(new Input.Tick(StartMs + 200, OneReplica.Now));
+        one.Hear(one.Propose(0, 0, OneReplica.Value(1)));
+
+        one.Replica.Step(new Input.Tick(StartMs + DefaultMs + 199, OneReplica.Now));
+        Assert.Equal(0, one.Replica.Ballot);
+        one.Replica.Step(new Input.Tick(StartMs + DefaultMs + 200, OneReplica.Now));
+        Assert.Equal(1, one.Replica.Ballot);
+    }
+
+    [Fact]
+    public void A_leader_that_disconnects_loses_its_extra_time()
+    {
+        OneReplica one = Announced();
+        one.Replica.Step(new Input.Tick(StartMs + DefaultMs, OneReplica.Now));
+        Assert.Equal(0, one.Replica.Ballot);
+
+        one.Replica.Step(new Input.PeersReachable([OneReplica.Company(2), OneReplica.Company(3)]));
+
+        Assert.Equal(1, one.Replica.Ballot);
+    }
+
+    [Fact]
+    public void Only_the_leader_can_announce_a_proposal()
+    {
+        OneReplica one = Announced(by: 2);
+
+        one.Replica.Step(new Input.Tick(StartMs + DefaultMs, OneReplica.Now));
+
+        Assert.Equal(1, one.Replica.Ballot);
+    }
+
+    [Fact]
     public void A_network_that_has_become_fast_again_has_the_configured_timeout()
     {
         OneReplica one = new();
@@ -33,5 +81,13 @@ public class TimeoutTests
         one.Replica.Step(new Input.RoundTrip(1));
 
         Assert.Equal(DefaultMs, one.Replica.BaseTimeoutMs);
+    }
+
+    private static OneReplica Announced(int by = 0)
+    {
+        OneReplica one = new();
+        one.Replica.Step(new Input.WorkWaiting(true));
+        one.Hear(one.Endorse(by, 0, OneReplica.Value(1)));
+        return one;
     }
 }
