@@ -40,6 +40,28 @@ public sealed class BenchTests(OutsideNetwork network)
             .Where(each => !each!.StartsWith("clr-", StringComparison.Ordinal)));
     }
 
+    /// <summary>A slow machine only adds time, so a lower figure means a bypassed relay.</summary>
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task No_decision_is_faster_than_the_simulated_links_allow()
+    {
+        Assert.SkipUnless(
+            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string file = Path.Combine(network.NewFolder(), "bench.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            stop, "bench", "consensus", "--n", "3", "--rtt", "200", "--uplink", "50", "--clients",
+            "1", "--seconds", "3", "--warmup", "5", "--json", file);
+
+        // The exit code depends on the machine's speed.
+        Assert.True(File.Exists(file), ended.ToString());
+        JsonNode p50 = Assert.Single(
+            JsonNode.Parse(await File.ReadAllTextAsync(file, stop))!["results"]!.AsArray(),
+            each => (double?)each!["limit"] == 420)!;
+
+        // Two of three members are a quorum, so a follower needs only three message delays.
+        Assert.True((double)p50["measured"]! >= 300, ended.ToString());
+    }
+
     [Theory(Timeout = Waiting.TestMs)]
     [InlineData("--samples=2", "ocpi-cdr-p95", "ocpi-second-pull")]
     [InlineData("--memory", "ocpi-memory-on-resident", "ocpi-off-resources")]

@@ -22,11 +22,18 @@ internal static class BenchBody
     public const int NumberDigits = 12;
 
     /// <summary>The body as the control API takes it, and where its number stands.</summary>
-    public static (byte[] Json, int NumberAt) Of(CompanyId company, int slot)
+    public static (byte[] Json, int NumberAt) Of(CompanyId company, int slot, bool isLarge = false)
     {
         string marker = new('0', NumberDigits);
         string site = $"site-{slot % Slots:D4}";
         PutLocation body = Padded(company, site, marker, BodyBytes);
+        if (isLarge)
+        {
+            // With the longest texts, the link limits a block before the CPU does.
+            string text = new('x', LedgerLimits.TextMax);
+            body = body with { Name = text, City = text };
+        }
+
         byte[] json = Body.Codec.EncodeJson(body);
         int at = json.AsSpan().IndexOf(Encoding.ASCII.GetBytes("Pier " + marker)) + "Pier ".Length;
         return (json, at);

@@ -13,7 +13,7 @@ internal static class BenchCommand
     public static Command Create() => new("bench", "Run benchmarks on this machine.")
     {
         Consensus(),
-        Trips(),
+        TripsBench.Create(),
         MetricsBench.Create(),
         FollowerBench.Create(),
         Sync(),
@@ -203,6 +203,7 @@ internal static class BenchCommand
             options.Nodes, options.Down, options.Peers, options.Clients, options.Rates,
             options.Seconds, options.Warmup, options.Memory, options.Transactions, options.Json,
             options.Keep, options.Program, options.Baseline, options.Rounds,
+            options.Link.RoundTrip, options.Link.Uplink, options.FullBlocks,
         };
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
         command.SetAction((parsed, stop) => Task.Run(
@@ -210,34 +211,15 @@ internal static class BenchCommand
         return command;
     }
 
-    private static Command Trips()
-    {
-        Option<int> seconds = Number(
-            "--seconds", 10, 1, TripsBench.SecondsMax, "Seconds measured per load level");
-        Option<int> warmup = Number(
-            "--warmup", 15, 1, TripsBench.SecondsMax,
-            "Seconds of warm-up load, extended while the nodes are still JIT-compiling");
-        Option<FileInfo?> json = Json();
-        Option<bool> keep =
-            new("--keep") { Description = "Keep the data and logs, and print their path." };
-        Command command = new(
-            "trips", "Measure how fast trips across three companies are confirmed.")
-        {
-            seconds, warmup, json, keep,
-        };
-        command.SetAction((parsed, stop) => Task.Run(
-            () => TripsBench.RunAsync(
-                TimeSpan.FromSeconds(parsed.GetRequiredValue(seconds)),
-                TimeSpan.FromSeconds(parsed.GetRequiredValue(warmup)),
-                parsed.GetValue(json),
-                parsed.GetValue(keep),
-                stop),
-            CancellationToken.None));
-        return command;
-    }
-
     internal static Option<FileInfo?> Json() =>
         new("--json") { Description = "Also write the results to this file as JSON." };
+
+    internal static Option<FileInfo> ProgramFile(string name, string what) =>
+        new Option<FileInfo>(name) { Description = what, HelpName = "path" }.AcceptExistingOnly();
+
+    internal static Option<FileInfo> Program() => ProgramFile(
+        "--program", "The program of the nodes: tomada.dll or an executable of another build. "
+            + "Default: this build.");
 
     internal static Option<int> Number(string name, int usual, int from, int to, string what)
     {
@@ -345,15 +327,20 @@ internal static class BenchCommand
             Description = "Keep the data and logs, and print their path.",
         };
 
-        public Option<FileInfo> Program { get; } = ProgramFile(
-            "--program", "The program of the nodes: tomada.dll or an executable of another build. "
-                + "Default: this build.");
+        public Option<FileInfo> Program { get; } = BenchCommand.Program();
 
         public Option<FileInfo> Baseline { get; } = ProgramFile(
             "--baseline", "The program of a second network to compare with. Use it with --rounds.");
 
         public Option<int> Rounds { get; } = Number(
             "--rounds", 1, 1, 50, "Measurements of each load, alternating between the systems");
+
+        public LinkOptions Link { get; } = new();
+
+        public Option<bool> FullBlocks { get; } = new("--full-blocks")
+        {
+            Description = "Also run a load that keeps every block full, and count leader changes.",
+        };
 
         public BenchOptions Read(ParseResult parsed) => new(
             parsed.GetValue(Nodes),
@@ -367,14 +354,12 @@ internal static class BenchCommand
             parsed.GetValue(Json),
             parsed.GetValue(Keep))
         {
+            Link = Link.Read(parsed),
+            FullBlocks = parsed.GetValue(FullBlocks),
             Program = parsed.GetValue(Program),
             Baseline = parsed.GetValue(Baseline),
             Rounds = parsed.GetValue(Rounds),
             CountsSyncs = true,
         };
-
-        private static Option<FileInfo> ProgramFile(string name, string what) =>
-            new Option<FileInfo>(name) { Description = what, HelpName = "path" }
-                .AcceptExistingOnly();
     }
 }

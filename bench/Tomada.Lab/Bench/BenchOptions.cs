@@ -25,6 +25,12 @@ internal sealed record BenchOptions(
     FileInfo? JsonFile,
     bool KeepFolder)
 {
+    /// <summary>The simulated links between the nodes; null connects them directly.</summary>
+    public LinkShape? Link { get; init; }
+
+    /// <summary>Whether a further load keeps every block full.</summary>
+    public bool FullBlocks { get; init; }
+
     public const int NodesMax = 10;
     public const int SubmittersMax = 2_048;
     public const int RateMax = 100_000;

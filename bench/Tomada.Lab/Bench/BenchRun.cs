@@ -10,12 +10,26 @@ internal static class BenchRun
 {
     private const int RedirectedColumns = 150;
 
-    public static Task<int> RunAsync(BenchOptions options, CancellationToken stop) => InFolderAsync(
-        options.KeepFolder,
-        folder => options.Transactions is { } transactions
-            ? WatchMemoryAsync(options, transactions, folder, stop)
-            : CompareAsync(options, folder, stop),
-        stop);
+    public static Task<int> RunAsync(BenchOptions options, CancellationToken stop)
+    {
+        bool isWideArea = options.Link is not null || options.FullBlocks;
+        if (isWideArea
+            && options is not { Peers.Count: 0, Transactions: null, Baseline: null, Rounds: 1 })
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                "--rtt, --uplink and --full-blocks cannot be combined with --peers, --memory, "
+                + "--baseline or --rounds. Run them separately.");
+        }
+
+        return InFolderAsync(
+            options.KeepFolder,
+            folder => isWideArea ? WideAreaBench.ConsensusAsync(options, folder, stop)
+                : options.Transactions is { } transactions
+                    ? WatchMemoryAsync(options, transactions, folder, stop)
+                    : CompareAsync(options, folder, stop),
+            stop);
+    }
 
     /// <summary>Runs a measurement in a folder that stays only when it must.</summary>
     /// <param name="isKept">Whether it stays in any case.</param>

@@ -60,6 +60,10 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
             null,
             stop);
 
+    /// <summary>One submitter at the given node.</summary>
+    public Task<Measured> OneAtAsync(string name, int node, CancellationToken stop) =>
+        WindowAsync(name, [node], 1, null, stop);
+
     /// <summary>A fixed rate, spread over all nodes.</summary>
     public Task<Measured> OpenAsync(int perSecond, CancellationToken stop) =>
         WindowAsync($"{perSecond}/s", AllNodes, BenchOptions.OpenSubmitters, perSecond, stop);

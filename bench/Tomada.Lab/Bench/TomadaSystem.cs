@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Api;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Node.Configuration;
 using Tomada.Primitives;
@@ -8,12 +9,14 @@ using Tomada.Primitives;
 namespace Tomada.Lab.Bench;
 
 /// <summary>
-/// Companies that found a network by multicast on loopback, each a <c>tomada node</c> process.
+/// Companies that create a network on loopback, each a <c>tomada node</c> process. They find each
+/// other by multicast, or connect through relays if there is a <see cref="Link"/>.
 /// </summary>
 internal sealed class TomadaSystem : IBenchSystem
 {
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
     private readonly DemoCompany[] _companies;
+    private LinkRelays? _relays;
 
     public TomadaSystem(string folder, int nodes) => _companies =
         [.. Enumerable.Range(0, nodes).Select(i => new DemoCompany(
@@ -28,6 +31,12 @@ internal sealed class TomadaSystem : IBenchSystem
     /// <summary>The nodes' program, a .dll or an executable; null for this build.</summary>
     public FileInfo? Program { get; init; }
 
+    /// <summary>The simulated links between the nodes; null connects them directly.</summary>
+    public LinkShape? Link { get; init; }
+
+    /// <summary>Whether submitters that connect from now on send large transactions.</summary>
+    public bool HasLargeBodies { get; set; }
+
     public int Nodes => _companies.Length;
 
     public IReadOnlyList<DemoCompany> Companies => _companies;
@@ -40,9 +49,11 @@ internal sealed class TomadaSystem : IBenchSystem
     {
         (NetworkConfig network, MulticastConfig multicast) =
             LoopbackNetwork.Draw("bench", Nodes, simulated: false);
-        foreach (DemoCompany company in _companies)
+        _relays = Link is null ? null : new LinkRelays(Nodes, Link, ListenerOf);
+        foreach ((int node, DemoCompany company) in _companies.Index())
         {
-            company.Init(network, multicast, HasMetrics);
+            company.Init(
+                network, multicast, HasMetrics, config => _relays?.Route(node, config) ?? config);
             StartNode(company);
         }
 
@@ -62,6 +73,27 @@ internal sealed class TomadaSystem : IBenchSystem
         }
     }
 
+    /// <exception cref="UserException">Two nodes are not connected through a relay.</exception>
+    public void RequireRelayed()
+    {
+        if (_relays is { CarriesAll: false })
+        {
+            throw UserException.Failed(
+                "Two nodes are not connected through the simulated link, so the figures would be "
+                + "wrong. Check the nodes' logs for disconnects.");
+        }
+    }
+
+    /// <summary>Waits until no transaction of an earlier load is pending.</summary>
+    public async Task DrainAsync(CancellationToken stop)
+    {
+        foreach (DemoCompany company in _companies)
+        {
+            await UntilAsync(
+                async () => (await company.Control.StatusAsync(stop)).Pending == 0, stop);
+        }
+    }
+
     public async Task<int> LeaderAsync(CancellationToken stop)
     {
         var newest = await _companies[0].Public.Blocks(max: 1).FirstOrDefaultAsync(stop);
@@ -77,7 +109,7 @@ internal sealed class TomadaSystem : IBenchSystem
     public async Task<ISubmitter> ConnectAsync(int node, int slot, CancellationToken stop)
     {
         DemoCompany company = _companies[node];
-        (byte[] json, int numberAt) = BenchBody.Of(company.Id, slot);
+        (byte[] json, int numberAt) = BenchBody.Of(company.Id, slot, HasLargeBodies);
         return await HttpSubmitter.ConnectAsync(
             IPEndPoint.Parse(company.Endpoints.Control!),
             ControlConnection.TransactionsPath,
@@ -104,8 +136,16 @@ internal sealed class TomadaSystem : IBenchSystem
             stop);
     }
 
-    public async ValueTask DisposeAsync() =>
+    public async ValueTask DisposeAsync()
+    {
         await Task.WhenAll(_companies.Select(company => company.DisposeAsync().AsTask()));
+        _relays?.Dispose();
+    }
+
+    private IPEndPoint? ListenerOf(int node) =>
+        NodeEndpoints.TryLoad(_companies[node].DataDirectory)?.Peer is { } address
+            ? IPEndPoint.Parse(address)
+            : null;
 
     private void StartNode(DemoCompany company) =>
         company.StartNode(Program?.FullName, HasProbe ? [AllocationProbe.Variable] : []);

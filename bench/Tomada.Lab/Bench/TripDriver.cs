@@ -13,14 +13,20 @@ namespace Tomada.Lab.Bench;
 /// <param name="owners">The same companies, as they answer all drivers.</param>
 /// <param name="next">What the next driver asks for.</param>
 /// <param name="first">Whose driver is the first.</param>
+/// <param name="staysHome">Whether all further drivers are that company's too.</param>
 internal sealed class TripDriver(
     IReadOnlyList<ControlConnection> companies,
     IReadOnlyList<TripOwner> owners,
     Func<ProposeTrip> next,
-    int first) : ISubmitter
+    int first,
+    bool staysHome) : ISubmitter
 {
     private readonly List<Sample> _refusals = [];
+    private readonly List<double> _blocksPerTrip = [];
     private int _asked;
+
+    /// <summary>For each trip, the blocks from its hold to its confirmation, inclusive.</summary>
+    public IReadOnlyList<double> BlocksPerTrip => _blocksPerTrip;
 
     /// <summary>Answers that somebody else has the window.</summary>
     public IReadOnlyList<Sample> Refusals => _refusals;
@@ -35,8 +41,9 @@ internal sealed class TripDriver(
     public async Task<string?> SubmitAsync(CancellationToken stop)
     {
         long started = Stopwatch.GetTimestamp();
-        int home = (first + _asked++) % companies.Count;
-        SubmitAnswer held = await companies[home].SubmitAsync(next(), CancellationToken.None);
+        int home = staysHome ? first : (first + _asked++) % companies.Count;
+        ProposeTrip proposal = next();
+        SubmitAnswer held = await companies[home].SubmitAsync(proposal, CancellationToken.None);
         if (held.Outcome == nameof(OutcomeCode.WindowTaken))
         {
             _refusals.Add(new Sample(started, Stopwatch.GetTimestamp()));
@@ -49,8 +56,9 @@ internal sealed class TripDriver(
         }
 
         TripId trip = new(Digest.Parse(held.Id));
-        SubmitAnswer[] accepted = await Task.WhenAll(
-            owners.Select((owner, i) => owner.AcceptAsync(new LegId(trip, i + 1))));
+        SubmitAnswer[] accepted = await Task.WhenAll(proposal.Legs.Select((leg, i) => owners
+            .First(owner => owner.Company == leg.Evse.Company)
+            .AcceptAsync(new LegId(trip, i + 1))));
         if (accepted.FirstOrDefault(each => each.Outcome != nameof(OutcomeCode.Applied))
             is { } refused)
         {
@@ -58,6 +66,7 @@ internal sealed class TripDriver(
         }
 
         Confirmed = trip;
+        _blocksPerTrip.Add(accepted.Max(each => each.Height) - held.Height + 1);
         return null;
     }
 

@@ -6,7 +6,7 @@ using Tomada.Primitives;
 namespace Tomada.Lab.Bench;
 
 /// <summary>
-/// What companies offer to drivers who cross all of them. A journey is half an hour at an EVSE of
+/// What companies offer to drivers who cross three of them. A journey is half an hour at an EVSE of
 /// each, one after the other; no two journeys share any time. They are spread over so many EVSEs
 /// that calendars are as full as in a busy month.
 /// </summary>
@@ -18,6 +18,9 @@ internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp no
     /// How many journeys there are: so many that the last one still ends within the horizon.
     /// </summary>
     public const long JourneysMax = EvsesOfEach * 1_400;
+
+    /// <summary>The companies that one journey stops at.</summary>
+    public const int Legs = 3;
 
     private const int EvsesOfEach = 1_000;
     private const int EvsesOfSite = 10;
@@ -58,7 +61,8 @@ internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp no
     /// <summary>Asks for a journey.</summary>
     /// <param name="journey">Its number, from 0.</param>
     /// <param name="driver">Who asks: a number that nobody else has.</param>
-    public ProposeTrip Ask(long journey, long driver)
+    /// <param name="firstCpo">The first of the consecutive companies; null takes turns.</param>
+    public ProposeTrip Ask(long journey, long driver, int? firstCpo = null)
     {
         if (journey >= JourneysMax)
         {
@@ -67,13 +71,15 @@ internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp no
         }
 
         Digest secret = Digest.Of(BitConverter.GetBytes(driver));
+        IEnumerable<int> stops = Enumerable.Range(firstCpo ?? (int)journey, Legs)
+            .Select(i => i % companies.Count).Order();
         return new ProposeTrip(
             secret,
             PriorityClass.Normal,
             DecideWithinMs,
             [
-                .. companies.Select((company, i) => new LegRequest(
-                    EvseOf(company, (int)(journey % EvsesOfEach)),
+                .. stops.Select(i => new LegRequest(
+                    EvseOf(companies[i], (int)(journey % EvsesOfEach)),
                     WindowOf((journey / EvsesOfEach) + i),
                     EnergyWh,
                     s_tariff,

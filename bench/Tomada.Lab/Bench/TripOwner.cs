@@ -18,6 +18,8 @@ internal sealed class TripOwner(DemoCompany company) : IDisposable
     private readonly Dictionary<LegId, TaskCompletionSource<SubmitAnswer>> _asked = [];
     private readonly ConcurrentBag<ControlConnection> _idle = [];
 
+    public CompanyId Company => company.Id;
+
     /// <summary>How the transaction ended that accepted the leg.</summary>
     public Task<SubmitAnswer> AcceptAsync(LegId leg)
     {

@@ -38,6 +38,12 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
     /// </summary>
     public SharedWish? Wanted { get; set; }
 
+    /// <summary>
+    /// Fixes the roles in the next load: the CPOs begin at this company, and a driver keeps one
+    /// eMSP. With null, all companies take turns in both roles.
+    /// </summary>
+    public int? FirstCpo { get; set; }
+
     /// <summary>The drivers of the newest load.</summary>
     public IReadOnlyList<TripDriver> Drivers => _drivers;
 
@@ -80,7 +86,7 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
             companies.Add(await ControlConnection.OpenAsync(company, stop));
         }
 
-        _drivers.Add(new TripDriver(companies, _owners, NextOf(slot), node));
+        _drivers.Add(new TripDriver(companies, _owners, NextOf(slot), node, FirstCpo is not null));
         return _drivers[^1];
     }
 
@@ -132,7 +138,8 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
         if (Wanted is not { } wanted)
         {
             return () => _offer.Ask(
-                Interlocked.Increment(ref _journeys) - 1, Interlocked.Increment(ref _asked));
+                Interlocked.Increment(ref _journeys) - 1, Interlocked.Increment(ref _asked),
+                FirstCpo);
         }
 
         long round = 0;

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Diagnostics;
 using Spectre.Console;
 using Tomada.Common;
@@ -6,20 +7,19 @@ using Tomada.Demo.Scenario;
 namespace Tomada.Lab.Bench;
 
 /// <summary>
-/// How fast three companies confirm trips that need them all: real nodes, and owners who answer at
+/// How fast a network confirms trips that need three companies: real nodes, and CPOs that accept at
 /// once, so that no station's delay is in it.
 /// </summary>
 internal static class TripsBench
 {
     /// <summary>Longest load: there are only so many free journeys.</summary>
-    public const int SecondsMax = 300;
+    private const int SecondsMax = 300;
 
-    private const int Companies = 3;
     private const int Drivers = 256;
     private const int WantedJourneys = 50;
 
     /// <summary>A proposal, and an answer of each owner, as if none were given together.</summary>
-    private const int TransactionsOfTrip = 1 + Companies;
+    private const int TransactionsOfTrip = 1 + TripOffer.Legs;
 
     private const double P50MsMax = 25;
     private const double P99MsMax = 100;
@@ -31,30 +31,61 @@ internal static class TripsBench
 
     private static readonly TimeSpan s_compilingMax = TimeSpan.FromMinutes(1);
 
-    /// <param name="window">How long each load is measured.</param>
-    /// <param name="warmup">Load before the first measurement.</param>
-    /// <param name="json">Where the results go for programs.</param>
-    /// <param name="isKept">Whether data directories and logs stay.</param>
-    /// <param name="stop">Ends it.</param>
-    public static Task<int> RunAsync(
-        TimeSpan window, TimeSpan warmup, FileInfo? json, bool isKept, CancellationToken stop)
+    public static Command Create()
     {
-        BenchOptions options = new(
-            Companies, Down: 0, [], [Drivers], [], window, warmup, null, json, isKept);
-        return BenchRun.InFolderAsync(
-            isKept, folder => MeasureAsync(options, folder, stop), stop);
+        Option<int> seconds = BenchCommand.Number(
+            "--seconds", 10, 1, SecondsMax, "Seconds measured per load level");
+        Option<int> warmup = BenchCommand.Number(
+            "--warmup", 15, 1, SecondsMax,
+            "Seconds of warm-up load, extended while the nodes are still JIT-compiling");
+        Option<FileInfo?> json = BenchCommand.Json();
+        Option<bool> keep =
+            new("--keep") { Description = "Keep the data and logs, and print their path." };
+        Option<int> nodes = BenchCommand.Number(
+            "--n", 3, TripOffer.Legs, BenchOptions.NodesMax, "Number of companies");
+        Option<FileInfo> program = BenchCommand.Program();
+        LinkOptions link = new();
+        Command command = new(
+            "trips", "Measure how fast trips across three companies are confirmed.")
+        {
+            nodes, seconds, warmup, json, keep, program, link.RoundTrip, link.Uplink,
+        };
+        command.SetAction((parsed, stop) => Task.Run(
+            () => RunAsync(
+                new BenchOptions(
+                    parsed.GetValue(nodes), Down: 0, [], [], [],
+                    TimeSpan.FromSeconds(parsed.GetRequiredValue(seconds)),
+                    TimeSpan.FromSeconds(parsed.GetRequiredValue(warmup)),
+                    null, parsed.GetValue(json), parsed.GetValue(keep))
+                {
+                    Link = link.Read(parsed),
+                    Program = parsed.GetValue(program),
+                },
+                stop),
+            CancellationToken.None));
+        return command;
     }
+
+    private static Task<int> RunAsync(BenchOptions options, CancellationToken stop) =>
+        BenchRun.InFolderAsync(
+            options.KeepFolder, folder => MeasureAsync(options, folder, stop), stop);
 
     private static async Task<int> MeasureAsync(
         BenchOptions options, string folder, CancellationToken stop)
     {
-        await using TomadaSystem network = new(folder, Companies);
+        await using TomadaSystem network =
+            new(folder, options.Nodes) { Link = options.Link, Program = options.Program };
         await BenchRun.StartAsync(network, stop);
         await using TripSystem trips = new(network);
         BenchRun.Say("trips: publishing locations, tariffs and EVSEs");
         await trips.StartAsync(stop);
         Measurement measurement = new(trips, options);
         await measurement.WarmAsync(s_compilingMax, stop);
+        if (options.Link is not null)
+        {
+            return await WideAreaBench.TripsAsync(network, trips, options, stop);
+        }
+
         Measured one = await LoadAsync(trips, measurement, 1, "1 driver", stop);
         Measured plain = BenchRun.Told(
             await new Measurement(network, options).ClosedAsync(Drivers, stop));
@@ -70,7 +101,7 @@ internal static class TripsBench
         Measured[] all = [one, plain, free, same, rush];
         Criterion[] criteria =
         [
-            .. all.SelectMany(each => BenchReport.CriteriaOf(Companies, each)),
+            .. all.SelectMany(each => BenchReport.CriteriaOf(options.Nodes, each)),
             .. OfOne(one),
             OfMany(free, plain),
             .. OfShared("-when-taken", same, free, refusals),
@@ -152,7 +183,8 @@ internal static class TripsBench
         IAnsiConsole console = AnsiConsole.Console;
         BenchReport.PrintLoads(
             console,
-            $"{Companies} companies, a leg at each, {options.Window.TotalSeconds} s per load",
+            $"{options.Nodes} companies, {TripOffer.Legs} legs a trip, "
+            + $"{options.Window.TotalSeconds} s per load",
             all);
         BenchReport.PrintCriteria(console, criteria);
         BenchReport.PrintFailures(console, all);

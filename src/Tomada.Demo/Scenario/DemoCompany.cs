@@ -47,7 +47,9 @@ public sealed class DemoCompany : IAsyncDisposable
     public ChildProcess Stations => _devices[0];
 
     /// <summary>Writes the configuration, which contains no peer address, and the keys.</summary>
-    public void Init(NetworkConfig network, MulticastConfig multicast, bool hasMetrics = false)
+    public void Init(
+        NetworkConfig network, MulticastConfig multicast, bool hasMetrics = false,
+        Func<NodeConfig, NodeConfig>? change = null)
     {
         IPEndPoint any = new(IPAddress.Loopback, 0);
         NodeConfig config = new(
@@ -60,7 +62,7 @@ public sealed class DemoCompany : IAsyncDisposable
             new ListenConfig(any),
             new ListenConfig(any),
             Metrics: hasMetrics ? new ListenConfig(any) : null);
-        config.Save(DataDirectory);
+        (change?.Invoke(config) ?? config).Save(DataDirectory);
         NodeKeys.Create(DataDirectory, Id, TimeProvider.System).Dispose();
     }
 
