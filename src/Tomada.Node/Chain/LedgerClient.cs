@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -71,6 +72,7 @@ public sealed class LedgerClient
         _wall = wall;
         _state = state;
         _lastNumber = lastNumber;
+        MovedAtMs = wall.MonotonicMs();
         Times = new DecisionTimes(wall);
     }
 
@@ -126,6 +128,16 @@ public sealed class LedgerClient
     /// Completes when <see cref="State"/> changes. Get it before reading the state.
     /// </summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
+
+    /// <summary>Wakes the readers of <see cref="FollowAsync"/>.</summary>
+    internal FollowerSignal Followers { get; init; } = new(TimeProvider.System);
+
+    /// <summary>The monotonic time at which the newest block was published.</summary>
+    internal long MovedAtMs
+    {
+        get => Volatile.Read(ref field);
+        private set => Volatile.Write(ref field, value);
+    }
 
     /// <summary>The ledger clock.</summary>
     public Timestamp Now() => State.Clock.ToLedger(WallNow());
@@ -198,7 +210,8 @@ public sealed class LedgerClient
 
     /// <summary>
     /// Yields every block above a height once, in order, for as long as the caller reads. Blocks
-    /// older than the newest <see cref="RecentBlocksMax"/> must be read from the database.
+    /// older than the newest <see cref="RecentBlocksMax"/> must be read from the database. Some
+    /// blocks come in batches; see <see cref="FollowerSignal"/>.
     /// </summary>
     /// <param name="afterHeight">The height that the caller already knows.</param>
     /// <param name="stop">Ends the stream.</param>
@@ -214,7 +227,7 @@ public sealed class LedgerClient
             while (true)
             {
                 // Get the signal before reading, so that a block in between is not missed.
-                Task moved = Volatile.Read(ref _moved).Task;
+                Task moved = Followers.Next;
                 long newest = State.Height;
                 while (_recent.Find(known.Value + 1) is { } block)
                 {
@@ -255,9 +268,19 @@ public sealed class LedgerClient
             Interlocked.Exchange(ref _editionFrom, block.Seal.Height + 1);
         }
 
+        LedgerState before = State;
+        MovedAtMs = _wall.MonotonicMs();
         Volatile.Write(ref _state, block.After);
         Answer(block);
         Interlocked.Exchange(ref _moved, NewSignal()).SetResult();
+        if (FollowerSignal.CanWait(block, before, Self))
+        {
+            Followers.RaiseSoon();
+        }
+        else
+        {
+            Followers.Raise();
+        }
     }
 
     /// <summary>Completes one of this company's transactions that ended without a block.</summary>

@@ -25,7 +25,7 @@ internal sealed partial class PagePublisher(
         while (true)
         {
             // Get the signal before reading, so that a block in between is not missed.
-            Task moved = desk.Moved;
+            Task moved = desk.Followers.Next;
             LedgerState state = desk.State;
             if (state.Height < networkHeight() || !IsOwed(state))
             {

@@ -35,6 +35,12 @@ public static class NodeLimits
     /// </summary>
     public const int SetAsideMax = 8;
 
+    /// <summary>
+    /// Longest delay before the node's background tasks read a block that only updates locations,
+    /// tariffs or other companies' EVSEs. They read every other block immediately.
+    /// </summary>
+    public static readonly TimeSpan BlockBatchPeriod = TimeSpan.FromMilliseconds(50);
+
     /// <summary>State snapshots that are kept. Older ones are deleted.</summary>
     public const int SnapshotsKept = 2;
 

@@ -264,7 +264,7 @@ internal sealed class PublicRoutes(
                 new(
                     "to", typeof(long),
                     "The size of the newer log. Default: the latest checkpoint.")),
-            log.Consistency);
+            log.ConsistencyAsync);
         routes.Post(
             Open(WitnessEndpoint.Path, "addCheckpoint",
                 "Cosign a checkpoint of this log (C2SP tlog-witness)."),

@@ -9,11 +9,17 @@ namespace Tomada.Node.Storage;
 /// <param name="name">The thread's.</param>
 /// <param name="itemsMax">Writes that wait; a further one is dropped.</param>
 /// <param name="bytesMax">Bytes that wait; likewise.</param>
-/// <param name="rest">Between what it writes, unless somebody waits.</param>
+/// <param name="rest">The pause between two batches. A reader or a full batch ends it.</param>
 /// <param name="flush">Writes what writes have gathered: before a rest, and for who waits.</param>
 internal sealed class WriterBehind(
     string name, int itemsMax, long bytesMax, TimeSpan rest, Action? flush = null) : IDisposable
 {
+    /// <summary>
+    /// Waiting bytes that end the rest. A larger batch saves little more, and its blocks would
+    /// survive garbage collections.
+    /// </summary>
+    internal const long BatchBytes = 128 * 1024;
+
     private readonly Channel<Item> _items = Channel.CreateBounded<Item>(
         new BoundedChannelOptions(itemsMax) { SingleReader = true });
 
@@ -115,7 +121,7 @@ internal sealed class WriterBehind(
             }
         }
 
-        Interlocked.Add(ref _waitingBytes, item.Bytes);
+        long waiting = Interlocked.Add(ref _waitingBytes, item.Bytes);
         while (!_items.Writer.TryWrite(item))
         {
             // Only who waits for the end waits for room too.
@@ -130,6 +136,13 @@ internal sealed class WriterBehind(
         if (item.Done is not null)
         {
             Hurry();
+        }
+        else if (waiting >= BatchBytes)
+        {
+            lock (_resting)
+            {
+                Monitor.Pulse(_resting);
+            }
         }
 
         return true;
@@ -164,7 +177,7 @@ internal sealed class WriterBehind(
     {
         lock (_resting)
         {
-            if (!_isHurried)
+            if (!_isHurried && Volatile.Read(ref _waitingBytes) < BatchBytes)
             {
                 Monitor.Wait(_resting, rest);
             }

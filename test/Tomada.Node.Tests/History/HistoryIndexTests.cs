@@ -41,6 +41,18 @@ public sealed class HistoryIndexTests
     }
 
     [Fact]
+    public void A_view_has_the_blocks_that_wait_for_the_next_batch()
+    {
+        using TempDirectory directory = new();
+        using HistoryIndex index = HistoryIndex.Open(directory.Path);
+        foreach (AppliedBlock block in _blocks)
+        {
+            index.Offer(block);
+            Assert.NotNull(new HistoryView(block.After, index).Closing((int)block.Seal.Height));
+        }
+    }
+
+    [Fact]
     public void A_killed_writer_leaves_whole_blocks_and_the_rest_comes_again()
     {
         using TempDirectory directory = new();

@@ -55,6 +55,22 @@ public sealed class PaceTests
     }
 
     [Fact]
+    public async Task A_full_batch_ends_a_writers_rest()
+    {
+        TaskCompletionSource rests = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        TaskCompletionSource written = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        using WriterBehind writer = new(
+            "test", 100, long.MaxValue, Timeout.InfiniteTimeSpan, () => rests.TrySetResult());
+        writer.Offer(0, () => { });
+        await rests.Task.WaitAsync(TestContext.Current.CancellationToken);
+
+        writer.Offer(WriterBehind.BatchBytes - 1, written.SetResult);
+        Assert.False(written.Task.IsCompleted);
+        writer.Offer(1, () => { });
+        await written.Task.WaitAsync(TestContext.Current.CancellationToken);
+    }
+
+    [Fact]
     public async Task Who_ends_a_writers_rest_is_not_forgotten_when_it_wakes()
     {
         TaskCompletionSource rests = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -22,6 +22,7 @@ internal sealed partial class LogKeeper
     private readonly List<HashTile> _edge = [];
     private readonly ConcurrentDictionary<(int Level, long Number), HashTile> _tiles = [];
     private LogView _view;
+    private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _keptSize;
 
     public LogKeeper(LedgerClient desk, NodeStore store, ILogger logger)
@@ -32,6 +33,32 @@ internal sealed partial class LogKeeper
 
     /// <summary>The tree as far as it was read.</summary>
     public LogView View => Volatile.Read(ref _view);
+
+    /// <summary>
+    /// Returns the tree once it has a number of entries. It returns a smaller tree if the ledger
+    /// has fewer entries, or after the timeout.
+    /// </summary>
+    public async Task<LogView> ReachAsync(long size, TimeSpan timeout, CancellationToken stop)
+    {
+        if (size <= View.Size || size > _desk.State.Size)
+        {
+            return View;
+        }
+
+        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(timeout);
+        _desk.Followers.Raise();
+        for (Task grown = Volatile.Read(ref _grown).Task;
+            View.Size < size && !limit.IsCancellationRequested;
+            grown = Volatile.Read(ref _grown).Task)
+        {
+            await grown.WaitAsync(limit.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        stop.ThrowIfCancellationRequested();
+        return View;
+    }
 
     /// <summary>Runs until stopped.</summary>
     /// <param name="stand">Receives each state whose entries are in the tree, starting with the
@@ -198,6 +225,8 @@ internal sealed partial class LogKeeper
 
         long size = View.Size + block.Entries.Length;
         Volatile.Write(ref _view, new LogView(size, seal.Height, digest, [.. _edge], Full));
+        Interlocked.Exchange(ref _grown, new(TaskCreationOptions.RunContinuationsAsynchronously))
+            .SetResult();
         if (size - _keptSize >= LogLimits.EdgeEntriesMax)
         {
             KeepEdge();

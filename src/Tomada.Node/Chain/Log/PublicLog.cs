@@ -40,6 +40,7 @@ public sealed partial class PublicLog
     private CosignedHead? _unkept;
     private TaskCompletionSource _moved = NewSignal();
     private long _keptAtMs;
+    private (long Height, long AtMs) _stood;
     private bool _saidBlocked;
 
     internal PublicLog(
@@ -196,18 +197,23 @@ public sealed partial class PublicLog
     private long UntilWakeMs(long nowMs)
     {
         long wakeMs = Math.Min(
-            _heads.WakeAtMs,
+            IsBehind ? Math.Max(_heads.WakeAtMs, nowMs + CosigningLimits.AskMs) : _heads.WakeAtMs,
             _unkept is null ? long.MaxValue : KeepAtMs);
         return Math.Clamp(wakeMs - nowMs, 0, 1_000);
     }
 
     private long KeepAtMs => _keptAtMs + (long)LogLimits.KeepHeadsPeriod.TotalMilliseconds;
 
+    /// <summary>Whether blocks are on their way from the ledger, which is then not idle.</summary>
+    private bool IsBehind => _stood.Height < _desk.State.Height;
+
     private void Step()
     {
         while (_stands.Reader.TryRead(out LedgerState? state))
         {
-            _heads.Stand(state, NowMs());
+            // Idle time counts from the decision, so that batching delays no receipt.
+            _stood = (state.Height, _desk.MovedAtMs);
+            _heads.Stand(state, _stood.AtMs);
         }
 
         while (_heard.Reader.TryRead(out HeadInput? input))
@@ -220,7 +226,7 @@ public sealed partial class PublicLog
             Send(member, new PeerMessage.HeadsAsked());
         }
 
-        while (_heads.Due(NowMs()) is { } due && Sign(due) is not null)
+        while (_heads.Due(IsBehind ? _stood.AtMs : NowMs()) is { } due && Sign(due) is not null)
         {
             // The next one, if there is one by now.
         }
@@ -346,26 +352,6 @@ public sealed partial class PublicLog
     {
         public TaskCompletionSource<HeadCosignature?> Answer { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
-    }
-
-    /// <summary>One peer's remaining message budget for this second.</summary>
-    private sealed class PeerSecond
-    {
-        private long _endsMs;
-        private int _messages;
-
-        public int Wrong { get; set; }
-
-        public bool Allows(long nowMs)
-        {
-            if (nowMs >= _endsMs)
-            {
-                (_endsMs, _messages, Wrong) = (nowMs + ReplicationLimits.SecondMs, 0, 0);
-            }
-
-            return ++_messages <= CosigningLimits.MessagesPerSecondMax
-                && Wrong < CosigningLimits.WrongPerSecondMax;
-        }
     }
 
     [LoggerMessage(

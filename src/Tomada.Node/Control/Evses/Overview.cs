@@ -99,7 +99,7 @@ internal static class Overview
         int first = today - count + 1;
         return Days(
             first, count,
-            status.History!().Index.Read(connection => DayRows.ReadSums(connection, first, today))
+            status.History!().Read(connection => DayRows.ReadSums(connection, first, today))
                 .Where(each => each.Company == status.Company),
             status.Cpo?.Store.SumRecorded(first, today) ?? []);
     }

@@ -38,13 +38,8 @@ internal sealed class Exports(
     public async Task<Answer<ExportManifestAnswer>> ManifestAsync(HttpContext context)
     {
         (long from, long to) = RangeOf(context);
-        if (to > log.View.Size)
-        {
-            // The tree is a moment behind every new block.
-            await log.CosignedAsync(to - 1, PublicApiLimits.HistoryWait, context.RequestAborted);
-        }
-
-        LogView view = log.View;
+        LogView view =
+            await log.Keeper.ReachAsync(to, PublicApiLimits.HistoryWait, context.RequestAborted);
         if (to > view.Size)
         {
             throw new ApiProblemException(ApiProblem.Busy(

@@ -19,6 +19,9 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
     public const string TextType = "text/plain";
     public const string BinaryType = "application/octet-stream";
 
+    private Task<LogView> NewestViewAsync(HttpContext context) => log.Keeper.ReachAsync(
+        desk.State.Size, PublicApiLimits.HistoryWait, context.RequestAborted);
+
     private const string Text = TextType + "; charset=utf-8";
 
     // Every reader asks for the same one, and each of its lines takes a hash.
@@ -43,7 +46,7 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
         && tile.Level != TileId.Entries;
 
     /// <summary>A tile of hashes or a bundle of entries.</summary>
-    public Task TileAsync(HttpContext context)
+    public async Task TileAsync(HttpContext context)
     {
         _ = new ApiQuery(context);
         string path = $"tile/{context.Request.RouteValues["path"]}";
@@ -53,7 +56,7 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
         }
 
         // Any width that the log ever had there: who holds an older head asks for that one's.
-        LogView view = log.View;
+        LogView view = tile.IsWithin(log.View.Size) ? log.View : await NewestViewAsync(context);
         if (!tile.IsWithin(view.Size))
         {
             throw new ApiProblemException(ApiProblem.NotFound($"Tile {tile}"));
@@ -63,7 +66,7 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
             ? EntryBundle.Encode(
                 log.Keeper.ReadEntries(tile.Start, tile.Width) ?? throw Missing(tile.Start))
             : view.Tile(tile.Level, tile.Index).ToBytes(tile.Width);
-        return SendAsync(context, BinaryType, ApiJson.Immutable, bytes);
+        await SendAsync(context, BinaryType, ApiJson.Immutable, bytes);
     }
 
     /// <summary>The network's beginning, signed by all founders.</summary>
@@ -91,10 +94,10 @@ internal sealed class LogEndpoints(LedgerClient desk, PublicLog log, NodeStore s
     }
 
     /// <summary>That the log of one size is the beginning of the log of another.</summary>
-    public Answer<ConsistencyAnswer> Consistency(HttpContext context)
+    public async Task<Answer<ConsistencyAnswer>> ConsistencyAsync(HttpContext context)
     {
         ApiQuery query = new(context);
-        LogView view = log.View;
+        LogView view = await NewestViewAsync(context);
         long to = query.Number("to", 1, view.Size) ?? (log.Newest ?? throw NoHead()).Head.Size;
         long from = query.Number("from", 0, to) ?? throw query.Invalid(
             "from", string.Create(CultureInfo.InvariantCulture, $"a whole number from 0 to {to}"));

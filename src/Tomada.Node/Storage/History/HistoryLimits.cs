@@ -25,8 +25,10 @@ public static class HistoryLimits
     /// </summary>
     public const long MarksKeptBytesMax = 4L * 1024 * 1024;
 
-    /// <summary>Pause between two writes, unless a request is waiting.</summary>
-    public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
+    /// <summary>
+    /// Longest pause between two writes. A waiting request or 128 KiB of blocks ends it early.
+    /// </summary>
+    public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
     /// How long old blocks are indexed at a time. An equally long pause follows, to leave processor

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -9,9 +10,20 @@ namespace Tomada.Node.Storage.History;
 /// from one view, so that it is of one moment.
 /// </summary>
 /// <param name="State">The ledger.</param>
-/// <param name="Index">Reaches the state's height.</param>
+/// <param name="Index">May still lack the state's newest blocks.</param>
 internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
 {
+    /// <summary>Queries the index, after it has written the blocks that it still holds.</summary>
+    public T Read<T>(Func<SqliteConnection, T> query)
+    {
+        if (Index.Newest < State.Height)
+        {
+            Index.WaitUntilWritten();
+        }
+
+        return Index.Read(query);
+    }
+
     /// <summary>
     /// A trip with all that hangs on it, as it stands or as it left the state; null when neither
     /// knows it.
@@ -32,10 +44,10 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
 
     /// <summary>Returns where an ad hoc session was reported, or null.</summary>
     public ReportPlace? PlaceOf(SessionId id) =>
-        Index.Read(connection => ReportRows.Find(connection, id, State.Size));
+        Read(connection => ReportRows.Find(connection, id, State.Size));
 
     /// <summary>Lists the reports of ad hoc sessions below a log index, newest first.</summary>
-    public IReadOnlyList<ReportPlace> Reports(long below, int max) => Index.Read(
+    public IReadOnlyList<ReportPlace> Reports(long below, int max) => Read(
         connection => ReportRows.Read(connection, Math.Min(below, State.Size), max));
 
     /// <summary>A settlement period; null when it never was.</summary>
@@ -72,26 +84,26 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
     /// <summary>The site of an EVSE, also of a withdrawn one; null when it has none.</summary>
     public string? SiteOf(EvseId id) => State.Evses.TryGetValue(id, out Evse? evse)
         ? evse.Published.Location.ToString()
-        : Index.Read(connection => HistoryRows.ReadSite(connection, id));
+        : Read(connection => HistoryRows.ReadSite(connection, id));
 
     /// <summary>What concerned a trip so far.</summary>
     public TripSteps Steps(Trip trip) => new(
-        [.. Index.Read(connection => StepRows.Read(connection, trip, State.Size))]);
+        [.. Read(connection => StepRows.Read(connection, trip, State.Size))]);
 
     /// <summary>Trips below a log index, newest first, refused ones too.</summary>
-    public IReadOnlyList<TripPlace> Trips(long below, int max) => Index.Read(
+    public IReadOnlyList<TripPlace> Trips(long below, int max) => Read(
         connection => HistoryRows.ReadTrips(connection, Math.Min(below, State.Size), max));
 
     /// <summary>How often a company answered.</summary>
-    public AnswerCounts Answers(CompanyId company) => Index.Read(
+    public AnswerCounts Answers(CompanyId company) => Read(
         connection => HistoryRows.ReadAnswers(connection, company));
 
     /// <summary>The ClosePeriod of a period; null when it is not known.</summary>
-    public TransactionId? Closing(int period) => Index.Read(
+    public TransactionId? Closing(int period) => Read(
         connection => HistoryRows.ReadClosing(connection, period));
 
     private T? Retired<T>(RetiredKind<T> kind, byte[] key)
-        where T : class => Index.Read(connection => HistoryRows.Read(connection, kind, key));
+        where T : class => Read(connection => HistoryRows.Read(connection, kind, key));
 
     private RetiredReport? StandingReport(SessionId id) =>
         State.Of(Tables.Reports).TryGetValue(id, out ReportedSession? reported)

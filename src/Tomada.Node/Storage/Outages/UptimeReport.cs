@@ -43,7 +43,7 @@ internal sealed class UptimeReport(OutageLog? outages, TimeProvider wall)
             history.State.Clock.ToLedger(new(wall.GetUtcNow().ToUnixTimeMilliseconds())).UnixMs));
         Timestamp from = new(Math.Max(0, now.UnixMs - (days * DayRows.DayMs)));
         return Uptime.ByEvse(
-            history.Index.Read(connection => DayRows.ReadOffers(connection, from)),
+            history.Read(connection => DayRows.ReadOffers(connection, from)),
             outages?.Read(from) ?? [],
             from,
             now);

@@ -27,8 +27,10 @@ public static class StateHistoryLimits
     /// </summary>
     public const long WaitingBytesMax = 64L * 1024 * 1024;
 
-    /// <summary>Pause between two writes.</summary>
-    public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(50);
+    /// <summary>
+    /// Longest pause between two writes. A waiting request or 128 KiB of records ends it early.
+    /// </summary>
+    public static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(250);
 
     /// <summary>
     /// Blocks that wait to be written. A further one is dropped, which leaves a gap in the history.
