@@ -10,9 +10,10 @@ public static class AuditLimits
     public const int FindingsMax = 100;
 
     /// <summary>
-    /// Signatures that are verified as one parallel batch. A large block can exceed it.
+    /// Signatures that are verified as one parallel batch. The blocks of larger batches would wait
+    /// long enough to make garbage collection expensive.
     /// </summary>
-    public const int ChecksAtOnce = 2_048;
+    public const int ChecksAtOnce = 512;
 
     /// <summary>
     /// Maximum number of threads that verify signatures. Further cores stay idle.

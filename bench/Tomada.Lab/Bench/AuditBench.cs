@@ -25,6 +25,10 @@ internal sealed class AuditBench(int transactions, Uri? node)
     private const double ReplayLimit = 0.5;
     private const double ProofsLimit = 2_000;
     private const int LongerTimes = 4;
+    private const int MeasuredRounds = 5;
+
+    /// <summary>The JIT compiler still takes up to a quarter of the second replay's time.</summary>
+    private const int WarmupRounds = 3;
 
     /// <summary>
     /// Heaps are collected when they like; what grows with the log would grow by four.
@@ -105,13 +109,20 @@ internal sealed class AuditBench(int transactions, Uri? node)
     {
         using AuditChain chain = new();
         chain.Write(mirror, transactions);
-        double alone = SignaturesPerSecond((int)Math.Min(chain.Signatures, 50_000));
+        List<ReplayRound> rounds = [];
+        for (int round = 0; round < WarmupRounds + MeasuredRounds; round++)
+        {
+            // They alternate, because the machine's speed changes within seconds.
+            double checks = SignaturesPerSecond((int)Math.Min(chain.Signatures, 50_000));
+            long started = Stopwatch.GetTimestamp();
+            AuditReport replayed = LogReplay.Run(mirror);
+            rounds.Add(new(checks, Stopwatch.GetElapsedTime(started).TotalSeconds, replayed));
+        }
 
-        // The first run compiles the code.
-        LogReplay.Run(mirror);
-        long started = Stopwatch.GetTimestamp();
-        AuditReport report = LogReplay.Run(mirror);
-        double seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
+        // The median round by its ratio, unless a round has findings.
+        (double alone, double seconds, AuditReport report) =
+            rounds.Find(each => !each.Report.Passed) ?? rounds.Skip(WarmupRounds)
+                .OrderBy(each => each.Seconds * each.Alone).ElementAt(MeasuredRounds / 2);
         double perSecond = chain.Signatures / seconds;
         double ratio = perSecond / alone;
         Add(new Criterion(
@@ -133,8 +144,6 @@ internal sealed class AuditBench(int transactions, Uri? node)
         using Ed25519Key key = new(RandomNumberGenerator.GetBytes(32));
         byte[] message = RandomNumberGenerator.GetBytes(EntryBytes);
         byte[] signature = key.Sign(message);
-        Parallel.For(0, count / 10, _ =>
-            Tomada.Audit.Ed25519.Verify(key.Public, message, signature));
         long started = Stopwatch.GetTimestamp();
         Parallel.For(0, count, _ =>
             Tomada.Audit.Ed25519.Verify(key.Public, message, signature));
@@ -278,4 +287,6 @@ internal sealed class AuditBench(int transactions, Uri? node)
             $"{criterion.Id,-20} {criterion.Measured,12} {criterion.Unit}{limit}{ratio}"
                 + $"{(criterion.Passed ? "" : "  MISSED")}  ({criterion.Detail})"));
     }
+
+    private sealed record ReplayRound(double Alone, double Seconds, AuditReport Report);
 }
