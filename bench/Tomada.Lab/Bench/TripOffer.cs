@@ -12,17 +12,12 @@ namespace Tomada.Lab.Bench;
 /// </summary>
 /// <param name="companies">In driving order.</param>
 /// <param name="now">The ledger clock; the first journey begins in an hour or two.</param>
-internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp now)
+/// <param name="evses">The EVSEs of each company.</param>
+internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp now, int evses)
 {
-    /// <summary>
-    /// How many journeys there are: so many that the last one still ends within the horizon.
-    /// </summary>
-    public const long JourneysMax = EvsesOfEach * 1_400;
-
     /// <summary>The companies that one journey stops at.</summary>
     public const int Legs = 3;
 
-    private const int EvsesOfEach = 1_000;
     private const int EvsesOfSite = 10;
     private const long HourMs = 3_600_000;
     private const long WindowMs = HourMs / 2;
@@ -40,21 +35,26 @@ internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp no
 
     private readonly Timestamp _first = new(((now.UnixMs / HourMs) + 2) * HourMs);
 
+    /// <summary>
+    /// How many journeys there are: so many that the last one still ends within the horizon.
+    /// </summary>
+    private long JourneysMax => evses * 1_400L;
+
     /// <summary>What the companies publish: each step needs the one before.</summary>
     public IEnumerable<IEnumerable<(int Company, Body Body)>> Steps()
     {
-        int sites = EvsesOfEach / EvsesOfSite;
+        int sites = evses / EvsesOfSite;
         yield return ByCompany(1, (company, _) => new PutTariff(TariffOf(company), s_price));
         yield return ByCompany(sites, (company, site) =>
             BenchBody.Padded(company, SiteOf(company, site).Name, "1", BenchBody.BodyBytes));
-        yield return ByCompany(EvsesOfEach, (company, evse) => new PutEvse(
+        yield return ByCompany(evses, (company, evse) => new PutEvse(
             EvseOf(company, evse),
             SiteOf(company, evse % sites),
             new PublicKey(Digest.Of(BitConverter.GetBytes(evse))),
             [new Connector(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 150_000)],
             TariffOf(company)));
         Timestamp until = now.Plus(TimeSpan.FromDays(1));
-        yield return ByCompany(EvsesOfEach, (company, evse) => new SetEvseAvailability(
+        yield return ByCompany(evses, (company, evse) => new SetEvseAvailability(
             EvseOf(company, evse), Availability.Available, until));
     }
 
@@ -79,8 +79,8 @@ internal sealed class TripOffer(IReadOnlyList<CompanyId> companies, Timestamp no
             DecideWithinMs,
             [
                 .. stops.Select(i => new LegRequest(
-                    EvseOf(companies[i], (int)(journey % EvsesOfEach)),
-                    WindowOf((journey / EvsesOfEach) + i),
+                    EvseOf(companies[i], (int)(journey % evses)),
+                    WindowOf((journey / evses) + i),
                     EnergyWh,
                     s_tariff,
                     s_priceCap,

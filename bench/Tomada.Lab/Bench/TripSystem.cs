@@ -14,6 +14,11 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
     /// <summary>Transactions that are on their way at once while everything is published.</summary>
     private const int PublishersMax = 256;
 
+    private const int Evses = 1_000;
+
+    /// <summary>Publishing is slow on such links, and they use up fewer journeys.</summary>
+    private const int EvsesBetweenCities = 200;
+
     /// <summary>For a node to know what the others have decided.</summary>
     private static readonly TimeSpan s_checkMax = TimeSpan.FromSeconds(10);
 
@@ -21,7 +26,8 @@ internal sealed class TripSystem(TomadaSystem network) : IBenchSystem
 
     private readonly TripOffer _offer = new(
         [.. network.Companies.Select(each => each.Id)],
-        new Timestamp(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds()));
+        new Timestamp(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds()),
+        network.Link is null ? Evses : EvsesBetweenCities);
 
     private readonly TripOwner[] _owners =
         [.. network.Companies.Select(each => new TripOwner(each))];
