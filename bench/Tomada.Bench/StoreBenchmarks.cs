@@ -34,14 +34,14 @@ public class StoreBenchmarks
     /// <summary>One vote.</summary>
     [Benchmark]
     public void WriteVote() =>
-        _store.Write(new StoreBatch { Votes = [new VoteRecord(++_voted, 1, 0, _vote)] });
+        _store.Append(new StoreBatch { Votes = [new VoteRecord(++_voted, 1, 0, _vote)] });
 
     /// <summary>A block of 256 transactions of about 100 kB; its votes go.</summary>
     [Benchmark]
     public void WriteBlock()
     {
         long height = _store.Chain.TipHeight + 1;
-        _store.Write(new StoreBatch
+        _store.Append(new StoreBatch
         {
             PruneVotesBelow = height,
             Blocks =
@@ -61,12 +61,12 @@ public class StoreBenchmarks
     [Benchmark]
     public void WritePending()
     {
-        _store.Write(new StoreBatch
+        _store.Append(new StoreBatch
         {
             PendingAdded = [.. _transactions.Select(
                 each => new PendingTransaction(each.Id, each.Bytes.ToArray()))],
         });
-        _store.Write(new StoreBatch
+        _store.Append(new StoreBatch
         {
             PendingRemoved = [.. _transactions.Select(each => each.Id)],
         });

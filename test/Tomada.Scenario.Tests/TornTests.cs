@@ -57,6 +57,26 @@ public sealed class TornTests : IAsyncDisposable
     }
 
     [Fact(Timeout = TestMs)]
+    public async Task A_kill_keeps_the_voting_key_but_a_damaged_vote_log_retires_it()
+    {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await _network.UpAsync();
+        await SubmitAsync(stop);
+        string key = await VotingKeyAsync(stop);
+        TornDisk disk = new(_network.B.Data, new Random(1));
+        await _network.B.KillAsync();
+        await ComesBackAsync(_network.B, disk, stop);
+        Assert.Equal(key, await VotingKeyAsync(stop));
+
+        await _network.B.KillAsync();
+        disk.FlipVotes();
+        await ComesBackAsync(_network.B, disk, stop);
+        Assert.NotEqual(key, await VotingKeyAsync(stop));
+        await NothingIsLostAsync(stop);
+    }
+
+    [Fact(Timeout = TestMs)]
     public async Task An_old_copy_of_the_whole_directory_votes_with_a_fresh_key()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

@@ -36,6 +36,9 @@ public static class BackupClasses
         ("restore.tmp/*", BackupClass.Excluded),
         ("shipping.tmp*", BackupClass.Excluded),
 
+        // A restored node retires its voting key, so it has no use for the newest votes.
+        ("node.db-votes", BackupClass.Excluded),
+
         // The state of a running process.
         ("lock", BackupClass.Excluded),
         ("disk-probe.tmp", BackupClass.Excluded),

@@ -16,14 +16,8 @@ internal sealed partial class OutputWriter(
 {
     /// <summary>All of it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
-    public void Write(List<ReplicatorOutput> outputs)
-    {
-        StoreBatch batch = recovery.AddTo(BatchOf(outputs), outputs);
-        if (!batch.IsEmpty)
-        {
-            store.Write(batch);
-        }
-    }
+    public void Write(List<ReplicatorOutput> outputs) =>
+        store.Append(recovery.AddTo(BatchOf(outputs), outputs));
 
     private StoreBatch BatchOf(List<ReplicatorOutput> outputs)
     {
@@ -45,8 +39,8 @@ internal sealed partial class OutputWriter(
                 .ConvertAll(each => new PendingTransaction(each.Id, each.Encoded))],
             PendingRemoved = [.. All(outputs, each => each.PendingRemoved)],
             Meta = RaisedBy(decided) is { } raised ? meta.Add(raised) : meta,
-            Also = evidence.Keep(
-                All(outputs, each => each.Heard), All(outputs, each => each.Found)),
+            Also = evidence.Keep([], All(outputs, each => each.Found)),
+            Expendable = evidence.Keep(All(outputs, each => each.Heard), []),
         };
     }
 

@@ -119,6 +119,7 @@ internal sealed partial class StateSync(
         Invariant.Require(
             SealedBlock.TryRead(standing.Tip.Value, out SealedBlock? tip),
             "the block of a loaded snapshot was read before");
+        store.VoteLog.Close();
         store.Chain.Adopt(ChainRows.Of(tip, standing.Tip), governances);
         replicator.Resume(standing);
         store.States.Stand(standing.State);

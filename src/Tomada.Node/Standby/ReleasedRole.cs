@@ -25,7 +25,7 @@ internal sealed partial class ReleasedRole(PairNode node)
     {
         RoleFile role = node.Role;
         using DataLock held = DataLock.Take(node.DataDirectory);
-        VotingState.Release(node.DataDirectory, role.Ticket!);
+        VotingState.Release(node.DataDirectory, role.Ticket!, node.Host.OpenFile);
         _isSealed = true;
         node.Notify();
         LogReleased(node.Logger, node.PartnerName);

@@ -19,7 +19,8 @@ internal static class VotingState
     private const string SharedMeta = $"""
         FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
             '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}',
-            '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}', '{Following.Lockout.Key}')
+            '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}', '{Following.Lockout.Key}',
+            '{VoteLogMark.Key}')
         ORDER BY key
         """;
 
@@ -86,8 +87,17 @@ internal static class VotingState
     }
 
     /// <summary>Marks a released directory, unless it had lost its votes already.</summary>
-    public static void Release(string dataDirectory, string ticket)
+    /// <param name="dataDirectory">Held by this process.</param>
+    /// <param name="ticket">The handover's ticket.</param>
+    /// <param name="open">Opens node.db, which replays its vote log.</param>
+    public static void Release(string dataDirectory, string ticket, Func<StoreFile> open)
     {
+        // A node that was killed while it stopped has votes that the shipped tables lack.
+        if (HasOpenLog(dataDirectory))
+        {
+            open().Dispose();
+        }
+
         using SqliteConnection db = Connect(dataDirectory);
         if (Read(db, Salvage.VotesLostKey) is null)
         {
@@ -100,7 +110,8 @@ internal static class VotingState
         db.Number(
             "SELECT max(ifnull((SELECT max(height) FROM blocks), 0), "
             + "ifnull((SELECT max(height) FROM damaged), 0))"),
-        Read(db, Salvage.VotesLostKey).AsSpan().SequenceEqual(MarkOf(ticket)),
+        Read(db, Salvage.VotesLostKey).AsSpan().SequenceEqual(MarkOf(ticket))
+            && VoteLogMark.Read(db) is not { IsOpen: true },
         Read(db, RecoveryStore.RestoredKey));
 
     /// <summary>Marks a directory as lacking votes and blocks, as a restore does.</summary>
@@ -135,6 +146,13 @@ internal static class VotingState
         }
 
         return terms.HasAllVotes;
+    }
+
+    private static bool HasOpenLog(string dataDirectory)
+    {
+        using SqliteConnection db = Connect(dataDirectory);
+        return VoteLogMark.Read(db) is { IsOpen: true }
+            || File.Exists(Path.Combine(dataDirectory, VoteLogFile.Name));
     }
 
     private static SqliteConnection Connect(string dataDirectory)

@@ -179,7 +179,7 @@ public sealed class ChainStore
 
     /// <summary>
     /// Goes on from a block far above the stored tip, whose state is in a snapshot. What lies
-    /// between is missing until it comes from peers.
+    /// between is missing until it comes from peers. The vote log must be closed.
     /// </summary>
     /// <param name="block">Proven.</param>
     /// <param name="governances">Who decided from the stored tip up to this block.</param>
@@ -189,6 +189,8 @@ public sealed class ChainStore
         {
             Invariant.Require(
                 block.Height > TipHeight, $"block {block.Height} is above the stored tip");
+            Invariant.Require(
+                VoteLogMark.Read(connection) is not { IsOpen: true }, "the vote log is closed");
             BlockRows.Write(connection, block);
             foreach (Governance each in governances)
             {
@@ -298,14 +300,22 @@ public sealed class ChainStore
             return (before, after, rows);
         });
 
-    /// <summary>Adds decided blocks above the tip, as a part of one write.</summary>
-    internal void Append(SqliteConnection connection, ImmutableArray<AppendedBlock> blocks)
+    internal void RequireNext(ImmutableArray<AppendedBlock> blocks)
     {
         long expected = TipHeight;
         foreach (AppendedBlock block in blocks)
         {
             Invariant.Require(
                 block.Height == ++expected, $"block {block.Height} follows the stored tip");
+        }
+    }
+
+    /// <summary>Adds decided blocks above the tip, as a part of one write.</summary>
+    internal void Append(SqliteConnection connection, ImmutableArray<AppendedBlock> blocks)
+    {
+        RequireNext(blocks);
+        foreach (AppendedBlock block in blocks)
+        {
             // The newest alone: the turns of this write would pass the others by.
             if (block.Height == blocks[^1].Height && WaitingPlaces.IsLarge(block))
             {

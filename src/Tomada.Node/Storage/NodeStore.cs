@@ -13,8 +13,6 @@ namespace Tomada.Node.Storage;
 /// </summary>
 public sealed class NodeStore : IDisposable
 {
-    private const string PendingTable = "pending";
-
     private readonly DataLock _lock;
     private readonly StoreFile _file;
 
@@ -24,6 +22,7 @@ public sealed class NodeStore : IDisposable
         _lock = directory;
         _file = file;
         Chain = new ChainStore(file);
+        VoteLog = new VoteLog(dataDirectory, file, Chain);
         Holds = new RestoreHolds(file);
         Snapshots = SnapshotStore.Open(dataDirectory);
         States = StateHistory.Open(dataDirectory);
@@ -64,6 +63,11 @@ public sealed class NodeStore : IDisposable
     /// sound.</summary>
     public Salvaged? Salvaged => _file.Salvaged;
 
+    /// <summary>Why the vote log was incomplete at this start; null if it was not.</summary>
+    public string? VoteLogProblem { get; private init; }
+
+    internal VoteLog VoteLog { get; }
+
     /// <inheritdoc cref="StoreFile.Syncs"/>
     internal SyncTimer Syncs => _file.Syncs;
 
@@ -79,8 +83,8 @@ public sealed class NodeStore : IDisposable
         StoreFile? file = null;
         try
         {
-            file = OpenFile(dataDirectory, extensions);
-            return new NodeStore(dataDirectory, directory, file);
+            file = OpenFile(dataDirectory, extensions, out string? problem);
+            return new NodeStore(dataDirectory, directory, file) { VoteLogProblem = problem };
         }
         catch (Exception damaged) when (damaged is SqliteException or StoreCorruptException)
         {
@@ -99,25 +103,34 @@ public sealed class NodeStore : IDisposable
         }
     }
 
-    /// <summary>Opens <c>node.db</c> alone, in a directory that no node uses.</summary>
+    /// <summary>
+    /// Opens only <c>node.db</c>, in a directory that no node uses, and replays its vote log.
+    /// </summary>
     internal static StoreFile OpenFile(
-        string dataDirectory, ImmutableArray<StoreExtension> extensions) => StoreFile.Open(
-        dataDirectory,
-        [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, .. extensions]);
+        string dataDirectory, ImmutableArray<StoreExtension> extensions) =>
+        OpenFile(dataDirectory, extensions, out _);
 
-    /// <summary>Writes the batch; it is on disk when this returns.</summary>
+    /// <summary>Writes the batch to the database; it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
     public void Write(StoreBatch batch)
     {
         if (!batch.IsEmpty)
         {
-            _file.Write(
-                connection =>
-                {
-                    WriteBatch(connection, batch);
-                    return true;
-                },
-                () => Chain.Appended(batch.Blocks));
+            VoteLog.CloseAndWrite(
+                connection => WriteBatch(connection, batch), () => Chain.Appended(batch.Blocks));
+        }
+    }
+
+    /// <summary>
+    /// Writes a step of consensus, through the vote log if possible. It is on disk when this
+    /// returns.
+    /// </summary>
+    /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
+    public void Append(StoreBatch batch)
+    {
+        if (!batch.IsEmpty && !VoteLog.TryAppend(batch))
+        {
+            Write(batch);
         }
     }
 
@@ -128,27 +141,19 @@ public sealed class NodeStore : IDisposable
     public T Read<T>(Func<SqliteConnection, T> query) => _file.Read(query);
 
     /// <summary>Vote records at a height and above, by height, kind and ballot.</summary>
-    public IReadOnlyList<VoteRecord> ReadVotes(long fromHeight) => VoteRows.Read(_file, fromHeight);
+    public IReadOnlyList<VoteRecord> ReadVotes(long fromHeight) =>
+        VoteRows.Read(CloseVoteLog(), fromHeight);
 
     /// <inheritdoc cref="VoteRows.ReadSound"/>
     public IReadOnlyList<VoteRecord> ReadSoundVotes(
         long fromHeight, out IReadOnlyList<VoteRecord> damaged) =>
-        VoteRows.ReadSound(_file, fromHeight, out damaged);
+        VoteRows.ReadSound(CloseVoteLog(), fromHeight, out damaged);
 
     /// <summary>All transactions that wait, in order of arrival.</summary>
-    public IReadOnlyList<PendingTransaction> ReadPending() => Read(connection => connection.Select(
-        "SELECT id, bytes, sha256 FROM pending ORDER BY arrival",
-        row =>
-        {
-            TransactionId id = new(new Digest(row.Blob(0)));
-            return new PendingTransaction(
-                id, RowHash.Check(PendingTable, id.ToString(), row.Blob(1), row.Blob(2)));
-        }));
+    public IReadOnlyList<PendingTransaction> ReadPending() => CloseVoteLog().Read(PendingRows.Read);
 
     /// <summary>Whether a transaction waits for a block.</summary>
-    public bool IsPending(TransactionId id) => Read(connection => connection.Select(
-        "SELECT 1 FROM pending WHERE id = ?1",
-        row => row.GetInt32(0), BlockRows.Bytes(id))).Count > 0;
+    public bool IsPending(TransactionId id) => VoteLog.IsPending(id);
 
     /// <summary>A named single value; null when it was never set.</summary>
     public byte[]? ReadMeta(string key) => MetaRows.Read(_file, key);
@@ -159,8 +164,34 @@ public sealed class NodeStore : IDisposable
         Snapshots.Dispose();
         Log.Dispose();
         History.Dispose();
+        VoteLog.Dispose();
         _file.Dispose();
         _lock.Dispose();
+    }
+
+    private static StoreFile OpenFile(
+        string dataDirectory, ImmutableArray<StoreExtension> extensions, out string? logProblem)
+    {
+        StoreFile file = StoreFile.Open(
+            dataDirectory,
+            [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, .. extensions]);
+        try
+        {
+            logProblem = VoteLogReplay.Run(dataDirectory, file);
+            return file;
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Returns the database with all votes and pending transactions in it.</summary>
+    private StoreFile CloseVoteLog()
+    {
+        VoteLog.Close();
+        return _file;
     }
 
     private void WriteBatch(SqliteConnection connection, StoreBatch batch)
@@ -172,25 +203,22 @@ public sealed class NodeStore : IDisposable
 
         if (batch.PruneVotesBelow is { } height)
         {
-            connection.Execute("DELETE FROM votes WHERE height < ?1", height);
+            VoteRows.Prune(connection, height);
         }
 
         Chain.Append(connection, batch.Blocks);
         foreach (PendingTransaction pending in batch.PendingAdded)
         {
-            connection.Execute(
-                "INSERT INTO pending (id, bytes, sha256) VALUES (?1, ?2, ?3) "
-                + "ON CONFLICT (id) DO NOTHING",
-                BlockRows.Bytes(pending.Id), pending.Bytes, RowHash.Of(
-                    PendingTable, pending.Id.ToString(), pending.Bytes));
+            PendingRows.Add(connection, pending);
         }
 
         foreach (TransactionId removed in batch.PendingRemoved)
         {
-            connection.Execute("DELETE FROM pending WHERE id = ?1", BlockRows.Bytes(removed));
+            PendingRows.Remove(connection, removed);
         }
 
         batch.Also?.Invoke(connection);
+        batch.Expendable?.Invoke(connection);
         foreach (MetaRecord meta in batch.Meta)
         {
             MetaRows.Write(connection, meta);

@@ -8,9 +8,9 @@ using Tomada.Primitives;
 namespace Tomada.Node.Storage;
 
 /// <summary>
-/// One SQLite file with a write-ahead log, synced at every write. One connection writes, under a
-/// lock. Readers have their own connections and see only complete writes. A malformed file is set
-/// aside at the next start, and its readable rows are recovered.
+/// One SQLite file with a write-ahead log, synced at every write by default. One connection writes,
+/// under a lock. Readers have their own connections and see only complete writes. A malformed file
+/// is set aside at the next start, and its readable rows are recovered.
 /// </summary>
 public sealed class StoreFile : IDisposable
 {
@@ -33,6 +33,7 @@ public sealed class StoreFile : IDisposable
 
     private StoreFailedException? _failure;
     private bool _disposed;
+    private bool _syncs = true;
 
     private StoreFile(string path, SqliteConnection writer, Salvaged? salvaged)
     {
@@ -52,7 +53,7 @@ public sealed class StoreFile : IDisposable
     /// </summary>
     public Task Failed => _failed.Task;
 
-    /// <summary>The durations of the commits, each of which waits for the disk.</summary>
+    /// <summary>The durations of the writes to this file and to the vote log.</summary>
     internal SyncTimer Syncs { get; } = new(TimeProvider.System);
 
     /// <summary>Opens the file, creating what is missing.</summary>
@@ -84,21 +85,23 @@ public sealed class StoreFile : IDisposable
     /// <param name="work">The statements. It must not keep the connection. An exception rolls the
     /// write back.</param>
     /// <param name="written">Runs when it is on disk, before the next write begins.</param>
+    /// <param name="sync">False lets a power cut undo the write until the next synced one.</param>
     /// <exception cref="StoreFailedException">The write did not reach the disk, and the node must
     /// stop.</exception>
-    public T Write<T>(Func<SqliteConnection, T> work, Action? written = null)
+    public T Write<T>(Func<SqliteConnection, T> work, Action? written = null, bool sync = true)
     {
         lock (_writing)
         {
-            ObjectDisposedException.ThrowIf(_disposed, this);
-            if (_failure is not null)
-            {
-                // Any writer may be the one that stops the node, so each gets the original error.
-                throw new StoreFailedException(_failure.Message, _failure);
-            }
-
+            RequireWritable();
             try
             {
+                if (sync != _syncs)
+                {
+                    // NORMAL still syncs around checkpoints, so the file stays consistent.
+                    StoreSchema.Run(_writer, $"PRAGMA synchronous = {(sync ? "FULL" : "NORMAL")}");
+                    _syncs = sync;
+                }
+
                 T result = WriteWhole(work);
                 written?.Invoke();
                 return result;
@@ -111,16 +114,34 @@ public sealed class StoreFile : IDisposable
             }
             catch (SqliteException failed)
             {
-                // After a failed sync the pages may be lost though a second sync would succeed.
-                _failure = new StoreFailedException(
-                    Salvage.IsMalformed(failed)
-                        ? NoteMalformed(failed)
-                        : $"{_path} cannot be written: {failed.Message} Free some space or replace "
-                            + "the disk, then start the node again.",
+                throw Fail(
+                    Salvage.IsMalformed(failed) ? NoteMalformed(failed) : Unwritable(_path, failed),
                     failed);
-                _failed.TrySetException(_failure);
-                throw _failure;
             }
+        }
+    }
+
+    /// <summary>Keeps other threads from writing until the result is disposed.</summary>
+    internal Lock.Scope Hold() => _writing.EnterScope();
+
+    /// <summary>Runs a synced write to the vote log. Its failure is a failure of this file.
+    /// </summary>
+    internal void WriteBeside(string path, Action write)
+    {
+        using Lock.Scope held = Hold();
+        RequireWritable();
+        Syncs.Begin();
+        try
+        {
+            write();
+        }
+        catch (Exception failed) when (Files.IsFailure(failed))
+        {
+            throw Fail(Unwritable(path, failed), failed);
+        }
+        finally
+        {
+            Syncs.End();
         }
     }
 
@@ -224,6 +245,28 @@ public sealed class StoreFile : IDisposable
     private static bool IsDefect(SqliteException refused) => refused.SqliteErrorCode
         is SqliteError or SqliteConstraint or SqliteMismatch or SqliteMisuse or SqliteRange;
 
+    private static string Unwritable(string path, Exception failed) =>
+        $"{path} cannot be written: {failed.Message.TrimEnd('.')}. Free some space or replace the "
+        + "disk, then start the node again.";
+
+    private void RequireWritable()
+    {
+        ObjectDisposedException.ThrowIf(_disposed, this);
+        if (_failure is not null)
+        {
+            // Any writer may be the one that stops the node, so each gets the original error.
+            throw new StoreFailedException(_failure.Message, _failure);
+        }
+    }
+
+    /// <summary>After a failed sync, pages may be lost even if a second sync succeeds.</summary>
+    private StoreFailedException Fail(string why, Exception failed)
+    {
+        _failure = new StoreFailedException(why, failed);
+        _failed.TrySetException(_failure);
+        return _failure;
+    }
+
     /// <summary>Runs the work in one transaction.</summary>
     private T WriteWhole<T>(Func<SqliteConnection, T> work)
     {
@@ -304,9 +347,10 @@ public sealed class StoreFile : IDisposable
         try
         {
             // FULL syncs the log at each write, so an acknowledged write survives a power cut.
-            // A 64 MiB page cache, rarer checkpoints, or no sync for blocks whose votes are on disk
-            // would change the median time of a decision by at most 2%.
-            StoreSchema.Run(connection, "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;");
+            // On macOS, only fullfsync also flushes the disk's own cache.
+            StoreSchema.Run(
+                connection,
+                "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;");
             why = Salvage.WhyMalformed(connection, path, isUnclean);
             if (why is null)
             {

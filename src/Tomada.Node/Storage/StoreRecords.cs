@@ -33,9 +33,14 @@ public sealed record StoreBatch
     /// <summary>Statements of another part of the node that go into the same write.</summary>
     public Action<SqliteConnection>? Also { get; init; }
 
-    public bool IsEmpty => Also is null && Votes.IsEmpty && PruneVotesBelow is null
-        && Blocks.IsEmpty
-        && PendingAdded.IsEmpty && PendingRemoved.IsEmpty && Meta.IsEmpty;
+    /// <summary>Statements whose effect a power cut may undo, so they need no sync.</summary>
+    public Action<SqliteConnection>? Expendable { get; init; }
+
+    public bool IsEmpty => !HasLoggedRows && Also is null && Expendable is null && Meta.IsEmpty;
+
+    /// <summary>Whether it changes votes, blocks or pending transactions.</summary>
+    internal bool HasLoggedRows => !Votes.IsEmpty || PruneVotesBelow is not null
+        || !Blocks.IsEmpty || !PendingAdded.IsEmpty || !PendingRemoved.IsEmpty;
 }
 
 /// <summary>Something consensus must remember before it speaks.</summary>

@@ -37,6 +37,9 @@ internal static class StoreSchema
         CREATE TABLE governance (
             root BLOB PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
         """,
+
+        // No table changes. The version keeps out programs that would not read the vote log.
+        "SELECT 1",
     ]);
 
     /// <summary>Brings every part's tables to this program's version.</summary>

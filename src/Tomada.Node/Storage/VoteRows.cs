@@ -24,11 +24,22 @@ internal static class VoteRows
             byte[] first = connection.Select(
                 "SELECT bytes FROM votes WHERE height = ?1 AND kind = ?2 AND ballot = ?3",
                 row => row.Blob(0), vote.Height, vote.Kind, vote.Ballot)[0];
-            Invariant.Require(
-                first.AsSpan().SequenceEqual(vote.Bytes),
-                $"vote {Key(vote)} says the same as when it was written first");
+            RequireSame(first, vote);
         }
     }
+
+    public static void RequireSame(byte[] first, VoteRecord vote) => Invariant.Require(
+        first.AsSpan().SequenceEqual(vote.Bytes),
+        $"vote {Key(vote)} says the same as when it was written first");
+
+    /// <summary>Deletes the votes below a height.</summary>
+    public static void Prune(SqliteConnection connection, long height) =>
+        connection.Execute("DELETE FROM votes WHERE height < ?1", height);
+
+    /// <summary>Reads all votes, including damaged ones.</summary>
+    public static List<VoteRecord> ReadUnchecked(SqliteConnection connection) => connection.Select(
+        "SELECT height, kind, ballot, bytes FROM votes",
+        row => new VoteRecord(row.GetInt64(0), row.GetInt32(1), row.GetInt64(2), row.Blob(3)));
 
     /// <summary>Takes vote records away whose key votes never again.</summary>
     public static void Remove(SqliteConnection connection, IEnumerable<VoteRecord> votes)

@@ -165,7 +165,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     public void Each_migration_of_the_main_database_was_checked_against_an_older_active_node() =>
         Assert.Equal(
             [
-                "core 2", "cpo 3", "devices 5", "disputes 1", "driver-app 1", "evidence 1",
+                "core 3", "cpo 3", "devices 5", "disputes 1", "driver-app 1", "evidence 1",
                 "heads 1", "restore 1", "signed-values 1",
             ],
             _store.Read(db => db.Select(
@@ -205,7 +205,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     public void A_node_that_had_lost_its_votes_does_not_hand_over_a_valid_key()
     {
         _active.Store.Write(new StoreBatch { Meta = [new(Salvage.VotesLostKey, [1])] });
-        VotingState.Release(_active.Data, "ticket");
+        VotingState.Release(_active.Data, "ticket", () => NodeStore.OpenFile(_active.Data, []));
         Assert.False(_active.Store.Read(db => VotingState.ReadTerms(db, "ticket")).HasAllVotes);
     }
 

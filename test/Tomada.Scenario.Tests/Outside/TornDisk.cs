@@ -26,6 +26,14 @@ internal sealed class TornDisk(string data, Random random)
         File.WriteAllBytes(_store + "-wal", log);
     }
 
+    /// <summary>Changes a few bytes in the first record of the vote log.</summary>
+    public void FlipVotes()
+    {
+        byte[] log = File.ReadAllBytes(_store + "-votes");
+        Flip(log.AsSpan(512, FlippedBytes));
+        File.WriteAllBytes(_store + "-votes", log);
+    }
+
     /// <summary>Changes the first bytes of the page that a table begins with.</summary>
     public void FlipTable(string table)
     {

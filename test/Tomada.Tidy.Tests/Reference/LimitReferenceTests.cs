@@ -75,6 +75,7 @@ public partial class LimitReferenceTests
         ("Uptime", "Node", "OutageLimits"),
         ("State history", "Node", "StateHistoryLimits"),
         ("Evidence", "Node", "EvidenceLimits"),
+        ("Vote log", "Node", "VoteLogLimits"),
     ];
 
     /// <summary>Parses the speed limits of roads, and holds no limits of Tomada.</summary>

@@ -33,6 +33,11 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
             LogSalvaged(_logger, salvaged.Why, salvaged.Folder, salvaged.Rows);
         }
 
+        if (_store.VoteLogProblem is { } problem)
+        {
+            LogVoteLog(_logger, problem);
+        }
+
         return Task.CompletedTask;
     }
 
@@ -69,4 +74,10 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
             + "recovered. Missing blocks are fetched from peers, and the voting key is treated as "
             + "lost.")]
     private static partial void LogSalvaged(ILogger logger, string why, string folder, long rows);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The vote log {Problem}. Votes may be missing, so the voting key is treated as "
+            + "lost. Check the disk, and always copy this file together with node.db.")]
+    private static partial void LogVoteLog(ILogger logger, string problem);
 }
