@@ -56,7 +56,7 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
                 Body body = await create(await ReadAsync<TRequest>(context), context);
                 StaffGuard.SetLogSubject(context, body.Kind);
                 TransactionResult result = await ledger.SubmitAsync(body, context.RequestAborted);
-                StaffGuard.SetLogSubject(context, $"{body.Kind} {result.Id}");
+                StaffGuard.SetLogSubject(context, $"{body.Kind} {result.Id}", isLast: true);
                 context.Response.StatusCode =
                     result.IsApplied ? StatusCodes.Status200OK : StatusCodes.Status409Conflict;
                 await WriteAsync(context, new SubmitAnswer(

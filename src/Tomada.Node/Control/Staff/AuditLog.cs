@@ -109,14 +109,17 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         public string? Subject { get; private set; }
 
         /// <summary>Stores the subject now, in case the process ends during the request.</summary>
-        public void SetSubject(string subject)
+        /// <param name="subject">The object of the change.</param>
+        /// <param name="isLast">Whether the result follows at once, and stores it instead.</param>
+        public void SetSubject(string subject, bool isLast = false)
         {
             // A subject can quote a request, which must not forge lines in a log or a terminal.
             string text = string.Concat(subject.EnumerateRunes().Take(StaffLimits.SubjectLengthMax)
                 .Select(each => Rune.IsControl(each) ? " " : each.ToString()));
-            if (text != Subject)
+            bool isNew = text != Subject;
+            Subject = text;
+            if (isNew && !isLast)
             {
-                Subject = text;
                 _ = log.UpdateAsync(number, text, null);
             }
         }

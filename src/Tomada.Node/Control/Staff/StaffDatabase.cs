@@ -9,7 +9,7 @@ using Tomada.Node.Storage;
 namespace Tomada.Node.Control.Staff;
 
 /// <summary>
-/// The SQLite file with staff accounts, API tokens and the audit log. No request thread waits for
+/// The SQLite file with staff accounts, API tokens and the audit log. At most one thread waits for
 /// the disk, and concurrent writes share one sync. Thread-safe.
 /// </summary>
 internal sealed class StaffDatabase : IAsyncDisposable
@@ -20,14 +20,19 @@ internal sealed class StaffDatabase : IAsyncDisposable
     private const int SqliteIoError = 10;
     private const int SqliteFull = 13;
 
-    private readonly Channel<PendingWrite> _writes =
-        Channel.CreateBounded<PendingWrite>(StaffLimits.WritesWaitingMax);
+    // An idle writer continues on the caller's thread, which saves two wake-ups for each write.
+    private readonly Channel<PendingWrite> _writes = Channel.CreateBounded<PendingWrite>(
+        new BoundedChannelOptions(StaffLimits.WritesWaitingMax)
+        {
+            AllowSynchronousContinuations = true,
+        });
 
     private readonly SemaphoreSlim _reading = new(1);
     private readonly string _path;
     private readonly SqliteConnection _writer;
     private readonly SqliteConnection _reader;
     private readonly Task _writing;
+    private bool? _isSyncing;
 
     /// <exception cref="DataDirectoryException">The file is damaged or too new.</exception>
     /// <exception cref="StoreFailedException">The disk is full or failing.</exception>
@@ -163,6 +168,12 @@ internal sealed class StaffDatabase : IAsyncDisposable
     {
         while (await _writes.Reader.WaitToReadAsync().ConfigureAwait(false))
         {
+            if (ThreadPool.PendingWorkItemCount > 0)
+            {
+                // The requests that wait for a thread can join this batch.
+                await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            }
+
             List<PendingWrite> batch = [];
             while (batch.Count < StaffLimits.WritesWaitingMax
                 && _writes.Reader.TryRead(out PendingWrite? write))
@@ -172,6 +183,11 @@ internal sealed class StaffDatabase : IAsyncDisposable
 
             WriteBatch(batch);
             batch.ForEach(each => each.Done.SetResult());
+            if (_writes.Reader.Count > 0)
+            {
+                // A caller writes only the batch that holds its own write.
+                await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            }
         }
     }
 
@@ -179,8 +195,14 @@ internal sealed class StaffDatabase : IAsyncDisposable
     {
         try
         {
-            string level = batch.Exists(each => each.IsSynced) ? "FULL" : "NORMAL";
-            StoreSchema.Run(_writer, $"PRAGMA synchronous = {level}");
+            bool isSynced = batch.Exists(each => each.IsSynced);
+            if (isSynced != _isSyncing)
+            {
+                _isSyncing = null;
+                StoreSchema.Run(_writer, $"PRAGMA synchronous = {(isSynced ? "FULL" : "NORMAL")}");
+                _isSyncing = isSynced;
+            }
+
             _writer.Execute("BEGIN IMMEDIATE");
             batch.ForEach(Apply);
             _writer.Execute("COMMIT");

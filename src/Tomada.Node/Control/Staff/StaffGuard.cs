@@ -26,8 +26,8 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
     /// Names the object of a change in the audit log and the node's log. It must contain no secret
     /// and no card ID.
     /// </summary>
-    public static void SetLogSubject(HttpContext context, string subject) =>
-        context.Features.Get<AuditLog.Entry>()?.SetSubject(subject);
+    public static void SetLogSubject(HttpContext context, string subject, bool isLast = false) =>
+        context.Features.Get<AuditLog.Entry>()?.SetSubject(subject, isLast);
 
     /// <summary>Removes the subject of this request from every entry of the audit log.</summary>
     public static Task EraseLogSubjectAsync(HttpContext context) =>
