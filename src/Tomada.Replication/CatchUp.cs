@@ -42,6 +42,11 @@ internal sealed class CatchUp
     /// </summary>
     public long KnownHeight(MemberSet members)
     {
+        if (_claims.Count <= members.F)
+        {
+            return 0;
+        }
+
         List<long> claims =
         [
             .. _claims.Where(each => members.Contains(each.Key)).Select(each => each.Value)
@@ -66,7 +71,7 @@ internal sealed class CatchUp
             _patienceMs = Math.Min(2 * _patienceMs, ReplicationLimits.BlockRequestPatienceMaxMs);
         }
 
-        List<CompanyId> ahead = [.. Ahead(height)];
+        List<CompanyId> ahead = _claims.Count == 0 ? [] : [.. Ahead(height)];
         _isAwaited = ahead.Count > 0;
         if (!_isAwaited)
         {

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -7,6 +8,8 @@ namespace Tomada.Replication;
 /// <summary>Collects the effects of one step.</summary>
 internal sealed class OutputBuilder
 {
+    private bool _hasAny;
+
     public List<DurableRecord> Votes { get; } = [];
 
     public List<AppendedBlock> Append { get; } = [];
@@ -48,7 +51,7 @@ internal sealed class OutputBuilder
     /// <summary>Takes up what consensus wants written, sent and counted.</summary>
     public void Add(Output consensus)
     {
-        Votes.AddRange(consensus.Persist);
+        Votes.AddRange(consensus.Persist.AsSpan());
         foreach (Outgoing each in consensus.Send)
         {
             Send.Add(new OutgoingMessage(each.To, new PeerMessage.Voting(each.Message)));
@@ -61,34 +64,48 @@ internal sealed class OutputBuilder
         }
     }
 
-    /// <summary>What was collected; a new collection begins.</summary>
-    public static ReplicatorOutput Take(ref OutputBuilder output)
+    /// <summary>Returns what was collected, and starts again empty.</summary>
+    public ReplicatorOutput Take()
     {
-        ReplicatorOutput taken = output.Build();
-        output = new OutputBuilder();
+        // The node ignores an empty output, so every effect must count here or in the lists.
+        _hasAny = Lost is not null || Recovery is not null || FarAhead is not null;
+        ReplicatorOutput taken = new()
+        {
+            Votes = Take(Votes),
+            Append = Take(Append),
+            PendingAdded = Take(PendingAdded),
+            PendingRemoved = Take(PendingRemoved),
+            Send = Take(Send),
+            Serve = Take(Serve),
+            Syncing = Take(Syncing),
+            Older = Take(Older),
+            Heads = Take(Heads),
+            Outlooks = Take(Outlooks),
+            Ended = Take(Ended),
+            Refusals = Take(Refusals),
+            Heard = Take(Heard),
+            Found = Take(Found),
+            Recall = Take(Recall),
+            Faults = Take(Faults),
+            Lost = Lost,
+            Recovery = Recovery,
+            FarAhead = FarAhead,
+            IsEmpty = !_hasAny,
+        };
+        (Lost, Recovery, FarAhead) = (null, null, null);
         return taken;
     }
 
-    private ReplicatorOutput Build() => new()
+    private ImmutableArray<T> Take<T>(List<T> collected)
     {
-        Votes = [.. Votes],
-        Append = [.. Append],
-        PendingAdded = [.. PendingAdded],
-        PendingRemoved = [.. PendingRemoved],
-        Send = [.. Send],
-        Serve = [.. Serve],
-        Syncing = [.. Syncing],
-        Older = [.. Older],
-        Heads = [.. Heads],
-        Outlooks = [.. Outlooks],
-        Ended = [.. Ended],
-        Refusals = [.. Refusals],
-        Heard = [.. Heard],
-        Found = [.. Found],
-        Recall = [.. Recall],
-        Faults = [.. Faults],
-        Lost = Lost,
-        Recovery = Recovery,
-        FarAhead = FarAhead,
-    };
+        if (collected.Count == 0)
+        {
+            return [];
+        }
+
+        ImmutableArray<T> taken = [.. collected];
+        collected.Clear();
+        _hasAny = true;
+        return taken;
+    }
 }

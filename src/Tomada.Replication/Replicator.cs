@@ -23,7 +23,7 @@ public sealed class Replicator
     private readonly ConsensusRunner _consensus;
     private readonly RecoveryFollower _follower;
     private readonly RecoveryRunner _recovery;
-    private OutputBuilder _output = new();
+    private readonly OutputBuilder _output = new();
     private long _regossipAtMs;
 
     /// <summary>
@@ -225,7 +225,7 @@ public sealed class Replicator
         _recovery.Settle(_output);
         _quarantine.MoveTo(_output, State.Height);
         _faults.MoveTo(_output);
-        return OutputBuilder.Take(ref _output);
+        return _output.Take();
     }
 
     private void OnTick(ReplicatorInput.Tick tick)

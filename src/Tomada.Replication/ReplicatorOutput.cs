@@ -85,6 +85,9 @@ public sealed record ReplicatorOutput
     /// the ledger for a fresh one. Null nearly always.
     /// </summary>
     public LostVote? Lost { get; init; }
+
+    /// <summary>Whether there is nothing to do, as after most ticks and late votes.</summary>
+    public bool IsEmpty { get; internal init; }
 }
 
 /// <summary>A block to append: executed, with its proof.</summary>

@@ -13,13 +13,33 @@ internal static class GossipBundle
     /// <summary>
     /// Sends them together: a peer that got a vote without the next would write, and answer, twice.
     /// </summary>
-    public static void Send(IEnumerable<OutgoingMessage> messages, IPeerChannel peers)
+    public static void Send(List<ReplicatorOutput> outputs, IPeerChannel peers)
     {
-        foreach (IGrouping<CompanyId?, ReadOnlyMemory<byte>> together in Of(messages).GroupBy(
-            message => message.To,
-            message => (ReadOnlyMemory<byte>)PeerMessage.Codec.Encode(message.Message)))
+        List<OutgoingMessage> messages = [];
+        foreach (ReplicatorOutput output in outputs)
         {
-            peers.Send(together.Key, [.. together]);
+            messages.AddRange(output.Send.AsSpan());
+        }
+
+        if (messages.Exists(each => each.Message is PeerMessage.Gossip))
+        {
+            messages = [.. Of(messages)];
+        }
+
+        while (messages.Count > 0)
+        {
+            CompanyId? to = messages[0].To;
+            List<ReadOnlyMemory<byte>> together = [];
+            foreach (OutgoingMessage each in messages)
+            {
+                if (each.To == to)
+                {
+                    together.Add(PeerMessage.Codec.Encode(each.Message));
+                }
+            }
+
+            messages.RemoveAll(each => each.To == to);
+            peers.Send(to, together);
         }
     }
 

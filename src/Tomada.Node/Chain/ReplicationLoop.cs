@@ -323,14 +323,15 @@ public sealed partial class ReplicationLoop
 
     private void CarryOut(List<ReplicatorOutput> outputs)
     {
-        _writer.Write(outputs);
-        if (outputs.Exists(output => !output.Send.IsEmpty))
+        outputs.RemoveAll(output => output.IsEmpty);
+        if (outputs.Count > 0)
         {
-            GossipBundle.Send(outputs.SelectMany(output => output.Send), _peers);
+            _writer.Write(outputs);
+            GossipBundle.Send(outputs, _peers);
+            _report.Tell(outputs);
+            Publish(outputs);
         }
 
-        _report.Tell(outputs);
-        Publish(outputs);
         Recovery.Publish();
     }
 

@@ -23,6 +23,9 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     private readonly long _started = wall.GetTimestamp();
     private readonly PeerReaders _readers = new(wall);
     private volatile Joined? _joined;
+
+    // The same as _links, in a form that is faster to scan for every vote.
+    private PeerLink[] _all = [];
     private ImmutableSortedSet<CompanyId> _told = [];
 
     /// <summary>The network that this node has entered; null before.</summary>
@@ -212,6 +215,7 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
             }
 
             _links[link.Company] = link;
+            _all = [.. _links.Values];
             return null;
         }
     }
@@ -231,6 +235,7 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
             if (_links.GetValueOrDefault(link.Company) == link)
             {
                 _links.Remove(link.Company);
+                _all = [.. _links.Values];
             }
         }
     }
@@ -283,9 +288,13 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     {
         lock (_gate)
         {
-            return _joined?.State() is not { } state ? []
-                : IsCutOffBy(state) ? [.. _links.Values]
-                : [.. _links.Values.Where(each => KnownAs(each) > Acquaintance.Stranger)];
+            if (_joined?.State() is not { } state)
+            {
+                return [];
+            }
+
+            PeerLink[] known = Array.FindAll(_all, each => KnownAs(each) > Acquaintance.Stranger);
+            return known.Length < _all.Length && IsCutOffBy(state) ? _all : known;
         }
     }
 
