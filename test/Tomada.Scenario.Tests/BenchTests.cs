@@ -26,7 +26,9 @@ public sealed class BenchTests(OutsideNetwork network)
         Assert.Equal("bench consensus", json["command"]!.GetValue<string>());
         Assert.True(json["passed"]!.GetValue<bool>());
         JsonNode[] results = [.. json["results"]!.AsArray().Select(each => each!)];
-        foreach (string what in new[] { "n1-4-clients-rate", "n1-20-per-second-rate" })
+        foreach (string what in (string[])[
+            "n1-4-clients-rate", "n1-20-per-second-rate", "n1-4-clients-switches",
+            "n1-4-clients-allocated"])
         {
             JsonNode rate = Assert.Single(
                 results,
@@ -60,6 +62,29 @@ public sealed class BenchTests(OutsideNetwork network)
 
         // Two of three members are a quorum, so a follower needs only three message delays.
         Assert.True((double)p50["measured"]! >= 300, ended.ToString());
+    }
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task A_baseline_is_compared_in_alternating_rounds()
+    {
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string file = Path.Combine(network.NewFolder(), "bench.json");
+        Ended ended = await OutsideProcess.RunAsync(
+            stop, "bench", "consensus", "--n", "1", "--seconds", "1", "--warmup", "5",
+            "--clients", "4", "--rounds", "2", "--json", file,
+            "--baseline", Path.Combine(AppContext.BaseDirectory, "tomada.dll"));
+        Assert.True(ended.ExitCode == 0, ended.ToString());
+
+        Assert.Equal(
+            "tbbt",
+            string.Concat(ended.Output.Split('\n')
+                .Where(line => line.Contains(", 4 clients: ", StringComparison.Ordinal))
+                .Select(line => line[0])));
+        JsonNode? cpu = Assert.Single(
+            JsonNode.Parse(await File.ReadAllTextAsync(file, stop))!["results"]!.AsArray(),
+            each => (string?)each!["id"] == "n1-4-clients-cpu-beside-baseline");
+        Assert.True((double)cpu!["ratio"]! > 0, ended.ToString());
     }
 
     [Theory(Timeout = Waiting.TestMs)]
