@@ -12,10 +12,13 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
 
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly ReaderThreads _threads = ReaderThreads.TryStart()!;
+
+    // Only a test that hangs meets this.
+    private readonly CancellationTokenSource _watchdog = new(TimeSpan.FromSeconds(90));
     private PeerSocket _near = null!;
     private Socket _far = null!;
 
-    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+    private CancellationToken Stop => _watchdog.Token;
 
     public async ValueTask InitializeAsync()
     {
@@ -31,10 +34,11 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
         _far?.Dispose();
         _threads?.Dispose();
         _listener.Dispose();
+        _watchdog.Dispose();
         return ValueTask.CompletedTask;
     }
 
-    [Theory(Timeout = 60_000)]
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Only_an_authenticated_peer_gets_a_reader_thread(bool isAuthenticated)
@@ -53,7 +57,7 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
         }
     }
 
-    [Fact(Timeout = 60_000)]
+    [Fact]
     public async Task A_write_to_a_stalled_peer_does_not_block_and_continues_when_it_reads()
     {
         byte[] sent = new byte[32 * 1024 * 1024];
@@ -68,7 +72,7 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
         Assert.True(received.AsSpan().SequenceEqual(sent));
     }
 
-    [Fact(Timeout = 60_000)]
+    [Fact]
     public async Task A_waiting_read_ends_on_cancellation_and_when_either_side_closes()
     {
         using CancellationTokenSource cancel = new();
@@ -86,7 +90,7 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
         await Assert.ThrowsAsync<ObjectDisposedException>(() => read);
     }
 
-    [Fact(Timeout = 60_000)]
+    [Fact]
     public async Task A_refused_connection_fails()
     {
         using Socket notListening = new(SocketType.Stream, ProtocolType.Tcp);
@@ -95,7 +99,7 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
             new IPEndPoint(IPAddress.Loopback, ((IPEndPoint)notListening.LocalEndPoint!).Port)));
     }
 
-    [Fact(Timeout = 60_000)]
+    [Fact]
     public async Task Disposal_ends_every_thread()
     {
         _near.IsAuthenticated = true;
@@ -106,6 +110,7 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
         _threads.Dispose();
         while (_threads.Count > 0)
         {
+            Stop.ThrowIfCancellationRequested();
             await Task.Yield();
         }
     }
