@@ -10,6 +10,12 @@ public static class ClientLimits
     public const int InboxMax = 1_000;
 
     /// <summary>
+    /// How long a message waits for room in that queue before it is dropped. The node repeats a
+    /// command that is not acknowledged.
+    /// </summary>
+    public static readonly TimeSpan InboxWaitMax = TimeSpan.FromSeconds(3);
+
+    /// <summary>
     /// Session messages that wait to be sent. When the queue is full, the station rejects new
     /// sessions.
     /// </summary>

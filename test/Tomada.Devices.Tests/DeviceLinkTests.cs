@@ -88,6 +88,50 @@ public class DeviceLinkTests
     }
 
     [Fact]
+    public async Task A_device_with_a_full_inbox_still_gets_replies_and_can_stop()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using BrokerWorld world = await BrokerWorld.StartAsync();
+        await using DeviceLink link = new(world.LinkOf(BrokerWorld.Station));
+        using CancellationTokenSource over = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task running = link.RunAsync(over.Token);
+        await link.WaitForNetworkAsync(stop).WaitAsync(s_watchdog, stop);
+
+        // Nobody reads the inbox. The replies pace the commands, so that the broker drops none.
+        for (int sent = 0; sent <= ClientLimits.InboxMax; sent++)
+        {
+            Assert.True(world.Broker.TrySend(
+                BrokerWorld.Station, new DownTopic.Command(CommandOp.Resend), world.Broker.NewId(),
+                Reply.Done(world.Broker.NewId())));
+            if (sent % 100 == 0)
+            {
+                await AskAsync().WaitAsync(s_watchdog, stop);
+            }
+        }
+
+        Assert.Equal(ClientLimits.InboxMax, link.Inbox.Count);
+        await over.CancelAsync();
+        await running.WaitAsync(s_watchdog, stop);
+
+        async Task AskAsync()
+        {
+            Task<Reply> asking = link.RequestAsync(
+                RequestOp.Boot, new BootRequest("model", "1"), stop);
+            Received asked;
+            do
+            {
+                asked = await world.NextAsync();
+            }
+            while (asked.Topic is not UpTopic.Request);
+
+            Assert.True(world.Broker.TrySend(
+                BrokerWorld.Station, new DownTopic.Reply(RequestOp.Boot), world.Broker.NewId(),
+                Reply.Done(asked.Envelope.Id)));
+            await asking;
+        }
+    }
+
+    [Fact]
     public async Task While_the_network_is_cut_nothing_is_sent_and_afterwards_everything_is()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

@@ -13,8 +13,7 @@ public sealed class DeviceLink : IAsyncDisposable
 {
     private readonly LinkOptions _options;
     private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
-    private readonly Channel<Incoming> _inbox =
-        Channel.CreateBounded<Incoming>(ClientLimits.InboxMax);
+    private readonly LinkInbox _inbox = new();
     private readonly PendingRequests _requests = new();
     private readonly NodeRestarts _restarts = new();
     private readonly Lock _gate = new();
@@ -306,7 +305,8 @@ public sealed class DeviceLink : IAsyncDisposable
                 _ = ResendAsync(envelope.Id, resend);
                 break;
             default:
-                await _inbox.Writer.WriteAsync(new Incoming(topic, envelope)).ConfigureAwait(false);
+                await _inbox.AddAsync(new Incoming(topic, envelope), _options.Wall)
+                    .ConfigureAwait(false);
                 break;
         }
     }
