@@ -12,12 +12,14 @@ internal sealed class PairClient : IDisposable
 {
     private readonly PairKey _key;
     private readonly HttpClient _http;
+    private readonly TimeSpan _silenceMax;
 
     /// <param name="key">The link's key.</param>
     /// <param name="address">The listener, as host and port.</param>
-    public PairClient(PairKey key, string address)
+    /// <param name="silenceMax">How long to wait for a sign of life.</param>
+    public PairClient(PairKey key, string address, TimeSpan silenceMax)
     {
-        (_key, Address) = (key, new Uri($"https://{address}/"));
+        (_key, Address, _silenceMax) = (key, new Uri($"https://{address}/"), silenceMax);
         _http = new HttpClient(CreateHandler())
         {
             BaseAddress = Address,
@@ -42,9 +44,9 @@ internal sealed class PairClient : IDisposable
     {
         UseProxy = false,
         AllowAutoRedirect = false,
-        ConnectTimeout = StandbyLimits.SilenceMax,
+        ConnectTimeout = _silenceMax,
         KeepAlivePingDelay = StandbyLimits.WatchPeriod,
-        KeepAlivePingTimeout = StandbyLimits.SilenceMax,
+        KeepAlivePingTimeout = _silenceMax,
         SslOptions =
         {
             EnabledSslProtocols = SslProtocols.Tls13,
@@ -55,7 +57,7 @@ internal sealed class PairClient : IDisposable
     };
 
     public Task<PairStatus> StatusAsync(CancellationToken stop) => CallAsync(
-        PairServer.StatusPath, null, StandbyLimits.SilenceMax,
+        PairServer.StatusPath, null, _silenceMax,
         (response, ct) => ReadAsync(response, PairJson.Default.PairStatus, ct), stop);
 
     public Task<Promoted> PromoteAsync(PromoteRequest request, CancellationToken stop) => CallAsync(

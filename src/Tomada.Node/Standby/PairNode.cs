@@ -29,7 +29,7 @@ internal sealed class PairNode : IDisposable
     {
         (DataDirectory, _config, Host, Wall, Logger) = (dataDirectory, config, host, wall, logger);
         _key = new PairKey(dataDirectory);
-        Partner = new PairClient(_key, config.Partner.ToString());
+        Partner = new PairClient(_key, config.Partner.ToString(), StandbyLimits.SilenceMax);
         Feed = new EventFeed(dataDirectory, wall);
         (_active, _released, _standby) = (new(this), new(this), new(this));
     }

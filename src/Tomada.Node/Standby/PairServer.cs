@@ -30,7 +30,7 @@ internal static class PairServer
             {
                 ServerCertificate = key.Certificate,
                 SslProtocols = SslProtocols.Tls13,
-                HandshakeTimeout = StandbyLimits.SilenceMax,
+                HandshakeTimeout = StandbyLimits.CommandWaitMax,
                 ClientCertificateMode = ClientCertificateMode.RequireCertificate,
                 CheckCertificateRevocation = false,
                 ClientCertificateValidation = (shown, _, _) => key.IsOwn(shown),

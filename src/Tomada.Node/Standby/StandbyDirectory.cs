@@ -96,7 +96,7 @@ public static class StandbyDirectory
     {
         IPEndPoint address = FindListener(dataDirectory);
         using PairKey key = new(dataDirectory);
-        using PairClient node = new(key, address.ToString());
+        using PairClient node = new(key, address.ToString(), StandbyLimits.CommandWaitMax);
         try
         {
             // Both nodes have the same key, and a new standby has the active node's addresses.

@@ -18,6 +18,11 @@ public static class StandbyLimits
     /// <summary>How long the other machine may be silent before a request to it fails.</summary>
     public static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(5);
 
+    /// <summary>
+    /// How long a command waits for its own node. On a busy machine, its start alone takes seconds.
+    /// </summary>
+    public static readonly TimeSpan CommandWaitMax = TimeSpan.FromSeconds(30);
+
     /// <summary>How long one transfer of local events may take, including a full copy.</summary>
     public static readonly TimeSpan TransferMax = TimeSpan.FromMinutes(10);
 

@@ -191,7 +191,8 @@ public sealed class HandoverTests
 
         File.WriteAllBytes(Path.Combine(data, "keys/devices"), new byte[DeviceRegistry.SecretSize]);
         using PairKey other = new(data);
-        using PairClient stranger = new(other, config.Standby!.Partner.ToString());
+        using PairClient stranger =
+            new(other, config.Standby!.Partner.ToString(), StandbyLimits.CommandWaitMax);
         await Assert.ThrowsAsync<HttpRequestException>(() => stranger.StatusAsync(Stop));
         using SocketsHttpHandler trusting = stranger.CreateHandler();
         using PairKey own = new(world.First.Data);
@@ -263,7 +264,7 @@ public sealed class HandoverTests
         RoleFile role = RoleFile.Read(machine.Data);
         using TempDirectory lost = new();
         using PairKey key = new(machine.Data);
-        using PairClient client = new(key, role.Listen!);
+        using PairClient client = new(key, role.Listen!, StandbyLimits.CommandWaitMax);
         return await client.EventsAsync(
             new EventsRequest(role.Generation, null, ticket), $"{lost.Path}/last", Stop);
     }
