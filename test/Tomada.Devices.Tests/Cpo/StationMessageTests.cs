@@ -20,17 +20,17 @@ namespace Tomada.Devices.Tests.Cpo;
 /// <summary>What a station sends over MQTT, up to the CPO's service and back.</summary>
 public sealed class StationMessageTests : IAsyncLifetime
 {
-    private static readonly DeviceAddress s_station = new(CpoWorld.Owner, DeviceKind.Station, "a");
     private static readonly EvseId s_other = EvseId.Parse("br-aaa/dc-2");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
     private readonly CancellationTokenSource _stop = new();
-    private readonly TestClient _client = new();
     private readonly Ed25519Key _key = new(Digest.Of([8]).ToArray());
     private readonly LocalLedger _ledger = new(CpoWorld.Owner, Rules.Default, other: CpoWorld.Home);
 
     // No timeout expires, however slow the machine is.
     private readonly FakeTimeProvider _still = new();
+    private DeviceAddress _station = null!;
+    private TestClient _client = null!;
     private NodeStore _store = null!;
     private FakeEmsp _emsp = null!;
     private DeviceHandlers _handlers = null!;
@@ -55,11 +55,7 @@ public sealed class StationMessageTests : IAsyncLifetime
             },
             _stop.Token);
         _running = _handlers.RunAsync(_stop.Token);
-        await _client.ConnectAsync(new MqttClientOptionsBuilder()
-            .WithEndPoint(_handlers.Embedded.EndPoint).WithClientId(s_station.User)
-            .WithCredentials(s_station.User, _handlers.Registry.Enroll(s_station.Kind, "a"))
-            .Build());
-        await _client.SubscribeAsync(s_station.DownPrefix + "#");
+        await ConnectAsync("a");
         await BootAsync(adHoc: true);
     }
 
@@ -93,7 +89,7 @@ public sealed class StationMessageTests : IAsyncLifetime
         Assert.Equal(ReplyCode.Invalid, malformed.Code);
         Assert.DoesNotContain(CpoWorld.Card, malformed.Why);
         Assert.Empty(new DeviceStore(_store).ReadLog("request/report"));
-        Assert.Null(new DeviceStore(_store).FindReply(s_station.User, id));
+        Assert.Null(new DeviceStore(_store).FindReply(_station.User, id));
         foreach (string name in (string[])["node.db", "node.db-wal"])
         {
             using StreamReader file = new(
@@ -125,6 +121,17 @@ public sealed class StationMessageTests : IAsyncLifetime
             "report", new ReportRequest(new(Guid.CreateVersion7()), s_other, _ledger.Now(), []));
 
         Assert.Equal((ReplyCode.NotFound, ReplyCode.NotFound), (card.Code, report.Code));
+    }
+
+    [Fact]
+    public async Task A_card_before_the_boot_request_does_not_blame_the_tariff()
+    {
+        await ConnectAsync("b");
+
+        Reply card = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card));
+
+        Assert.Equal(ReplyCode.NotFound, card.Code);
+        Assert.Contains("request/boot", card.Why);
     }
 
     [Theory]
@@ -205,12 +212,23 @@ public sealed class StationMessageTests : IAsyncLifetime
         CpoWorld.Home, RoamingCalls.Start,
         new(CpoWorld.Evse, null, _emsp.Issue(CpoWorld.Home, Digest.Of([1])), null));
 
+    private async Task ConnectAsync(string name)
+    {
+        _client?.Dispose();
+        (_station, _client) = (new(CpoWorld.Owner, DeviceKind.Station, name), new());
+        await _client.ConnectAsync(new MqttClientOptionsBuilder()
+            .WithEndPoint(_handlers.Embedded.EndPoint).WithClientId(_station.User)
+            .WithCredentials(_station.User, _handlers.Registry.Enroll(_station.Kind, name))
+            .Build());
+        await _client.SubscribeAsync(_station.DownPrefix + "#");
+    }
+
     private Task<Reply> BootAsync(bool? adHoc) =>
         AskAsync("boot", new BootRequest("model", "1", [CpoWorld.Evse], adHoc));
 
     private async Task PublishAsync<T>(string topic, T body, MessageId? id = null)
         where T : class, IDeviceBody<T> => await _client.PublishAsync(
-            s_station.UpPrefix + topic,
+            _station.UpPrefix + topic,
             Envelope.Encode(id ?? new(Guid.CreateVersion7()), _ledger.Now(), 1, ++_sequence, body));
 
     private async Task<Reply> AskAsync<T>(string op, T body, MessageId? id = null)
@@ -226,7 +244,7 @@ public sealed class StationMessageTests : IAsyncLifetime
         while (true)
         {
             (string topic, string payload) = await _client.NextAsync();
-            if (topic == s_station.DownPrefix + path
+            if (topic == _station.DownPrefix + path
                 && Envelope.TryDecode(Encoding.UTF8.GetBytes(payload), out Envelope? sent, out _))
             {
                 return sent;

@@ -199,6 +199,13 @@ internal sealed class AdHocHandler : ICpoStations
         }
 
         IReadOnlyList<EvseId> evses = request.Evse is { } one ? [one] : _stations.EvsesOf(from);
+        if (evses.Count == 0)
+        {
+            return Task.FromResult(Reply.Refused(
+                id, ReplyCode.NotFound,
+                "the node knows no EVSE of this station; list them in request/boot"));
+        }
+
         Task<Reply> reply = Task.Run(DecideAsync, ct);
         _authorized[(from, id)] = (message.Envelope.BodyHash, reply);
         _authorizedOrder.Enqueue((from, id));
