@@ -157,6 +157,11 @@ public sealed class FaultRun
             {
                 Site site = fault == atLeader ? leader : _cluster.Sites[fault.Company];
                 Machine machine = fault.HitsStandby ? site.Standby! : site.Active;
+                if (fault is ClockJump)
+                {
+                    workload.NoteWrongClock(site.Id);
+                }
+
                 return (fault, new Target(_cluster, site, machine, (from, until) =>
                 {
                     _log($"{site} may lack its local data of {from:HH:mm:ss} to {until:HH:mm:ss}");

@@ -5,7 +5,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Faults.Workloads;
 
-/// <summary>The staff of all companies. They close settlement periods and pay them.</summary>
+/// <summary>The staff of all companies. They review sessions and settle periods.</summary>
 internal sealed class Staff(IReadOnlyList<WorkloadSite> sites, Journal journal)
 {
     /// <summary>The oldest period that may be open or unpaid.</summary>
@@ -48,6 +48,24 @@ internal sealed class Staff(IReadOnlyList<WorkloadSite> sites, Journal journal)
         Task<Period> ReadAsync() =>
             closer.CallAsync((control, late) => control.PeriodAsync(_period, late), stop);
     }
+
+    /// <summary>Bills the sessions that a node held because its own clock was behind.</summary>
+    public static Task<int> BillFutureSessionsAsync(WorkloadSite site, CancellationToken stop) =>
+        site.RetryAsync(
+            async (control, late) =>
+            {
+                CpoSessionPageAnswer held =
+                    await control.CpoSessionsAsync([("state", "held")], late);
+                CpoSessionAnswer[] future = [.. held.Items.Where(each =>
+                    each.Review?.EndsWith("is in the future", StringComparison.Ordinal) == true)];
+                foreach (CpoSessionAnswer session in future)
+                {
+                    await control.BillSessionAsync(session.Id, new BillSessionRequest(), late);
+                }
+
+                return future.Length;
+            },
+            stop);
 
     private async Task PayAsync(Payment payment, CancellationToken stop)
     {

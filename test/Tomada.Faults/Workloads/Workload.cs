@@ -35,6 +35,7 @@ public sealed class Workload : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly List<Routines> _routines = [];
     private readonly List<Task> _running = [];
+    private readonly HashSet<CompanyId> _wrongClocks = [];
 
     private Workload(IReadOnlyList<WorkloadSite> sites, string folder)
     {
@@ -147,6 +148,10 @@ public sealed class Workload : IAsyncDisposable
     public void AllowLoss(CompanyId company, DateTimeOffset from, DateTimeOffset until) =>
         _journal.Add(new LossWindow(company, from, until));
 
+    /// <summary>States that a node's clock is wrong, so that it may hold sessions for review.
+    /// </summary>
+    public void NoteWrongClock(CompanyId company) => _wrongClocks.Add(company);
+
     /// <summary>
     /// Lets the drivers finish, settles the last period and checks everything. All nodes must be
     /// running and connected.
@@ -155,6 +160,8 @@ public sealed class Workload : IAsyncDisposable
     {
         await _enough.CancelAsync();
         await Task.WhenAll(_running).WaitAsync(stop);
+        await Task.WhenAll(_sites.Where(site => _wrongClocks.Contains(site.Id))
+            .Select(site => Staff.BillFutureSessionsAsync(site, stop)));
         NetworkReader reader = new(_sites, Path.Combine(_folder, "mirrors"));
 
         // Sessions reach the ledger late, so a difference counts only if it remains.
