@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.IO.Compression;
 using System.Text.Json;
 using OsmSharp.Streams;
 using Tomada.Common;
@@ -59,7 +60,12 @@ internal static class ImportBench
 
     private static void PlainRead(string name, byte[] map)
     {
-        using OsmStreamSource source = OsmReader.Open(name, new MemoryStream(map));
+        using MemoryStream file = new(map);
+        using OsmStreamSource source = name.EndsWith(".pbf", StringComparison.Ordinal)
+            ? new PBFOsmStreamSource(file)
+            : new XmlOsmStreamSource(name.EndsWith(".gz", StringComparison.Ordinal)
+                ? new GZipStream(file, CompressionMode.Decompress)
+                : file);
         long objects = 0;
         foreach (OsmSharp.OsmGeo each in source)
         {

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using OsmSharp.Tags;
 using Tomada.Routing;
 
 namespace Tomada.Import.Osm;
@@ -19,20 +18,20 @@ internal static class OsmDrawing
     };
 
     /// <summary>Returns the town that a node stands for, or null.</summary>
-    public static Town? TownOf(GeoPoint at, TagsCollectionBase tags)
+    public static Town? TownOf(GeoPoint at, OsmTags tags)
     {
-        if (!tags.TryGetValue("place", out string place)
+        if (!tags.TryGetValue("place", out string? place)
             || TypicalPopulation(place) is not { } typical)
         {
             return null;
         }
 
-        if (!tags.TryGetValue("name", out string name) || !IsName(name))
+        if (!tags.TryGetValue("name", out string? name) || !IsName(name))
         {
             return null;
         }
 
-        return tags.TryGetValue("population", out string text)
+        return tags.TryGetValue("population", out string? text)
             && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int stated)
             ? new Town(name.Trim(), at, stated)
             : new Town(name.Trim(), at, typical);

@@ -1,8 +1,5 @@
 using System.Globalization;
 using System.IO.Compression;
-using OsmSharp;
-using OsmSharp.Streams;
-using OsmSharp.Tags;
 using Tomada.Routing;
 
 namespace Tomada.Import.Osm;
@@ -22,37 +19,13 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
     /// <summary>Said from time to time: what was read so far.</summary>
     public Action<string>? Progress { get; init; }
 
-    /// <summary>
-    /// The library's reader of a file by its name: .osm.pbf, .osm.gz, .osm. Of the first kind it
-    /// reads only those with every field about changes.
-    /// </summary>
-    /// <exception cref="OsmUnreadableException">The name ends with none of them.</exception>
-    public static OsmStreamSource Open(string name, Stream file)
-    {
-        if (IsPbf(name))
-        {
-            return new PBFOsmStreamSource(file);
-        }
-
-        if (name.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
-        {
-            return new XmlOsmStreamSource(new GZipStream(file, CompressionMode.Decompress));
-        }
-
-        return name.EndsWith(".osm", StringComparison.OrdinalIgnoreCase)
-            ? new XmlOsmStreamSource(file)
-            : throw new OsmUnreadableException(
-                "unknown file type. The name must end with .osm.pbf, .osm.gz or .osm.");
-    }
-
     /// <exception cref="OsmUnreadableException">It cannot be read, or is too large.</exception>
     public OsmData Read(string name, Stream file)
     {
         long objects = 0;
         try
         {
-            using OsmStreamSource? source = IsPbf(name) ? null : Open(name, file);
-            foreach (OsmGeo each in source ?? PbfMap.Read(file))
+            foreach (OsmObject each in Open(name, file))
             {
                 Add(each);
                 objects++;
@@ -71,7 +44,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         catch (Exception unreadable) when (unreadable
             is not (OutOfMemoryException or OperationCanceledException))
         {
-            // The library throws whatever its decoder stumbled upon.
+            // The XML, gzip and zlib decoders throw many types of exception.
             throw new OsmUnreadableException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{name} cannot be read after {objects} objects: {unreadable.Message}"));
@@ -87,32 +60,37 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         return _data;
     }
 
-    private static bool IsPbf(string name) =>
-        name.EndsWith(".pbf", StringComparison.OrdinalIgnoreCase);
+    /// <summary>Reads the objects of a file in the format that its name shows.</summary>
+    private static IEnumerable<OsmObject> Open(string name, Stream file) =>
+        Path.GetExtension(name).ToUpperInvariant() switch
+        {
+            ".PBF" => PbfMap.Read(file),
+            ".GZ" => XmlMap.Read(new GZipStream(file, CompressionMode.Decompress)),
+            ".OSM" => XmlMap.Read(file),
+            _ => throw new OsmUnreadableException(
+                "unknown file type. The name must end with .osm.pbf, .osm.gz or .osm."),
+        };
 
-    private void Add(OsmGeo each)
+    private void Add(OsmObject each)
     {
         switch (each)
         {
-            case OsmSharp.Node
-            {
-                Id: { } id, Latitude: { } latitude, Longitude: { } longitude,
-            } node:
-                AddNode(id, latitude, longitude, node.Tags);
+            case OsmNode node:
+                AddNode(node.Id, node.Latitude, node.Longitude, node.Tags);
                 break;
-            case Way { Id: { } id, Nodes: { } nodes } way:
-                AddWay(id, nodes, way.Tags);
+            case OsmWay way:
+                AddWay(way.Id, way.Nodes, way.Tags);
                 break;
-            case Relation { Id: { } id, Members: { } members, Tags: { } tags }:
-                AddRelation(id, members, tags);
+            case OsmRelation relation:
+                AddRelation(relation.Id, relation.Members, relation.Tags);
                 break;
-            default:
-                report.Correct("object without an ID or content skipped", $"{each.Type}");
+            case IncompleteOsmObject incomplete:
+                report.Correct("object without an ID or content skipped", $"{incomplete.Kind}");
                 break;
         }
     }
 
-    private void AddNode(long id, double latitude, double longitude, TagsCollectionBase? tags)
+    private void AddNode(long id, double latitude, double longitude, OsmTags? tags)
     {
         if (!(Math.Abs(latitude) <= 90 && Math.Abs(longitude) <= 180))
         {
@@ -144,13 +122,13 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
             _data.Closed.Add(id);
         }
 
-        if (tags.TryGetValue("barrier", out string barrier) && barrier == "toll_booth")
+        if (tags.TryGetValue("barrier", out string? barrier) && barrier == "toll_booth")
         {
             _data.TollBooths.Add(id);
         }
     }
 
-    private void AddWay(long id, long[] nodes, TagsCollectionBase? tags)
+    private void AddWay(long id, long[] nodes, OsmTags? tags)
     {
         report.Read++;
         if (tags is null || nodes.Length < 2)
@@ -172,14 +150,14 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         }
     }
 
-    private void AddRelation(long id, RelationMember[] members, TagsCollectionBase tags)
+    private void AddRelation(long id, OsmMember[] members, OsmTags tags)
     {
-        if (!tags.TryGetValue("type", out string type) || type != "restriction")
+        if (!tags.TryGetValue("type", out string? type) || type != "restriction")
         {
             return;
         }
 
-        if (!tags.TryGetValue("restriction:motorcar", out string value)
+        if (!tags.TryGetValue("restriction:motorcar", out string? value)
             && !tags.TryGetValue("restriction", out value))
         {
             report.Correct(
@@ -187,7 +165,7 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
             return;
         }
 
-        if (tags.TryGetValue("except", out string except)
+        if (tags.TryGetValue("except", out string? except)
             && except.Split(';').Any(each => each.Trim() is "motorcar" or "motor_vehicle"))
         {
             report.Correct("turn restriction ignored: cars are exempt", "relation", id);
@@ -202,10 +180,10 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
             return;
         }
 
-        long[] from = Ids(members, "from", OsmGeoType.Way);
-        long[] to = Ids(members, "to", OsmGeoType.Way);
-        long[] via = Ids(members, "via", OsmGeoType.Node);
-        if (Ids(members, "via", OsmGeoType.Way).Length > 0)
+        long[] from = Ids(members, "from", OsmKind.Way);
+        long[] to = Ids(members, "to", OsmKind.Way);
+        long[] via = Ids(members, "via", OsmKind.Node);
+        if (Ids(members, "via", OsmKind.Way).Length > 0)
         {
             report.Correct("turn restriction ignored: via is a way", "relation", id);
         }
@@ -221,9 +199,8 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
         }
     }
 
-    private static long[] Ids(RelationMember[] members, string role, OsmGeoType type) =>
+    private static long[] Ids(OsmMember[] members, string role, OsmKind type) =>
     [
-        .. members.Where(each => each is not null && each.Role == role && each.Type == type)
-            .Select(each => each.Id),
+        .. members.Where(each => each.Role == role && each.Kind == type).Select(each => each.Id),
     ];
 }

@@ -1,6 +1,3 @@
-using OsmSharp;
-using OsmSharp.Tags;
-
 namespace Tomada.Import.Osm;
 
 /// <summary>One block of an .osm.pbf: its texts, and objects that name them by number.</summary>
@@ -40,9 +37,9 @@ internal sealed class PbfBlock
         }
     }
 
-    public List<OsmGeo> Read()
+    public List<OsmObject> Read()
     {
-        List<OsmGeo> objects = [];
+        List<OsmObject> objects = [];
         ProtoFields fields = new(_block);
         while (fields.Next())
         {
@@ -64,7 +61,7 @@ internal sealed class PbfBlock
         }
     }
 
-    private void AddGroup(ReadOnlySpan<byte> group, List<OsmGeo> objects)
+    private void AddGroup(ReadOnlySpan<byte> group, List<OsmObject> objects)
     {
         ProtoFields fields = new(group);
         while (fields.Next())
@@ -87,7 +84,7 @@ internal sealed class PbfBlock
         }
     }
 
-    private OsmSharp.Node ReadNode(ReadOnlySpan<byte> message)
+    private OsmNode ReadNode(ReadOnlySpan<byte> message)
     {
         (long id, long latitude, long longitude) = (0, 0, 0);
         TagLists tags = new();
@@ -114,7 +111,7 @@ internal sealed class PbfBlock
         return At(id, latitude, longitude, Tags(tags));
     }
 
-    private void AddDense(ReadOnlySpan<byte> message, List<OsmGeo> objects)
+    private void AddDense(ReadOnlySpan<byte> message, List<OsmObject> objects)
     {
         (List<long> ids, List<long> latitudes, List<long> longitudes, List<long> tags) =
             ([], [], [], []);
@@ -146,10 +143,10 @@ internal sealed class PbfBlock
         int at = 0;
         for (int i = 0; i < ids.Count; i++)
         {
-            TagsCollection? own = null;
+            OsmTags? own = null;
             for (; at + 1 < tags.Count && tags[at] != 0; at += 2)
             {
-                (own ??= []).AddOrReplace(Text(tags[at]), Text(tags[at + 1]));
+                (own ??= [])[Text(tags[at])] = Text(tags[at + 1]);
             }
 
             at++;
@@ -157,7 +154,7 @@ internal sealed class PbfBlock
         }
     }
 
-    private Way ReadWay(ReadOnlySpan<byte> message)
+    private OsmWay ReadWay(ReadOnlySpan<byte> message)
     {
         long id = 0;
         List<long> nodes = [];
@@ -179,10 +176,10 @@ internal sealed class PbfBlock
             }
         }
 
-        return new Way { Id = id, Nodes = [.. nodes], Tags = Tags(tags) };
+        return new OsmWay(id, [.. nodes], Tags(tags));
     }
 
-    private Relation ReadRelation(ReadOnlySpan<byte> message)
+    private OsmRelation ReadRelation(ReadOnlySpan<byte> message)
     {
         long id = 0;
         (List<long> roles, List<long> members, List<long> types) = ([], [], []);
@@ -215,39 +212,34 @@ internal sealed class PbfBlock
             throw new OsmUnreadableException("damaged file: members without a role or type");
         }
 
-        return new Relation
-        {
-            Id = id,
-            Tags = Tags(tags) ?? [],
-            Members =
+        return new OsmRelation(
+            id,
             [
-                .. members.Select((member, i) => new RelationMember(
+                .. members.Select((member, i) => new OsmMember(
                     member,
                     Text(roles[i]),
                     types[i] switch
                     {
-                        0 => OsmGeoType.Node,
-                        1 => OsmGeoType.Way,
-                        _ => OsmGeoType.Relation,
+                        0 => OsmKind.Node,
+                        1 => OsmKind.Way,
+                        _ => OsmKind.Relation,
                     })),
             ],
-        };
+            Tags(tags) ?? []);
     }
 
-    private OsmSharp.Node At(long id, long latitude, long longitude, TagsCollection? tags) => new()
-    {
-        Id = id,
-        Latitude = DegreesPerNano * (_latitudeFrom + (_granularity * latitude)),
-        Longitude = DegreesPerNano * (_longitudeFrom + (_granularity * longitude)),
-        Tags = tags,
-    };
+    private OsmNode At(long id, long latitude, long longitude, OsmTags? tags) => new(
+        id,
+        DegreesPerNano * (_latitudeFrom + (_granularity * latitude)),
+        DegreesPerNano * (_longitudeFrom + (_granularity * longitude)),
+        tags);
 
-    private TagsCollection? Tags(TagLists lists)
+    private OsmTags? Tags(TagLists lists)
     {
-        TagsCollection? tags = null;
+        OsmTags? tags = null;
         for (int i = 0; i < Math.Min(lists.Keys.Count, lists.Values.Count); i++)
         {
-            (tags ??= []).AddOrReplace(Text(lists.Keys[i]), Text(lists.Values[i]));
+            (tags ??= [])[Text(lists.Keys[i])] = Text(lists.Values[i]);
         }
 
         return tags;

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
-using OsmSharp;
 
 namespace Tomada.Import.Osm;
 
@@ -17,7 +16,7 @@ internal static class PbfMap
 
     /// <exception cref="OsmUnreadableException">It is damaged, or needs what is not known here.
     /// </exception>
-    public static IEnumerable<OsmGeo> Read(Stream file)
+    public static IEnumerable<OsmObject> Read(Stream file)
     {
         byte[] length = new byte[4];
         while (file.ReadAtLeast(length, 4, throwOnEndOfStream: false) is int read and > 0)
@@ -31,7 +30,7 @@ internal static class PbfMap
             }
             else if (kind == "OSMData")
             {
-                foreach (OsmGeo each in new PbfBlock(block).Read())
+                foreach (OsmObject each in new PbfBlock(block).Read())
                 {
                     yield return each;
                 }

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using OsmSharp.Tags;
 
 namespace Tomada.Import.Osm;
 
@@ -32,7 +31,7 @@ internal sealed class WayAccess(ImportReport report)
     private static readonly string[] s_sizes = ["maxheight", "maxwidth"];
 
     /// <summary>The directions; none where the way is closed to cars.</summary>
-    public static (bool Forward, bool Backward) Of(TagsCollectionBase tags)
+    public static (bool Forward, bool Backward) Of(OsmTags tags)
     {
         bool isForAll = Value(tags, "4wd_only") != "yes";
         return (
@@ -41,11 +40,11 @@ internal sealed class WayAccess(ImportReport report)
     }
 
     /// <summary>Whether cars are named at all, by a tag more special than 'access'.</summary>
-    public static bool NamesCars(TagsCollectionBase tags) =>
+    public static bool NamesCars(OsmTags tags) =>
         s_keys.Take(3).Any(key => tags.ContainsKey(key));
 
     /// <summary>Whether no car passes a node with these tags.</summary>
-    public static bool IsClosedNode(TagsCollectionBase tags)
+    public static bool IsClosedNode(OsmTags tags)
     {
         if (Value(tags, "barrier") is not { } barrier)
         {
@@ -59,7 +58,7 @@ internal sealed class WayAccess(ImportReport report)
 
     /// <summary>A roundabout and a motorway run one way unless they say otherwise.</summary>
     public static (bool Forward, bool Backward) Directions(
-        string highway, TagsCollectionBase tags) =>
+        string highway, OsmTags tags) =>
         (Value(tags, "oneway:motorcar") ?? Value(tags, "oneway:motor_vehicle")
             ?? Value(tags, "oneway:vehicle") ?? Value(tags, "oneway")) switch
         {
@@ -73,9 +72,9 @@ internal sealed class WayAccess(ImportReport report)
         };
 
     /// <summary>Counts what may close the way, or slow it, at times or for some cars.</summary>
-    public void CountOthers(long id, TagsCollectionBase tags)
+    public void CountOthers(long id, OsmTags tags)
     {
-        foreach (Tag tag in tags)
+        foreach (KeyValuePair<string, string> tag in tags)
         {
             string key = tag.Key;
             int colon = key.IndexOf(':', StringComparison.Ordinal);
@@ -103,7 +102,7 @@ internal sealed class WayAccess(ImportReport report)
     /// Of each key the word for one direction goes before that for both. Of several words, as
     /// 'agricultural;forestry', one that lets cars in is enough.
     /// </summary>
-    private static bool IsClosed(TagsCollectionBase tags, string[] keys, string direction)
+    private static bool IsClosed(OsmTags tags, string[] keys, string direction)
     {
         foreach (string key in keys)
         {
@@ -116,6 +115,6 @@ internal sealed class WayAccess(ImportReport report)
         return false;
     }
 
-    private static string? Value(TagsCollectionBase tags, string key) =>
-        tags.TryGetValue(key, out string value) ? value : null;
+    private static string? Value(OsmTags tags, string key) =>
+        tags.TryGetValue(key, out string? value) ? value : null;
 }

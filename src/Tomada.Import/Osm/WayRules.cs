@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using System.Text;
-using OsmSharp.Tags;
 using Tomada.Routing;
 
 namespace Tomada.Import.Osm;
@@ -29,7 +28,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
     private readonly WayAccess _access = new(report);
 
     /// <summary>How cars use the way; null where they do not, and that is counted.</summary>
-    public WayUse? Use(long id, TagsCollectionBase tags)
+    public WayUse? Use(long id, OsmTags tags)
     {
         if (Value(tags, "route") == "ferry")
         {
@@ -88,7 +87,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
             Kind: OsmDrawing.KindOf(highway));
     }
 
-    private WayUse? Ferry(long id, TagsCollectionBase tags)
+    private WayUse? Ferry(long id, OsmTags tags)
     {
         (bool isOpen, bool isOpenBack) = WayAccess.Of(tags);
         (bool forward, bool backward) = WayAccess.Directions("ferry", tags);
@@ -117,7 +116,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
             time);
     }
 
-    private int Kmh(long id, RoadClass of, TagsCollectionBase tags, string directed)
+    private int Kmh(long id, RoadClass of, OsmTags tags, string directed)
     {
         double? limit = null;
         string? said = Value(tags, directed) ?? Value(tags, "maxspeed:motorcar")
@@ -177,7 +176,7 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
 
     private static TimeSpan? Positive(TimeSpan time) => time > TimeSpan.Zero ? time : null;
 
-    private static string Label(TagsCollectionBase tags, string otherwise)
+    private static string Label(OsmTags tags, string otherwise)
     {
         string sign = Value(tags, "ref")?.Split(';')[0] ?? Value(tags, "name") ?? otherwise;
         StringBuilder label = new();
@@ -197,6 +196,6 @@ internal sealed class WayRules(bool isBrazil, ImportReport report)
         return text.Length == 0 ? otherwise : text;
     }
 
-    private static string? Value(TagsCollectionBase tags, string key) =>
-        tags.TryGetValue(key, out string value) ? value : null;
+    private static string? Value(OsmTags tags, string key) =>
+        tags.TryGetValue(key, out string? value) ? value : null;
 }

@@ -1,7 +1,9 @@
 using System.Globalization;
+using System.IO.Compression;
 using CsCheck;
 using OsmSharp;
 using OsmSharp.Streams;
+using OsmSharp.Tags;
 using Tomada.Import.Osm;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Plans;
@@ -183,6 +185,7 @@ public class MapFileTests
         return OsmImport.Read(name, file, isBrazil: true, report);
     }
 
+    /// <summary>Reads with OsmSharp, so it also checks our readers of both formats.</summary>
     private sealed class NaiveMap
     {
         private readonly Dictionary<long, GeoPoint> _at = [];
@@ -194,7 +197,11 @@ public class MapFileTests
             HashSet<long> closed = [];
             WayRules rules = new(isBrazil: true, new ImportReport("ways"));
             using MemoryStream file = new(MapFileTests.Read(name));
-            using OsmStreamSource source = OsmReader.Open(name, file);
+            using OsmStreamSource source = name.EndsWith(".pbf", StringComparison.Ordinal)
+                ? new PBFOsmStreamSource(file)
+                : new XmlOsmStreamSource(name.EndsWith(".gz", StringComparison.Ordinal)
+                    ? new GZipStream(file, CompressionMode.Decompress)
+                    : file);
             foreach (OsmGeo each in source)
             {
                 if (each is OsmSharp.Node node)
@@ -202,13 +209,13 @@ public class MapFileTests
                     map._at[node.Id!.Value] = new GeoPoint(
                         (int)Math.Round(node.Latitude!.Value * 1e6),
                         (int)Math.Round(node.Longitude!.Value * 1e6));
-                    if (node.Tags is not null && WayAccess.IsClosedNode(node.Tags))
+                    if (node.Tags is not null && WayAccess.IsClosedNode(Copy(node.Tags)))
                     {
                         closed.Add(node.Id!.Value);
                     }
                 }
                 else if (each is Way way && way.Tags is not null && way.Nodes is { Length: > 1 }
-                    && rules.Use(way.Id!.Value, way.Tags) is { } use)
+                    && rules.Use(way.Id!.Value, Copy(way.Tags)) is { } use)
                 {
                     map.Add(way.Nodes, use, closed);
                 }
@@ -236,6 +243,17 @@ public class MapFileTests
             }
 
             return settled;
+        }
+
+        private static OsmTags Copy(TagsCollectionBase tags)
+        {
+            OsmTags copy = [];
+            foreach (Tag tag in tags)
+            {
+                copy[tag.Key] = tag.Value;
+            }
+
+            return copy;
         }
 
         private void Add(long[] nodes, WayUse use, HashSet<long> closed)
