@@ -15,6 +15,7 @@ internal static class BenchCommand
         Consensus(),
         TripsBench.Create(),
         MetricsBench.Create(),
+        StartBench.Create(),
         FollowerBench.Create(),
         Sync(),
         BackupBench.Create(),
