@@ -11,7 +11,7 @@ cat usr/share/ca-certificates/mozilla/*.crt > etc/ssl/certs/ca-certificates.crt
 install -d -m 700 -o 1654 -g 1654 data'
 
 mmdebstrap --quiet --variant=extract --architectures="$arch" \
-  --include=base-files,ca-certificates,libc6,libgcc-s1,libssl3t64,libstdc++6 \
+  --include=base-files,ca-certificates,libc6,libssl3t64 \
   --extract-hook="$add" trixie - \
   | tar --delete --wildcards --file=- ./etc/apt ./etc/fstab ./etc/hostname ./etc/resolv.conf \
     './usr/bin/*' './usr/sbin/*' './var/lib/apt/*' './dev/*' \

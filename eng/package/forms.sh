@@ -1,5 +1,6 @@
 # One function for each package format. Sourced by ./package, which sets root, version, out (the
-# output folder), work (a temporary folder) and made (the results, each as "file|install command").
+# output folder), work (a temporary folder), made (the results, each as "file|install command") and
+# compiled (an executable to use instead of compiling one).
 
 program=src/Tomada.Cli/Tomada.Cli.csproj
 
@@ -11,6 +12,24 @@ require_for() { # format
     echo "package: '$1' needs $tool. On Debian or Ubuntu: sudo apt install ${tool%-deb}" >&2
     return 1
   done
+}
+
+# Checks for the linker that Native AOT needs. eng/NativeAot.props chooses the same one.
+require_linker() { # arch
+  local machine=x86_64 linker=gcc packages="gcc libc6-dev"
+  [ "$1" = arm64 ] && machine=aarch64
+  if [ "$(uname -s)" != Linux ]; then
+    echo "package: the Linux packages can be built only on Linux. Here, run './package tool'." >&2
+    return 1
+  fi
+  if [ "$(uname -m)" != "$machine" ]; then
+    linker=$machine-linux-gnu-gcc
+    packages="gcc-${machine/_/-}-linux-gnu libc6-dev-$(deb_arch "$1")-cross"
+  fi
+  command -v "$linker" > /dev/null && return 0
+  echo "package: $1 needs $linker. Choose another --arch, or on Debian or Ubuntu run:" \
+    "sudo apt install $packages" >&2
+  return 1
 }
 
 step() { # label, command...
@@ -44,25 +63,34 @@ make_tool() {
   made+=("$out/tomada.$version.nupkg|dotnet tool install --global tomada --source $(printf %q "$out")")
 }
 
-make_single() { # arch
-  local file=$out/tomada-$version-linux-$1
-  step "single file, $1" build_program publish -r "linux-$1" --self-contained -o "$work/single-$1" \
-    -p:PublishSingleFile=true -p:IncludeNativeLibrariesForSelfExtract=true
-  install -m 755 "$work/single-$1/tomada" "$file"
-  made+=("$file|sudo install $(printf %q "$file") /usr/local/bin/tomada")
+# Compiles the one executable that all Linux packages contain, once for each architecture.
+compile() { # arch
+  local folder=$work/program-$1
+  [ -d "$folder" ] && return 0
+  if [ -z "$compiled" ]; then
+    step "native code, $1 (about ten minutes on two cores)" build_program publish -r "linux-$1" \
+      -p:TomadaNative=true -o "$work/published-$1"
+  fi
+  install -D -m 755 "${compiled:-$work/published-$1/tomada}" "$folder/tomada" || exit 3
 }
 
-# Publishes the program and its runtime to a folder, once for each architecture.
-publish_folder() { # arch
-  [ -d "$work/program-$1" ] || step "program with its runtime, $1" build_program publish \
-    -r "linux-$1" --self-contained -o "$work/program-$1"
+# Prints the oldest glibc that an executable and the libraries inside it run on. It depends on the
+# machine that linked it.
+glibc_of() { grep -aoP 'GLIBC_\K2\.[0-9]+' "$1" | sort -V | tail -1; }
+
+make_single() { # arch
+  local file=$out/tomada-$version-linux-$1
+  compile "$1"
+  install -m 755 "$work/program-$1/tomada" "$file" || exit 3
+  echo "The single file for $1 needs glibc $(glibc_of "$file") or newer." >&2
+  made+=("$file|sudo install $(printf %q "$file") /usr/local/bin/tomada")
 }
 
 make_deb() { # arch
   local arch tree=$work/deb-$1
   arch=$(deb_arch "$1")
   local file=$out/tomada_${version}_$arch.deb
-  publish_folder "$1"
+  compile "$1"
   step "Debian package, $arch" build_deb "$1" "$arch" "$tree" "$file"
   made+=("$file|sudo apt install $(printf %q "$file")")
 }
@@ -83,16 +111,20 @@ build_deb() ( # arch, Debian's name for it, folder, file
   cp "$source"/{postinst,prerm,postrm} "$3/DEBIAN/"
   chmod -R u=rwX,go=rX "$3"
   size=$(du -sk --apparent-size "$3/usr" | cut -f1)
-  sed "s/@version@/$version/; s/@arch@/$2/; s/@size@/$size/" "$source/control" > "$3/DEBIAN/control"
+  glibc=$(glibc_of "$work/program-$1/tomada")
+  sed "s/@version@/$version/; s/@arch@/$2/; s/@size@/$size/; s/@glibc@/$glibc/" "$source/control" \
+    > "$3/DEBIAN/control"
   (cd "$3" && find usr -type f -exec md5sum {} +) > "$3/DEBIAN/md5sums"
   dpkg-deb --root-owner-group -Zzstd --build "$3" "$4"
 )
 
 make_image() { # arch
   local file=$out/tomada-$version-image-$1.tar base=$work/base-$1.tar.gz
+  compile "$1"
   step "base image, $1" "$root/eng/package/base-image.sh" "$(deb_arch "$1")" "$base"
   step "container image, $1" node "$root/eng/package/serve-base.mjs" "$base" "$(deb_arch "$1")" \
-    dotnet publish "$root/$program" "${dotnet_options[@]}" -r "linux-$1" --self-contained \
-    -t:PublishContainer -p:ContainerArchiveOutputPath="$file"
+    dotnet msbuild "$root/$program" -nologo -v:quiet -nodeReuse:false -t:PublishContainer \
+    -p:RuntimeIdentifier="linux-$1" -p:SelfContained=true -p:PublishDir="$work/program-$1/" \
+    -p:ContainerArchiveOutputPath="$file"
   made+=("$file|docker load -i $(printf %q "$file")")
 }

@@ -1,7 +1,13 @@
 using System.CommandLine;
+using Tomada.Cli;
 using Tomada.Cli.Commands;
 using Tomada.Cli.Help;
 using Tomada.Common;
+
+if (EmbeddedLibraries.Exist)
+{
+    UseEmbeddedLibraries();
+}
 
 RootCommand program = CommandTree.Create();
 if (args is [Completion.Request, .. var typed])
@@ -18,3 +24,9 @@ ParseResult parsed = program.Parse(args);
 return parsed.CommandResult.Command is LabCommand command
     ? command.Run(args)
     : await CommandLine.RunAsync(parsed);
+
+// A method of its own, so that the JIT compiler does not load these assemblies for every command.
+static void UseEmbeddedLibraries() => EmbeddedLibraries.Serve(
+    typeof(NSec.Cryptography.Key),
+    typeof(SQLitePCL.SQLite3Provider_e_sqlite3),
+    typeof(Tomada.Node.Configuration.NodeConfig));

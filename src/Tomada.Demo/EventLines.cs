@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 
 namespace Tomada.Demo;
 
@@ -9,24 +8,25 @@ namespace Tomada.Demo;
 public sealed class EventLines<T> : IProgress<T>
     where T : notnull
 {
-    public void Report(T value) => EventLines.Write(value.GetType().Name, value, value.GetType());
+    public void Report(T value) => EventLines.Write(value.GetType().Name, value);
 }
 
 /// <summary>Prints event lines on standard output.</summary>
 public static class EventLines
 {
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
-    {
-        Converters = { new JsonStringEnumConverter(), new TextConverterFactory() },
-    };
-
     private static readonly Lock s_gate = new();
 
-    public static void Write(string name, object value) => Write(name, value, value.GetType());
+    internal static JsonSerializerOptions Json { get; } =
+        new JsonSerializerOptions(JsonSerializerDefaults.Web)
+        {
+            TypeInfoResolver = EventJson.Default,
+        }.WithTextConverters();
 
-    public static void Write(string name, object value, Type type)
+    /// <summary>Prints a value of a type that <see cref="EventJson"/> lists.</summary>
+    public static void Write(string name, object value)
     {
-        JsonElement body = JsonSerializer.SerializeToElement(value, type, s_json);
+        JsonElement body =
+            JsonSerializer.SerializeToElement(value, Json.GetTypeInfo(value.GetType()));
         using MemoryStream line = new();
         using (Utf8JsonWriter writer = new(line))
         {

@@ -28,9 +28,9 @@ public sealed class StationImport(FeedFormat format, CompanyId? party, OcpiClien
     /// </summary>
     private const int OcmDefaultResults = 100;
 
-    private static readonly JsonSerializerOptions s_readable = new()
+    private static readonly JsonWriterOptions s_readable = new()
     {
-        WriteIndented = true,
+        Indented = true,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
@@ -92,6 +92,14 @@ public sealed class StationImport(FeedFormat format, CompanyId? party, OcpiClien
     private static bool HasRecords(string file) =>
         File.Exists(file) && File.ReadAllText(file).Trim() != "[]";
 
-    private static void Write(string path, JsonArray records) =>
-        OutputFile.Write(path, JsonSerializer.SerializeToUtf8Bytes<JsonNode>(records, s_readable));
+    private static void Write(string path, JsonArray records)
+    {
+        using MemoryStream text = new();
+        using (Utf8JsonWriter json = new(text, s_readable))
+        {
+            records.WriteTo(json);
+        }
+
+        OutputFile.Write(path, text.ToArray());
+    }
 }

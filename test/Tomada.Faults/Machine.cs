@@ -14,7 +14,6 @@ namespace Tomada.Faults;
 /// </summary>
 public sealed class Machine
 {
-    private static readonly string s_program = Path.Combine(AppContext.BaseDirectory, "tomada.dll");
     private static readonly TimeSpan s_statusTimeout = TimeSpan.FromSeconds(10);
 
     private readonly NetworkNamespace _namespace;
@@ -210,7 +209,7 @@ public sealed class Machine
             [
                 "-c", "exec < /dev/null >> \"$0\" 2>&1; echo \"$HEADING\"; exec \"$@\"", LogFile,
                 "nsenter", $"--net=/run/netns/{_namespace.Name}", "env", .. Clock.Variables,
-                "dotnet", s_program, .. arguments,
+                .. TestedProgram.Command, .. arguments,
             ]);
         start.Environment["HEADING"] =
             $"--- {DateTime.UtcNow:HH:mm:ss.fff} tomada {string.Join(' ', arguments)}";

@@ -133,8 +133,7 @@ public class KillTests
     internal static async Task<Process> StartAsync(string config)
     {
         ProcessStartInfo start = new(
-            "dotnet",
-            [Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "ocpp", "--config", config])
+            TestedProgram.Command[0], [.. TestedProgram.Command[1..], "ocpp", "--config", config])
         {
             RedirectStandardOutput = true,
         };

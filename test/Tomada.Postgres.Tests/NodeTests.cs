@@ -220,11 +220,9 @@ public sealed class NodeTests(Database database) : IDisposable
 
     private ChildProcess Start(string data, params string[] options) =>
         ChildProcess.StartProgram(
-            "dotnet", _folder[$"{Guid.NewGuid()}.log"],
-            [
-                Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "node", "--data", data,
-                .. options,
-            ]);
+            TestedProgram.Command[0],
+            _folder[$"{Guid.NewGuid()}.log"],
+            [.. TestedProgram.Command[1..], "node", "--data", data, .. options]);
 
     /// <summary>Creates the only member of a new network.</summary>
     private string Create(PostgresConfig schema)

@@ -39,7 +39,7 @@ public sealed class CommandLineTests(OutsideNetwork network)
     public async Task The_bash_script_completes_a_command()
     {
         await using OutsideProcess shell = OutsideProcess.Start("bash", ["-c", $$"""
-            tomada() { dotnet '{{OutsideProcess.Today}}' "$@"; }
+            tomada() { {{OutsideProcess.TodayInShell}} "$@"; }
             source <(tomada completion bash)
             COMP_WORDS=(tomada company put-t) COMP_CWORD=2
             _tomada

@@ -52,9 +52,7 @@ public sealed class InterruptTests(OutsideNetwork network)
         string temporary = network.NewFolder();
         int steps = RandomNumberGenerator.GetInt32(1, stepsMax + 1);
         await using OutsideProcess program = OutsideProcess.Start(
-            "dotnet",
-            [OutsideProcess.Today, .. words],
-            ("TMPDIR", temporary));
+            OutsideProcess.Today, words, ("TMPDIR", temporary));
         try
         {
             for (int i = 0; i < steps; i++)
@@ -80,7 +78,7 @@ public sealed class InterruptTests(OutsideNetwork network)
         CancellationToken stop = TestContext.Current.CancellationToken;
         string temporary = network.NewFolder();
         await using OutsideProcess play = OutsideProcess.Start(
-            "dotnet", [OutsideProcess.Today, "play"], ("TMPDIR", temporary));
+            OutsideProcess.Today, ["play"], ("TMPDIR", temporary));
         try
         {
             await play.WriteAsync("status\n", stop);

@@ -39,7 +39,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
     [Fact(Timeout = TestMs)]
     public async Task A_single_file_plays_the_demo_and_has_what_opens_evidence()
     {
-        Packages.OnlyInLongCheck();
+        Packages.OnlyWithNative();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string folder = network.NewFolder();
         string program = await Packages.MakeAsync("single", folder, stop);
@@ -59,7 +59,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
     [Fact(Timeout = TestMs)]
     public async Task A_debian_package_plays_the_demo_and_leaves_a_companys_keys()
     {
-        Packages.OnlyInLongCheck("mmdebstrap", "bwrap");
+        Packages.OnlyWithNative("mmdebstrap", "bwrap");
         CancellationToken stop = TestContext.Current.CancellationToken;
         string package = await Packages.MakeAsync("deb", network.NewFolder(), stop);
         string inside = $"/srv/{Path.GetFileName(package)}";
@@ -91,7 +91,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
     [Fact(Timeout = TestMs)]
     public async Task A_container_image_plays_the_demo()
     {
-        Packages.OnlyInLongCheck("mmdebstrap", "bwrap");
+        Packages.OnlyWithNative("mmdebstrap", "bwrap");
         CancellationToken stop = TestContext.Current.CancellationToken;
         string image = network.NewFolder();
         string root = network.NewFolder();

@@ -11,7 +11,7 @@ public sealed class PlayTests(OutsideNetwork network)
         CancellationToken stop = TestContext.Current.CancellationToken;
         string temporary = network.NewFolder();
         await using OutsideProcess play = OutsideProcess.Start(
-            "dotnet", [OutsideProcess.Today, "play"], ("TMPDIR", temporary));
+            OutsideProcess.Today, ["play"], ("TMPDIR", temporary));
         await SeenAsync("You are driving car-1");
         await play.WriteAsync("plan salvador recife --reserve 12%\nreserve 1\n", stop);
         await SeenAsync("Reserved 3 stops");

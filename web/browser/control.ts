@@ -3,13 +3,13 @@ import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { environment, program, type Company } from './network';
+import { environment, executable, prefix, type Company } from './network';
 
 const run = promisify(execFile);
 
 /** What a command of the program prints. */
 export const tomada = async (...words: string[]): Promise<string> =>
-  (await run('dotnet', [program, ...words], { env: environment })).stdout;
+  (await run(executable, [...prefix, ...words], { env: environment })).stdout;
 
 export async function ask(company: Company, path: string, body?: object): Promise<unknown> {
   const endpoints = JSON.parse(

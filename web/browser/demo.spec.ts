@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Page } from '@playwright/test';
-import { environment, program, startLimitMs } from './network';
+import { environment, executable, prefix, startLimitMs } from './network';
 import { expect, isLong, test } from './test';
 
 /** Reads on until the three pages are named, and opens each. */
@@ -29,7 +29,7 @@ async function opens(page: Page, read: () => Promise<string>): Promise<void> {
 
 test('the demo begins with its three pages, and each opens', async ({ page, complaints }) => {
   test.setTimeout(startLimitMs);
-  const demo = spawn('dotnet', [program, 'demo'], {
+  const demo = spawn(executable, [...prefix, 'demo'], {
     env: environment, stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {

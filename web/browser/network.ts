@@ -14,8 +14,13 @@ export interface Company {
 }
 
 export const root = join(import.meta.dirname, '../..');
-export const program = process.env.TOMADA_BROWSER_PROGRAM
+const program = process.env.TOMADA_BROWSER_PROGRAM
   ?? join(root, 'artifacts/bin/Tomada.Cli/release/tomada.dll');
+const isAssembly = program.endsWith('.dll');
+
+/** The executable to start, and the words that come before a command. */
+export const executable = isAssembly ? 'dotnet' : program;
+export const prefix = isAssembly ? [program] : [];
 
 /** How much faster the ledger clock runs: a charge of half an hour takes three seconds. */
 const factor = 600;
@@ -49,7 +54,7 @@ export async function startNetwork(): Promise<Network> {
   if (!existsSync(program)) {
     throw new Error(`${program} is missing; './tomada --version' builds it.`);
   }
-  const running = spawn('dotnet', [program, 'play', '--factor', String(factor)], {
+  const running = spawn(executable, [...prefix, 'play', '--factor', String(factor)], {
     env: environment,
     stdio: ['ignore', 'pipe', 'inherit'],
   });

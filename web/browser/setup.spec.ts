@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { Charger } from './charger';
 import { ask } from './control';
-import { environment, program, type Company } from './network';
+import { environment, executable, prefix, type Company } from './network';
 import * as app from './phone';
 import { readRestricted, restrictAudit } from './restricted';
 import { expect, glance, isLong, test } from './test';
@@ -225,8 +225,8 @@ const stateOf = (company: Company) => join(company.data, '../backend.json');
 
 /** Starts a simulated CPO backend. `type` sends a line to its shell. */
 function startBackend(company: Company) {
-  const running = spawn('dotnet', [
-    program, 'ocpi', 'simulate', '--party', 'BR-AAA', '--role', 'cpo',
+  const running = spawn(executable, [
+    ...prefix, 'ocpi', 'simulate', '--party', 'BR-AAA', '--role', 'cpo',
     '--state', stateOf(company),
   ], { env: environment, stdio: ['pipe', 'ignore', 'inherit'] });
   const gone = once(running, 'exit');

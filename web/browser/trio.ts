@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { Liar } from './liar';
-import { environment, program, type Company } from './network';
+import { environment, executable, prefix, type Company } from './network';
 
 const run = promisify(execFile);
 const names = ['Aratu', 'Bandeirante', 'Caju'] as const;
@@ -18,7 +18,7 @@ class NodeProcess {
   constructor(readonly company: Company) {}
 
   readonly start = (): void => {
-    this.running = spawn('dotnet', [program, 'node', '--data', this.company.data], {
+    this.running = spawn(executable, [...prefix, 'node', '--data', this.company.data], {
       env: environment, stdio: 'ignore',
     });
   };
@@ -46,8 +46,8 @@ export async function initNode(
   folder: string, name: string, i: number, ...options: string[]
 ): Promise<NodeProcess> {
   const data = join(folder, name);
-  await run('dotnet', [
-    program, 'init', '--data', data, '--company', `br-${'abc'.charAt(i).repeat(3)}`,
+  await run(executable, [
+    ...prefix, 'init', '--data', data, '--company', `br-${'abc'.charAt(i).repeat(3)}`,
     '--name', name, '--network', basename(folder), '--code', basename(folder), ...options,
   ], { env: environment });
   const { http } = JSON.parse(await readFile(join(data, 'tomada.json'), 'utf8')) as {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Tomada.Common;
@@ -69,9 +70,17 @@ public sealed class BodyRecord(Action<Utf8JsonWriter> write) : LedgerRecord(writ
 
 public sealed class LedgerRecordConverter : JsonConverter<LedgerRecord>
 {
+    private const DynamicallyAccessedMemberTypes Constructors =
+        DynamicallyAccessedMemberTypes.PublicConstructors;
+
     public override bool CanConvert(Type typeToConvert) =>
         typeof(LedgerRecord).IsAssignableFrom(typeToConvert);
 
+    // The compiler cannot see which type is read, so the constructors of all of them are kept.
+    [DynamicDependency(Constructors, typeof(LedgerRecord<>))]
+    [DynamicDependency(Constructors, typeof(LedgerRecord<,>))]
+    [DynamicDependency(Constructors, typeof(BodyRecord))]
+    [UnconditionalSuppressMessage("Trimming", "IL2067", Justification = "They are kept above.")]
     public override LedgerRecord Read(
         ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {

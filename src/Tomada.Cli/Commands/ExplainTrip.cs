@@ -9,6 +9,7 @@ using Tomada.Cli.Audit;
 using Tomada.Common;
 using Tomada.Demo;
 using Tomada.Demo.Trips;
+using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Commands;
@@ -19,17 +20,18 @@ internal static class ExplainTrip
     /// <summary>The width of a stop's number, such as "  1. ".</summary>
     private const int StopIndent = 5;
 
-    private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web)
-    {
-        WriteIndented = true,
-        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
-        Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-        Converters =
+    internal static JsonSerializerOptions Json =>
+        field ??= new JsonSerializerOptions(JsonSerializerDefaults.Web)
         {
-            new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseUpper),
-            new TextConverterFactory(),
-        },
-    };
+            WriteIndented = true,
+            TypeInfoResolver = ExplainTripJson.Default,
+            Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+            Converters =
+            {
+                UpperSnake<TripState>(), UpperSnake<LegState>(), UpperSnake<RefusalReason>(),
+                UpperSnake<ReasonCode>(), UpperSnake<BreakReason>(),
+            },
+        }.WithTextConverters();
 
     public static Command Create()
     {
@@ -88,6 +90,9 @@ internal static class ExplainTrip
         return command;
     }
 
+    private static JsonStringEnumConverter<T> UpperSnake<T>()
+        where T : struct, Enum => new(JsonNamingPolicy.SnakeCaseUpper);
+
     private static async Task<int> RunAsync(
         TripId trip, PublicClient node, string language, FileInfo? json, CancellationToken stop)
     {
@@ -105,7 +110,7 @@ internal static class ExplainTrip
             await JsonFile.WriteAsync(
                 json,
                 new Written("trip explain", true, trip, language, story.Lines, trips, story.Sums),
-                (JsonTypeInfo<Written>)s_json.GetTypeInfo(typeof(Written)),
+                (JsonTypeInfo<Written>)Json.GetTypeInfo(typeof(Written)),
                 stop);
         }
 
@@ -113,7 +118,7 @@ internal static class ExplainTrip
     }
 
     /// <summary>What <c>--json</c> writes.</summary>
-    private sealed record Written(
+    internal sealed record Written(
         string Command,
         bool Passed,
         TripId Trip,
@@ -122,3 +127,7 @@ internal static class ExplainTrip
         ImmutableArray<TripFacts> Trips,
         ImmutableArray<TripSum> Sums);
 }
+
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(ExplainTrip.Written))]
+internal sealed partial class ExplainTripJson : JsonSerializerContext;

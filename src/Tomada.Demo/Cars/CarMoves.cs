@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Primitives;
@@ -156,14 +156,11 @@ public sealed class CarMoves(CarShell shell, bool isScript)
         {
             Timestamp ended = await shell.Output.WorkingAsync(what, () => move(_resumeAt));
             _resumeAt = isScript ? ended : null;
-            return CarResult.Done with
+            return CarResult.Of(new JsonObject
             {
-                Body = JsonSerializer.SerializeToElement(new Dictionary<string, object?>
-                {
-                    ["socPermille"] = Car.SocPermille,
-                    ["place"] = Car.Place,
-                }),
-            };
+                ["socPermille"] = Car.SocPermille,
+                ["place"] = Car.Place,
+            });
         }
         catch (DriveFailedException failed)
         {

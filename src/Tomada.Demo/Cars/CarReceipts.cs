@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Spectre.Console;
 using Tomada.Api.Public;
 using Tomada.Audit;
@@ -6,6 +6,7 @@ using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Transparency;
+
 using Table = Spectre.Console.Table;
 
 namespace Tomada.Demo.Cars;
@@ -144,9 +145,6 @@ internal sealed class CarReceipts(CarClient car, ICarOutput output)
 
     private static string TripOf(string file) => Path.GetFileNameWithoutExtension(file);
 
-    private static CarResult Body(string name, IEnumerable<string> items) => CarResult.Done with
-    {
-        Body = JsonSerializer.SerializeToElement(
-            new Dictionary<string, string[]> { [name] = [.. items] }),
-    };
+    private static CarResult Body(string name, IEnumerable<string> items) => CarResult.Of(
+        new JsonObject { [name] = new JsonArray([.. items.Select(each => (JsonNode)each)]) });
 }

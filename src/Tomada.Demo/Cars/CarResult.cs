@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Primitives.Encoding;
 
@@ -15,6 +16,10 @@ public sealed record CarResult(bool Ok, string Code, string? Why = null, JsonEle
     public const string Usage = "USAGE";
 
     public static CarResult Done { get; } = new(true, "OK");
+
+    /// <summary>Returns a success with a body.</summary>
+    public static CarResult Of(JsonObject body) =>
+        Done with { Body = JsonElement.Parse(body.ToJsonString()) };
 
     public static CarResult Of(Reply reply) => new(
         reply.Ok, EnumNames.UpperSnake(reply.Code.ToString()), reply.Why, reply.Body);

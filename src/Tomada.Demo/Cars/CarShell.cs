@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Spectre.Console;
 using Tomada.Common;
 using Tomada.DeviceApi;
@@ -189,17 +189,14 @@ public sealed class CarShell(CarConfig config, CarClient car, ICarOutput output,
     public CarResult Status()
     {
         output.Show(CarTables.Status(config, car));
-        return CarResult.Done with
+        return CarResult.Of(new JsonObject
         {
-            Body = JsonSerializer.SerializeToElement(new Dictionary<string, object?>
-            {
-                ["online"] = car.IsConnected,
-                ["socPermille"] = car.SocPermille,
-                ["place"] = car.Place,
-                ["trip"] = car.Trip?.Trip.ToString(),
-                ["receipts"] = car.Receipts.Files().Count,
-            }),
-        };
+            ["online"] = car.IsConnected,
+            ["socPermille"] = car.SocPermille,
+            ["place"] = car.Place,
+            ["trip"] = car.Trip?.Trip.ToString(),
+            ["receipts"] = car.Receipts.Files().Count,
+        });
     }
 
     public static CarRefusedException Refused(string why) => new(CarResult.Fail(why));

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Spectre.Console.Rendering;
 using Tomada.Devices;
 
@@ -32,22 +33,30 @@ internal sealed class CarEventOutput : ICarOutput
 
     public void Report(CarEvent value) => _events.Report(value);
 
-    public void Ready(string car) => EventLines.Write("Ready", new { Id = car });
+    public void Ready(string car) => EventLines.Write("Ready", new ReadyLine(car));
 
     public void Answer(string command, CarResult result) => EventLines.Write(
-        NameOf(command), new { result.Ok, result.Code, result.Why, result.Body });
+        NameOf(command), new AnswerLine(result.Ok, result.Code, result.Why, result.Body));
 
     public void Show(IRenderable what)
     {
         // The result contains the same data.
     }
 
-    public void Help(string text) => EventLines.Write("Help", new { Text = text });
+    public void Help(string text) => EventLines.Write("Help", new HelpLine(text));
 
-    public void Pending(string command) => EventLines.Write("Pending", new { Command = command });
+    public void Pending(string command) => EventLines.Write("Pending", new PendingLine(command));
 
     public Task<T> WorkingAsync<T>(string what, Func<Task<T>> work) => work();
 
     private static string NameOf(string command) =>
         command.Length == 0 ? "Command" : char.ToUpperInvariant(command[0]) + command[1..];
+
+    internal sealed record ReadyLine(string Id);
+
+    internal sealed record AnswerLine(bool Ok, string Code, string? Why, JsonElement? Body);
+
+    internal sealed record HelpLine(string Text);
+
+    internal sealed record PendingLine(string Command);
 }

@@ -4,6 +4,7 @@ using System.Text.Json.Schema;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.DeviceApi.Json;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.DeviceApi.Contract;
 
@@ -56,7 +57,7 @@ internal static class SchemaWriter
                     there = there![step];
                 }
 
-                record.ReplaceWith(there!.DeepClone());
+                record.ReplaceBy(there!.DeepClone());
                 return;
             }
 

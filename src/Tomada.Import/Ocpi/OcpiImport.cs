@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
@@ -121,7 +122,7 @@ public sealed class OcpiImport(CompanyId? party, Translation? translate = null)
 
         // Unexpanded JSON needs a tenth of the memory, and a feed can have a million connectors.
         JsonObject small =
-            JsonNode.Parse(JsonSerializer.SerializeToUtf8Bytes<JsonNode>(location))!.AsObject();
+            JsonNode.Parse(Encoding.UTF8.GetBytes(location.ToJsonString()))!.AsObject();
         JsonArray evses = location["evses"]!.AsArray();
         _plugs[small] = (evses.Count, evses.Sum(evse => evse!["connectors"]!.AsArray().Count));
         Keep(_locations, small, name);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Transparency;
@@ -33,7 +34,7 @@ public abstract class Table(string name, bool isProven, int index)
     /// JSON.</summary>
     public bool TryPathOf(string key, out Digest path)
     {
-        if (TryPathOf(JsonSerializer.SerializeToElement(key), out path))
+        if (TryPathOf(JsonElement.Parse(JsonValue.Create(key).ToJsonString()), out path))
         {
             return true;
         }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 
 namespace Tomada.Node.Common;
 
@@ -32,7 +33,10 @@ internal sealed class HealthSources
         catch (Exception failed) when (failed is not OutOfMemoryException)
         {
             // The exception's text is left out, because it could contain any data.
-            string where = $"{failed.TargetSite?.DeclaringType?.Name}.{failed.TargetSite?.Name}";
+            DiagnosticMethodInfo? method = new StackTrace(failed).GetFrame(0) is { } frame
+                ? DiagnosticMethodInfo.Create(frame)
+                : null;
+            string where = $"{method?.DeclaringTypeName?.Split('.', '+')[^1]}.{method?.Name}";
             return
             [
                 new(HealthCodes.CheckFailed, where,

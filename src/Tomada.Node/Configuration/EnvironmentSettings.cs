@@ -26,9 +26,9 @@ public static class EnvironmentSettings
     /// <summary>The start of every variable's name.</summary>
     public const string Prefix = "TOMADA_";
 
-    // Lazy, so that a command without variables does no reflection.
+    // Lazy, because most commands have no variables to apply.
     private static readonly Lazy<ImmutableArray<Setting>> s_all =
-        new(() => [.. SettingsOf(typeof(NodeConfig), [])]);
+        new(() => [.. SettingsOf(NodeConfig.Codec.Fields, [])]);
 
     /// <summary>Every setting. An object comes before the settings in it.</summary>
     public static ImmutableArray<Setting> All => s_all.Value;
@@ -64,7 +64,8 @@ public static class EnvironmentSettings
         ReadOnlyMemory<byte> saved, IReadOnlyDictionary<string, string> variables)
     {
         using JsonDocument file = SavedJson.Parse(saved);
-        if (JsonSerializer.SerializeToNode(file) is not JsonObject root)
+        if (JsonNode.Parse(file.RootElement.GetRawText(), documentOptions: SavedJson.Options)
+            is not JsonObject root)
         {
             return saved;
         }
@@ -74,7 +75,7 @@ public static class EnvironmentSettings
             Set(root, setting.Path.AsSpan(), ValueOf(setting, variables[setting.Variable]));
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(root);
+        return System.Text.Encoding.UTF8.GetBytes(root.ToJsonString());
     }
 
     private static void Set(JsonObject parent, ReadOnlySpan<string> path, JsonNode? value)
@@ -128,7 +129,7 @@ public static class EnvironmentSettings
         try
         {
             using JsonDocument value = SavedJson.Parse(System.Text.Encoding.UTF8.GetBytes(text));
-            return JsonSerializer.SerializeToNode(value);
+            return JsonNode.Parse(value.RootElement.GetRawText(), null, SavedJson.Options);
         }
         catch (JsonException)
         {
@@ -139,21 +140,11 @@ public static class EnvironmentSettings
         }
     }
 
-    private static IEnumerable<Setting> SettingsOf(Type parent, ImmutableArray<string> path) =>
-        from field in FieldsOf(parent)
+    private static IEnumerable<Setting> SettingsOf(
+        IEnumerable<RecordField> fields, ImmutableArray<string> path) =>
+        from field in fields
         let type = Nullable.GetUnderlyingType(field.Type) ?? field.Type
-        let setting = new Setting(path.Add(field.Name), type, FieldsOf(type).Any())
-        from each in SettingsOf(type, setting.Path).Prepend(setting)
+        let setting = new Setting(path.Add(field.Name), type, field.Fields.Any())
+        from each in SettingsOf(field.Fields, setting.Path).Prepend(setting)
         select each;
-
-    /// <summary>Codecs are generic, and a nested object's type is known only at run time.</summary>
-    private static IEnumerable<RecordField> FieldsOf(Type type)
-    {
-        object? codec = type.GetProperty(nameof(NodeConfig.Codec))?.GetValue(null);
-        object? declaration = Read(codec, nameof(Codec<>.Declaration));
-        return Read(declaration, nameof(RecordCodec<>.Fields)) as IEnumerable<RecordField> ?? [];
-    }
-
-    private static object? Read(object? owner, string property) =>
-        owner?.GetType().GetProperty(property)?.GetValue(owner);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using Tomada.Api;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -148,7 +149,9 @@ public static class NodeHost
         .AddFeature<PostgresFeature>()
         .AddFeature<PruningFeature>();
 
-    internal static IServiceCollection AddFeature<T>(this IServiceCollection services)
+    internal static IServiceCollection AddFeature<
+        [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T>(
+        this IServiceCollection services)
         where T : NodeFeature =>
         services.AddSingleton<T>().AddHostedService(all => all.GetRequiredService<T>());
 

@@ -19,6 +19,9 @@ public abstract class Codec<T>
     /// <summary>The codec that declares what is written; another one after a conversion.</summary>
     public virtual object Declaration => this;
 
+    /// <summary>The declared fields. Only a record has any.</summary>
+    public virtual IEnumerable<RecordField> Fields => [];
+
     public abstract void Write(CborWriter writer, T value);
 
     /// <exception cref="DecodeException">The bytes are not a valid value.</exception>
@@ -133,6 +136,8 @@ internal sealed class ConvertedCodec<T, TOther>(
     public override string Allowed => allowed;
 
     public override object Declaration => inner.Declaration;
+
+    public override IEnumerable<RecordField> Fields => inner.Fields;
 
     public override void Write(CborWriter writer, TOther value) => inner.Write(writer, to(value));
 

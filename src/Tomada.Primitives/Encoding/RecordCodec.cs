@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Formats.Cbor;
 using System.Reflection;
 using System.Text.Json;
@@ -9,7 +10,8 @@ namespace Tomada.Primitives.Encoding;
 /// order of the record's constructor; keys ascend. A versioned record carries key 0 = its version.
 /// </summary>
 /// <typeparam name="T">The record; it has one public constructor that takes all fields.</typeparam>
-public sealed class RecordCodec<T> : Codec<T>
+public sealed class RecordCodec<
+    [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T> : Codec<T>
 {
     private readonly int _version;
     private FieldOf<T>[] _fields = [];
@@ -23,8 +25,8 @@ public sealed class RecordCodec<T> : Codec<T>
     public int Version => _version;
 
     /// <summary>Every declared field, by ascending key: what the written format lists.</summary>
-    public IEnumerable<RecordField> Fields => _fields.Select(
-        each => new RecordField(each.Key, each.Name, each.Type, each.IsRequired, each.Allowed));
+    public override IEnumerable<RecordField> Fields => _fields.Select(each => new RecordField(
+        each.Key, each.Name, each.Type, each.IsRequired, each.Allowed, each.Fields));
 
     private string FieldNames => string.Join(", ", _fields.Select(each => each.Name));
 
@@ -237,8 +239,14 @@ public sealed class RecordCodec<T> : Codec<T>
 /// <param name="Type">Of the value; nullable where the field may be absent.</param>
 /// <param name="IsRequired">Whether it is always present.</param>
 /// <param name="Allowed">What a valid value looks like.</param>
+/// <param name="Fields">The fields of the value, if it is a record itself.</param>
 public sealed record RecordField(
-    int Key, string Name, Type Type, bool IsRequired, string Allowed);
+    int Key,
+    string Name,
+    Type Type,
+    bool IsRequired,
+    string Allowed,
+    IEnumerable<RecordField> Fields);
 
 internal abstract class FieldOf<T>(int key, string name, bool isRequired)
 {
@@ -251,6 +259,8 @@ internal abstract class FieldOf<T>(int key, string name, bool isRequired)
     public bool IsRequired => isRequired;
 
     public abstract string Allowed { get; }
+
+    public abstract IEnumerable<RecordField> Fields { get; }
 
     public abstract bool IsPresent(T value);
 
@@ -270,6 +280,8 @@ internal class RequiredField<T, TField>(
     public override Type Type => typeof(TField);
 
     public override string Allowed => codec.Allowed;
+
+    public override IEnumerable<RecordField> Fields => codec.Fields;
 
     public override bool IsPresent(T value) => true;
 

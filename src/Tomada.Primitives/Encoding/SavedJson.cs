@@ -17,7 +17,8 @@ public static partial class SavedJson
     /// <summary>Most numbers of a file that may be written as texts.</summary>
     private const int OddNumbersMax = 1_000;
 
-    private static readonly JsonDocumentOptions s_options = new()
+    /// <summary>The syntax that is accepted.</summary>
+    public static JsonDocumentOptions Options { get; } = new()
     {
         AllowDuplicateProperties = false,
         AllowTrailingCommas = true,
@@ -64,7 +65,7 @@ public static partial class SavedJson
         }
 
         JsonNode root = JsonNode.Parse(
-            document.RootElement.GetRawText(), documentOptions: s_options)!;
+            document.RootElement.GetRawText(), documentOptions: Options)!;
         for (int i = 0; i < OddNumbersMax && TryMakePlain(root, why); i++)
         {
             string before = why;
@@ -119,7 +120,7 @@ public static partial class SavedJson
         {
             ReadOnlyMemory<byte> text = ToUtf8(saved);
             RequireWholeCharacters(text.Span);
-            return JsonDocument.Parse(text, s_options);
+            return JsonDocument.Parse(text, Options);
         }
         catch (JsonException invalid)
         {
@@ -188,7 +189,7 @@ public static partial class SavedJson
             return false;
         }
 
-        odd.ReplaceWith(JsonNode.Parse(plain));
+        odd.ReplaceBy(JsonNode.Parse(plain));
         return true;
     }
 

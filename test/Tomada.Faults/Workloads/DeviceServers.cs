@@ -101,10 +101,7 @@ public sealed class DeviceServers : IDisposable
         await LaunchAsync(
             GatewayLog,
             () => File.ReadAllText(GatewayLog).Contains("Listening", StringComparison.Ordinal),
-            [
-                "dotnet", Path.Combine(AppContext.BaseDirectory, "tomada.dll"), "ocpp", "--config",
-                file,
-            ],
+            [.. TestedProgram.Command, "ocpp", "--config", file],
             stop);
         return new Uri($"ws://{config.Listen}/");
     }

@@ -79,7 +79,7 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
     public void Start() => StartWith();
 
     public void StartWith(params string[] options) => _node =
-        OutsideProcess.Start("dotnet", [Program, "node", "--data", Data, .. options], Variables);
+        OutsideProcess.Start(Program, ["node", "--data", Data, .. options], Variables);
 
     /// <summary>Waits until the node takes part in a network and serves everything.</summary>
     public async Task RunningAsync(CancellationToken stop)

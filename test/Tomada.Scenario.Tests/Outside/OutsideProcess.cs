@@ -40,8 +40,12 @@ internal sealed class OutsideProcess : IAsyncDisposable
 
     public bool HasExited => _process.HasExited;
 
-    /// <summary>The built program, in the folder of the tests.</summary>
-    public static string Today { get; } = Path.Combine(AppContext.BaseDirectory, "tomada.dll");
+    /// <summary>The program under test.</summary>
+    public static string Today => TestedProgram.File;
+
+    /// <summary>The words that start it in a shell.</summary>
+    public static string TodayInShell =>
+        string.Join(' ', TestedProgram.Command.Select(each => $"'{each}'"));
 
     public static OutsideProcess Tomada(params ReadOnlySpan<string> arguments) =>
         TomadaOf(Today, arguments);
@@ -49,14 +53,15 @@ internal sealed class OutsideProcess : IAsyncDisposable
     /// <summary>The same of any release.</summary>
     public static OutsideProcess TomadaOf(
         string program, params ReadOnlySpan<string> arguments) =>
-        Start("dotnet", [program, .. arguments]);
+        Start(program, [.. arguments]);
 
     public static OutsideProcess Start(
         string program,
         string[] arguments,
         params ReadOnlySpan<(string Name, string Value)> environment)
     {
-        ProcessStartInfo start = new(program, arguments)
+        string[] command = TestedProgram.CommandOf(program);
+        ProcessStartInfo start = new(command[0], [.. command[1..], .. arguments])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -5,8 +5,6 @@ namespace Tomada.Scenario.Tests.Outside;
 /// <summary>What <c>./package</c> makes, for this machine's processor.</summary>
 internal static class Packages
 {
-    private const string Asked = "TOMADA_LONG";
-
     /// <summary>The folder of the checkout.</summary>
     public static string Checkout { get; } = FindCheckout();
 
@@ -14,19 +12,25 @@ internal static class Packages
     public static async Task<string> MakeAsync(string form, string folder, CancellationToken stop)
     {
         string arch = RuntimeInformation.OSArchitecture == Architecture.Arm64 ? "arm64" : "x64";
+        string[] native = TestedProgram.Chosen is { } program ? ["--program", program] : [];
         Ended made = await RunAsync(
-            stop, Path.Combine(Checkout, "package"), "--out", folder, "--arch", arch, form);
+            stop,
+            [Path.Combine(Checkout, "package"), "--out", folder, "--arch", arch, .. native, form]);
         Assert.True(made.ExitCode == 0, made.Errors);
         string file = Assert.Single(Directory.GetFiles(folder));
         Assert.Contains(file, made.Output, StringComparison.Ordinal);
         return file;
     }
 
-    /// <summary>Skips what takes minutes, or needs programs that are not here.</summary>
-    public static void OnlyInLongCheck(params ReadOnlySpan<string> programs)
+    /// <summary>Skips a test that takes minutes.</summary>
+    public static void OnlyInLongCheck() =>
+        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+
+    /// <summary>Skips a test without the native executable, or without these programs.</summary>
+    public static void OnlyWithNative(params ReadOnlySpan<string> programs)
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable(Asked) == "1", "./check --long tries this form.");
+        Assert.SkipWhen(
+            TestedProgram.Chosen is null, "./check --long runs it with the native executable.");
         foreach (string program in programs)
         {
             Assert.SkipUnless(File.Exists($"/usr/bin/{program}"), $"{program} is not installed.");

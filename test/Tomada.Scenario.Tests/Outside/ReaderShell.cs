@@ -20,7 +20,7 @@ internal sealed class ReaderShell : IAsyncDisposable
     {
         File.WriteAllText(
             Path.Combine(home, "tomada"),
-            $"#!/bin/sh\nexec dotnet '{OutsideProcess.Today}' \"$@\"\n");
+            $"#!/bin/sh\nexec {OutsideProcess.TodayInShell} \"$@\"\n");
         string install = isInstalled ? "PATH=\"$HOME:$PATH\"; " : "";
         _bash = OutsideProcess.Start(
             "bash", ["-c", $"cd; chmod +x tomada; {install}exec bash -o pipefail"], ("HOME", home));

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Fido2NetLib;
 using Fido2NetLib.Objects;
 using Tomada.Api.Control;
@@ -119,7 +120,8 @@ internal sealed class Passkeys(
         RegisteredPublicKeyCredential passkey = await VerifyAsync(
             () => Verifier(challenge.Origin).MakeNewCredentialAsync(new MakeNewCredentialParams
             {
-                AttestationResponse = response.Deserialize<AuthenticatorAttestationRawResponse>()!,
+                AttestationResponse = response.Deserialize(
+                    PasskeyJson.Default.AuthenticatorAttestationRawResponse)!,
                 OriginalOptions = CredentialCreateOptions.FromJson(challenge.Options),
                 // The write below checks this without a race.
                 IsCredentialIdUniqueToUserCallback = (_, _) => Task.FromResult(true),
@@ -145,7 +147,7 @@ internal sealed class Passkeys(
         Challenge challenge, JsonElement response, string address)
     {
         AuthenticatorAssertionRawResponse assertion = await VerifyAsync(() => Task.FromResult(
-            response.Deserialize<AuthenticatorAssertionRawResponse>()
+            response.Deserialize(PasskeyJson.Default.AuthenticatorAssertionRawResponse)
                 is { RawId: not null, Response.UserHandle: not null } complete
                 ? complete
                 : throw new FormatException()));
@@ -178,3 +180,7 @@ internal sealed class Passkeys(
 
     private sealed record Stored(string Account, byte[] Handle, byte[] PublicKey, uint Counter);
 }
+
+[JsonSerializable(typeof(AuthenticatorAssertionRawResponse))]
+[JsonSerializable(typeof(AuthenticatorAttestationRawResponse))]
+internal sealed partial class PasskeyJson : JsonSerializerContext;

@@ -2,11 +2,11 @@
 # Precompiles the program to native code (ReadyToRun) in the tests' output folders. Tests start
 # hundreds of processes, and each would otherwise JIT-compile the same methods. If the compiler is
 # unavailable, the tests only run more slowly. The next build restores the original assemblies.
-# Usage: eng/native.sh
+# Usage: eng/precompile.sh
 set -u
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 bin=$root/artifacts/bin
-out=$root/artifacts/native
+out=$root/artifacts/precompiled
 
 # 'dotnet' uses the newest runtime, and the compiler must have the same version.
 read -r _ version shared < <(dotnet --list-runtimes | grep '^Microsoft.NETCore.App 10\.' | tail -1)
@@ -14,7 +14,7 @@ shared=$(dirname "${shared:1:-1}")
 case $(uname -sm) in
   "Linux x86_64") arch=x64 ;;
   "Linux aarch64") arch=arm64 ;;
-  *) echo "native code: $(uname -sm) is not supported, so tests will run more slowly." >&2; exit 0 ;;
+  *) echo "precompile: $(uname -sm) is not supported, so tests will run more slowly." >&2; exit 0 ;;
 esac
 package=Microsoft.NETCore.App.Crossgen2.linux-$arch
 rm -rf "$out"
@@ -29,7 +29,7 @@ dotnet restore "$out/compiler" > "$out/compiler/log" 2>&1
 packages=$(dotnet nuget locals global-packages --list | sed 's/^global-packages: //')
 compiler=${packages%/}/${package,,}/$version/tools/crossgen2
 if [ ! -x "$compiler" ]; then
-  echo "native code: cannot download $package $version, so tests will run more slowly." >&2
+  echo "precompile: cannot download $package $version, so tests will run more slowly." >&2
   exit 0
 fi
 
@@ -45,7 +45,7 @@ for name in "${names[@]}"; do
   if ! "$compiler" --targetos linux --targetarch "$arch" -O "$built" -o "$out/$name.dll" \
     -r "$bin/Tomada.Cli/release/*.dll" -r "$shared/Microsoft.NETCore.App/$version/*.dll" \
     -r "$shared/Microsoft.AspNetCore.App/$version/*.dll" > "$out/$name.log" 2>&1; then
-    echo "native code: cannot precompile $name. See $out/$name.log" >&2
+    echo "precompile: cannot precompile $name. See $out/$name.log" >&2
     continue
   fi
   # Replace only copies that are identical to the assembly that was just precompiled.
