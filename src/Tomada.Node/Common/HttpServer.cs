@@ -1,6 +1,8 @@
 using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json.Serialization;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.ResponseCompression;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
@@ -46,6 +48,9 @@ internal static class HttpServer
         // All that browsers take over plain HTTP.
         builder.Services.Configure<GzipCompressionProviderOptions>(
             gzip => gzip.Level = CompressionLevel.Optimal);
+        // TypedResults.Problem would otherwise need reflection, and no analyzer reports that.
+        builder.Services.ConfigureHttpJsonOptions(
+            json => json.SerializerOptions.TypeInfoResolver = HttpJson.Default);
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = s_shutdown);
         return builder;
     }
@@ -95,3 +100,6 @@ internal static class HttpServer
     public static IPEndPoint EndPointOf(WebApplication app, IPEndPoint listen) =>
         new(listen.Address, new Uri(app.Urls.First()).Port);
 }
+
+[JsonSerializable(typeof(ProblemDetails))]
+internal sealed partial class HttpJson : JsonSerializerContext;

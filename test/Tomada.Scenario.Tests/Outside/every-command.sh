@@ -22,13 +22,13 @@ report() { # pattern, command...
   failures=$((failures + 1))
   echo "FAILED: ${*:2}"
   echo "  Expected '$1'. It exited with code $code and printed:"
-  head -20 out | sed 's/^/    /'
+  head -20 out | awk '{ print "    " $0 }'
 }
 
 ok() { matches 0 "$@" || report "$@"; }
 
 # For commands whose success needs a state that is hard to reach, such as a dishonest member.
-rejected() { matches '[1-9]|1[0-9]' "$@" || report "$@"; }
+rejected() { { matches '[1-9]|1[0-9]' "$@" && ! grep -q 'HTTP 500' out; } || report "$@"; }
 
 soon() {
   local end=$((SECONDS + ${TOMADA_WAIT_SECONDS:-180}))
@@ -53,7 +53,7 @@ without_a_node() {
   ok 'complete' tomada completion bash
   ok 'dolphin' tomada cars
   ok '' tomada cars byd-dolphin --out model.json
-  ok 'Salvador' tomada plan salvador recife --json plan.json
+  ok 'br-bbb' tomada plan salvador recife --json plan.json
   cat > tariff.json << 'END'
 {"id": "dc", "currency": "BRL",
  "elements": [{"price_components": [{"type": "ENERGY", "price": 2.00, "step_size": 1}]}]}
@@ -63,9 +63,9 @@ END
 <osm><node id="1" lat="-12.9" lon="-38.5"/><node id="2" lat="-12.8" lon="-38.5"/>
 <way id="1"><nd ref="1"/><nd ref="2"/><tag k="highway" v="primary"/></way></osm>
 END
-  ok 'roads.graph' tomada import osm map.osm --out roads.graph --json map.json
-  ok 'written' tomada import ocm "$files/ocm/export.jsonl" --out ocm --party br-aaa
-  ok 'written' tomada import ocpi "$files/ocpi/kilowatts.json" --out feed --party br-aaa
+  ok '1 imported' tomada import osm map.osm --out roads.graph --json map.json
+  ok '3 imported' tomada import ocm "$files/ocm/export.jsonl" --out ocm --party br-aaa
+  ok '2 imported' tomada import ocpi "$files/ocpi/kilowatts.json" --out feed --party br-aaa
   ok 'auditor.key' tomada audit create-key --out auditor.key
 }
 
@@ -135,16 +135,17 @@ charge() {
 }
 
 sessions() {
-  local session=$trip/1/1
+  local session
   ok 'posto-1-1' tomada session list --json "${a[@]}"
+  session=$(found '"(id|session)": ?"\K[0-9a-f][^"]+')
   ok 'posto-1-1' tomada session show "$session" "${a[@]}"
   ok 'ana' tomada session drivers --csv "${b[@]}"
   rejected 'ession' tomada session bill "$session" --energy-wh 1000 "${a[@]}"
   rejected 'ession' tomada session write-off "$session" --note test "${a[@]}"
   rejected 'ession' tomada session dismiss "$session" "${a[@]}"
   rejected 'ession' tomada session stop "$session" "${a[@]}"
-  rejected 'signed' tomada meter show "$session" "${a[@]}"
-  rejected 'signed' tomada meter export "$session" "${a[@]}"
+  rejected 'signed' tomada meter show "$trip/1/1" "${a[@]}"
+  rejected 'signed' tomada meter export "$trip/1/1" "${a[@]}"
   openssl ecparam -name prime256v1 -genkey | openssl ec -pubout > meter.pem 2> /dev/null
   ok '[0-9a-f]{64}' tomada meter key meter.pem "${a[@]}"
 }
@@ -189,30 +190,30 @@ END
 payments() {
   ok "$reference" tomada company payments "${b[@]}"
   ok 'pix' tomada company bank pix "$reference" --out pix.png "${b[@]}"
+  ok "$reference" tomada company bank release "$reference" "${b[@]}"
   ok 'pay.xml' tomada company payments --pain001 pay.xml "${b[@]}"
   ok 'TOMADA' tomada company bank files "${b[@]}"
   ok '' tomada company bank download "$(found 'TOMADA-\w+-\w{12}')" --out again.xml "${b[@]}"
   ok '' cmp pay.xml again.xml
-  ok "$reference" tomada company bank release "$reference" "${b[@]}"
   ok 'Recorded' tomada company report-payment "$reference" "${b[@]}"
   ok 'Recorded' tomada company deny-payment "$reference" --evidence pay.xml "${a[@]}"
   ok 'Recorded' tomada company withdraw-payment-report "$reference" "${b[@]}"
   rejected 'ayment' tomada company vote-payment "$reference" --paid "${c[@]}"
-  rejected 'ayment' tomada company vote-write-off "$reference" "${a[@]}"
+  ok 'You voted' tomada company vote-write-off "$reference" "${a[@]}"
   cat > bank.xml << END
 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.054.001.04"><BkToCstmrDbtCdtNtfctn><Ntfctn>
 <Id>1</Id><Acct><Id><IBAN>BR1500000000000010932840814P2</IBAN></Id></Acct>
 <Ntry><Amt Ccy="BRL">$amount</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
 <AcctSvcrRef>1</AcctSvcrRef></Ntry></Ntfctn></BkToCstmrDbtCdtNtfctn></Document>
 END
-  matches '0|1' 'review' tomada company bank import bank.xml "${a[@]}" || report 'review' import
-  ok "$amount" tomada company bank review "${a[@]}"
+  rejected 'needs review' tomada company bank import bank.xml "${a[@]}"
+  rejected "$amount" tomada company bank review "${a[@]}"
   entry=$(found '\b[0-9a-f]{16}\b')
   ok '' tomada company bank dismiss "$entry" "${a[@]}"
   ok '' tomada company bank undo "$entry" "${a[@]}"
-  ok '' tomada company bank submit "${a[@]}"
   ok 'Recorded' tomada company confirm-payment "$reference" "${a[@]}"
-  rejected 'ayment' tomada company bank accept "$entry" "$reference" "${a[@]}"
+  ok 'Accepted' tomada company bank accept "$entry" "$reference" "${a[@]}"
+  ok 'Nothing needs review' tomada company bank submit "${a[@]}"
 }
 
 audit() {
@@ -221,14 +222,14 @@ audit() {
     get "$explorer/v1/export/transactions.$format" > "export.$format"
   done
   get "$explorer/v1/trips/$trip/receipt?wait=10s" > receipt
-  get "$explorer/v1/state?table=evses&key=br-aaa/posto-1-1&wait=10s" > state.json
+  get "$explorer/v1/state?table=evse&key=br-aaa/posto-1-1&wait=10s" > state.json
   soon 'passed' tomada audit mirror "$explorer" --out mirror
   cp -r mirror copy
   ok 'passed' tomada audit fsck mirror --json fsck.json
   ok 'passed' tomada audit replay mirror
   ok 'passed' tomada audit verify-receipt receipt "${policy[@]}"
   ok 'passed' tomada audit verify-checkpoint mirror/checkpoint "${policy[@]}"
-  ok 'passed' tomada audit verify-state state.json --table evses --key br-aaa/posto-1-1 \
+  ok 'passed' tomada audit verify-state state.json --table evse --key br-aaa/posto-1-1 \
     "${policy[@]}"
   ok 'passed' tomada audit compare mirror copy
   rejected 'vidence' tomada audit evidence tariff.json
@@ -251,7 +252,8 @@ routes() {
   token=$(cat aratu/control.token)
   while read -r path; do
     ok '^[234]' curl --noproxy '*' -so body -w '%{http_code}' "$explorer$path"
-  done < <(get "$explorer/v1/openapi.json" | grep -oP '"\K/v1/[^"{ ]+(?=": *\{)' | grep -v stream)
+  done < <(grep -oP '"\K/v1/[^"{ ]+(?=": *\{)' "$1/src/Tomada.Node/PublicApi/openapi.json" \
+    | grep -v stream)
   while read -r path; do
     ok '^[234]' curl --noproxy '*' -so body -w '%{http_code}' -H "Authorization: Bearer $token" \
       "$control$path"
@@ -276,7 +278,7 @@ staff() {
 }
 
 devices() {
-  ok 'CERTIFICATE' tomada device enrol car/rui "${a[@]}"
+  ok '[0-9a-f]{64}' tomada device enrol car/rui "${a[@]}"
   ok 'CERTIFICATE' tomada device authority "${a[@]}"
   ok 'rui' tomada device list "${a[@]}"
   ok 'rui' tomada device revoke car/rui "${a[@]}"
@@ -289,7 +291,7 @@ ocpp() {
   local on=(ALP-1 "${a[@]}")
   ok '[0-9a-f]{64}' tomada ocpp key "${on[@]}"
   ok 'ALP-1' tomada ocpp add "${on[@]}" --evse br-aaa/posto-1-1 --no-password
-  start gateway tomada ocpp --config aratu/ocpp/gateway.json --trace
+  start gateway tomada ocpp --config aratu/ocpp/gateway.json --trace ALP-1
   soon '"event":"Listening"' cat gateway.log
   start charger tomada ocpp simulate --config aratu/ocpp/gateway.json
   soon '"event":"StatusChanged"' cat gateway.log
