@@ -37,7 +37,7 @@ internal sealed class EarlyAcceptances(PendingQueue pending, ReplicaClock clock)
 
         // A CPO can learn of the hold one delay after this node, and its response takes another.
         int farthestMs = unanswered.Max(
-            leg => RoundTripsMs.GetValueOrDefault(leg.Request.Evse.Company));
+            leg => RoundTripsMs.TryGetValue(leg.Request.Evse.Company, out int ms) ? ms : 0);
         _waitMs = ReplicationLimits.EarlyAcceptanceMs
             + Math.Min(farthestMs, ReplicationLimits.EarlyAcceptanceRoundTripMsMax);
         _sinceMs ??= clock.NowMs;
