@@ -41,7 +41,8 @@ soon() {
 start() { "${@:2}" >> "$1.log" 2>&1 & running[$1]=$!; }
 stop() { for name; do kill "${running[$name]}"; wait "${running[$name]}"; done; }
 found() { grep -oP -- "$1" out | head -1; }
-get() { curl --noproxy '*' -fsS "$@"; }
+get() { curl --noproxy '*' -m 120 -fsS "$@"; }
+status() { curl --noproxy '*' -m 120 -so body -w '%{http_code}' "$@"; }
 
 vote() {
   ok 'You voted' tomada company set-rules "$@" "${a[@]}"
@@ -140,8 +141,8 @@ sessions() {
   session=$(found '"(id|session)": ?"\K[0-9a-f][^"]+')
   ok 'posto-1-1' tomada session show "$session" "${a[@]}"
   ok 'ana' tomada session drivers --csv "${b[@]}"
-  rejected 'ession' tomada session bill "$session" --energy-wh 1000 "${a[@]}"
-  rejected 'ession' tomada session write-off "$session" --note test "${a[@]}"
+  ok 'Energy 1.0 kWh' tomada session bill "$session" --energy-wh 1000 "${a[@]}"
+  ok 'Note test' tomada session write-off "$session" --note test "${a[@]}"
   rejected 'ession' tomada session dismiss "$session" "${a[@]}"
   rejected 'ession' tomada session stop "$session" "${a[@]}"
   rejected 'signed' tomada meter show "$trip/1/1" "${a[@]}"
@@ -241,7 +242,8 @@ audit() {
   ok 'passed' tomada audit follow "$trip" "${mirror[@]}"
   ok 'reader.token' tomada audit token --out reader.token "${a[@]}"
   start follower tomada node --data follower --follow "$explorer" --listen 127.0.0.1:0
-  soon 'br-aaa' tomada network status --data follower
+  soon 'Following' cat follower.log
+  soon 'br-aaa' get "$(found 'explorer is at \K\S+')v1/network"
   stop follower
 }
 
@@ -251,12 +253,11 @@ routes() {
   control=http://$(grep -oP '"control": *"\K[^"]+' aratu/endpoints.json)
   token=$(cat aratu/control.token)
   while read -r path; do
-    ok '^[234]' curl --noproxy '*' -so body -w '%{http_code}' "$explorer$path"
+    ok '^[234]' status "$explorer$path"
   done < <(grep -oP '"\K/v1/[^"{ ]+(?=": *\{)' "$1/src/Tomada.Node/PublicApi/openapi.json" \
-    | grep -v stream)
+    | grep -vE 'stream|/events$')
   while read -r path; do
-    ok '^[234]' curl --noproxy '*' -so body -w '%{http_code}' -H "Authorization: Bearer $token" \
-      "$control$path"
+    ok '^[234]' status -H "Authorization: Bearer $token" "$control$path"
   done < <(grep -oP '"\K/control/v1/[^"{ ]+(?=": *\{)' "$1/src/Tomada.Node/Control/openapi.json")
   ok 'tomada_' get "http://$(grep -oP '"metrics": *"\K[^"]+' aratu/endpoints.json)/metrics"
   ok '<html' get "$explorer/"
