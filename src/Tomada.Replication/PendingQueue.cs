@@ -19,7 +19,9 @@ internal sealed class PendingQueue
     private readonly Dictionary<TransactionId, LinkedListNode<Waiting>> _byId = [];
     private readonly SortedList<CompanyId, int> _counts = [];
     private readonly Dictionary<Digest, SignedTransaction> _byBytes = [];
-    private long _arrivals;
+
+    // Arrivals and removals so far. It orders them without a clock.
+    private long _events;
 
     public int Count => _byId.Count;
 
@@ -33,13 +35,13 @@ internal sealed class PendingQueue
     {
         CompanyId company = transaction.Content.Company;
         ByCompany lists = _classes[ClassOf(transaction)];
-        if (!lists.TryGetValue(company, out LinkedList<Waiting>? own))
+        if (!lists.TryGetValue(company, out Line? own))
         {
-            lists[company] = own = new LinkedList<Waiting>();
+            lists[company] = own = new Line();
         }
 
         Digest bytes = Digest.Of(transaction.Bytes.Span);
-        _byId.Add(transaction.Id, own.AddLast(new Waiting(transaction, bytes, ++_arrivals)));
+        _byId.Add(transaction.Id, own.AddLast(new Waiting(transaction, bytes, ++_events)));
         _counts[company] = _counts.GetValueOrDefault(company) + 1;
         _byBytes.TryAdd(bytes, transaction);
     }
@@ -60,7 +62,9 @@ internal sealed class PendingQueue
 
         SignedTransaction removed = node.Value.Transaction;
         _counts[removed.Content.Company]--;
-        node.List!.Remove(node);
+        Line line = (Line)node.List!;
+        line.Remove(node);
+        line.ServedAt = ++_events;
         _byBytes.Remove(node.Value.Bytes);
         return true;
     }
@@ -72,7 +76,7 @@ internal sealed class PendingQueue
         {
             foreach ((_, ByCompany lists) in _classes)
             {
-                foreach ((_, LinkedList<Waiting> own) in lists)
+                foreach ((_, Line own) in lists)
                 {
                     foreach (Waiting each in own)
                     {
@@ -85,93 +89,100 @@ internal sealed class PendingQueue
 
     /// <summary>The company's own, by class and then oldest first.</summary>
     public IEnumerable<SignedTransaction> Of(CompanyId company) => _classes.Values.SelectMany(
-        lists => lists.TryGetValue(company, out LinkedList<Waiting>? own)
+        lists => lists.TryGetValue(company, out Line? own)
             ? own.Select(each => each.Transaction)
             : []);
 
     /// <summary>
-    /// The next batch: class by class, one of each company in turn, oldest first, and first the
-    /// company that waits the longest, so that a batch of one is nobody's privilege; within both
-    /// bounds. Emergencies declare themselves, so they get a share of the batch first, and the
-    /// rest of them come last: whoever cries wolf delays nobody for long.
+    /// Returns the next batch: class by class, one transaction of each company in turn, oldest
+    /// first. The company that has waited longest begins, so even batches of one serve them all.
+    /// Any company can claim an emergency, so only a share of the batch goes to those first.
     /// </summary>
     /// <param name="countMax">1 or more.</param>
-    /// <param name="bytesMax">The first transaction fits whatever its size.</param>
+    /// <param name="bytesMax">The first transaction fits whatever its size, and so does the first
+    /// after the emergencies' share.</param>
     /// <param name="admits">What is not admitted is passed over and counts for nothing.</param>
     public List<SignedTransaction> Take(
         int countMax, int bytesMax, Func<SignedTransaction, bool> admits)
     {
-        Batch batch = new(countMax, bytesMax);
-        int share = Math.Max(1, countMax / ReplicationLimits.EmergencyShare);
-        IEnumerator<SignedTransaction> urgent = InTurn(PriorityClass.Emergency, admits);
-        while (batch.Taken.Count < share && urgent.MoveNext())
-        {
-            if (!batch.TryAdd(urgent.Current))
-            {
-                return batch.Taken;
-            }
-        }
-
-        foreach (IEnumerator<SignedTransaction> turns in (IEnumerator<SignedTransaction>[])
-            [InTurn(PriorityClass.Normal, admits), InTurn(PriorityClass.Flexible, admits), urgent])
-        {
-            while (turns.MoveNext())
-            {
-                if (!batch.TryAdd(turns.Current))
-                {
-                    return batch.Taken;
-                }
-            }
-        }
-
+        const int Share = ReplicationLimits.EmergencyShare;
+        Batch batch = new();
+        Queue<IEnumerator<Waiting>> urgent = batch.Fill(
+            InTurn(PriorityClass.Emergency, admits), Math.Max(1, countMax / Share),
+            bytesMax / Share, anySizeAt: 0);
+        int afterShare = batch.Taken.Count;
+        batch.Fill(InTurn(PriorityClass.Normal, admits), countMax, bytesMax, afterShare);
+        batch.Fill(InTurn(PriorityClass.Flexible, admits), countMax, bytesMax, afterShare);
+        batch.Fill(urgent, countMax, bytesMax, anySizeAt: 0);
         return batch.Taken;
     }
 
     private static PriorityClass ClassOf(SignedTransaction transaction) =>
         transaction.Content.Body is ProposeTrip trip ? trip.Priority : PriorityClass.Normal;
 
-    private IEnumerator<SignedTransaction> InTurn(
+    /// <summary>Returns each company's transactions, positioned on the first.</summary>
+    private Queue<IEnumerator<Waiting>> InTurn(
         PriorityClass priority, Func<SignedTransaction, bool> admits)
     {
-        List<IEnumerator<Waiting>> turns =
-        [
-            .. _classes[priority].Values.Select(
-                own => own.Where(each => admits(each.Transaction)).GetEnumerator()),
-        ];
-        turns.RemoveAll(each => !each.MoveNext());
-        turns.Sort((one, other) => one.Current.Arrival.CompareTo(other.Current.Arrival));
-        while (turns.Count > 0)
+        List<(long Since, IEnumerator<Waiting> Own)> turns = [];
+        foreach (Line line in _classes[priority].Values)
         {
-            foreach (IEnumerator<Waiting> each in turns)
+            IEnumerator<Waiting> own = line.Where(each => admits(each.Transaction)).GetEnumerator();
+            if (own.MoveNext())
             {
-                yield return each.Current.Transaction;
+                turns.Add((Math.Max(own.Current.Arrival, line.ServedAt), own));
             }
-
-            turns.RemoveAll(each => !each.MoveNext());
         }
+
+        return new(turns.OrderBy(each => each.Since).Select(each => each.Own));
     }
 
-    /// <summary>A transaction, the hash of its bytes, and how many had come before it.</summary>
+    /// <summary>A transaction, the hash of its bytes, and the event of its arrival.</summary>
     private sealed record Waiting(SignedTransaction Transaction, Digest Bytes, long Arrival);
 
-    private sealed class ByCompany : SortedList<CompanyId, LinkedList<Waiting>>;
-
-    private sealed class Batch(int countMax, int bytesMax)
+    /// <summary>One company's transactions of one class.</summary>
+    private sealed class Line : LinkedList<Waiting>
     {
-        private int _bytes;
+        /// <summary>The event at which one last left. The company has waited since then.</summary>
+        public long ServedAt { get; set; }
+    }
+
+    private sealed class ByCompany : SortedList<CompanyId, Line>;
+
+    private sealed class Batch
+    {
+        private long _bytes;
 
         public List<SignedTransaction> Taken { get; } = [];
 
-        public bool TryAdd(SignedTransaction transaction)
+        /// <summary>Takes turns up to the limits, and returns the turns that are left.</summary>
+        /// <param name="turns">The companies, in order.</param>
+        /// <param name="countMax">For the whole batch.</param>
+        /// <param name="bytesMax">For the whole batch.</param>
+        /// <param name="anySizeAt">The position at which a transaction of any size fits.</param>
+        public Queue<IEnumerator<Waiting>> Fill(
+            Queue<IEnumerator<Waiting>> turns, int countMax, int bytesMax, int anySizeAt)
         {
-            _bytes += transaction.Bytes.Length;
-            if (Taken.Count == countMax || (_bytes > bytesMax && Taken.Count > 0))
+            List<IEnumerator<Waiting>> tooLarge = [];
+            while (Taken.Count < countMax && turns.TryDequeue(out IEnumerator<Waiting>? own))
             {
-                return false;
+                SignedTransaction next = own.Current.Transaction;
+                if (_bytes + next.Bytes.Length > bytesMax && Taken.Count != anySizeAt)
+                {
+                    // Only this company's turns end, or one large transaction would stop them all.
+                    tooLarge.Add(own);
+                    continue;
+                }
+
+                _bytes += next.Bytes.Length;
+                Taken.Add(next);
+                if (own.MoveNext())
+                {
+                    turns.Enqueue(own);
+                }
             }
 
-            Taken.Add(transaction);
-            return true;
+            return new(tooLarge.Concat(turns));
         }
     }
 }

@@ -15,8 +15,8 @@ public static class ReplicationLimits
     public const int PendingPerCompanyMax = 1_000;
 
     /// <summary>
-    /// One in this many transactions of a block can be an emergency that goes first. Further
-    /// emergencies go last.
+    /// Emergencies that go first can take one in this many of a block's transactions and bytes.
+    /// Further emergencies go last.
     /// </summary>
     public const int EmergencyShare = 4;
 

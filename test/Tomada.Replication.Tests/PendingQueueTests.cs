@@ -69,6 +69,56 @@ public class PendingQueueTests
     }
 
     [Fact]
+    public void A_flood_of_emergencies_gets_only_its_share_of_the_bytes_first()
+    {
+        List<SignedTransaction> emergencies =
+            [.. Enumerable.Range(1, 20).Select(number => Trip(number, PriorityClass.Emergency))];
+        emergencies.ForEach(_queue.Add);
+        List<SignedTransaction> normal = Fill(2);
+        int bytesMax = 2 * ReplicationLimits.EmergencyShare * emergencies[0].Bytes.Length;
+
+        List<SignedTransaction> batch = _queue.Take(1_000, bytesMax, _ => true);
+
+        Assert.Equal([.. emergencies[..2], .. normal, emergencies[2]], batch.Take(5));
+        Assert.InRange(batch.Sum(each => each.Bytes.Length), 0, bytesMax);
+    }
+
+    [Fact]
+    public void An_emergency_does_not_keep_out_a_transaction_above_the_limit()
+    {
+        SignedTransaction large = AddLarge(Companies.B, 1);
+        SignedTransaction emergency = Trip(1, PriorityClass.Emergency);
+        _queue.Add(emergency);
+
+        Assert.Equal([emergency, large], _queue.Take(10, large.Bytes.Length - 1, _ => true));
+    }
+
+    [Fact]
+    public void A_large_transaction_neither_ends_a_batch_nor_waits_for_an_older_backlog()
+    {
+        List<SignedTransaction> a = Fill(9);
+        SignedTransaction large = AddLarge(Companies.B, 1);
+        int bytesMax = 2 * a[0].Bytes.Length;
+
+        Assert.Equal([a[0], a[1]], Decide(bytesMax));
+        Assert.Equal([large], Decide(bytesMax));
+    }
+
+    [Fact]
+    public void A_backlog_of_large_transactions_does_not_keep_other_companies_out()
+    {
+        SignedTransaction[] large = [.. Enumerable.Range(1, 9).Select(
+            number => AddLarge(Companies.B, number))];
+        List<SignedTransaction> a = Fill(4);
+        int bytesMax = 2 * a[0].Bytes.Length;
+
+        Assert.Equal([large[0]], Decide(bytesMax));
+        Assert.Equal([a[0], a[1]], Decide(bytesMax));
+        Assert.Equal([large[1]], Decide(bytesMax));
+        Assert.Equal([a[2], a[3]], Decide(bytesMax));
+    }
+
+    [Fact]
     public void What_is_removed_is_gone_once()
     {
         SignedTransaction only = Fill(1)[0];
@@ -77,6 +127,25 @@ public class PendingQueueTests
         Assert.False(_queue.Remove(only.Id));
         Assert.False(_queue.Contains(only.Id));
         Assert.Empty(_queue.Take(1, 1, _ => true));
+    }
+
+    private List<SignedTransaction> Decide(int bytesMax)
+    {
+        List<SignedTransaction> batch = _queue.Take(1_000, bytesMax, _ => true);
+        batch.ForEach(each => _queue.Remove(each.Id));
+        return batch;
+    }
+
+    private SignedTransaction AddLarge(CompanyId company, long number)
+    {
+        string text = new('x', LedgerLimits.TextMax);
+        SignedTransaction large = SignedTransaction.Sign(
+            new Transaction(
+                Companies.Three.NetworkId, company, 0, number, ClusterCompanies.Epoch,
+                Companies.Site(company) with { Name = text, Address = text, City = text }),
+            ClusterCompanies.IdentityOf(company));
+        _queue.Add(large);
+        return large;
     }
 
     private List<SignedTransaction> Fill(int count)
