@@ -113,7 +113,9 @@ internal sealed class VoteLog : IDisposable
         {
             Close();
             _file?.Dispose();
-            if (_file is not null)
+
+            // A failed write may still have stored the mark that opens the log.
+            if (_file is not null && !_database.Failed.IsFaulted)
             {
                 File.Delete(_path);
             }

@@ -17,8 +17,18 @@ internal static class VoteLogReplay
         string path = Path.Combine(dataDirectory, VoteLogFile.Name);
         try
         {
-            string? problem = file.Read(VoteLogMark.Read) is { } mark
-                ? Replay(file, mark, File.Exists(path) ? File.ReadAllBytes(path) : null)
+            byte[]? log = File.Exists(path) ? File.ReadAllBytes(path) : null;
+            VoteLogMark? mark = file.Read(VoteLogMark.Read);
+
+            // A network's database without a mark may be a copy from before its first log.
+            if (log is not null && mark is null
+                && MetaRows.Read(file, MetaRecord.GenesisKey) is not null)
+            {
+                mark = new VoteLogMark(0, 0, 0);
+            }
+
+            string? problem = mark is not null && (mark.IsOpen || log is not null)
+                ? Replay(file, mark, log)
                 : null;
             File.Delete(path);
             return problem is null ? null : $"{path} {problem}";
@@ -32,11 +42,24 @@ internal static class VoteLogReplay
         }
     }
 
+    /// <summary>Returns the height of the newest block in a log; 0 if it has none.</summary>
+    public static long NewestBlockOf(byte[] log) =>
+        VoteLogFile.Read(log, VoteLogFile.StampOf(log), log.Length).Records
+            .SelectMany(record => VoteLogRecord.Read(record).Blocks)
+            .LastOrDefault()?.Height ?? 0;
+
     private static string? Replay(StoreFile file, VoteLogMark mark, byte[]? log)
     {
         // Records are appended only after their stamp is in the database.
         if (!mark.IsOpen && !HasOtherRecords(log, mark.Stamp))
         {
+            // The last process may not have synced the closed mark, and the log is deleted next.
+            file.Write(db =>
+            {
+                // SQLite would skip the sync for a row that is merely replaced by itself.
+                MetaRows.Remove(db, VoteLogMark.Key);
+                return mark.Write(db);
+            });
             return null;
         }
 

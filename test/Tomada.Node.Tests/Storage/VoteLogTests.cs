@@ -158,15 +158,54 @@ public sealed class VoteLogTests : IDisposable
         Assert.Contains("block 1", Replay(isLost: true));
     }
 
+    [Theory]
+    [InlineData("closed log", true)]
+    [InlineData("genesis", true)]
+    [InlineData("nothing", false)]
+    public void A_database_that_is_older_than_its_log_marks_the_votes_as_lost_unless_it_is_empty(
+        string content, bool isLost)
+    {
+        if (content == "closed log")
+        {
+            _store.Append(Vote(1, 0));
+            _store.VoteLog.Close();
+        }
+        else if (content == "genesis")
+        {
+            _store.Write(new StoreBatch { Meta = [new(MetaRecord.GenesisKey, [1])] });
+        }
+
+        CopyDatabase();
+        _store.Append(Vote(1, 1));
+        CopyLog();
+        Replay(isLost);
+    }
+
     [Fact]
-    public void A_database_that_is_older_than_its_log_marks_the_votes_as_lost()
+    public void A_start_syncs_the_database_before_it_deletes_a_closed_log()
     {
         _store.Append(Vote(1, 0));
         _store.VoteLog.Close();
         CopyDatabase();
-        _store.Append(Vote(1, 1));
         CopyLog();
-        Replay(isLost: true);
+        string wal = Path.Combine(_copy.Path, StoreFile.Name + "-wal");
+        byte[] before = ReadShared(wal);
+
+        // SQLite syncs only a write that changes a page.
+        using NodeStore replayed = Open(_copy);
+        Assert.NotEqual(before, ReadShared(wal));
+    }
+
+    [Fact]
+    public void The_log_stays_if_the_write_that_opens_it_fails()
+    {
+        // A write whose sync has failed may still be in the database at the next start.
+        _store.Write(db => db.Execute("PRAGMA query_only = ON"));
+        Assert.Throws<StoreFailedException>(() => _store.Append(Vote(1, 0)));
+        _store.Dispose();
+        Assert.True(File.Exists(Path.Combine(_live.Path, VoteLogFile.Name)));
+        _store = Open(_live);
+        Assert.Null(_store.VoteLogProblem);
     }
 
     [Fact]
