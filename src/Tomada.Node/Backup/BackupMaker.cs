@@ -87,6 +87,22 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         }
     }
 
+    /// <summary>Adds the blocks that a power cut has left only in the vote log.</summary>
+    private static void AddLoggedBlocks(string scratch, byte[] log)
+    {
+        if (VoteLogReplay.NewestBlockOf(log) is > 0 and var newest
+            && DatabaseSnapshot.ReadChain(scratch) is (not null, var height) && height < newest)
+        {
+            using (FileStream copy = PrivateFiles.Create(Path.Combine(scratch, VoteLogFile.Name)))
+            {
+                copy.Write(log);
+            }
+
+            // This replays the copy of the log, and deletes it.
+            NodeStore.OpenFile(scratch, []).Dispose();
+        }
+    }
+
     private void RequireOutput(string path)
     {
         string? folder = Path.GetDirectoryName(path);
@@ -160,12 +176,15 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             files.Copy(name);
         }
 
+        // The log must not be newer than the databases, so it is read first.
+        byte[] votes = ReadVoteLog();
         Timestamp time = new(wall.GetUtcNow().ToUnixTimeMilliseconds());
         using DatabaseSnapshot databases = new(dataDirectory, names[true].Where(files.Includes));
 
         // The keys must not be older than node.db, because its ledger may name a new key.
         files.Copy(KeysFolder);
         databases.CopyTo(scratch, Report);
+        AddLoggedBlocks(scratch, votes);
         Warnings.AddRange(files.Warnings);
         return time;
 
@@ -173,6 +192,31 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         {
             RequireSpace(scratch);
             progress(step, done, total);
+        }
+    }
+
+    private byte[] ReadVoteLog()
+    {
+        string path = Path.Combine(dataDirectory, VoteLogFile.Name);
+        try
+        {
+            // A running node must be able to write and delete the file meanwhile.
+            using FileStream file = new(
+                path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            byte[] bytes = new byte[file.Length];
+            file.ReadExactly(bytes);
+            return bytes;
+        }
+        catch (FileNotFoundException)
+        {
+            return [];
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            Warnings.Add(
+                $"The backup may lack the newest blocks, because {path} cannot be read: "
+                + failure.Message);
+            return [];
         }
     }
 

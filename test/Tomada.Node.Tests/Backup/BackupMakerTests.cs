@@ -3,9 +3,14 @@ using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
+using Tomada.Node.Keys;
 using Tomada.Node.Storage;
+using Tomada.Node.Tests.Configuration;
+using Tomada.Node.Tests.Storage;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Backup;
 
@@ -68,6 +73,45 @@ public sealed class BackupMakerTests : IDisposable
                 StoreFile.Connect(Path.Combine(_site.Target, name), SqliteOpenMode.ReadWrite);
             Assert.Equal(3_000, copy.Select("SELECT count(*) FROM t", row => row.GetInt32(0))[0]);
         });
+    }
+
+    [Fact]
+    public void A_backup_after_a_power_cut_has_the_blocks_that_are_only_in_the_vote_log()
+    {
+        using TempDirectory live = new();
+        using NodeStore store = NodeStore.Open(live.Path);
+        using NodeKeys keys = NodeKeys.Load(_site.Data);
+        GenesisDraft draft = new(
+            "test", [keys.SignedMember(NodeConfigTests.Example.Company, "Alone")], Rules.Default,
+            Timestamp.Parse("2026-11-23T12:00:00Z"), Simulated: false);
+        Genesis genesis = new(draft, [keys.SignIdentity(draft.SignedMessage())]);
+        store.Write(new StoreBatch
+        {
+            Meta = [new(MetaRecord.GenesisKey, Genesis.Codec.Encode(genesis))],
+        });
+        Decide(1);
+        Copy(StoreFile.Name);
+        Copy(StoreFile.Name + "-wal");
+        Decide(2);
+        Copy(VoteLogFile.Name);
+
+        _site.BackUp();
+        Assert.Equal(2, _site.Restore().Manifest.Height);
+        Assert.Empty(Directory.GetFiles(_site.Target, "node.db-*"));
+        using NodeStore restored = NodeStore.Open(_site.Target);
+        Assert.NotNull(restored.Chain.ReadBlock(2));
+
+        // The directory is unchanged, so its own node can still replay the log.
+        using NodeStore original = NodeStore.Open(_site.Data);
+        Assert.Equal((2, null), (original.Chain.TipHeight, original.VoteLogProblem));
+
+        void Decide(long height) => store.Append(new StoreBatch
+        {
+            Blocks = [new(height, height, Block.Codec.Encode(new Block([[1]])), [2], [])],
+        });
+
+        void Copy(string name) =>
+            _site.Write(name, VoteLogTests.ReadShared(Path.Combine(live.Path, name)));
     }
 
     [Fact]

@@ -67,6 +67,13 @@ public sealed class OldBlocksTests
         site.Restore();
         Directory.Move(site.Target, site.Data);
 
+        // The backup has no vote log. This test skips the recovery that would replace the key.
+        using (NodeStore restored = NodeStore.Open(site.Data))
+        {
+            restored.Write(db => db.Execute(
+                "DELETE FROM meta WHERE key = ?1", Salvage.VotesLostKey));
+        }
+
         node.Start(snapshotEntriesMin: 10);
         Assert.Equal(before, (node.Desk.State.Tip, node.Desk.State.Size));
         Assert.Equal(kept, node.Store.Chain.KeptHeight);
