@@ -16,7 +16,7 @@ internal static class EmbeddedLibraries
 {
     private const uint CloseOnExec = 1;
 
-    private static readonly Dictionary<string, nint> s_loaded = [];
+    private static readonly Dictionary<string, string?> s_paths = [];
 
     private static Assembly Program => typeof(EmbeddedLibraries).Assembly;
 
@@ -38,19 +38,21 @@ internal static class EmbeddedLibraries
         string file = name.StartsWith("lib", StringComparison.Ordinal)
             ? $"{name}.so"
             : $"lib{name}.so";
-        lock (s_loaded)
+        lock (s_paths)
         {
-            if (!s_loaded.TryGetValue(file, out nint library))
+            if (!s_paths.TryGetValue(file, out string? path))
             {
                 using Stream? content = Program.GetManifestResourceStream(file);
-                s_loaded[file] = library = content is null ? 0 : Load(file, content);
+                s_paths[file] = path = content is null ? null : CopyToMemory(file, content);
             }
 
-            return library;
+            // Every call gets its own reference. If two threads resolve an import at once, the
+            // runtime frees one of the results, which would unload a shared reference.
+            return path is null ? 0 : NativeLibrary.Load(path);
         }
     }
 
-    private static nint Load(string file, Stream content)
+    private static string CopyToMemory(string file, Stream content)
     {
         // It stays open. The loader knows a library by its path, which contains this number.
         int descriptor = CreateMemoryFile(file, CloseOnExec);
@@ -66,7 +68,7 @@ internal static class EmbeddedLibraries
             content.CopyTo(memory);
         }
 
-        return NativeLibrary.Load($"/proc/self/fd/{descriptor}");
+        return $"/proc/self/fd/{descriptor}";
     }
 
     [DllImport("libc", EntryPoint = "memfd_create", SetLastError = true)]
