@@ -104,6 +104,26 @@ public class EnvelopeTests
         Assert.Contains(named, WhyNot<PlanRequest>(body), StringComparison.Ordinal);
 
     [Theory]
+    [InlineData("[]", "body: Array; expected an object")]
+    [InlineData("null", "body: Null; expected an object")]
+    [InlineData(
+        """{"from":"a","to":"b","startSocPermille":1}""",
+        "body: required fields are missing: 'vehicle'.")]
+    [InlineData(
+        """{"from":"a","to":"b","startSocPermille":"full","vehicle":{}}""",
+        "body.startSocPermille: the value has the wrong type or is out of range")]
+    [InlineData(
+        """{"from":null,"to":"b","startSocPermille":1,"vehicle":{}}""",
+        "body.from: null is not allowed")]
+    [InlineData("""{"from":"a","from":"b"}""", "body.from: the field is given twice")]
+    public void An_error_does_not_name_our_classes(string body, string expected)
+    {
+        Assert.False(Envelope.TryReadElement(
+            System.Text.Json.JsonElement.Parse(body), "body", out PlanRequest? _, out string? why));
+        Assert.Equal(expected, why);
+    }
+
+    [Theory]
     [InlineData("""{"legs":[]}""", "legs: 0 items; expected 1 to 16")]
     [InlineData(
         $$"""{"legs":[{"evse":"x","window":{"from":"{{Early}}","until":"{{Late}}"}"""

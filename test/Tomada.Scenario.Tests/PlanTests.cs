@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Demo.Cars;
 using Tomada.Routing;
 using Tomada.Scenario.Tests.Outside;
 
@@ -41,6 +42,13 @@ public sealed class PlanTests(OutsideNetwork network)
             {"price_components": [{"type": "ENERGY", "price": 2.0, "step_size": 1}]}]},
          {"id": "no-tariff"}]
         """;
+
+    [Theory]
+    [InlineData("João Pessoa")]
+    [InlineData("joao pessoa")]
+    [InlineData("JOÃO PESSOA")]
+    public void A_place_is_found_with_or_without_its_accents(string name) => Assert.Equal(
+        "joao-pessoa", new PlanPlaces(RegionData.BuildRoads()).Find("from", name).Value);
 
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_journey_in_the_demos_region_is_planned_without_any_node()

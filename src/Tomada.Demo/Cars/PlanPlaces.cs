@@ -26,9 +26,12 @@ public sealed class PlanPlaces(RoadGraph roads)
                 ?? throw Usage(option, text, "is more than 60 km from the road map");
         }
 
-        Place[] named = [.. roads.StopPlaces.Where(
-            each => string.Equals(each.Name, text, StringComparison.OrdinalIgnoreCase)).Take(2)];
-        return named switch
+        // Accents count only where they tell two places apart.
+        string folded = SearchText.Fold(text);
+        Place[] similar = [.. roads.StopPlaces.Where(each => SearchText.Fold(each.Name) == folded)];
+        Place[] exact = [.. similar.Where(
+            each => string.Equals(each.Name, text, StringComparison.OrdinalIgnoreCase))];
+        return (exact.Length > 0 ? exact : similar) switch
         {
             [var one] => one.Id,
             [] => throw Usage(option, text, "is not a place on the road map"),

@@ -99,10 +99,16 @@ public sealed record Envelope(
         where T : class, IDeviceBody<T>
     {
         body = null;
+        if (element.ValueKind != JsonValueKind.Object)
+        {
+            why = $"{name}: {element.ValueKind}; expected an object";
+            return false;
+        }
+
         try
         {
-            body = element.Deserialize(T.Json);
-            string? problem = body is null ? "null; expected an object" : T.Rules.WhyNot(body);
+            body = element.Deserialize(T.Json)!;
+            string? problem = T.Rules.WhyNot(body);
             why = problem is null ? null : $"{name}.{problem}";
         }
         catch (JsonException malformed)
@@ -119,7 +125,30 @@ public sealed record Envelope(
         string path = malformed.Path is { Length: > 1 } inner ? name + inner[1..] : name;
         string message = malformed.Message;
         int position = message.IndexOf(" Path: ", StringComparison.Ordinal);
-        return $"{path}: {(position > 0 ? message[..position] : message)}";
+        return $"{path}: {WithoutTypeNames(position > 0 ? message[..position] : message)}";
+    }
+
+    /// <summary>The serializer's messages name our classes, which a sender does not know.</summary>
+    private static string WithoutTypeNames(string message)
+    {
+        if (message.Split("missing required properties including: ") is [_, var fields])
+        {
+            return $"required fields are missing: {fields}";
+        }
+
+        if (message.Contains("doesn't allow null values", StringComparison.Ordinal))
+        {
+            return "null is not allowed";
+        }
+
+        if (message.StartsWith("Duplicate property", StringComparison.Ordinal))
+        {
+            return "the field is given twice";
+        }
+
+        return message.StartsWith("The JSON value could not be converted", StringComparison.Ordinal)
+            ? "the value has the wrong type or is out of range"
+            : message;
     }
 
     internal static BodyRules<Envelope> Rules { get; } = new BodyRules<Envelope>()

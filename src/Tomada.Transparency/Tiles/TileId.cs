@@ -72,8 +72,8 @@ public readonly record struct TileId(int Level, long Index, int Width)
         string path, out TileId tile, [NotNullWhen(false)] out string? why)
     {
         tile = default;
-        why = "a tile is tile/LEVEL/INDEX[.p/WIDTH] or tile/entries/INDEX[.p/WIDTH], its index in "
-            + "groups of three digits, all but the last after an x; its width 1 to 255";
+        why = "tile/LEVEL/INDEX[.p/WIDTH] or tile/entries/INDEX[.p/WIDTH], with an INDEX such as "
+            + "007 or x001/x234/067 and a WIDTH from 1 to 255";
         if (path.Length > 64 || !path.StartsWith(Root, StringComparison.Ordinal))
         {
             return false;

@@ -50,19 +50,13 @@ internal sealed class PlanEndpoint(Func<PlanRequest, Reply>? plan, bool rests, T
             return Envelope.TryReadElement(
                 json.RootElement, "body", out PlanRequest? request, out string? why)
                 ? request
-                : throw new ApiProblemException(Invalid(Simplify(why)));
+                : throw new ApiProblemException(Invalid(why));
         }
         catch (Exception malformed) when (malformed is JsonException or InvalidOperationException)
         {
             throw new ApiProblemException(Invalid("the body is not valid JSON"));
         }
     }
-
-    /// <summary>Removes the name of a class from the serializer's message.</summary>
-    private static string Simplify(string why) =>
-        why.Split("missing required properties including: ") is [_, var fields]
-            ? $"required fields are missing: {fields}"
-            : why;
 
     private static ApiProblem Invalid(string why) => new(
         StatusCodes.Status400BadRequest, "bad-body", $"Invalid plan request: {why.TrimEnd('.')}.");

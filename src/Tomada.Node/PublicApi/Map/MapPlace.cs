@@ -1,5 +1,5 @@
 using Tomada.Api.Public;
-using Tomada.Node.PublicApi.Stations;
+using Tomada.Common;
 using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi.Map;
@@ -34,7 +34,7 @@ internal sealed record MapPlace(
     public static string WordsOf(string text)
     {
         string plain =
-            string.Concat(PlaceIndex.Fold(text).Select(c => char.IsLetterOrDigit(c) ? c : ' '));
+            string.Concat(SearchText.Fold(text).Select(c => char.IsLetterOrDigit(c) ? c : ' '));
         return " " + string.Join(' ', plain.Split(' ', StringSplitOptions.RemoveEmptyEntries));
     }
 

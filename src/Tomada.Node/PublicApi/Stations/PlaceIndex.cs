@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi.Stations;
@@ -5,14 +6,6 @@ namespace Tomada.Node.PublicApi.Stations;
 /// <summary>Finds places by how any word of their name begins, without accents or case.</summary>
 internal sealed class PlaceIndex
 {
-    private const char FirstLetter = '\u00c0';
-
-    /// <summary>U+00C0 to U+017F in plain letters; the program runs without ICU.</summary>
-    private const string Plain =
-        "aaaaaaaceeeeiiiidnooooo ouuuuytsaaaaaaaceeeeiiiidnooooo ouuuuyty"
-        + "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiiiiijjkkkllllllllllnnnnnnnnnoooooooo"
-        + "rrrrrrssssssssttttttuuuuuuuuuuuuwwyyyzzzzzzs";
-
     private const int MicrodegreesPerDegree = 1_000_000;
 
     private readonly (string Words, bool IsInner, Place Place)[] _entries;
@@ -36,7 +29,7 @@ internal sealed class PlaceIndex
     /// <summary>The best first: whole names, then beginnings of names, then later words.</summary>
     public IEnumerable<Place> Find(string text, int max)
     {
-        string wanted = Fold(text.Trim());
+        string wanted = SearchText.Fold(text.Trim());
         return _entries
             .Skip(FirstFrom(wanted))
             .TakeWhile(each => each.Words.StartsWith(wanted, StringComparison.Ordinal))
@@ -48,23 +41,9 @@ internal sealed class PlaceIndex
             .Take(max);
     }
 
-    internal static string Fold(string text) => string.Create(
-        text.Length,
-        text,
-        (folded, from) =>
-        {
-            for (int i = 0; i < from.Length; i++)
-            {
-                int letter = from[i] - FirstLetter;
-                folded[i] = letter >= 0 && letter < Plain.Length
-                    ? Plain[letter]
-                    : char.ToLowerInvariant(from[i]);
-            }
-        });
-
     private static IEnumerable<(string Words, bool IsInner, Place Place)> Entries(Place place)
     {
-        string name = Fold(place.Name);
+        string name = SearchText.Fold(place.Name);
         for (int i = 0; i < name.Length; i++)
         {
             if (char.IsLetterOrDigit(name[i]) && (i == 0 || !char.IsLetterOrDigit(name[i - 1])))
