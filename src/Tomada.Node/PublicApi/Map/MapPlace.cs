@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Common;
+using Tomada.Node.PublicApi.Stations;
 using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi.Map;
