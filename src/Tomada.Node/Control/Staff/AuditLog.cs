@@ -16,10 +16,16 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
     private const string Erased = "(erased)";
 
     /// <summary>The most old entries that one new entry deletes.</summary>
-    private const int PrunedMax = 16;
+    private const int PrunedMax = 256;
+
+    // Under load, only some of the new entries look for old ones.
+    private const int PruneEveryEntries = 16;
+    private const int PruneEveryMs = 1_000;
 
     private const string Columns =
         "SELECT number, time, actor, address, action, subject, status FROM audit_log";
+
+    private long _prunedAt;
 
     /// <summary>Adds an entry within the caller's write, and returns its number.</summary>
     public long Add(
@@ -27,12 +33,19 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         string? subject = null, int? status = null)
     {
         long now = wall.NowMs();
-        long number = connection.Number(
+        connection.Execute(
             """
             INSERT INTO audit_log (time, actor, address, action, subject, status)
-            VALUES (?1, ?2, ?3, ?4, ?5, ?6) RETURNING number
+            VALUES (?1, ?2, ?3, ?4, ?5, ?6)
             """,
             now, actor, address, action, CardTables.OrNull(subject), CardTables.OrNull(status));
+        long number = connection.Number("SELECT last_insert_rowid()");
+        if (number % PruneEveryEntries != 0 && now - _prunedAt < PruneEveryMs)
+        {
+            return number;
+        }
+
+        _prunedAt = now;
         connection.Execute(
             """
             DELETE FROM audit_log
@@ -49,7 +62,7 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
     {
         string address = Caller.AddressOf(context);
         long number = await database.WriteAsync(
-            connection => Add(connection, caller.Actor, address, action));
+            connection => Add(connection, caller.Actor, address, action), canReject: false);
         return new Entry(this, number);
     }
 
@@ -81,7 +94,8 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
                 connection => connection.Execute(
                     "UPDATE audit_log SET subject = ?2, status = ?3 WHERE number = ?1",
                     number, CardTables.OrNull(subject), CardTables.OrNull(status)),
-                isSynced: false);
+                isSynced: false,
+                canReject: false);
         }
         catch (ControlProblemException failure)
         {

@@ -80,11 +80,14 @@ internal sealed class StaffDatabase : IAsyncDisposable
     /// <param name="work">The statements.</param>
     /// <param name="isSynced">Whether the write must survive a power cut when the task completes.
     /// Every write survives the end of the process.</param>
+    /// <param name="canReject">False if only SQLite can fail the statements. They then need no
+    /// savepoint, which would cost more than they do.</param>
     /// <exception cref="ControlProblemException">The write failed.</exception>
-    public async Task<T> WriteAsync<T>(Func<SqliteConnection, T> work, bool isSynced = true)
+    public async Task<T> WriteAsync<T>(
+        Func<SqliteConnection, T> work, bool isSynced = true, bool canReject = true)
     {
         T result = default!;
-        PendingWrite write = new(connection => result = work(connection), isSynced);
+        PendingWrite write = new(connection => result = work(connection), isSynced, canReject);
         if (!_writes.Writer.TryWrite(write))
         {
             throw ControlProblem.NotReady(
@@ -225,7 +228,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
     /// <summary>Runs one write. If it rejects its request, the others still commit.</summary>
     private void Apply(PendingWrite write)
     {
-        _writer.Execute("SAVEPOINT one");
+        Savepoint("SAVEPOINT one");
         try
         {
             write.Work(_writer);
@@ -233,10 +236,18 @@ internal sealed class StaffDatabase : IAsyncDisposable
         catch (Exception rejection) when (rejection is not SqliteException)
         {
             write.Failure = ExceptionDispatchInfo.Capture(rejection);
-            _writer.Execute("ROLLBACK TO one");
+            Savepoint("ROLLBACK TO one");
         }
 
-        _writer.Execute("RELEASE one");
+        Savepoint("RELEASE one");
+
+        void Savepoint(string statement)
+        {
+            if (write.CanReject)
+            {
+                _writer.Execute(statement);
+            }
+        }
     }
 
     private static ControlProblemException Unavailable(SqliteException failure) =>
@@ -244,7 +255,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
             $"Cannot use {FileName}, which holds the accounts and the audit log: "
             + $"{failure.Message} Free some space, or restore the file from a backup.");
 
-    private sealed record PendingWrite(Action<SqliteConnection> Work, bool IsSynced)
+    private sealed record PendingWrite(Action<SqliteConnection> Work, bool IsSynced, bool CanReject)
     {
         public TaskCompletionSource Done { get; } =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
