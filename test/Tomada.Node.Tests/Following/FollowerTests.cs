@@ -108,6 +108,19 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         Assert.Equal(status, (int)(await PlanAsync(members.A.Url, body)).Status);
     }
 
+    [Theory]
+    [InlineData("/v1/plans", PublicApiLimits.PlanBytesMax + 1)]
+    [InlineData("/v1/locations", PublicApiLimits.PlanBytesMax)]
+    public async Task A_client_does_not_reuse_a_connection_whose_body_was_rejected(
+        string path, int bytes)
+    {
+        using StringContent body = new(new string(' ', bytes));
+        using HttpResponseMessage response =
+            await s_http.PostAsync(new Uri(members.A.Url, path), body, Stop);
+        Assert.False(response.IsSuccessStatusCode);
+        Assert.True(response.Headers.ConnectionClose);
+    }
+
     [Fact]
     public async Task One_address_cannot_fill_the_queue_of_plans_or_hold_a_pool_thread()
     {

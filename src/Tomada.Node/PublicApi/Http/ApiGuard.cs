@@ -26,6 +26,13 @@ internal sealed partial class ApiGuard(
         {
             if (Refuse(context) is { } refusal)
             {
+                // Kestrel drops the connection if the unread body exceeds its limit. Without this
+                // header, the client would send its next request on that connection and lose it.
+                if (context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
+                {
+                    response.Headers.Connection = "close";
+                }
+
                 await refusal.WriteAsync(context, metrics);
                 return;
             }
