@@ -30,9 +30,14 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         SwitchAsync(link => Break(link, fault), message);
 
     [Fact]
-    public Task It_switches_when_the_source_goes_silent_or_withholds_blocks() => Task.WhenAll(
-        SwitchAsync(link => link.Instead = HangAsync, "did not respond in time"),
-        SwitchAsync(Withhold, "is more current"));
+    public Task It_switches_when_the_source_goes_silent_or_withholds_blocks()
+    {
+        // Both cases add blocks. A later state could be one that the follower has not reached.
+        LedgerState frozen = members.A.Ledger.State;
+        return Task.WhenAll(
+            SwitchAsync(link => link.Instead = HangAsync, "did not respond in time"),
+            SwitchAsync(link => Withhold(link, frozen), "is more current"));
+    }
 
     [Fact]
     public async Task It_is_not_ready_and_stores_nothing_while_its_only_source_forges()
@@ -148,9 +153,8 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
     }
 
     /// <summary>Makes the source look like that of an idle network.</summary>
-    private void Withhold(FaultyLink link)
+    private static void Withhold(FaultyLink link, LedgerState frozen)
     {
-        LedgerState frozen = members.A.Ledger.State;
         link.Blocks = batch =>
             batch with { Height = frozen.Height, Tip = frozen.Tip, Blocks = [], Checkpoint = null };
     }

@@ -28,7 +28,12 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
            "connectors": ["IEC_62196_T2_COMBO"]}}
         """;
 
-    private static readonly HttpClient s_http = new();
+    // A body waits for the server's consent, because sending a rejected one can fail halfway.
+    private static readonly HttpClient s_http =
+        new(new SocketsHttpHandler { Expect100ContinueTimeout = Timeout.InfiniteTimeSpan })
+        {
+            DefaultRequestHeaders = { ExpectContinue = true },
+        };
 
     private static CancellationToken Stop => Members.Stop;
 
