@@ -19,9 +19,15 @@ public class ReservedProgressTests
 
         await world.PassUntilAsync(world.Ledger.Now().Plus(TimeSpan.FromMinutes(2)));
 
-        ProgressBody live = (await world.CarEventAsync<CarEvent.SessionProgress>()).Session;
-        Assert.Equal((leg.Leg, false), (live.Leg, live.Ended));
-        Assert.NotNull(live.PowerW);
+        // Progress has no power until the node has received the station's first sample.
+        ProgressBody live;
+        do
+        {
+            live = (await world.CarEventAsync<CarEvent.SessionProgress>()).Session;
+            Assert.Equal((leg.Leg, false), (live.Leg, live.Ended));
+        }
+        while (live.PowerW is null);
+
         Assert.True((await world.Car.StopAsync(leg.Leg, Stop)).Ok);
         await plugged;
     }
