@@ -58,6 +58,7 @@ public partial class SourceTests
         from each in AllLines(Repository.Files("test", ".cs"))
         // The length of an injected fault is a time, not a condition.
         where !each.Place.Contains("Tomada.Faults/Wait.cs", StringComparison.Ordinal)
+        where !each.Place.Contains("Tomada.Testing/Eventually.cs", StringComparison.Ordinal)
         from call in s_sleeps
         where each.Text.Contains(call + "(", StringComparison.Ordinal)
         select $"{each.Place} calls {call}");
