@@ -27,7 +27,7 @@ public class EveryFileTests
         ("stations/ocpi_", "ocpi", "OcpiFeedTests say what must come out"),
         ("stations/ocm_2020", "ocm", "OcmTests say what must come out"),
         ("tariffs/ocpi_", "ocpi", "OCPI tariffs"),
-        ("tariffs/TOTALS.md", None, "what the tariffs cost, for the tariff engine's tests"),
+        ("tariffs/TOTALS.md", None, "the totals that the OCPI standard prints"),
         ("stations/irve_", None, "France's own form of charge points, neither OCPI nor OCM"),
         ("stations/osm_br_", None, "a table without plugs and power: nothing to plan with"),
         ("stations/ocm_br_", None, "a table of prices in free text, which no engine can compute"),
@@ -53,7 +53,7 @@ public class EveryFileTests
     public void Every_shared_file_is_read_by_its_importer_and_refused_or_counted_by_the_others()
     {
         foreach ((string name, byte[] bytes) in
-            FilesOf(Path.GetDirectoryName(SharedData.Path("README.md"))!))
+            FilesOf(Path.GetDirectoryName(DataSets.Require("README.md"))!))
         {
             (string start, string importer, _) = s_files.FirstOrDefault(
                 each => name.StartsWith(each.Start, StringComparison.Ordinal));

@@ -143,16 +143,6 @@ public class DemoDataTests
             return seats.ReadToEnd().Split('\n', StringSplitOptions.RemoveEmptyEntries);
         }
 
-        for (string? at = AppContext.BaseDirectory; at is not null; at = Path.GetDirectoryName(at))
-        {
-            string file = Path.Combine(at, "..", "shared", "data", "places", list);
-            if (File.Exists(file))
-            {
-                return File.ReadAllLines(file);
-            }
-        }
-
-        Assert.Skip($"needs ../shared/data/places/{list} beside the project");
-        return [];
+        return File.ReadAllLines(DataSets.Require("places", list));
     }
 }

@@ -107,7 +107,7 @@ public partial class CarLibraryTests
     public void Batteries_and_charging_power_are_those_of_a_public_list()
     {
         using FileStream packed = File.OpenRead(
-            SharedData.Path("vehicles", "kilowatt-ev-data-v1.json.gz"));
+            DataSets.Require("vehicles", "kilowatt-ev-data-v1.json.gz"));
         using GZipStream text = new(packed, CompressionMode.Decompress);
         using JsonDocument list = JsonDocument.Parse(text);
         ILookup<(string?, string?), JsonElement> cars = list.RootElement.GetProperty("data")

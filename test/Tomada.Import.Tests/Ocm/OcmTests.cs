@@ -143,7 +143,7 @@ public class OcmTests
     {
         if (!SmallData.Has($"ocm/{name}"))
         {
-            return File.ReadAllBytes(SharedData.Path("stations", name));
+            return File.ReadAllBytes(DataSets.Require("stations", name));
         }
 
         using MemoryStream packed = new();

@@ -180,7 +180,7 @@ public class OcpiFeedTests
 
     private static byte[] Read(string name) => SmallData.Has($"ocpi/{name}")
         ? SmallData.Read($"ocpi/{name}")
-        : File.ReadAllBytes(SharedData.Path("stations", name));
+        : File.ReadAllBytes(DataSets.Require("stations", name));
 
     private static (ImportReport Report, JsonArray Locations) Import(byte[] bytes, string? party)
     {

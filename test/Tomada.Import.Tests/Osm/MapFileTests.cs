@@ -174,7 +174,7 @@ public class MapFileTests
     /// <summary>The town's file, or a real one beside the project.</summary>
     internal static byte[] Read(string name) => TownMap.Has(name)
         ? TownMap.Write(name)
-        : File.ReadAllBytes(SharedData.Path("osm", name));
+        : File.ReadAllBytes(DataSets.Require("osm", name));
 
     private static long Number(Place place) =>
         long.Parse(place.Id.Value["osm-".Length..], CultureInfo.InvariantCulture);
