@@ -63,6 +63,12 @@ internal sealed partial class PublicApiFeature(
                 Plan = planner.Plan,
             },
             stop: cancellationToken));
+        Routes = api.Routes;
+        status.Map = api.Map;
+        status.Keys = keys;
+        status.Explorer = PageAddress.Of(api.Endpoint);
+
+        // From here on /readyz passes, so everything that the control API needs must be set above.
         status.DevicesRun(new CompanyDevices(
             handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,
             handlers.Timeline.Find));
@@ -71,10 +77,6 @@ internal sealed partial class PublicApiFeature(
             Http = api.Endpoint.ToString(),
             Mqtt = handlers.Broker.Address,
         });
-        Routes = api.Routes;
-        status.Map = api.Map;
-        status.Keys = keys;
-        status.Explorer = PageAddress.Of(api.Endpoint);
         ILogger logger = logs.CreateLogger<PublicApiHost>();
         LogExplorer(logger, status.Explorer);
         tasks.Add(new PagePublisher(
