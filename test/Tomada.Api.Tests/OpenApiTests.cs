@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Tomada.Api.Tests.Contract;
-using Tomada.Golden.Tests;
 
 namespace Tomada.Api.Tests;
 

@@ -5,7 +5,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Tomada.Api.Public;
 using Tomada.Common;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
 using Tomada.Primitives;
 

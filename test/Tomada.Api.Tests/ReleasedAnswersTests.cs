@@ -1,7 +1,6 @@
 using System.IO.Compression;
 using System.Text.Json;
 using Tomada.Api.Tests.Contract;
-using Tomada.Golden.Tests;
 
 namespace Tomada.Api.Tests;
 

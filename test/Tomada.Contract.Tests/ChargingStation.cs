@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Tomada.DeviceApi;
 using Tomada.Devices;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;

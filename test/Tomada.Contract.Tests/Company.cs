@@ -1,6 +1,5 @@
 using System.Net;
 using Tomada.DeviceApi;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;

@@ -1,6 +1,5 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Ledger.Tests;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;
 

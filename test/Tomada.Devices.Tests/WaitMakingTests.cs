@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Ledger.Tests;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Primitives;

@@ -1,7 +1,7 @@
 using System.Text;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Reading;
-using static Tomada.Import.Tests.Banks.BankSamples;
+using static Tomada.Testing.BankSamples;
 
 namespace Tomada.Fuzz.Tests;
 

@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Text;
 using Tomada.DeviceApi;
-using Tomada.DeviceApi.Tests;
 using Tomada.Primitives;
+using Tomada.Testing.Examples;
 
 namespace Tomada.Fuzz.Tests;
 

@@ -7,7 +7,6 @@ using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;
-using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Golden.Tests;
 

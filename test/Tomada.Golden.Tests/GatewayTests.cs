@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Golden.Tests;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Security.Cryptography;
-using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Golden.Tests;
 

@@ -7,7 +7,6 @@ using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.DeviceApi;
 using Tomada.Devices;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;

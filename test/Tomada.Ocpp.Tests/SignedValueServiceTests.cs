@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Handlers;

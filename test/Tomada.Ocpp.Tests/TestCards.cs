@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Calls;

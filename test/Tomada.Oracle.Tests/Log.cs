@@ -1,6 +1,5 @@
 using Tomada.Primitives;
 using Tomada.Transparency;
-using Tomada.Transparency.Tests;
 
 namespace Tomada.Oracle.Tests;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using Tomada.Primitives;
 using Tomada.Transparency;
-using Tomada.Transparency.Tests;
 using Xunit;
 
 namespace Tomada.Oracle.Tests;

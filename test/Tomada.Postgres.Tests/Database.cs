@@ -1,6 +1,5 @@
 using System.Globalization;
 using Npgsql;
-using Tomada.Lab.Bench;
 using Tomada.Node.Configuration;
 
 namespace Tomada.Postgres.Tests;

@@ -1,5 +1,4 @@
 using System.Text;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Postgres;

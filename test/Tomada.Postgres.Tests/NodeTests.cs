@@ -5,8 +5,6 @@ using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Scenario;
-using Tomada.Golden.Tests;
-using Tomada.Lab.Bench;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;

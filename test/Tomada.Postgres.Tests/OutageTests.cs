@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using System.Net;
 using Npgsql;
-using Tomada.Golden.Tests;
-using Tomada.Lab.Bench;
 using Tomada.Node.Backup;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;

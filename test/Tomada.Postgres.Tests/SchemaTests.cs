@@ -1,6 +1,5 @@
 using System.Text;
 using Tomada.Common;
-using Tomada.Golden.Tests;
 using Tomada.Node.Configuration;
 using Tomada.Node.Postgres;
 using static Tomada.Postgres.Tests.StoredChain;

@@ -1,11 +1,10 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
-using Tomada.Ledger.Tests.Driver;
 using Tomada.Node.Configuration;
 using Tomada.Node.Postgres;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
+using Tomada.Testing.Driver;
 
 namespace Tomada.Postgres.Tests;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using Tomada.Scenario.Tests.Outside;
-using Tomada.Simulation.Defects;
 
 namespace Tomada.Scenario.Tests;
 

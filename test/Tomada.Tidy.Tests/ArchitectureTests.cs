@@ -137,6 +137,17 @@ public partial class ArchitectureTests
             .Select(path => $"{path} is missing in Tomada.slnx"));
     }
 
+    [Fact]
+    public void Tests_share_code_through_the_library_and_link_no_files() => Faults.AssertNone(
+        from file in Repository.Files("test", ".csproj").Append("Directory.Build.targets")
+        from item in XDocument.Load(Path.Combine(Repository.Root, file)).Descendants("Compile")
+        from linked in item.Attributes("Include")
+        select $"{file} links {linked.Value}. Move it to Tomada.Testing.");
+
+    [Fact]
+    public void The_library_of_all_tests_references_only_pure_projects() => Faults.AssertNone(
+        References(Repository.Projects("test")["Tomada.Testing"]).Except(s_pure));
+
     private static SortedSet<string> Reachable(
         SortedDictionary<string, XDocument> projects, string from)
     {

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Tomada.Cli.Commands;
-using Tomada.Golden;
 using Xunit;
 
 namespace Tomada.Tidy.Tests;

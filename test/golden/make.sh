@@ -32,6 +32,7 @@ answers() {
 
 rm -rf "$source/test/golden/maker"
 cp -r "$here/maker" "$source/test/golden/maker"
+cp "$here"/../Tomada.Testing.Nodes/{CommandList,OcppCharger}.cs "$source/test/golden/maker"
 build test/golden/maker
 for part in "$@"; do
   if [ "$part" = answers ]; then

@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.Demo.Scenario;
 using Tomada.Node.Configuration;
 using Tomada.Primitives;
+using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench;
 

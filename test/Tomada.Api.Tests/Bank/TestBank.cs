@@ -1,6 +1,5 @@
 using System.Text;
 using Tomada.Api.Control;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Control.Bank;
 using Tomada.Primitives;

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Tomada.Api.Control;
 using Tomada.Api.Tests.Contract;
-using Tomada.Golden.Tests;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Hosting;

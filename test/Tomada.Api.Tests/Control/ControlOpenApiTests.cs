@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
 using Tomada.Api.Tests.Contract;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Control;

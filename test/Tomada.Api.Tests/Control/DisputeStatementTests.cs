@@ -1,4 +1,3 @@
-using Tomada.Golden.Tests;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Disputes;
 using Tomada.Node.Storage;

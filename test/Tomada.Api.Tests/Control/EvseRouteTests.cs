@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Control.Http;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
-using Tomada.Golden.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Control.Sessions;
 using Tomada.Node.Roaming.Emsp;

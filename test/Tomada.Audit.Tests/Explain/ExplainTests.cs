@@ -1,6 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Spec.Tests;
+using Tomada.Testing.Nodes.Vectors;
 using Xunit;
 
 namespace Tomada.Audit.Tests.Explain;

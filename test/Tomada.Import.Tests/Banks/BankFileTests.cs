@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Reading;
-using static Tomada.Import.Tests.Banks.BankSamples;
+using static Tomada.Testing.BankSamples;
 
 namespace Tomada.Import.Tests.Banks;
 

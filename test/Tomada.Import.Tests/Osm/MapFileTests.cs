@@ -8,7 +8,6 @@ using Tomada.Import.Osm;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Routing;
-using Tomada.Routing.Tests;
 
 namespace Tomada.Import.Tests.Osm;
 

@@ -1,6 +1,6 @@
 using Tomada.Ledger.Tests.Clearing;
 using Tomada.Primitives;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.AdHoc;
 

@@ -2,7 +2,7 @@ using Tomada.Ledger.Tests.Clearing;
 using Tomada.Primitives;
 using Xunit;
 using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.AdHoc;
 

@@ -1,7 +1,7 @@
 using Tomada.Ledger.Tests.Clearing;
 using Tomada.Primitives;
 using Xunit;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Backends;
 

@@ -1,7 +1,6 @@
 using Tomada.Primitives;
-using Tomada.Simulation.Defects;
 using Xunit;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Blocks;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Tomada.Primitives;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Blocks;
 

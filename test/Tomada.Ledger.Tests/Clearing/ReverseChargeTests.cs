@@ -2,7 +2,7 @@ using Tomada.Ledger.Tests.AdHoc;
 using Tomada.Primitives;
 using Xunit;
 using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 using Plug = Tomada.Ledger.Tests.Charging.Plug;
 
 namespace Tomada.Ledger.Tests.Clearing;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Testing.Driver;
 using Xunit;
 
 namespace Tomada.Ledger.Tests.Driver;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Testing.Driver;
 
 namespace Tomada.Ledger.Tests.Driver;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Xunit;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Membership;
 

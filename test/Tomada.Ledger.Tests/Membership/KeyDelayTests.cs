@@ -1,6 +1,6 @@
 using Tomada.Primitives;
 using Xunit;
-using static Tomada.Ledger.Tests.LedgerWorld;
+using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Membership;
 

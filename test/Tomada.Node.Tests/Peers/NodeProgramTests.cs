@@ -8,7 +8,7 @@ public sealed class NodeProgramTests
 {
     private static NodeProgram Read(int edition, string version) => NodeProgram.Of(new Frame
     {
-        Program = new Program { Edition = edition, Version = version },
+        Program = new() { Edition = edition, Version = version },
     });
 
     [Fact]

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Handlers.Trips;

@@ -6,7 +6,6 @@ using Tomada.Node.Hosting.Features;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.OcpiSimulator;
-using Tomada.Ocpp.Tests;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests.Cpo;

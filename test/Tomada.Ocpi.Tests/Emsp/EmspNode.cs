@@ -7,7 +7,6 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Ocpi;

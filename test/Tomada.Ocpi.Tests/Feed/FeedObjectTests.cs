@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi.Connections;

@@ -6,7 +6,6 @@ using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi;

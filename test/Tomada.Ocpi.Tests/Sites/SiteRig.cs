@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using Tomada.Devices.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;

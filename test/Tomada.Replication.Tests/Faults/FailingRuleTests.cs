@@ -3,7 +3,6 @@ using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Simulation.Cluster;
 using Tomada.Simulation.Consensus;
-using Tomada.Simulation.Defects;
 using Xunit;
 using static Tomada.Replication.Tests.Companies;
 

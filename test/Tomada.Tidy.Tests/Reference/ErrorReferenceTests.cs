@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Tomada.Api.Tests.Contract;
 using Tomada.Audit;
 using Tomada.Common;
 using Tomada.DeviceApi;

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Tomada.Api.Tests.Contract;
 using Xunit;
 
 namespace Tomada.Tidy.Tests.Reference;

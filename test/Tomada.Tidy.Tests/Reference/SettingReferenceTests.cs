@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Reflection;
 using System.Text;
 using System.Text.RegularExpressions;
-using Tomada.Api.Tests.Contract;
 using Tomada.Cli.Clearing;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
