@@ -12,13 +12,10 @@ if command -v flock > /dev/null; then
   flock 9
 fi
 
-if [ ! node_modules/.package-lock.json -nt package-lock.json ]; then
-  npm ci --no-audit --no-fund --loglevel=error
-  touch node_modules/.package-lock.json
-fi
-
 page="$root/src/Tomada.Node/wwwroot/index.html"
-if [ ! -f "$page" ] || [ "$0" -nt "$page" ] \
-  || [ -n "$(find . -name node_modules -prune -o -type f -newer "$page" -print -quit)" ]; then
+if [ ! -f "$page" ] || [ "$0" -nt "$page" ] || [ -n "$(find . \
+  \( -name node_modules -o -path ./browser \) -prune -o -type f -newer "$page" -print -quit)" ]; then
+  "$root/eng/npm-install.sh" . --omit=dev
+  echo "step: Building the web apps"
   npm run --silent build
 fi

@@ -15,5 +15,5 @@ end() {
 trap end EXIT
 # The compiler would spend half its time on profiling and recompiling itself (400 is hexadecimal).
 export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=400
-TMPDIR=$folder dotnet build "$@" -c Release -nologo -nodeReuse:false -v quiet \
-  -p:UseSharedCompilation=true "-p:SharedCompilationId=$compiler"
+TMPDIR=$folder dotnet build -c Release -nologo -nodeReuse:false -v "${TOMADA_BUILD_VERBOSITY:-quiet}" \
+  -p:UseSharedCompilation=true "-p:SharedCompilationId=$compiler" "$@"

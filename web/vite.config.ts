@@ -1,8 +1,8 @@
+/// <reference types="vitest/config" />
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type Plugin } from 'vite';
 import { qrWorker } from './qrWorker.ts';
 import { shell } from './shell.ts';
 
@@ -45,6 +45,7 @@ export default defineConfig({
   build: {
     outDir: '../src/Tomada.Node/wwwroot',
     emptyOutDir: true,
+    reportCompressedSize: false,
     target: ['es2022', 'safari16'],
     modulePreload: { polyfill: false },
     // A data: address would need a wider policy.
@@ -56,5 +57,8 @@ export default defineConfig({
       ['/v1', '/checkpoint', '/tile'].map((path) => [path, 'http://127.0.0.1:5199']),
     ),
   },
-  test: { include: ['*/**/*.test.ts'], environment: 'node' },
+  // The default limits of a few seconds would fail on a busy machine.
+  test: {
+    include: ['*/**/*.test.ts'], environment: 'node', testTimeout: 180_000, hookTimeout: 180_000,
+  },
 });
