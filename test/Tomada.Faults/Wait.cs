@@ -1,12 +1,10 @@
 namespace Tomada.Faults;
 
-/// <summary>Polls until a condition holds.</summary>
+/// <summary>Adapts <see cref="Eventually"/> to fault runs, where a probe can hang.</summary>
 public static class Wait
 {
     /// <summary>Generous, because many nodes share a few cores.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
-
-    private static readonly TimeSpan s_period = TimeSpan.FromMilliseconds(200);
+    public static readonly TimeSpan Timeout = Eventually.Timeout;
 
     /// <param name="what">Completes the sentence "Timed out waiting for …".</param>
     /// <param name="isTrue">The condition.</param>
@@ -17,13 +15,10 @@ public static class Wait
     {
         using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
         limit.CancelAfter(Timeout);
-        using PeriodicTimer timer = new(s_period);
         try
         {
-            while (!await isTrue(limit.Token))
-            {
-                await timer.WaitForNextTickAsync(limit.Token);
-            }
+            await Eventually.WithinAsync(
+                Timeout, () => isTrue(limit.Token), holds => holds, what, limit.Token);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
@@ -35,13 +30,10 @@ public static class Wait
     public static Task UntilAsync(string what, Func<bool> isTrue, CancellationToken stop) =>
         UntilAsync(what, _ => Task.FromResult(isTrue()), stop);
 
-    /// <summary>Lets time pass where the time is part of a fault, such as its length.</summary>
-    internal static Task ForAsync(TimeSpan time, CancellationToken stop) => Task.Delay(time, stop);
-
     /// <summary>Returns false after a second, for conditions that are expensive to check.</summary>
     internal static async Task<bool> BackOffAsync(CancellationToken stop)
     {
-        await ForAsync(TimeSpan.FromSeconds(1), stop);
+        await Pacing.HoldAsync(TimeSpan.FromSeconds(1), stop);
         return false;
     }
 }

@@ -58,22 +58,16 @@ public class ContinueTests
         Company[] all = StoredNodes.Prepare(unpacked);
         try
         {
-            foreach (Company company in all)
-            {
-                company.Start();
-            }
-
-            await Task.WhenAll(all.Select(each => each.RunningAsync(stop)));
+            await TestNetwork.StartAsync(all, stop);
             Answer decided = await all[0].SubmitAsync(
                 "ClosePeriod", new JsonObject { ["period"] = OpenPeriodOf(release) }, stop);
             Assert.True(decided.Status == HttpStatusCode.OK, decided.Text);
             Assert.Equal("Applied", decided.Json["outcome"]!.GetValue<string>());
-            JsonNode[] statuses = await Waiting.UntilAsync(
-                "all companies to reach the same block",
+            JsonNode[] statuses = await Eventually.UntilAsync(
                 () => Task.WhenAll(all.Select(each => each.StatusAsync(stop))),
                 seen => seen.Select(each => each["tip"]!.GetValue<string>()).Distinct().Count()
                     == 1,
-                stop);
+                "all companies to reach the same block");
             Assert.True(
                 statuses[0]["height"]!.GetValue<long>() > release.Network.Length,
                 "the chain goes on");

@@ -28,10 +28,10 @@ public partial class GatewayTests
         JsonNode known = JsonNode.Parse(
             await File.ReadAllTextAsync(unpacked["charger.json"], stop))!;
         await using Company company = Assert.Single(StoredNodes.Prepare(unpacked));
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
-        await Waiting.UntilAsync(
-            "the gateway to listen", () => GatewayAddress().IsMatch(company.Node.Output), stop);
+        await Eventually.UntilAsync(
+            () => GatewayAddress().IsMatch(company.Node.Output), "the gateway to listen");
         Uri gateway = new(GatewayAddress().Match(company.Node.Output).Value);
 
         Assert.Null(await OcppCharger.ConnectAsync(gateway, (string)known["name"]!, "wrong", stop));
@@ -48,21 +48,19 @@ public partial class GatewayTests
 
         string code = OcppCharger.NewCode();
         string session = $"{await ReserveAsync(company, code, stop)}/1/1";
-        await Waiting.UntilAsync(
-            "the station to know the reservation",
+        await Eventually.UntilAsync(
             () => charger.IsAuthorizedAsync(code, stop),
             isAuthorized => isAuthorized,
-            stop);
+            "the station to know the reservation");
         int next = await charger.StartAsync(OcppCharger.Start(1, code, RegisterWh), stop);
         Assert.Equal(open + 1, next);
         await charger.StopAsync(next, RegisterWh + NewWh, stop);
 
         // The ledger issues the CDR only for a session that the stored station key signed.
-        Answer cdr = await Waiting.UntilAsync(
-            "the CDR of the new session",
+        Answer cdr = await Eventually.UntilAsync(
             () => company.GetAsync($"/v1/cdrs/{session}", stop),
             answer => answer.Json["energyWh"] is not null,
-            stop);
+            "the CDR of the new session");
         Assert.Equal(NewWh, (long)cdr.Json["energyWh"]!);
         Answer charged = await company.GetAsync($"/v1/sessions/{session}", stop);
         Assert.Equal(StoredWh, (long?)charged.Json["meterStartWh"]);
@@ -79,22 +77,19 @@ public partial class GatewayTests
             (string)Assert.Single(await company.ListAsync("/v1/tariffs", stop))["hash"]!);
 
         // A proposal fails if the minute ends meanwhile or the station is not online yet.
-        JsonNode confirmed = await Waiting.UntilAsync(
-            "a confirmed trip",
-            ProposeAsync,
-            trip => (string?)trip["state"] == "CONFIRMED",
-            stop);
+        JsonNode confirmed = await Eventually.UntilAsync(
+            ProposeAsync, trip => (string?)trip["state"] == "CONFIRMED", "a confirmed trip");
         return (string)confirmed["id"]!;
 
         async Task<JsonNode> ProposeAsync()
         {
             JsonNode proposed = await SubmitAsync(
                 company, OcppCharger.TripNow(s_evse, tariff, code, minutes: 60), stop);
-            return (string?)proposed["outcome"] != "Applied" ? proposed : await Waiting.UntilAsync(
-                "the CPO to respond",
-                async () => (await company.GetAsync($"/v1/trips/{proposed["id"]}", stop)).Json,
-                trip => (string?)trip["state"] is not (null or "HELD"),
-                stop);
+            return (string?)proposed["outcome"] != "Applied" ? proposed
+                : await Eventually.UntilAsync(
+                    async () => (await company.GetAsync($"/v1/trips/{proposed["id"]}", stop)).Json,
+                    trip => (string?)trip["state"] is not (null or "HELD"),
+                    "the CPO to respond");
         }
     }
 

@@ -11,7 +11,7 @@ internal static class StoredNodes
     {
         // A multicast group of their own keeps them apart from other runs of the same test.
         string group = new IPAddress([239, 255, .. RandomNumberGenerator.GetBytes(2)]).ToString();
-        int port = RandomNumberGenerator.GetInt32(20_000, 32_000);
+        int port = Ports.Reserve();
         Company[] all = [.. unpacked.Companies.Select(id => new Company(id, unpacked["running"]))];
         foreach (Company company in all)
         {
@@ -22,6 +22,7 @@ internal static class StoredNodes
             config["multicast"]!["port"] = port;
             config["ocpp"]?["listen"] = "127.0.0.1:0";
             File.WriteAllText(company.Configuration, config.ToJsonString());
+            company.ChangePorts();
         }
 
         return all;

@@ -1,12 +1,7 @@
-using System.Collections.Immutable;
-using System.Net;
-using System.Runtime.CompilerServices;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Keys;
 using Tomada.OcpiSimulator;
-using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests;
 
@@ -16,11 +11,10 @@ internal sealed class OcpiWorld : IAsyncDisposable
     /// <summary>The default name of a node's connection.</summary>
     public const string Connection = "backend";
 
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory("tomada-ocpi-");
+    private readonly TestNetwork _network;
     private readonly List<SimulatedBackend> _backends = [];
 
-    /// <summary>How long a wait lasts before the test fails.</summary>
-    public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(90);
+    private OcpiWorld(int companies) => _network = new TestNetwork(companies);
 
     public static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -37,45 +31,15 @@ internal sealed class OcpiWorld : IAsyncDisposable
     public static async Task<OcpiWorld> StartAsync(
         int companies = 2, Func<NodeConfig, NodeConfig>? configure = null)
     {
-        OcpiWorld world = new();
-        ImmutableArray<HostPort> seeds = [];
-        IPEndPoint any = new(IPAddress.Loopback, 0);
-        NetworkConfig network =
-            new("ocpi", null, InvitationHash.Of("ocpi", "abra-te-sesamo"), companies, true);
+        OcpiWorld world = new(companies);
         for (int at = 0; at < companies; at++)
         {
-            CompanyId company = CompanyId.Parse($"br-{new string((char)('a' + at), 3)}");
-            string data = world._root.CreateSubdirectory(company.Value).FullName;
-            NodeConfig config = new(
-                company, $"Company {company.PartyId}", network, null, new(any),
-                new(MqttMode.Embedded, any), new(any), new(any), seeds.IsEmpty ? null : seeds);
-            (configure?.Invoke(config) ?? config).Save(data);
-            NodeKeys.Create(data, company, TimeProvider.System).Dispose();
-            world.Nodes.Add(new WorldNode(company, data));
-            IPEndPoint peer = await world.Nodes[at].LaunchAsync();
-            seeds = seeds.Add(new HostPort(peer.Address.ToString(), peer.Port));
+            world.Nodes.Add(
+                new WorldNode(TestNetwork.CompanyAt(at), world._network.Add(configure), world));
         }
 
-        await Task.WhenAll(world.Nodes.Select(each => each.WaitForLedgerAsync()));
+        await world._network.StartAsync(Stop);
         return world;
-    }
-
-    /// <summary>Waits until a condition holds.</summary>
-    public static Task UntilAsync(
-        Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
-        UntilAsync(() => Task.FromResult(condition()), what);
-
-    public static async Task UntilAsync(
-        Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string what = "")
-    {
-        long started = TimeProvider.System.GetTimestamp();
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(10));
-        while (!await condition())
-        {
-            Assert.True(
-                TimeProvider.System.GetElapsedTime(started) < Timeout, $"Timed out: {what}");
-            await poll.WaitForNextTickAsync(Stop);
-        }
     }
 
     /// <summary>Starts a backend with its company's party ID, and connects it.</summary>
@@ -107,11 +71,11 @@ internal sealed class OcpiWorld : IAsyncDisposable
         request = change?.Invoke(request) ?? request;
         if (node.Status.Ocpi!.Bridge?.Listener.Listen is null)
         {
-            await node.Control.ListenOcpiAsync(new("127.0.0.1:0"), Stop);
+            await node.Control.ListenOcpiAsync(new($"{Ports.ReserveAddress()}"), Stop);
         }
 
         await node.Control.AddOcpiAsync(request, Stop);
-        await UntilAsync(() => node.Partner(request.Name).IsReachable);
+        await Eventually.UntilAsync(() => node.Partner(request.Name).IsReachable);
     }
 
     /// <summary>Starts a backend that is not connected yet. The world disposes it.</summary>
@@ -131,19 +95,20 @@ internal sealed class OcpiWorld : IAsyncDisposable
             await node.Ledger.Submit(new SetRules(rules), Stop);
         }
 
-        await UntilAsync(() => Nodes.All(each => each.State.Rules.Version == rules.Version));
+        await Eventually.UntilAsync(
+            () => Nodes.All(each => each.State.Rules.Version == rules.Version));
     }
 
     public async ValueTask DisposeAsync()
     {
         try
         {
-            await Task.WhenAll(Nodes.Select(each => each.DisposeAsync().AsTask()));
+            Nodes.ForEach(each => each.Dispose());
+            await _network.DisposeAsync();
         }
         finally
         {
             await Task.WhenAll(_backends.Select(each => each.DisposeAsync().AsTask()));
-            _root.Delete(recursive: true);
         }
     }
 }

@@ -12,8 +12,6 @@ public sealed class DatabaseUsers : ICollectionFixture<Database>;
 /// <summary>Debian's PostgreSQL. Each test uses a schema of its own.</summary>
 public sealed class Database : IAsyncLifetime
 {
-    private static readonly TimeSpan s_watchdog = TimeSpan.FromMinutes(4);
-
     private PostgresServer? _server;
     private int _schemas;
 
@@ -29,16 +27,6 @@ public sealed class Database : IAsyncLifetime
     }
 
     public static void SkipUnlessLong() => Assert.SkipUnless(IsLong, "./check --long runs it.");
-
-    public static async Task UntilAsync(Func<Task<bool>> isDone)
-    {
-        using CancellationTokenSource late = new(s_watchdog);
-        using PeriodicTimer timer = new(TimeSpan.FromMilliseconds(50));
-        while (!await isDone())
-        {
-            await timer.WaitForNextTickAsync(late.Token);
-        }
-    }
 
     public async ValueTask InitializeAsync() => _server =
         PostgresServer.Programs is null ? null : await PostgresServer.CreateAsync(syncs: false);
@@ -86,7 +74,7 @@ public sealed class Database : IAsyncLifetime
     public async Task ReachAsync(PostgresConfig schema, long height)
     {
         await using NpgsqlConnection sql = await Server.OpenAsync(schema.Schema!);
-        await UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
             await QueryAsync(sql, "SELECT to_regclass('sync_status') IS NULL") is ["False"]
             && await QueryAsync(sql, $"SELECT height >= {height} FROM sync_status") is ["True"]);
     }

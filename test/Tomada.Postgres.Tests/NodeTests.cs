@@ -4,7 +4,6 @@ using Npgsql;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Demo.Scenario;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
@@ -48,8 +47,8 @@ public sealed class NodeTests(Database database) : IDisposable
         // The node sends its blocks first, and then waits for this lock.
         await using NpgsqlConnection blocker = await database.Server.OpenAsync(schema.Schema!);
         await Database.QueryAsync(blocker, "BEGIN; LOCK TABLE cdrs IN SHARE MODE");
-        await using ChildProcess first = Start(data);
-        await Database.UntilAsync(async () => await Database.QueryAsync(
+        await using ProcessNode first = Start(data);
+        await Eventually.UntilAsync(async () => await Database.QueryAsync(
             blocker, "SELECT 1 FROM pg_locks WHERE relation = 'cdrs'::regclass AND NOT granted")
             is [_]);
         if (killsNode)
@@ -64,9 +63,9 @@ public sealed class NodeTests(Database database) : IDisposable
             await database.Server.StartAsync();
         }
 
-        await using ChildProcess? second = killsNode ? Start(data) : null;
+        await using ProcessNode? second = killsNode ? Start(data) : null;
         await database.ReachAsync(schema, chain.Blocks.Count);
-        await AssertStatementsAsync(data, schema, chain.Newest.State);
+        await AssertStatementsAsync(second ?? first, schema, chain.Newest.State);
     }
 
     [Fact]
@@ -75,30 +74,29 @@ public sealed class NodeTests(Database database) : IDisposable
         Database.SkipUnlessLong();
         PostgresConfig schema = database.NewSchema();
         string data = Create(schema);
-        await using ChildProcess first = Start(data);
-        await PublishAsync(data, "before");
+        await using ProcessNode first = Start(data);
+        await PublishAsync(first, "before");
         await database.ReachAsync(schema, 1);
 
         await database.Server.KillAsync();
         await first.KillAsync();
-        NodeEndpoints.Remove(data);
-        await using ChildProcess second = Start(data);
+        await using ProcessNode second = Start(data);
         try
         {
-            await PublishAsync(data, "during");
-            await Database.UntilAsync(() => IsBehindAsync(data));
+            await PublishAsync(second, "during");
+            await Eventually.UntilAsync(() => IsBehindAsync(second));
         }
         finally
         {
             await database.Server.StartAsync();
         }
 
-        await Database.UntilAsync(async () => !await IsBehindAsync(data));
+        await Eventually.UntilAsync(async () => !await IsBehindAsync(second));
         Assert.Equal(
             ["before", "during"],
             await database.QueryAsync(schema, "SELECT name FROM locations ORDER BY 1"));
         await second.KillAsync();
-        string log = File.ReadAllText(second.LogFile);
+        string log = second.Log;
         Assert.Contains("Cannot use PostgreSQL at 127.0.0.1", log);
         Assert.DoesNotContain(PostgresServer.Password, log);
     }
@@ -138,8 +136,8 @@ public sealed class NodeTests(Database database) : IDisposable
         using Unpacked unpacked = Release.Of(Edition2).Unpack();
         IReadOnlyList<AppliedBlock> blocks = Read(Edition2 + "/network");
         string source = Isolate(unpacked, null);
-        await using ChildProcess member = Start(source);
-        (await ConnectAsync(source)).Dispose();
+        await using ProcessNode member = Start(source);
+        await member.RunningAsync(Stop);
         string url = $"http://{NodeEndpoints.TryLoad(source)!.Http}";
         PostgresConfig schema = database.NewSchema();
         File.WriteAllText(_folder["password"], PostgresServer.Password);
@@ -150,12 +148,12 @@ public sealed class NodeTests(Database database) : IDisposable
         await AssertStopsAsync("Cannot use PostgreSQL");
         Assert.False(Directory.Exists(options.DataDirectory));
 
-        await using ChildProcess follower = Start(
+        await using ProcessNode follower = Start(
             options.DataDirectory, "--follow", url, "--listen", "127.0.0.1:0",
             "--postgres", database.Server.Url, "--postgres-schema", schema.Schema!,
             "--postgres-password-file", _folder["password"]);
         await database.ReachAsync(schema, blocks.Count);
-        await AssertStatementsAsync(source, schema, blocks[^1].After);
+        await AssertStatementsAsync(member, schema, blocks[^1].After);
 
         await follower.KillAsync();
         await database.QueryAsync(schema, "UPDATE sync_status SET schema_version = 999");
@@ -177,7 +175,7 @@ public sealed class NodeTests(Database database) : IDisposable
         return closed;
     }
 
-    internal static NodeConfig Configure(CompanyId company, NetworkConfig network) => new(
+    private static NodeConfig Configure(CompanyId company, NetworkConfig network) => new(
         company, "Test", network, null, s_free, new MqttConfig(MqttMode.Embedded, s_free.Listen),
         s_free, s_free);
 
@@ -193,34 +191,34 @@ public sealed class NodeTests(Database database) : IDisposable
         return data;
     }
 
-    private static async Task<ControlClient> ConnectAsync(string data)
+    private static async Task<ControlClient> ConnectAsync(TestNode member)
     {
-        await Database.UntilAsync(
-            () => Task.FromResult(NodeEndpoints.TryLoad(data)?.Http is not null));
-        return ControlClient.Open(data);
+        await member.RunningAsync(Stop);
+        return ControlClient.Open(member.Data);
     }
 
-    internal static async Task PublishAsync(string data, string name)
+    internal static async Task PublishAsync(TestNode member, string name)
     {
-        using ControlClient node = await ConnectAsync(data);
+        using ControlClient node = await ConnectAsync(member);
         SubmitAnswer answer = await node.SubmitAsync(
             new PutLocation(new(s_company, name), name, "BR-324", "Salvador", 0, 0, "UTC"),
             Stop);
         Assert.Equal(nameof(OutcomeCode.Applied), answer.Outcome);
     }
 
-    private static async Task<bool> IsBehindAsync(string data)
+    private static async Task<bool> IsBehindAsync(TestNode member)
     {
-        using ControlClient node = await ConnectAsync(data);
+        using ControlClient node = await ConnectAsync(member);
         return (await node.HealthAsync(Stop)).Problems
             .Any(each => each.Code == HealthCodes.PostgresBehind);
     }
 
-    private ChildProcess Start(string data, params string[] options) =>
-        ChildProcess.StartProgram(
-            TestedProgram.Command[0],
-            _folder[$"{Guid.NewGuid()}.log"],
-            [.. TestedProgram.Command[1..], "node", "--data", data, .. options]);
+    private static ProcessNode Start(string data, params string[] options)
+    {
+        ProcessNode node = new(data);
+        node.LaunchWith(options);
+        return node;
+    }
 
     /// <summary>Creates the only member of a new network.</summary>
     private string Create(PostgresConfig schema)
@@ -232,9 +230,10 @@ public sealed class NodeTests(Database database) : IDisposable
         return data;
     }
 
-    private async Task AssertStatementsAsync(string data, PostgresConfig schema, LedgerState state)
+    private async Task AssertStatementsAsync(
+        TestNode member, PostgresConfig schema, LedgerState state)
     {
-        using ControlClient node = await ConnectAsync(data);
+        using ControlClient node = await ConnectAsync(member);
         int count = 0;
         foreach (CompanyId company in state.Members.Keys.Concat(state.Parties.Keys))
         {

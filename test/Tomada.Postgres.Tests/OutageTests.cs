@@ -4,8 +4,6 @@ using Npgsql;
 using Tomada.Node.Backup;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
-using Tomada.Node.Hosting;
-using Tomada.Node.Keys;
 using Tomada.Node.Postgres;
 using Tomada.Node.Standby;
 using Tomada.Primitives;
@@ -24,46 +22,37 @@ public sealed class OutageTests(Database database)
     [Fact]
     public async Task A_standby_writes_and_takes_over_while_its_database_is_down()
     {
-        using Unpacked folder = new();
-        (string active, string standby) = (folder["active"], folder["standby"]);
-        IPEndPoint first = new(IPAddress.Loopback, PostgresServer.FreePort());
-        IPEndPoint second = new(IPAddress.Loopback, PostgresServer.FreePort());
+        await using TestNetwork network = new(founders: 1);
+        (IPEndPoint first, IPEndPoint second) = (Ports.ReserveAddress(), Ports.ReserveAddress());
 
         // The two machines can have different settings, such as two names for one server.
         PostgresConfig schema = database.NewSchema();
-        Configure(first, second, database.NewSchema()).Save(active);
-        Configure(second, first, schema).Save(standby);
-        NodeKeys.Create(active, s_company, TimeProvider.System).Dispose();
-        DeviceKeys.Create(s_company, active, TimeProvider.System);
+        InProcessNode active = network.Add(Configure(first, second, database.NewSchema()));
+        InProcessNode standby = network.Own(new InProcessNode(
+            network.CreateData(Configure(second, first, schema), hasKeys: false)));
+        DeviceKeys.Create(s_company, active.Data, TimeProvider.System);
 
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
-        List<Task> nodes = [Task.Run(() => NodeHost.RunAsync(active, stop.Token), Stop)];
+        await active.StartAsync(Stop);
+        await NodeTests.PublishAsync(active, "site");
+        CreateStandby(active.Data, Path.Combine(network.Folder, "backup"), standby.Data);
+        standby.Launch();
+        await database.ReachAsync(schema, 1);
+        await standby.WatchAsync(
+            async () => (await StandbyDirectory.StatusAsync(standby.Data, Stop)).Problem is null,
+            "to stand by",
+            Stop);
+
+        await database.Server.KillAsync();
         try
         {
-            await NodeTests.PublishAsync(active, "site");
-            CreateStandby(active, folder["backup"], standby);
-            nodes.Add(Task.Run(() => NodeHost.RunAsync(standby, stop.Token), Stop));
-            await database.ReachAsync(schema, 1);
-            await Database.UntilAsync(
-                async () => (await StandbyDirectory.StatusAsync(standby, Stop)).Problem is null);
-
-            await database.Server.KillAsync();
-            try
-            {
-                Promoted promoted =
-                    await StandbyDirectory.PromoteAsync(standby, new(false, false), Stop);
-                Assert.True(promoted.IsPlanned);
-                await NodeTests.PublishAsync(standby, "later");
-            }
-            finally
-            {
-                await database.Server.StartAsync();
-            }
+            Promoted promoted =
+                await StandbyDirectory.PromoteAsync(standby.Data, new(false, false), Stop);
+            Assert.True(promoted.IsPlanned);
+            await NodeTests.PublishAsync(standby, "later");
         }
         finally
         {
-            await stop.CancelAsync();
-            await Task.WhenAll(nodes);
+            await database.Server.StartAsync();
         }
     }
 
@@ -78,7 +67,7 @@ public sealed class OutageTests(Database database)
         using CancellationTokenSource stop = new();
         PostgresWriter writer = chain.Writer(schema with { Url = schema.Url + "?sslmode=disable" });
         Task writing = writer.RunAsync(stop.Token);
-        await Database.UntilAsync(async () => await Database.QueryAsync(
+        await Eventually.UntilAsync(async () => await Database.QueryAsync(
             blocker, "SELECT 1 FROM pg_locks WHERE relation = 'blocks'::regclass AND NOT granted")
             is [_]);
 
@@ -87,7 +76,7 @@ public sealed class OutageTests(Database database)
         try
         {
             Task canceling = stop.CancelAsync();
-            await Database.UntilAsync(
+            await Eventually.UntilAsync(
                 () => Task.FromResult(canceling.IsCompleted && writing.IsCompleted));
         }
         finally
@@ -100,9 +89,13 @@ public sealed class OutageTests(Database database)
         await WriteAsync(chain.Writer(schema));
     }
 
-    private static NodeConfig Configure(IPEndPoint own, IPEndPoint other, PostgresConfig schema) =>
-        NodeTests.Configure(s_company, new("test", "invitation-code", null, 1, false)) with
+    private static Func<NodeConfig, NodeConfig> Configure(
+        IPEndPoint own, IPEndPoint other, PostgresConfig schema) => config => config with
         {
+            Company = s_company,
+            Name = "Test",
+            Network = config.Network with { Simulated = false },
+            Seeds = null,
             Standby = new(own, HostPort.Parse(other.ToString())),
             Postgres = schema,
         };

@@ -93,11 +93,10 @@ public sealed class AuditTests(OutsideNetwork network)
         CancellationToken stop = TestContext.Current.CancellationToken;
         await network.UpAsync();
         string folder = network.NewFolder();
-        Answer answer = await Waiting.UntilAsync(
-            "a receipt of the state",
+        Answer answer = await Eventually.UntilAsync(
             () => network.B.GetAsync("/v1/state?table=member&key=br-aaa&wait=10s", stop),
             seen => seen.Status == HttpStatusCode.OK && seen.Json["receipt"] is not null,
-            stop);
+            "a receipt of the state");
         string file = Path.Combine(folder, "state.json");
         await File.WriteAllTextAsync(file, answer.Text, stop);
         string policy = await SaveAsync("/v1/network/policy", folder, "policy", stop);
@@ -138,11 +137,10 @@ public sealed class AuditTests(OutsideNetwork network)
     private async Task<string> SaveAsync(
         string path, string folder, string name, CancellationToken stop)
     {
-        Answer answer = await Waiting.UntilAsync(
-            $"{path} to be there",
+        Answer answer = await Eventually.UntilAsync(
             () => network.A.GetAsync(path, stop),
             seen => seen.Status == HttpStatusCode.OK,
-            stop);
+            $"{path} to be there");
         string file = Path.Combine(folder, name);
         await File.WriteAllTextAsync(file, answer.Text, stop);
         return file;

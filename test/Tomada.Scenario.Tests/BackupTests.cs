@@ -43,7 +43,7 @@ public sealed class BackupTests
         AssertClassifiedAndPrivate(cpo.Data);
         Directory.Delete(cpo.Data, recursive: true);
         AssertEnded(await cpo.RunAsync(stop, ["restore", archive, .. secret]), 0, "br-ccc");
-        cpo.Start();
+        cpo.Launch();
         await cpo.RunningAsync(stop);
         AssertEnded(await cpo.RunAsync(stop, "restore", "confirm", "--all"), 0, "");
         await charger.BootAsync(stop);
@@ -60,7 +60,7 @@ public sealed class BackupTests
         Company company = network.A;
         await company.InitAsync(stop, network.InitOptions(founders: 1));
         string key = Path.Combine(company.Data, "keys", "devices");
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
         await company.EnrolAsync("car", "ana", stop);
         await company.KillAsync();
@@ -70,7 +70,7 @@ public sealed class BackupTests
         AssertEnded(await company.RunAsync(stop, "node"), 3, key);
         Assert.False(File.Exists(key));
         AssertEnded(await company.RunAsync(stop, "device", "reset-keys"), 0, "car/ana");
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
         Answer devices = await company.ControlAsync("/control/v1/devices", null, stop);
         Assert.Empty(devices.Json.AsArray());
@@ -84,12 +84,7 @@ public sealed class BackupTests
         Assert.True(File.Exists(Path.Combine(network.C.Data, "keys", "device-authority.pem")));
         OcppSite.Configure(
             network.C, "ocpp", new JsonObject { ["listen"] = OcppSite.FreeAddresses(1)[0] });
-        foreach (Company company in network.All)
-        {
-            company.Start();
-        }
-
-        await Task.WhenAll(network.All.Select(each => each.RunningAsync(Stop)));
+        await TestNetwork.StartAsync(network.All, Stop);
         string cards = Path.Combine(folder, "cards.csv");
         await File.WriteAllLinesAsync(cards, ["id", Card], Stop);
         AssertEnded(await network.A.RunAsync(Stop, "card", "import", cards), 0, "");
@@ -103,12 +98,11 @@ public sealed class BackupTests
             // The driver taps again.
         }
 
-        Answer cdrs = await Waiting.UntilAsync(
-            $"{billed.Length} CDRs",
+        Answer cdrs = await Eventually.UntilAsync(
             () => emsp.ControlAsync("/control/v1/cdrs", null, Stop),
             page => page.Status == HttpStatusCode.OK
                 && page.Json["items"]!.AsArray().Count >= billed.Length,
-            Stop);
+            $"{billed.Length} CDRs");
         Assert.Equal(
             billed, cdrs.Json["items"]!.AsArray().Select(each => (int)each!["energyWh"]!).Order());
     }

@@ -21,8 +21,7 @@ public sealed class BundleTests : IAsyncDisposable
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         await A.InitAsync(stop, _network.InitOptions(founders: 1));
-        A.Start();
-        await A.RunningAsync(stop);
+        await A.StartAsync(stop);
         List<string> secrets = await CreateSecretsAsync(stop);
         string log = $"{A.Node.Output}\nleaked {_network.Code} and {A.Token}\n";
 

@@ -129,7 +129,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         await _network.A.KillAsync();
         await DriverCar.HearAsync(program, "Offline", stop);
         await program.WriteAsync("history\n", stop);
-        _network.A.Start();
+        _network.A.Launch();
         JsonNode answer = await DriverCar.HearAsync(program, "History", stop);
         Assert.True(answer["ok"]!.GetValue<bool>(), answer.ToJsonString());
         await program.WriteAsync("quit\n", stop);
@@ -170,7 +170,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         Assert.Contains("From where?", screen.Output, StringComparison.Ordinal);
         Assert.Contains("To where?", screen.Output, StringComparison.Ordinal);
         await screen.WriteAsync("quit\n", stop);
-        await Waiting.UntilAsync("the program to end", () => screen.HasExited, stop);
+        await Eventually.UntilAsync(() => screen.HasExited, "the program to end");
         Assert.Equal(0, (await screen.EndAsync(stop)).ExitCode);
     }
 
@@ -178,11 +178,10 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
     private const string Terminal = "/usr/bin/script";
 
     private static Task<string> SeenAsync(
-        OutsideProcess screen, string text, CancellationToken stop) => Waiting.UntilAsync(
-            $"'{text}' on the screen",
+        OutsideProcess screen, string text, CancellationToken stop) => Eventually.UntilAsync(
             () => Task.FromResult(screen.Output),
             seen => seen.Contains(text, StringComparison.Ordinal),
-            stop);
+            $"'{text}' on the screen");
 
     /// <summary>The network that they share.</summary>
     public sealed class Drivers : IAsyncLifetime

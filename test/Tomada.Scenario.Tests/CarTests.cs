@@ -111,11 +111,10 @@ public sealed class CarTests : IAsyncLifetime
         foreach (JsonNode trip in (JsonNode[])[first, taken])
         {
             string id = trip["trip"]!.GetValue<string>();
-            await Waiting.UntilAsync(
-                $"{C.Id} to have trip {id} confirmed",
+            await Eventually.UntilAsync(
                 async () => (await C.GetAsync($"/v1/trips/{id}", stop)).Json,
                 each => each["state"]?.GetValue<string>() == "CONFIRMED",
-                stop);
+                $"{C.Id} to have trip {id} confirmed");
         }
 
         await BrokenStop.ToItsEndAsync(_network, stop);
@@ -229,10 +228,9 @@ public sealed class CarTests : IAsyncLifetime
         await Task.WhenAll(
             new[] { A, B }.Select(each =>
                 each.ControlAsync("/control/v1/transactions", json, stop)));
-        await Waiting.UntilAsync(
-            $"the clock factor {factor}",
+        await Eventually.UntilAsync(
             () => Task.WhenAll(_network.All.Select(each => each.StatusAsync(stop))),
             all => all.All(each => each["clockFactor"]!.GetValue<int>() == factor),
-            stop);
+            $"the clock factor {factor}");
     }
 }

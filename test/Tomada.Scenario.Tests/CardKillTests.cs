@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Sockets;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
@@ -57,11 +56,10 @@ public sealed class CardKillTests : IAsyncDisposable
         Task killing = KillAsync(kills, chargers * (rounds - 1));
         await Task.WhenAll(_chargers.Select((each, at) => ChargeAsync(at, rounds, killing)));
 
-        JsonNode[] cdrs = await Waiting.UntilAsync(
-            $"{_charged.Count} accepted CDRs",
+        JsonNode[] cdrs = await Eventually.UntilAsync(
             CdrsAsync,
             all => all.Count(each => (string?)each["state"] == "ACCEPTED") >= _charged.Count,
-            Stop);
+            $"{_charged.Count} accepted CDRs");
         Assert.Equal(chargers * rounds, _charged.Count);
         Assert.Equal(
             _charged.Order(),
@@ -103,11 +101,11 @@ public sealed class CardKillTests : IAsyncDisposable
         for (int i = 0; i < kills; i++)
         {
             int due = sessions * (i + 1) / (kills + 1);
-            await Waiting.UntilAsync($"{due} sessions", () => _charged.Count >= due, Stop);
+            await Eventually.UntilAsync(() => _charged.Count >= due, $"{due} sessions");
             if (_network.All.ElementAtOrDefault(victims[i]) is { } company)
             {
                 await company.KillAsync();
-                company.Start();
+                company.Launch();
                 await company.RunningAsync(Stop);
                 continue;
             }
@@ -127,12 +125,7 @@ public sealed class CardKillTests : IAsyncDisposable
         await Task.WhenAll(
             _network.All.Select(each => each.InitAsync(Stop, _network.InitOptions(founders: 3))));
         await ListenAsync(_network.C.Configuration, "ocpp");
-        foreach (Company company in _network.All)
-        {
-            company.Start();
-        }
-
-        await Task.WhenAll(_network.All.Select(each => each.RunningAsync(Stop)));
+        await TestNetwork.StartAsync(_network.All, Stop);
     }
 
     private async Task ImportCardsAsync(int count)
@@ -176,9 +169,7 @@ public sealed class CardKillTests : IAsyncDisposable
     /// <summary>Writes a free loopback address into a configuration file, and returns it.</summary>
     private static async Task<string> ListenAsync(string file, string? section)
     {
-        using TcpListener probe = new(IPAddress.Loopback, 0);
-        probe.Start();
-        string listen = $"{probe.LocalEndpoint}";
+        string listen = Ports.ReserveAddress().ToString();
         JsonNode root = JsonNode.Parse(await File.ReadAllTextAsync(file, Stop))!;
         JsonNode part = section is null ? root : root[section] = new JsonObject();
         part["listen"] = listen;

@@ -145,11 +145,10 @@ public sealed class CompanyCommandTests : IAsyncDisposable
     {
         SignedCharges charges = new(_network);
         SessionId id = await charges.ChargeAsync(await charges.ReserveAsync(Stop), 1_000, Stop);
-        await Waiting.UntilAsync(
-            "the CDR to be accepted",
+        await Eventually.UntilAsync(
             () => A.GetAsync($"/v1/cdrs/{Uri.EscapeDataString(id.ToString())}", Stop),
             answer => answer.Text.Contains("\"ACCEPTED\"", StringComparison.Ordinal),
-            Stop);
+            "the CDR to be accepted");
         return id;
     }
 

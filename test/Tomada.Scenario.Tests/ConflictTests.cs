@@ -50,11 +50,11 @@ public sealed class ConflictTests
         // A station says its state again while it lasts: silence would make it UNKNOWN.
         Timestamp since = new(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
         Task<JsonNode> heard = car.HearAsync("dn/event/leg-broken", stop);
-        using PeriodicTimer again = new(TimeSpan.FromSeconds(2));
+        using Pacing again = new(TimeSpan.FromSeconds(2));
         do
         {
             await station.ShowFaultAsync(2, leg, since, stop);
-            await again.WaitForNextTickAsync(stop);
+            await again.NextAsync(stop);
         }
         while (!heard.IsCompleted);
 
@@ -67,11 +67,10 @@ public sealed class ConflictTests
         Assert.DoesNotContain(station.Evse(2), others.Select(each => (string?)each!["evse"]));
         Assert.All(others, each => Assert.True((long)each!["price"]!["amount"]! > 0));
 
-        JsonNode seen = await Waiting.UntilAsync(
-            "the third company to have the broken leg",
+        JsonNode seen = await Eventually.UntilAsync(
             async () => (await network.C.GetAsync($"/v1/trips/{leg.Trip}", stop)).Json,
             each => (string?)each["legs"]![0]!["state"] == "BROKEN",
-            stop);
+            "the third company to have the broken leg");
         Assert.Equal("PARTIAL", (string?)seen["state"]);
 
         // The best of what was offered can be had, in the place of what broke.

@@ -26,9 +26,9 @@ public sealed class CrashTests(OutsideNetwork network)
         Assert.True(network.C.Node.HasExited);
         await SubmitAsync(submitters, stop);
 
-        network.C.Start();
+        network.C.Launch();
         Task back = SubmitAsync(submitters, stop);
-        await network.C.RunningAsync(stop);
+        await network.C.ReadyAsync(stop);
         await back;
 
         await network.OneRootAsync(stop);
@@ -59,11 +59,10 @@ public sealed class CrashTests(OutsideNetwork network)
     }
 
     private static Task<string[]> EveryTripEndsConfirmedAsync(
-        Company at, List<Acknowledged> answers, CancellationToken stop) => Waiting.UntilAsync(
-        "every trip to be confirmed",
+        Company at, List<Acknowledged> answers, CancellationToken stop) => Eventually.UntilAsync(
         async () => (await at.ListAsync("/v1/trips", stop))
             .Where(each => answers.Exists(answer => answer.Id == each["id"]!.GetValue<string>()))
             .Select(each => each["state"]!.GetValue<string>()).Order().ToArray(),
         states => states.Length == answers.Count && states.All(each => each == "CONFIRMED"),
-        stop);
+        "every trip to be confirmed");
 }

@@ -20,11 +20,10 @@ public sealed class DishonestChargeTests : IAsyncDisposable
         SessionId session =
             await charges.ChargeAsync(await charges.ReserveAsync(stop), 20_000, stop);
 
-        await Waiting.UntilAsync(
-            "the dispute",
+        await Eventually.UntilAsync(
             () => _network.B.ControlAsync("/control/v1/money", null, stop),
             money => money.Json["disputes"]!.AsArray().Count > 0,
-            stop);
+            "the dispute");
         await MoneyShowsAsync(
             "(br-aaa) admits 2.85 BRL of 41.80 BRL\n    Reason: the EVSE cannot deliver that",
             stop);

@@ -39,7 +39,7 @@ public sealed class EvidenceTests : IAsyncDisposable
             (await _network.A.StatusAsync(stop))["guilty"]!.AsArray()
                 .Select(each => each!.GetValue<string>()));
 
-        _network.C.Start();
+        _network.C.Launch();
         await _network.C.RunningAsync(stop);
         await GuiltyAsync(_network.C, _network.C, stop);
         await _network.OneRootAsync(stop);
@@ -58,15 +58,12 @@ public sealed class EvidenceTests : IAsyncDisposable
             File.Delete(file);
         }
 
-        _network.B.Start();
+        _network.B.Launch();
         await _network.B.RunningAsync(stop);
 
         // Until then the network has no member to spare, for this one follows without voting.
-        await Waiting.UntilAsync(
-            "the ledger to name a fresh key",
-            () => VotingKeyOfBAsync(stop),
-            key => key != lost,
-            stop);
+        await Eventually.UntilAsync(
+            () => VotingKeyOfBAsync(stop), key => key != lost, "the ledger to name a fresh key");
         await _network.OneRootAsync(stop);
         Assert.Equal("", (await _network.B.StatusAsync(stop))["notVoting"]!.GetValue<string>());
         Assert.Empty(await GuiltsAsync(_network.A, _network.B, stop));
@@ -97,11 +94,10 @@ public sealed class EvidenceTests : IAsyncDisposable
     }
 
     private static Task<JsonNode[]> GuiltyAsync(
-        Company at, Company guilty, CancellationToken stop) => Waiting.UntilAsync(
-        $"{guilty.Id} to be named by {at.Id}",
+        Company at, Company guilty, CancellationToken stop) => Eventually.UntilAsync(
         () => GuiltsAsync(at, guilty, stop),
         found => found.Length > 0,
-        stop);
+        $"{guilty.Id} to be named by {at.Id}");
 
     private static async Task<JsonNode[]> GuiltsAsync(
         Company at, Company guilty, CancellationToken stop) =>

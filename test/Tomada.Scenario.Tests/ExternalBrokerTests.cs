@@ -30,32 +30,31 @@ public sealed class ExternalBrokerTests
         OcppSite.Configure(company, "ocpp", new JsonObject { ["listen"] = free[4] });
         await using OutsideProcess broker = OutsideProcess.Start(
             Mosquitto, ["-c", Path.Combine(company.Data, "broker", "mosquitto.conf")]);
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
 
         using CardReader charger = await OcppSite.AddAsync(company, stop);
         await charger.BootAsync(stop);
-        await Waiting.UntilAsync(
-            "the charging station to be online",
+        await Eventually.UntilAsync(
             async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
             seen => seen.AsArray() is [{ } only] && (bool)only["online"]!,
-            stop);
+            "the charging station to be online");
 
         string secret = await company.EnrolAsync("car", "ana", stop);
         string relay = (string)company.Endpoints!["http"]!;
         foreach (string address in (string[])[relay, free[3]])
         {
-            await Waiting.UntilAsync(
-                $"the car to receive the node's status at {address}",
-                () => ReceivesAsync(address, secret), received => received, stop);
+            await Eventually.UntilAsync(
+                () => ReceivesAsync(address, secret),
+                received => received,
+                $"the car to receive the node's status at {address}");
         }
 
         Assert.False(await ReceivesAsync(relay, "wrong"));
         await broker.KillAsync();
-        await Waiting.UntilAsync(
-            "the node to log the lost broker",
+        await Eventually.UntilAsync(
             () => company.Node.Output.Contains("the connection ended", StringComparison.Ordinal),
-            stop);
+            "the node to log the lost broker");
         Assert.Contains("as tomada-br-aaa-", broker.Errors, StringComparison.Ordinal);
         Assert.DoesNotContain(Group, broker.Errors + company.Node.Output, StringComparison.Ordinal);
         Assert.All(

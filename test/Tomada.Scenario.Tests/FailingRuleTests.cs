@@ -67,11 +67,10 @@ public sealed class FailingRuleTests : IAsyncDisposable
         await B.UpdateAsync(OutsideProcess.Today, stop);
         await ProblemAsync(A, "Parked since block", stop);
         await VoteForNextRulesAsync(stop);
-        await Waiting.UntilAsync(
-            "the released deadline to end the trip",
+        await Eventually.UntilAsync(
             () => A.GetAsync($"/v1/trips/{trip}", stop),
             seen => seen.Json["state"]?.GetValue<string>() == "EXPIRED",
-            stop);
+            "the released deadline to end the trip");
         await StandsStillAsync(stop);
         Assert.DoesNotContain("Parked", await ProblemsAsync(A, stop), StringComparison.Ordinal);
 
@@ -121,7 +120,7 @@ public sealed class FailingRuleTests : IAsyncDisposable
         Answer held = await A.SubmitAsync("ProposeTrip", trip, stop);
         Assert.True(held.Status == HttpStatusCode.OK, held.Text);
         await ProblemAsync(A, "Parked since block", stop);
-        B.Start();
+        B.Launch();
         await B.RunningAsync(stop);
         return held.Json["id"]!.GetValue<string>();
     }
@@ -145,10 +144,9 @@ public sealed class FailingRuleTests : IAsyncDisposable
         Assert.Equal(HttpStatusCode.OK, (await C.GetAsync("/v1/network", stop)).Status);
         Answer busy = await C.SubmitAsync("SetCreditLimit", CreditLimit(), stop);
         Assert.Equal("Busy", busy.Json["end"]!.GetValue<string>());
-        await Waiting.UntilAsync(
-            "the standstill to be logged",
+        await Eventually.UntilAsync(
             () => C.Node.Output.Contains("This node stopped at block", StringComparison.Ordinal),
-            stop);
+            "the standstill to be logged");
 
         // Waits until every station is connected to its broker.
         await _network.UpAsync();
@@ -158,12 +156,11 @@ public sealed class FailingRuleTests : IAsyncDisposable
     private async Task AuditAsync(CancellationToken stop)
     {
         long size = (await A.GetAsync("/v1/network", stop)).Json["treeSize"]!.GetValue<long>();
-        await Waiting.UntilAsync(
-            "the newest block to be cosigned",
+        await Eventually.UntilAsync(
             () => A.GetAsync("/checkpoint", stop),
             seen => seen.Text.Split('\n') is [_, var signed, ..]
                 && long.TryParse(signed, out long covered) && covered >= size,
-            stop);
+            "the newest block to be cosigned");
         string mirror = Path.Combine(_network.NewFolder(), "mirror");
         foreach (string[] command in (string[][])
             [["mirror", $"http://{A.Endpoints!["http"]}", "--out", mirror], ["replay", mirror]])
@@ -184,9 +181,8 @@ public sealed class FailingRuleTests : IAsyncDisposable
         (await company.StatusAsync(stop))["problems"]!.ToJsonString();
 
     private static Task<string> ProblemAsync(
-        Company company, string text, CancellationToken stop) => Waiting.UntilAsync(
-            $"{company.Id} to report '{text}'",
+        Company company, string text, CancellationToken stop) => Eventually.UntilAsync(
             () => ProblemsAsync(company, stop),
             seen => seen.Contains(text, StringComparison.Ordinal),
-            stop);
+            $"{company.Id} to report '{text}'");
 }

@@ -16,9 +16,7 @@ public sealed class FencingTests
         (Company peer, Company old) = (network.A, network.B);
         await Task.WhenAll(((Company[])[peer, old])
             .Select(each => each.InitAsync(stop, network.InitOptions(founders: 2))));
-        peer.Start();
-        old.Start();
-        await Task.WhenAll(peer.RunningAsync(stop), old.RunningAsync(stop));
+        await TestNetwork.StartAsync([peer, old], stop);
         await KnownAsync(peer, old, after: "", stop);
         old.Node.Terminate();
         await old.Node.EndAsync(stop);
@@ -30,7 +28,8 @@ public sealed class FencingTests
             Assert.Equal(0, (await copy.EndAsync(stop)).ExitCode);
         }
 
-        moved.Start();
+        moved.ChangePorts();
+        moved.Launch();
         await moved.RunningAsync(stop);
         await KnownAsync(peer, moved, after: OwnMark(old), stop);
 
@@ -43,11 +42,10 @@ public sealed class FencingTests
                 $"duplicate-node: .* is a stale copy.*proof from {source}", stale.Errors);
         }
 
-        await Waiting.UntilAsync(
-            "the newer copy to report the stale one",
+        await Eventually.UntilAsync(
             () => moved.RunAsync(stop, "doctor"),
             seen => Regex.IsMatch(seen.Output, "duplicate-node.*stale", RegexOptions.Singleline),
-            stop);
+            "the newer copy to report the stale one");
         await moved.PublishAsync("PutTariff", Site.TariffOf("br-bbb/dc"), stop);
 
         await using OutsideProcess back =
@@ -60,12 +58,11 @@ public sealed class FencingTests
     /// <summary>Waits until a peer has stored a mark of a node that is not the given one.</summary>
     private static Task KnownAsync(
         Company peer, Company of, string? after, CancellationToken stop) =>
-        Waiting.UntilAsync(
-            $"{peer.Id} to know the newest copy of {of.Id}",
+        Eventually.UntilAsync(
             () => Marks(peer)?["peers"]!.AsArray() is [{ } known]
                 && known["mark"]!["run"]!.ToString() is var run
                 && run == OwnMark(of) && run != after,
-            stop);
+            $"{peer.Id} to know the newest copy of {of.Id}");
 
     private static string? OwnMark(Company company) => Marks(company)?["own"]!["run"]!.ToString();
 

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Scenario.Tests.Outside;
@@ -39,7 +37,7 @@ public sealed class HealthTests : IAsyncDisposable
         await Task.WhenAll(restored.Select(async each =>
         {
             await RunAsync(each, ["restore", Path.Combine(folder, each.Id), "--replace"], stop);
-            each.Start();
+            each.Launch();
         }));
 
         const string NoKey = "has no usable voting key";
@@ -103,8 +101,8 @@ public sealed class HealthTests : IAsyncDisposable
 
         await SkewAsync(TimeSpan.FromSeconds(10), "10 s ahead of");
         Task silent = A.FailsAsync("member-not-voting", C.Id, stop, "has not voted");
-        using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(1_500));
-        while (!silent.IsCompleted && await pace.WaitForNextTickAsync(stop))
+        using Pacing pace = new(TimeSpan.FromMilliseconds(1_500));
+        while (!silent.IsCompleted && await pace.NextAsync(stop))
         {
             await A.PublishAsync("PutTariff", Site.TariffOf("br-aaa/dc"), stop);
         }
@@ -144,8 +142,8 @@ public sealed class HealthTests : IAsyncDisposable
         await Task.WhenAll(B.KillAsync(), C.KillAsync());
         await Task.WhenAll(
             A.FailsAsync("member-unreachable", B.Id, stop), A.FailsAsync("no-quorum", "", stop));
-        B.Start();
-        C.Start();
+        B.Launch();
+        C.Launch();
         await _network.UpAsync();
         await AllHealthyAsync(stop);
 
@@ -206,31 +204,22 @@ public sealed class HealthTests : IAsyncDisposable
     private static async Task AssertDoctorAsync(
         Company company, int exitCode, string text, CancellationToken stop, params string[] options)
     {
-        Ended doctor = await Waiting.UntilAsync(
-            $"doctor to exit with {exitCode}",
+        Ended doctor = await Eventually.UntilAsync(
             () => company.RunAsync(stop, ["doctor", .. options]),
             seen => seen.ExitCode == exitCode,
-            stop);
+            $"doctor to exit with {exitCode}");
         TestContext.Current.TestOutputHelper?.WriteLine(doctor.Output);
         Assert.Contains(text, doctor.Output, StringComparison.Ordinal);
         Assert.All(doctor.Output.Split('\n'), line => Assert.InRange(line.Length, 0, 100));
     }
 
-    private static string FreeAddress()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return listener.LocalEndpoint.ToString()!;
-    }
+    private static string FreeAddress() => Ports.ReserveAddress().ToString();
 
     private async Task StartAsync(IReadOnlyList<Company> companies, CancellationToken stop)
     {
-        await Task.WhenAll(companies.Select(async each =>
-        {
-            await each.InitAsync(stop, _network.InitOptions(companies.Count));
-            each.Start();
-            await each.RunningAsync(stop);
-        }));
+        await Task.WhenAll(
+            companies.Select(each => each.InitAsync(stop, _network.InitOptions(companies.Count))));
+        await TestNetwork.StartAsync(companies, stop);
         await Task.WhenAll(companies.Select(each => each.HealthyAsync(stop)));
     }
 
@@ -242,20 +231,18 @@ public sealed class HealthTests : IAsyncDisposable
     {
         long before = (long)(await _network.SettledAsync(stop))[0]["height"]!;
         await A.PublishAsync("PutTariff", Site.TariffOf("br-aaa/dc"), stop);
-        await Waiting.UntilAsync(
-            "a vote from every member",
+        await Eventually.UntilAsync(
             async () => (await A.GetAsync("/v1/consensus", stop)).Json["members"],
             members => members?.AsArray().All(each => (long?)each!["newestVoted"] > before) == true,
-            stop);
+            "a vote from every member");
     }
 
     /// <summary>Waits until a list in A's overview has one item, and returns it.</summary>
     private async Task<JsonNode> MoneyAsync(string list, CancellationToken stop) =>
-        (await Waiting.UntilAsync(
-            $"an item in {list}",
+        (await Eventually.UntilAsync(
             async () => (await A.ControlAsync("/control/v1/money", null, stop)).Json[list]!,
             items => items.AsArray().Count == 1,
-            stop))[0]!;
+            $"an item in {list}"))[0]!;
 
     private async Task UseMosquittoAsync(CancellationToken stop)
     {
@@ -275,7 +262,7 @@ public sealed class HealthTests : IAsyncDisposable
               { "address": "{{address}}", "user": "node", "passwordFile": "broker/node.password" } }
             """);
         await File.WriteAllTextAsync(A.Configuration, settings.ToJsonString(), stop);
-        A.Start();
+        A.Launch();
         await A.RunningAsync(stop);
     }
 }

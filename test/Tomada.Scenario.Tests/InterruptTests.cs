@@ -20,15 +20,13 @@ public sealed class InterruptTests(OutsideNetwork network)
         // An invitation of its own: who hears a living network of the same one founds none.
         await using OutsideNetwork alone = new();
         string told = await company.InitAsync(stop, alone.InitOptionsWithOwnPorts(founders: 1));
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         string before = company.Endpoints!.ToJsonString();
         string page = $"http://{company.Endpoints!["http"]}/";
         Assert.Contains(page, told, StringComparison.Ordinal);
-        await Waiting.UntilAsync(
-            "the node to say where its page is",
+        await Eventually.UntilAsync(
             () => company.Node.Output.Contains(page, StringComparison.Ordinal),
-            stop);
+            "the node to say where its page is");
         company.Node.PressControlC();
         Ended ended = await company.Node.EndAsync(stop);
         Assert.True(ended.ExitCode is 0 or Interrupted, ended.ToString());
@@ -36,8 +34,7 @@ public sealed class InterruptTests(OutsideNetwork network)
         Assert.Null(company.Endpoints);
 
         // It comes back with what it had.
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         Assert.Equal(before, company.Endpoints!.ToJsonString());
         Assert.Equal("RUNNING", (await company.StatusAsync(stop))["phase"]!.GetValue<string>());
     }
@@ -82,14 +79,13 @@ public sealed class InterruptTests(OutsideNetwork network)
         try
         {
             await play.WriteAsync("status\n", stop);
-            await Waiting.UntilAsync(
-                "the shell to answer",
+            await Eventually.UntilAsync(
                 () => play.HasExited || play.Output.Contains("battery", StringComparison.Ordinal),
-                stop);
+                "the shell to answer");
             play.Terminate();
 
             // EndAsync closes the input, which would hide the fault.
-            await Waiting.UntilAsync("play to exit", () => play.HasExited, stop);
+            await Eventually.UntilAsync(() => play.HasExited, "play to exit");
             Assert.Empty(StartedIn(temporary));
             Assert.Empty(Directory.EnumerateDirectories(temporary, "tomada-*"));
         }

@@ -73,7 +73,7 @@ public sealed class KeyLossTests : IAsyncLifetime
         Assert.Contains(key, await RunAsync(B, "keys", "switch"));
 
         // The copy is still running, and loses its place to the owner.
-        B.Start();
+        B.Launch();
         await ConnectedAsync(B);
         Assert.Equal(key, await IdentityAsync());
         Answer earlier = await B.GetAsync($"/v1/trips/{trips.Answers[0].Id}", stop);
@@ -100,7 +100,7 @@ public sealed class KeyLossTests : IAsyncLifetime
 
         Ended restored = await B.RunAsync(stop, "restore", backup, "--replace");
         RecoverySteps.Expect(restored, 0, "the restored identity key differs");
-        B.Start();
+        B.Launch();
         await B.RunningAsync(stop);
         await B.FailsAsync("keys-outdated", "", stop, "copy the newer keys");
         await B.AssertNotReadyAsync("keys-outdated", stop);
@@ -109,14 +109,14 @@ public sealed class KeyLossTests : IAsyncLifetime
         await A.FailsAsync("no-quorum", "", stop, "br-bbb uses an outdated identity key");
 
         await B.KillAsync();
-        C.Start();
+        C.Launch();
         IEnumerable<string> commands = restored.Errors.Split('\n')
             .SkipWhile(line => !line.StartsWith("Warning:", StringComparison.Ordinal))
             .Where(line => line.StartsWith(' '));
         using Process shell = Process.Start("bash", ["-ec", string.Join('\n', commands)]);
         await shell.WaitForExitAsync(stop);
         Assert.Equal(0, shell.ExitCode);
-        B.Start();
+        B.Launch();
         await ConnectedAsync(B);
         await LoggedAsync("Requested a new voting key: applied", B);
         await A.HealthyAsync(stop);
@@ -157,10 +157,10 @@ public sealed class KeyLossTests : IAsyncLifetime
         (request, key) = await ReplaceAsync(_second, "--recovery-key", safe);
         await C.OrderAsync(stop, "approve-keys", request);
         await RunAsync(_second, "keys", "switch");
-        _second.Start();
+        _second.Launch();
         string invitation = (await RunAsync(A, "network", "invite")).Trim();
-        await Waiting.UntilAsync(
-            "the new node to start", () => _second.Endpoints?["control"] is not null, stop);
+        await Eventually.UntilAsync(
+            () => _second.Endpoints?["control"] is not null, "the new node to start");
         await _second.OrderAsync(stop, "join", invitation);
         await ConnectedAsync(_second);
         Assert.Equal(key, await IdentityAsync());
@@ -224,24 +224,23 @@ public sealed class KeyLossTests : IAsyncLifetime
     {
         long height = (await A.StatusAsync(Stop))["height"]!.GetValue<long>();
         await company.RunningAsync(Stop);
-        await Waiting.UntilAsync(
-            $"{company.Id} to connect and catch up",
+        await Eventually.UntilAsync(
             () => company.StatusAsync(Stop),
             seen => seen["reachable"]!.AsArray().Count == 2
                 && seen["height"]!.GetValue<long>() >= height,
-            Stop);
+            $"{company.Id} to connect and catch up");
     }
 
-    private static Task LoggedAsync(string text, params Company[] companies) => Waiting.UntilAsync(
-        $"the logs to contain '{text}'",
-        () => companies.All(each => each.Node.Output.Contains(text, StringComparison.Ordinal)),
-        Stop);
+    private static Task LoggedAsync(string text, params Company[] companies) =>
+        Eventually.UntilAsync(
+            () => companies.All(each => each.Node.Output.Contains(text, StringComparison.Ordinal)),
+            $"the logs to contain '{text}'");
 
     /// <summary>Starts a node as the newest copy of its company.</summary>
     private async Task StartAsync(Company company)
     {
         File.Delete(Path.Combine(company.Data, "instance.json"));
-        company.Start();
+        company.Launch();
         await ConnectedAsync(company);
     }
 
@@ -254,35 +253,27 @@ public sealed class KeyLossTests : IAsyncLifetime
             File.Copy(file, copy);
         }
 
-        JsonNode configuration = JsonNode.Parse(File.ReadAllText(_second.Configuration))!;
-        foreach (string listener in (string[])["peer", "control", "http", "mqtt"])
-        {
-            configuration[listener]!["listen"] = "127.0.0.1:0";
-        }
-
-        File.WriteAllText(_second.Configuration, configuration.ToJsonString());
+        _second.ChangePorts();
         return _second;
     }
 
     private async Task<string> IdentityAsync() =>
         (await A.GetAsync("/v1/companies/br-bbb", Stop)).Json["identityKey"]!.GetValue<string>();
 
-    private Task<Answer> StatusAsync(string status) => Waiting.UntilAsync(
-        $"br-bbb to be {status}",
+    private Task<Answer> StatusAsync(string status) => Eventually.UntilAsync(
         () => A.GetAsync("/v1/companies/br-bbb", Stop),
         seen => seen.Json["status"]!.GetValue<string>() == status,
-        Stop);
+        $"br-bbb to be {status}");
 
     /// <summary>Replays the public log, which is signed with old and new keys.</summary>
     private async Task AuditAsync()
     {
         long size = (await A.GetAsync("/v1/network", Stop)).Json["treeSize"]!.GetValue<long>();
-        await Waiting.UntilAsync(
-            "the newest block to be cosigned",
+        await Eventually.UntilAsync(
             () => A.GetAsync("/checkpoint", Stop),
             seen => seen.Status == HttpStatusCode.OK && seen.Text.Split('\n') is [_, var signed, ..]
                 && long.TryParse(signed, out long covered) && covered >= size,
-            Stop);
+            "the newest block to be cosigned");
         string mirror = Path.Combine(_network.NewFolder(), "mirror");
         foreach (string[] command in (string[][])
             [["mirror", $"http://{A.Endpoints!["http"]}", "--out", mirror], ["replay", mirror]])

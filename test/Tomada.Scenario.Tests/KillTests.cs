@@ -41,24 +41,21 @@ public sealed class KillTests(OutsideNetwork network)
             // One at a time: two of three must go on.
             Company victim = network.All[random.Next(network.All.Count)];
             await victim.KillAsync();
-            victim.Start();
+            victim.Launch();
             if (random.Next(3) == 0)
             {
                 int lines = random.Next(LinesMax);
-                await Waiting.UntilAsync(
-                    "a start to come so far",
+                await Eventually.UntilAsync(
                     () => victim.Node.Output.Count(each => each == '\n') >= lines
                         || victim.Endpoints?["http"] is not null,
-                    stop);
-                await victim.Node.KillAsync();
-                // What waits for the next process must not see this one's addresses.
-                File.Delete(Path.Combine(victim.Data, "endpoints.json"));
-                victim.Start();
+                    "a start to come so far");
+                await victim.KillAsync();
+                victim.Launch();
             }
 
             await victim.RunningAsync(stop);
             int answers = Count() + random.Next(AnswersBetweenMax);
-            await Waiting.UntilAsync("more to be decided", () => Count() >= answers, stop);
+            await Eventually.UntilAsync(() => Count() >= answers, "more to be decided");
         }
 
         int Count() => submitters.Sum(each => each.Count);
@@ -115,7 +112,7 @@ public sealed class KillTests(OutsideNetwork network)
 
         public async Task RunAsync(CancellationToken stop)
         {
-            using PeriodicTimer pause = new(TimeSpan.FromMilliseconds(20));
+            using Pacing pause = new(TimeSpan.FromMilliseconds(20));
             while (!stop.IsCancellationRequested)
             {
                 try
@@ -132,7 +129,7 @@ public sealed class KillTests(OutsideNetwork network)
                     // Its node died: nobody knows what became of the transaction.
                 }
 
-                await pause.WaitForNextTickAsync(CancellationToken.None);
+                await pause.NextAsync(CancellationToken.None);
             }
         }
 

@@ -143,11 +143,10 @@ public sealed class LostQuorumTests : IAsyncLifetime
         long last = await Steps.DecideAsync(sole);
         Expect(await Steps.MirrorAsync(sole, mirror), 0);
         DateTimeOffset decided = TimeProvider.System.GetUtcNow();
-        await Waiting.UntilAsync(
-            "the last block to be shipped",
+        await Eventually.UntilAsync(
             async () => (await sole.ControlAsync("/control/v1/shipping", null, stop)).Json,
             seen => (DateTimeOffset?)seen["shippedUntil"] > decided,
-            stop);
+            "the last block to be shipped");
         await sole.KillAsync();
         Expect(await sole.RunAsync(stop, "restore", backup, "--replace", "--events", events), 0);
         await Steps.StartAsync(sole);

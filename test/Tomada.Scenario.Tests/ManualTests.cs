@@ -13,8 +13,7 @@ public sealed class ManualTests(OutsideNetwork network)
         await using Company company = new("br-zzz", folder);
         await using OutsideNetwork alone = new();
         await company.InitAsync(stop, alone.InitOptions(founders: 1));
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         Directory.CreateSymbolicLink(Path.Combine(folder, "aratu"), company.Data);
 
         await using ReaderShell shell = new(folder, isInstalled: true);
@@ -28,11 +27,10 @@ public sealed class ManualTests(OutsideNetwork network)
         Assert.Contains("Published tariff", again.Output, StringComparison.Ordinal);
 
         await shell.TypeAsync("tomada station --config stations.json > station.log &", stop);
-        await Waiting.UntilAsync(
-            "the charging station to be online",
+        await Eventually.UntilAsync(
             async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
             seen => seen.AsArray() is [{ } only] && only["online"]!.GetValue<bool>(),
-            stop);
+            "the charging station to be online");
         await shell.TypeAsync("kill $!; wait", stop);
 
         string changed = await TypeAsync(shell, "change and retire", stop);

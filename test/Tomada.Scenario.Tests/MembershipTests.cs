@@ -78,13 +78,12 @@ public sealed class MembershipTests : IAsyncLifetime
         await RotateAsync(A, "tls", "tlsKeyHash", others: 1, stop);
         string newest = await KeyAsync(A, "tlsKeyHash", B, stop);
 
-        C.Start();
+        C.Launch();
         await C.RunningAsync(stop);
-        await Waiting.UntilAsync(
-            "C to know A's new keys",
+        await Eventually.UntilAsync(
             () => KeyAsync(A, "tlsKeyHash", C, stop),
             known => known == newest,
-            stop);
+            "C to know A's new keys");
         await B.KillAsync();
         await new Submitter(_network, A, charger: 1).SubmitAsync(1, stop);
     }
@@ -110,28 +109,24 @@ public sealed class MembershipTests : IAsyncLifetime
     {
         Company other = owner == A ? B : A;
         string before = await KeyAsync(owner, field, other, stop);
-        await Waiting.UntilAsync($"{owner.Id} to name its page", () => Openings(owner) > 0, stop);
+        await Eventually.UntilAsync(() => Openings(owner) > 0, $"{owner.Id} to name its page");
         int opened = Openings(owner);
         await RunAsync(owner, ["rotate-key", key], stop);
-        await Waiting.UntilAsync(
-            $"everybody to know the new {key} key",
+        await Eventually.UntilAsync(
             () => KeyAsync(owner, field, other, stop),
             now => now != before,
-            stop);
+            $"everybody to know the new {key} key");
         if (key != "voting")
         {
-            await Waiting.UntilAsync(
-                $"{owner.Id} to open anew with its {key} key",
-                () => Openings(owner) > opened,
-                stop);
+            await Eventually.UntilAsync(
+                () => Openings(owner) > opened, $"{owner.Id} to open anew with its {key} key");
         }
 
         await owner.RunningAsync(stop);
-        await Waiting.UntilAsync(
-            $"{owner.Id} to be connected with its new {key} key",
+        await Eventually.UntilAsync(
             async () => (await owner.StatusAsync(stop))["reachable"]!.AsArray().Count,
             reachable => reachable == others,
-            stop);
+            $"{owner.Id} to be connected with its new {key} key");
         await owner.PublishAsync(
             "SetEvseAvailability",
             OutsideNetwork.SiteOf(owner == A ? 0 : 1).OfferOf(owner, 2),
@@ -153,10 +148,9 @@ public sealed class MembershipTests : IAsyncLifetime
         company.OrderAsync(stop, order);
 
     private static Task<JsonNode[]> MembersAsync(Company[] members, CancellationToken stop) =>
-        Task.WhenAll(members.Select(member => Waiting.UntilAsync(
-            $"{member.Id} to know {members.Length} members",
+        Task.WhenAll(members.Select(member => Eventually.UntilAsync(
             () => NetworkAsync(member, stop),
             seen => seen["members"]!.AsArray().Select(each => each!.GetValue<string>())
                 .SequenceEqual(members.Select(each => each.Id)),
-            stop)));
+            $"{member.Id} to know {members.Length} members")));
 }

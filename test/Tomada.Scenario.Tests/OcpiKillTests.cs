@@ -49,7 +49,7 @@ public sealed class OcpiKillTests : IAsyncDisposable
             ["token"] = backend.TokenA,
         };
         Answer answer = await company.ControlAsync(
-            "/control/v1/ocpi/listener", """{"listen": "127.0.0.1:0"}""", Stop);
+            "/control/v1/ocpi/listener", $$"""{"listen": "{{Ports.ReserveAddress()}}"}""", Stop);
         Assert.True(answer.Status == HttpStatusCode.OK, answer.Text);
         answer = await company.ControlAsync(
             "/control/v1/ocpi/connections", connection.ToJsonString(), Stop);
@@ -80,9 +80,10 @@ public sealed class OcpiKillTests : IAsyncDisposable
                 random.Next(1, Evses * StepsPerSession));
         }
 
-        await Waiting.UntilAsync(
-            $"{_charged.Count} CDRs at the eMSP's backend",
-            () => Task.FromResult(emsp.Emsp.Cdrs.Count), count => count >= _charged.Count, Stop);
+        await Eventually.UntilAsync(
+            () => Task.FromResult(emsp.Emsp.Cdrs.Count),
+            count => count >= _charged.Count,
+            $"{_charged.Count} CDRs at the eMSP's backend");
         await _network.OneRootAsync(Stop);
 
         // A pull also finds a duplicate that the node has not pushed yet.
@@ -105,19 +106,13 @@ public sealed class OcpiKillTests : IAsyncDisposable
     {
         await Task.WhenAll(
             _network.All.Select(each => each.InitAsync(Stop, _network.InitOptions(founders: 3))));
-        foreach (Company company in _network.All)
-        {
-            company.Start();
-        }
-
-        await Task.WhenAll(_network.All.Select(each => each.RunningAsync(Stop)));
+        await TestNetwork.StartAsync(_network.All, Stop);
         await Task.WhenAll(ConnectAsync(_network.A, emsp), ConnectAsync(_network.B, cpo));
-        await Waiting.UntilAsync(
-            "the backends to exchange cards and locations",
+        await Eventually.UntilAsync(
             () => cpo.Cpo.Tokens.Count == emsp.Emsp.Tokens.Count
                 && emsp.Emsp.Locations.All().SelectMany(location => location.Items("evses"))
                     .Count(evse => evse.Text("status") == "AVAILABLE") == Evses,
-            Stop);
+            "the backends to exchange cards and locations");
     }
 
     /// <summary>Charges once at every EVSE, and kills nodes after a number of steps.</summary>
@@ -132,7 +127,7 @@ public sealed class OcpiKillTests : IAsyncDisposable
         await Task.WhenAll(victims.Select(async company =>
         {
             await company.KillAsync();
-            company.Start();
+            company.Launch();
             await company.RunningAsync(Stop);
         }));
         await sessions;
@@ -149,13 +144,12 @@ public sealed class OcpiKillTests : IAsyncDisposable
     private async Task ChargeAsync(SimulatedCpo cpo, int number, string card, Action step)
     {
         // While its node is down, the backend starts the session from its list of cards.
-        TapResult tap = await Waiting.UntilAsync(
-            $"card {number} to be accepted",
+        TapResult tap = await Eventually.UntilAsync(
             () => cpo.TapAsync(
                 card, $"LOC{(number % Evses) + 1}",
                 startedAt: TimeProvider.System.GetUtcNow() - s_duration),
             each => each.Session is not null,
-            Stop);
+            $"card {number} to be accepted");
         step();
         decimal kwh = (101 + (number % 500)) / 1_000m;
         await tap.Session!.ChargeAsync(kwh, s_duration);
@@ -166,9 +160,10 @@ public sealed class OcpiKillTests : IAsyncDisposable
         // Half of the CDRs are sent again. The node must pull those of the others that it missed.
         if (number % 2 == 0)
         {
-            await Waiting.UntilAsync(
-                $"CDR {number} to be accepted", () => cpo.SendCdrAsync(cdr), each => each.IsSuccess,
-                Stop);
+            await Eventually.UntilAsync(
+                () => cpo.SendCdrAsync(cdr),
+                each => each.IsSuccess,
+                $"CDR {number} to be accepted");
         }
 
         _charged.Add((card, kwh, Math.Round(kwh * CentsPerKwh) / 100));

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
 using System.Text;
@@ -25,10 +24,9 @@ public sealed class OcppTests : IDisposable
         await company.InitAsync(stop, options.InitOptions(founders: 1));
         JsonNode configuration =
             JsonNode.Parse(await File.ReadAllTextAsync(company.Configuration, stop))!;
-        configuration["ocpp"] = new JsonObject { ["listen"] = $"127.0.0.1:{FreePort()}" };
+        configuration["ocpp"] = new JsonObject { ["listen"] = $"127.0.0.1:{Ports.Reserve()}" };
         await File.WriteAllTextAsync(company.Configuration, configuration.ToJsonString(), stop);
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         Site site = OutsideNetwork.SiteOf(0);
         await using (await site.OpenAsync(company, Path.Combine(_folder, "cables"), stop))
         {
@@ -42,11 +40,10 @@ public sealed class OcppTests : IDisposable
         Assert.True(added.ExitCode == 0, added.Errors);
         string[] printed = [.. added.Output.Split('\n').Select(each => each.Split(' ')[^1])];
 
-        string answer = await Waiting.UntilAsync(
-            "the charger to be let in",
+        string answer = await Eventually.UntilAsync(
             () => BootAsync(new Uri(printed[0]), printed[2], stop),
             said => said.Contains("Accepted", StringComparison.Ordinal),
-            stop);
+            "the charger to be let in");
         Assert.StartsWith("[3,\"1\",", answer, StringComparison.Ordinal);
         Assert.Equal("refused", await BootAsync(new Uri(printed[0]), "wrong", stop));
         Ended list = await OutsideProcess.RunAsync(stop, "ocpp", "list", "--data", company.Data);
@@ -82,11 +79,10 @@ public sealed class OcppTests : IDisposable
             new JsonObject { ["charger"] = "CP 1", ["evses"] = evses }.ToJsonString(),
             stop);
         Assert.Equal(address.AbsoluteUri, added.Json["address"]!.GetValue<string>());
-        await Waiting.UntilAsync(
-            "the new password to count",
+        await Eventually.UntilAsync(
             () => BootAsync(address, added.Json["password"]!.GetValue<string>(), stop),
             said => said.Contains("Accepted", StringComparison.Ordinal),
-            stop);
+            "the new password to count");
         Assert.Equal("refused", await BootAsync(address, password, stop));
         JsonNode known = (await company.ControlAsync(Chargers, null, stop)).Json;
         Assert.Equal("Vendor Model", known[0]!["model"]!.GetValue<string>());
@@ -133,12 +129,5 @@ public sealed class OcppTests : IDisposable
         }
         while (message.StartsWith("[2,", StringComparison.Ordinal));
         return message;
-    }
-
-    private static int FreePort()
-    {
-        using TcpListener probe = new(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 }

@@ -27,11 +27,10 @@ public sealed class PeerBorderTests(OutsideNetwork network)
         await SendAsync(peer, "GET / HTTP/1.1\r\nHost: x\r\n\r\n"u8.ToArray(), stop);
         await NobodyAsync(peer, stop);
         await DatagramsAsync(stop);
-        await Waiting.UntilAsync(
-            "the connections to be counted",
+        await Eventually.UntilAsync(
             () => network.C.CountAsync(Counter, stop),
             count => count > before,
-            stop);
+            "the connections to be counted");
 
         Assert.Equal(root, await network.OneRootAsync(stop));
         JsonNode status = await network.C.StatusAsync(stop);
@@ -54,13 +53,17 @@ public sealed class PeerBorderTests(OutsideNetwork network)
             RemoteCertificateValidationCallback = (_, _, _, _) => true,
         };
         // In TLS 1.3 the server's refusal arrives with the first read after the handshake.
-        await Assert.ThrowsAnyAsync<Exception>(async () =>
+        try
         {
             await stream.AuthenticateAsClientAsync(options, stop);
             await stream.WriteAsync("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8.ToArray(), stop);
-            await ReadToEndAsync(stream, stop);
-            throw new AuthenticationException("The connection ended without an answer.");
-        });
+            // A server that accepted the client would respond with its HTTP/2 settings.
+            Assert.Equal(0, await stream.ReadAsync(new byte[1], stop));
+        }
+        catch (Exception rejected) when (rejected is AuthenticationException or IOException)
+        {
+            // An alert or a reset also rejects the client.
+        }
     }
 
     /// <summary>Sends, and reads until the node ends the connection.</summary>
@@ -109,10 +112,9 @@ public sealed class PeerBorderTests(OutsideNetwork network)
                 RandomNumberGenerator.GetBytes(length), network.Multicast, stop);
         }
 
-        await Waiting.UntilAsync(
-            "the datagrams to be refused",
+        await Eventually.UntilAsync(
             () => network.C.CountAsync(Counter, stop),
             count => count >= before + 3,
-            stop);
+            "the datagrams to be refused");
     }
 }

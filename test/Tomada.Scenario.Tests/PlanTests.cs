@@ -118,8 +118,7 @@ public sealed class PlanTests(OutsideNetwork network)
         string roads = Path.Combine(network.A.Data, RoadGraphFile.Name);
         await network.A.KillAsync();
         await File.WriteAllBytesAsync(roads, Graph(), stop);
-        network.A.Start();
-        await network.A.RunningAsync(stop);
+        await network.A.StartAsync(stop);
         ScriptEnded ended = await car.ScriptAsync(
             ["plan north middle", "expect plans = 1", "expect NOT_FOUND plan salvador recife"],
             stop);
@@ -127,7 +126,7 @@ public sealed class PlanTests(OutsideNetwork network)
         // The next test's cars drive on the demo's roads again.
         await network.A.KillAsync();
         File.Delete(roads);
-        network.A.Start();
+        network.A.Launch();
         Assert.Equal(1, ended.Process.ExitCode);
         Assert.Contains("salvador", ended.Process.Errors, StringComparison.Ordinal);
         Assert.Equal(

@@ -27,9 +27,8 @@ public sealed class PlayTests(OutsideNetwork network)
         Assert.True(ended.ExitCode == 0, ended.ToString());
         Assert.Empty(Directory.EnumerateDirectories(temporary, "tomada-*"));
 
-        Task SeenAsync(string text) => Waiting.UntilAsync(
-            $"'{text}' on the screen",
+        Task SeenAsync(string text) => Eventually.UntilAsync(
             () => play.HasExited || play.Output.Contains(text, StringComparison.Ordinal),
-            stop);
+            $"'{text}' on the screen");
     }
 }

@@ -24,8 +24,7 @@ public sealed class ProxyTests
         await company.InitAsync(
             stop, [.. network.InitOptions(founders: 1), "--trusted-proxy", "127.0.0.1"]);
         StaffHost.Configure(company);
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         string secret = await company.EnrolAsync("car", "ana", stop);
 
         foreach ((int number, string server) in servers.Index())
@@ -70,11 +69,10 @@ public sealed class ProxyTests
 
     /// <summary>Opens an event stream, and retries while the request rate is exceeded.</summary>
     private static Task<HttpResponseMessage> OpenStreamAsync(
-        HttpClient visitor, CancellationToken stop) => Waiting.UntilAsync(
-        "an event stream",
+        HttpClient visitor, CancellationToken stop) => Eventually.UntilAsync(
         () => visitor.GetAsync(s_events, HttpCompletionOption.ResponseHeadersRead, stop),
         seen => seen.StatusCode != HttpStatusCode.TooManyRequests,
-        stop);
+        "an event stream");
 
     /// <summary>Sends an MQTT 5 CONNECT over a WebSocket, and returns the reason code.</summary>
     private static async Task<int> LogInAsync(

@@ -62,11 +62,10 @@ public sealed class PublishTests : IAsyncLifetime
 
         await using OutsideProcess station = OutsideProcess.Tomada(
             "station", "--config", Path.Combine(stations, "stations.json"));
-        await Waiting.UntilAsync(
-            "the published station to be online",
+        await Eventually.UntilAsync(
             async () => (await _network.B.ControlAsync("/control/v1/stations", null, stop)).Json,
             seen => seen.AsArray().Count(each => each!["online"]!.GetValue<bool>()) == 2,
-            stop);
+            "the published station to be online");
         await SilentAsync(stop);
     }
 

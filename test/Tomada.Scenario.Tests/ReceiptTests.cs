@@ -27,15 +27,7 @@ public sealed class ReceiptTests(OutsideNetwork network)
             await company.KillAsync();
         }
 
-        foreach (Company company in network.All)
-        {
-            company.Start();
-        }
-
-        foreach (Company company in network.All)
-        {
-            await company.RunningAsync(stop);
-        }
+        await TestNetwork.StartAsync(network.All, stop);
 
         Acknowledged second = await SubmitAsync(network.B, stop);
         foreach (Company company in network.All)
@@ -84,11 +76,10 @@ public sealed class ReceiptTests(OutsideNetwork network)
     private static async Task ProvenAsync(
         Company company, Acknowledged entry, TlogPolicy policy, CancellationToken stop)
     {
-        Answer answer = await Waiting.UntilAsync(
-            $"{company.Id} to prove {entry.Id}",
+        Answer answer = await Eventually.UntilAsync(
             () => company.GetAsync($"/v1/transactions/{entry.Id}/receipt?wait=2s", stop),
             each => each.Status == HttpStatusCode.OK,
-            stop);
+            $"{company.Id} to prove {entry.Id}");
         AcceptedCheckpoint head = Stranger.Prove(answer.Text, policy, said =>
         {
             Assert.True(SignedTransaction.TryDecode(

@@ -86,7 +86,7 @@ public sealed class ReleaseTests : IAsyncLifetime
         {
             founder.Program = old;
             await founder.InitAsync(stop, _network.InitOptions(founders: 2));
-            founder.Start();
+            founder.Launch();
         }
 
         await Task.WhenAll(A.RunningAsync(stop), B.RunningAsync(stop));
@@ -163,11 +163,10 @@ public sealed class ReleaseTests : IAsyncLifetime
                 Answer entry = await company.GetAsync($"/v1/transactions/{answer.Id}", stop);
                 Assert.True(entry.Status == HttpStatusCode.OK, entry.Text);
                 Assert.Equal(answer.Height, entry.Json["height"]!.GetValue<long>());
-                await Waiting.UntilAsync(
-                    $"{company.Id} to have trip {answer.Id} confirmed",
+                await Eventually.UntilAsync(
                     async () => (await company.GetAsync($"/v1/trips/{answer.Id}", stop)).Json,
                     trip => trip["state"]?.GetValue<string>() == "CONFIRMED",
-                    stop);
+                    $"{company.Id} to have trip {answer.Id} confirmed");
             }
         }
 
@@ -191,11 +190,10 @@ public sealed class ReleaseTests : IAsyncLifetime
             await member.OrderAsync(stop, "approve", company.Id);
         }
 
-        await Waiting.UntilAsync(
-            $"{company.Id} to be a member",
+        await Eventually.UntilAsync(
             () => company.StatusAsync(stop),
             seen => seen["members"]!.AsArray()
                 .Any(each => each!.GetValue<string>() == company.Id),
-            stop);
+            $"{company.Id} to be a member");
     }
 }

@@ -89,12 +89,11 @@ public sealed class RestoreTests : IAsyncDisposable
         Assert.Contains("unavailable", await LoginAsync(revoked), StringComparison.Ordinal);
         Assert.Contains("unavailable", await LoginAsync(kept), StringComparison.Ordinal);
         await HealthAsync("restore-unconfirmed", isFailing: true);
-        await Waiting.UntilAsync(
-            "the lost trip and session",
+        await Eventually.UntilAsync(
             () => ControlAsync("restore"),
             seen => seen["lostTrips"]!.AsArray().Count == 1
                 && seen["lostSessions"]!.AsArray().Count == 1,
-            Stop);
+            "the lost trip and session");
         Assert.Contains(trip, await RunAsync("restore", "status"), StringComparison.Ordinal);
         await _network.OneRootAsync(Stop);
         Assert.False(await reader.AuthorizeAsync(Blocked, Stop));
@@ -211,26 +210,23 @@ public sealed class RestoreTests : IAsyncDisposable
             ["window"] = Moment.Window(120, 30),
             ["energyWh"] = 10_000,
         };
-        JsonNode reply = await Waiting.UntilAsync(
-            "a confirmed reservation",
+        JsonNode reply = await Eventually.UntilAsync(
             () => car.AskAsync("reserve", $$"""{"legs":[{{leg.ToJsonString()}}]}""", Stop),
             seen => (bool)seen["ok"]!,
-            Stop);
+            "a confirmed reservation");
         return (string)reply["body"]!["trip"]!;
     }
 
-    private static Task<JsonNode> OnlineAsync(Company company) => Waiting.UntilAsync(
-        $"the charging station of {company.Id} to be online",
+    private static Task<JsonNode> OnlineAsync(Company company) => Eventually.UntilAsync(
         async () => (await company.ControlAsync("/control/v1/stations", null, Stop)).Json,
         seen => seen.AsArray().Any(station => (bool)station!["online"]!),
-        Stop);
+        $"the charging station of {company.Id} to be online");
 
     private async Task StartAsync(IReadOnlyList<Company> companies, CancellationToken stop)
     {
-        // The ports are fixed, so that the devices find the restored node.
         foreach (Company company in companies)
         {
-            await company.InitAsync(stop, _network.InitOptionsWithOwnPorts(companies.Count));
+            await company.InitAsync(stop, _network.InitOptions(companies.Count));
         }
 
         foreach ((Company company, string listen) in
@@ -240,8 +236,7 @@ public sealed class RestoreTests : IAsyncDisposable
         }
 
         await ConfigureAsync(A, "backup", new() { ["shipTo"] = _events });
-        companies.ToList().ForEach(each => each.Start());
-        await Task.WhenAll(companies.Select(each => each.RunningAsync(stop)));
+        await TestNetwork.StartAsync(companies, stop);
     }
 
     private async Task OpenAsync(Site site, Company owner)
@@ -274,13 +269,12 @@ public sealed class RestoreTests : IAsyncDisposable
 
     private async Task ChargeAsync(CardReader reader, int cdrs, int energyWh = 100)
     {
-        await Waiting.UntilAsync(
-            "a card session", () => reader.ChargeAsync(Valid, energyWh, Stop), done => done, Stop);
-        await Waiting.UntilAsync(
-            $"{cdrs} CDRs",
+        await Eventually.UntilAsync(
+            () => reader.ChargeAsync(Valid, energyWh, Stop), done => done, "a card session");
+        await Eventually.UntilAsync(
             () => ControlAsync("cdrs"),
             page => page["items"]?.AsArray().Count == cdrs,
-            Stop);
+            $"{cdrs} CDRs");
     }
 
     private async Task<string> RunAsync(params string[] command)
@@ -309,18 +303,16 @@ public sealed class RestoreTests : IAsyncDisposable
     private Task<JsonNode> ShippedAsync()
     {
         DateTimeOffset now = DateTimeOffset.UtcNow;
-        return Waiting.UntilAsync(
-            "the events to be shipped",
+        return Eventually.UntilAsync(
             () => ControlAsync("shipping"),
             seen => (DateTimeOffset?)seen["shippedUntil"] > now,
-            Stop);
+            "the events to be shipped");
     }
 
-    private Task<JsonNode> HealthAsync(string code, bool isFailing) => Waiting.UntilAsync(
-        $"{code} to {(isFailing ? "fail" : "pass")}",
+    private Task<JsonNode> HealthAsync(string code, bool isFailing) => Eventually.UntilAsync(
         () => A.StatusAsync(Stop),
         seen => seen["health"]!.AsArray().Any(each => (string?)each!["code"] == code) == isFailing,
-        Stop);
+        $"{code} to {(isFailing ? "fail" : "pass")}");
 
     /// <summary>Destroys A's data directory, restores it and starts the node.</summary>
     private async Task<string> RestoreAsync(params string[] options)
@@ -333,7 +325,7 @@ public sealed class RestoreTests : IAsyncDisposable
     {
         Directory.Delete(A.Data, recursive: true);
         string output = await RunAsync(["restore", _backup, .. options]);
-        A.Start();
+        A.Launch();
         await A.RunningAsync(Stop);
         await A.LogsAsync("restored or repaired, so it may lack votes", Stop);
         return output;

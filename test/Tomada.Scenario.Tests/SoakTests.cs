@@ -25,8 +25,7 @@ public sealed partial class SoakTests
         string folder = options.NewFolder();
         await using Company company = new("br-aaa", folder);
         await company.InitAsync(stop, options.InitOptions(founders: 1));
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         string results = Path.Combine(folder, "fleet.json");
         await using OutsideProcess fleet = OutsideProcess.Tomada(
             "fleet", "--data", company.Data, "--stations", $"{Stations}", "--cars", $"{Cars}",
@@ -38,19 +37,19 @@ public sealed partial class SoakTests
         {
             // Early, for a line that says so comes late, and many more have ended by then.
             int ended = 1 + (Charges * (kill - 1) / Kills);
-            await Waiting.UntilAsync(
+            await Eventually.WithinAsync(
+                TimeSpan.FromMilliseconds(SoakMs),
+                () => Task.FromResult(SessionsEnded(fleet.Output)),
+                count => fleet.HasExited || count >= ended,
                 $"{ended} sessions to end",
-                () => fleet.HasExited || SessionsEnded(fleet.Output) >= ended,
                 stop);
-            await Waiting.UntilAsync(
-                "most stations to be connected",
+            await Eventually.UntilAsync(
                 () => company.CountAsync("tomada.mqtt.connections", stop),
                 connected => fleet.HasExited || connected > Stations / 2,
-                stop);
+                "most stations to be connected");
             Assert.False(fleet.HasExited, fleet.Output + fleet.Errors);
             await company.KillAsync();
-            company.Start();
-            await company.RunningAsync(stop);
+            await company.StartAsync(stop);
         }
 
         Ended end = await fleet.EndAsync(stop);

@@ -72,8 +72,7 @@ public sealed class StepKillTests(OutsideNetwork network)
         await victim.KillAsync();
         Site another = OutsideNetwork.SiteOf(0) with { Name = name };
         await other.PublishAsync("PutLocation", another.LocationOf(other), stop);
-        victim.Start();
-        await victim.RunningAsync(stop);
+        await victim.StartAsync(stop);
         await reaching;
 
         await trip.ReachAsync(charges ? TripStep.Accepted : TripStep.Confirmed, other, stop);

@@ -22,10 +22,9 @@ public sealed class StoreTests
             await using OutsideProcess rebuild =
                 OutsideProcess.Tomada("rebuild", "--data", company.Data);
             // At its first words, a few more each time.
-            await Waiting.UntilAsync(
-                "the rebuild to begin",
+            await Eventually.UntilAsync(
                 () => rebuild.HasExited || rebuild.Errors.Count(each => each == '\n') >= kill,
-                stop);
+                "the rebuild to begin");
             await rebuild.KillAsync();
         }
 
@@ -34,7 +33,7 @@ public sealed class StoreTests
         Assert.Contains("state: identical", ended.Output, StringComparison.Ordinal);
         Assert.Contains("index: identical", ended.Output, StringComparison.Ordinal);
         Assert.Contains("devices: identical", ended.Output, StringComparison.Ordinal);
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
         JsonNode after = await company.StatusAsync(stop);
         Assert.Equal(before["height"]!.GetValue<long>(), after["height"]!.GetValue<long>());
@@ -79,7 +78,7 @@ public sealed class StoreTests
             Assert.Equal(5, full.ExitCode);
             Assert.Contains("cannot be written", full.Errors, StringComparison.Ordinal);
             File.Delete(Path.Combine(company.Data, "endpoints.json"));
-            company.Start();
+            company.Launch();
             await company.RunningAsync(stop);
             JsonNode after = await company.StatusAsync(stop);
             Assert.True(after["height"]!.GetValue<long>() >= before["height"]!.GetValue<long>());
@@ -123,7 +122,7 @@ public sealed class StoreTests
             Assert.True(full.ExitCode == 5, full.ToString());
             Assert.Contains("Free some space", full.Errors, StringComparison.Ordinal);
             Assert.All(sizes, each => Assert.True(new FileInfo(each.Key).Length >= each.Value));
-            company.Start();
+            company.Launch();
             await company.RunningAsync(stop);
             await company.PublishAsync("PutLocation", Site(), stop);
         }
@@ -153,7 +152,7 @@ public sealed class StoreTests
         Company company, OutsideNetwork options, CancellationToken stop)
     {
         await company.InitAsync(stop, options.InitOptions(founders: 1));
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
         for (int i = 0; i < 20; i++)
         {

@@ -58,7 +58,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         JsonNode alert = Assert.Single(await prometheus.FindAsync(Firing, stop))!;
         Assert.Equal("critical", (string?)alert["severity"]);
         await prometheus.FindAsync("""tomada_member_reachable{member="br-bbb"} == 0""", stop);
-        network.B.Start();
+        network.B.Launch();
         await prometheus.FindAsync($"absent({Firing}) and on () up == 1", stop);
         Assert.Equal(["/only-logs", "/v1/logs", "/v1/metrics", "/v1/traces"], receiver.Paths);
     }
@@ -93,7 +93,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         await using Company company = new("br-aaa", shared.NewFolder());
         await company.InitAsync(stop, shared.InitOptions(founders: 1));
         company.Variables = [(name, value)];
-        company.Start();
+        company.Launch();
         Ended ended = await company.Node.EndAsync(stop);
         Assert.Equal(3, ended.ExitCode);
         Assert.Contains(name, ended.Errors, StringComparison.Ordinal);
@@ -148,8 +148,8 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         OtlpReceiver receiver, string trip, CancellationToken stop)
     {
         // The root ends last, so its children have arrived too.
-        await Waiting.UntilAsync(
-            "the trace", () => receiver.Spans.Any(each => each.Name == "reserve"), stop);
+        await Eventually.UntilAsync(
+            () => receiver.Spans.Any(each => each.Name == "reserve"), "the trace");
         OtlpSpan root = Assert.Single(receiver.Spans, each => each.ParentId == "");
         Assert.Equal(trip, root.Attributes["tomada.trip.id"]);
         Assert.Equal("OK", root.Attributes["tomada.reply.code"]);
@@ -164,22 +164,20 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         Assert.Equal(
             ["br-bbb", "br-ccc"], steps[2..].Select(each => each.Attributes["tomada.cpo"]).Order());
         Assert.Equal([ApiKey], receiver.Keys);
-        await Waiting.UntilAsync(
-            "the metrics by OTLP",
+        await Eventually.UntilAsync(
             () => receiver.TextOf("metrics").Contains(
                 "tomada.reservation.duration", StringComparison.Ordinal),
-            stop);
+            "the metrics by OTLP");
     }
 
     private static async Task LoggedAsync(
         OutsideNetwork network, OtlpReceiver receiver, string trip, CancellationToken stop)
     {
         string confirmed = $"Trip {trip} of br-aaa is Confirmed";
-        await Waiting.UntilAsync(
-            "every party and the receiver to have the log line",
+        await Eventually.UntilAsync(
             () => network.All.Select(each => each.Node.Output).Append(receiver.TextOf("logs"))
                 .All(log => log.Contains(confirmed, StringComparison.Ordinal)),
-            stop);
+            "every party and the receiver to have the log line");
 
         Assert.Contains("of br-aaa is Held", receiver.TextOf("logs"), StringComparison.Ordinal);
         JsonNode[] json = [.. network.A.Node.Output.Split('\n').Select(x => JsonNode.Parse(x)!)];

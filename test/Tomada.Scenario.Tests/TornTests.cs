@@ -85,7 +85,7 @@ public sealed class TornTests : IAsyncDisposable
         await _network.B.KillAsync();
         string backup = _network.NewFolder();
         TornDisk.Copy(_network.B.Data, backup);
-        _network.B.Start();
+        _network.B.Launch();
         await _network.B.RunningAsync(stop);
         string before = await VotingKeyAsync(stop);
         await SubmitAsync(stop);
@@ -106,14 +106,13 @@ public sealed class TornTests : IAsyncDisposable
         await _network.B.KillAsync();
         Directory.Delete(_network.B.Data, recursive: true);
         TornDisk.Copy(backup, _network.B.Data);
-        _network.B.StartWith("--take-over");
-        string fresh = await Waiting.UntilAsync(
-            "the ledger to name a fresh key",
+        _network.B.LaunchWith("--take-over");
+        string fresh = await Eventually.UntilAsync(
             () => VotingKeyAsync(stop),
             key => key != before || _network.B.Node.HasExited,
-            stop);
-        await Waiting.UntilAsync(
-            "B to vote", () => VotesOrEndedAsync(_network.B, stop), so => so, stop);
+            "the ledger to name a fresh key");
+        await Eventually.UntilAsync(
+            () => VotesOrEndedAsync(_network.B, stop), so => so, "B to vote");
         Assert.False(_network.B.Node.HasExited, _network.B.Node.Errors);
         await _network.OneRootAsync(stop);
         return fresh;
@@ -129,12 +128,9 @@ public sealed class TornTests : IAsyncDisposable
         for (int start = 1; ; start++)
         {
             File.Delete(Path.Combine(victim.Data, "endpoints.json"));
-            victim.Start();
-            await Waiting.UntilAsync(
-                $"{victim.Id} to vote, or to end",
-                () => VotesOrEndedAsync(victim, stop),
-                so => so,
-                stop);
+            victim.Launch();
+            await Eventually.UntilAsync(
+                () => VotesOrEndedAsync(victim, stop), so => so, $"{victim.Id} to vote, or to end");
             if (!victim.Node.HasExited)
             {
                 break;

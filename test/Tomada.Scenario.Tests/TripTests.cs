@@ -50,8 +50,7 @@ public sealed class TripTests(OutsideNetwork network)
     private static async Task<JsonArray> PlanAsync(MosquittoCar car, CancellationToken stop)
     {
         // A loaded machine may miss an owner's deadline: its stops are uncertain then.
-        JsonNode plan = await Waiting.UntilAsync(
-            "a plan by the word of every owner",
+        JsonNode plan = await Eventually.UntilAsync(
             () => car.AskAsync(
                 "plan",
                 $$"""
@@ -62,7 +61,7 @@ public sealed class TripTests(OutsideNetwork network)
             each => each["ok"]!.GetValue<bool>()
                 && each["body"]!["plans"]![0]!["stops"]!.AsArray().All(
                     at => at!["confidencePermille"]!.GetValue<int>() > 900),
-            stop);
+            "a plan by the word of every owner");
         return plan["body"]!["plans"]![0]!["stops"]!.AsArray();
     }
 
@@ -82,11 +81,10 @@ public sealed class TripTests(OutsideNetwork network)
     {
         foreach (Company other in (Company[])[network.B, network.C])
         {
-            JsonNode seen = await Waiting.UntilAsync(
-                $"{other.Id} to have the confirmed trip",
+            JsonNode seen = await Eventually.UntilAsync(
                 async () => (await other.GetAsync($"/v1/trips/{trip}", stop)).Json,
                 each => each["state"]?.GetValue<string>() == "CONFIRMED",
-                stop);
+                $"{other.Id} to have the confirmed trip");
             Assert.Equal(network.A.Id, seen["home"]!.GetValue<string>());
             Assert.Equal(
                 ["CONFIRMED", "CONFIRMED", "CONFIRMED"],
@@ -97,11 +95,10 @@ public sealed class TripTests(OutsideNetwork network)
     /// <summary>The car's proof is one by the word of the others, and needs none of them.</summary>
     private async Task ProvenAsync(MosquittoCar car, string trip, CancellationToken stop)
     {
-        JsonNode reply = await Waiting.UntilAsync(
-            "the car to have its receipt",
+        JsonNode reply = await Eventually.UntilAsync(
             () => car.AskAsync("receipt", $$"""{"trip":"{{trip}}"}""", stop),
             each => each["ok"]!.GetValue<bool>(),
-            stop);
+            "the car to have its receipt");
         Stranger.Prove(
             reply["body"]!["receipt"]!.GetValue<string>(),
             await Stranger.PolicyAsync(network.B, stop),

@@ -61,12 +61,12 @@ public sealed class TutorialTests(OutsideNetwork network)
             }
 
             // This limit ends before the test's, so that the failure shows the last mismatch.
-            using CancellationTokenSource limit = new(Waiting.TestMs);
-            await Waiting.UntilAsync(
-                $"the output in {page}",
+            await Eventually.WithinAsync(
+                TimeSpan.FromMilliseconds(Waiting.TestMs),
                 () => TypeAsync(shell, block, matches, stop),
                 mismatch => mismatch is null,
-                limit.Token);
+                $"the output in {page}",
+                stop);
         }
     }
 

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using Npgsql;
 using Tomada.Common;
 
@@ -27,7 +25,7 @@ internal sealed class PostgresServer : IAsyncDisposable
             .Where(each => File.Exists(Path.Combine(each, "initdb"))).Max()
         : null;
 
-    public int Port { get; } = FreePort();
+    public int Port { get; } = Ports.Reserve();
 
     public string ProcessId => File.ReadLines(Path.Combine(_folder, "postmaster.pid")).First();
 
@@ -60,13 +58,6 @@ internal sealed class PostgresServer : IAsyncDisposable
 
         await server.StartAsync();
         return server;
-    }
-
-    public static int FreePort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     public Task StartAsync() => RunAsync(

@@ -3,11 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Tomada.Api.Control;
 using Tomada.Api.Tests.Contract;
-using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
-using Tomada.Node.Hosting;
-using Tomada.Node.Keys;
-using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Control;
 
@@ -17,14 +13,15 @@ namespace Tomada.Api.Tests.Control;
 /// </summary>
 internal sealed class ControlNode : IAsyncDisposable
 {
-    private readonly Unpacked _directory = new();
-    private readonly CancellationTokenSource _stop = new();
+    private readonly TestNetwork _network = new(founders: 1);
+    private readonly InProcessNode _node;
     private readonly HttpClient _http = new();
     private readonly HashSet<string> _called = [];
-    private Task _running = Task.CompletedTask;
     private JsonElement _document;
 
-    public string DataDirectory => _directory.Path;
+    private ControlNode() => _node = _network.Add(config => config with { Name = "Aratu" });
+
+    public string DataDirectory => _node.Data;
 
     /// <summary>The operations of the document that no request has used.</summary>
     public IEnumerable<string> NotCalled =>
@@ -41,22 +38,8 @@ internal sealed class ControlNode : IAsyncDisposable
     {
         ControlNode node = new();
         string data = node.DataDirectory;
-        CompanyId company = CompanyId.Parse("br-aaa");
-        IPEndPoint any = new(IPAddress.Loopback, 0);
-        new NodeConfig(
-            company, "Aratu",
-            new NetworkConfig("alone", null, InvitationHash.Of("alone", "abra-te-sesamo"), 1, true),
-            null, new(any), new(MqttMode.Embedded, any), new(any), new(any)).Save(data);
-        NodeKeys.Create(data, company, TimeProvider.System).Dispose();
         prepare?.Invoke(data);
-        node._running = NodeHost.RunAsync(data, node._stop.Token);
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(20));
-        while (NodeEndpoints.TryLoad(data)?.Mqtt is null)
-        {
-            Assert.False(node._running.IsCompleted, node._running.Exception?.ToString());
-            await poll.WaitForNextTickAsync(Stop);
-        }
-
+        await node._network.StartAsync(Stop);
         node._http.BaseAddress = new Uri($"http://{NodeEndpoints.TryLoad(data)!.Control}");
         node._http.DefaultRequestHeaders.Authorization =
             new("Bearer", ControlToken.LoadOrCreate(data));
@@ -100,10 +83,7 @@ internal sealed class ControlNode : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _http.Dispose();
-        await _stop.CancelAsync();
-        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _stop.Dispose();
-        _directory.Dispose();
+        await _network.DisposeAsync();
     }
 
     private JsonElement OperationOf(string method, string path) => _document.GetProperty("paths")

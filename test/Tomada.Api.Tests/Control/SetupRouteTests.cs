@@ -154,7 +154,7 @@ public sealed class SetupRouteTests : IAsyncLifetime
     public async Task The_gateway_starts_and_stops_without_a_restart()
     {
         Assert.Equal("OFF", (await _setup.GatewayAsync(Stop)).Mode);
-        using TcpListener other = new(IPAddress.Loopback, 0);
+        using TcpListener other = new(Ports.ReserveAddress());
         other.Start();
         string listen = other.LocalEndpoint.ToString()!;
         await _node.CallAsync("POST /ocpp/gateway", $$"""{"listen":"{{listen}}"}""", 409);
@@ -162,9 +162,10 @@ public sealed class SetupRouteTests : IAsyncLifetime
         other.Stop();
 
         Assert.Equal("NODE", (await _setup.SetGatewayAsync(new(listen), Stop)).Mode);
-        await UntilAsync(() => _setup.GatewayAsync(Stop), each => each.IsListening);
+        await Eventually.UntilAsync(() => _setup.GatewayAsync(Stop), each => each.IsListening);
         await _setup.SetGatewayAsync(new("off"), Stop);
-        await UntilAsync(() => Task.FromResult(IsFree(IPEndPoint.Parse(listen))), each => each);
+        await Eventually.UntilAsync(
+            () => Task.FromResult(IsFree(IPEndPoint.Parse(listen))), each => each);
     }
 
     private static bool IsFree(IPEndPoint listen)
@@ -197,18 +198,6 @@ public sealed class SetupRouteTests : IAsyncLifetime
         }]
         """;
 
-    private static async Task<T> UntilAsync<T>(Func<Task<T>> read, Func<T, bool> isDone)
-    {
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(20));
-        T value;
-        while (!isDone(value = await read()))
-        {
-            await poll.WaitForNextTickAsync(Stop);
-        }
-
-        return value;
-    }
-
     private Task<SubmitAnswer> PublishTariffAsync() => _control.SubmitAsync(
         new PutTariff(
             TariffId.Parse(Tariff),
@@ -221,6 +210,7 @@ public sealed class SetupRouteTests : IAsyncLifetime
     private async Task<ImportRunAnswer> RunAsync(ImportPreviewAnswer preview)
     {
         await _setup.StartImportAsync(preview.Id, Stop);
-        return await UntilAsync(() => _setup.ImportAsync(Stop), each => each.State != "RUNNING");
+        return await Eventually.UntilAsync(
+            () => _setup.ImportAsync(Stop), each => each.State != "RUNNING");
     }
 }

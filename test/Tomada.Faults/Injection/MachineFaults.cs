@@ -45,7 +45,7 @@ public sealed record FullDisk(int Company) : Fault(Company)
         Task exited = target.Machine.WaitForExitAsync(stop);
         target.Machine.ExpectedExitCode = ExitCodes.Disk;
         target.Machine.Disk.Fill();
-        await Task.WhenAny(exited, Wait.ForAsync(s_untilExitMax, stop));
+        await Task.WhenAny(exited, Pacing.HoldAsync(s_untilExitMax, stop));
         return await HealedBy(target.Machine.Disk.Free);
     }
 }

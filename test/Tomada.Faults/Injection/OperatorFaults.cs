@@ -16,7 +16,7 @@ public sealed record Restore(int Company, bool WithEvents) : Fault(Company)
     internal override async Task<Healing> InjectAsync(Target target, CancellationToken stop)
     {
         string backup = await Operator.BackUpAsync(target.Site, stop);
-        await Wait.ForAsync(s_backupAge, stop);
+        await Pacing.HoldAsync(s_backupAge, stop);
         await target.Machine.KillAsync();
         DateTimeOffset killed = DateTimeOffset.UtcNow;
         return async healing => target.ReportLoss(
@@ -59,7 +59,7 @@ public sealed record Handover(
         Machine standby = site.Standby!;
         Machine victim = Crash == HandoverCrash.Active ? site.Active : standby;
         Task first = standby.TryRunAsync(Operator.Promote(site), stop);
-        await Wait.ForAsync(TimeSpan.FromMilliseconds(CrashAfterMs), stop);
+        await Pacing.HoldAsync(TimeSpan.FromMilliseconds(CrashAfterMs), stop);
         await victim.KillAsync();
         victim.Start();
         await first;

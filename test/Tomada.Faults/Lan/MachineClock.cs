@@ -35,7 +35,7 @@ public sealed class MachineClock
     public Task JumpAsync(int seconds, CancellationToken stop)
     {
         Shift(seconds);
-        return Wait.ForAsync(s_cached, stop);
+        return Pacing.HoldAsync(s_cached, stop);
     }
 
     private void Shift(int seconds)

@@ -80,7 +80,7 @@ public static class Sandbox
         {
             Console.OpenStandardInput().CopyTo(Stream.Null);
             _ = stop.CancelAsync();
-            Wait.ForAsync(s_stopTimeout, CancellationToken.None).Wait();
+            Pacing.HoldAsync(s_stopTimeout, CancellationToken.None).Wait();
             Environment.Exit(ExitCodes.Interrupted);
         });
         watcher.IsBackground = true;

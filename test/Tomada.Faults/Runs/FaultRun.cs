@@ -132,7 +132,7 @@ public sealed class FaultRun
         }
 
         await Task.WhenAll(
-            Wait.ForAsync(round.Hold, stop),
+            Pacing.HoldAsync(round.Hold, stop),
             Probe.DecideAsync(Unaffected(aimed), $"during round {number}", stop));
         long healed = Stopwatch.GetTimestamp();
         await Task.WhenAll(healings.Select(heal => heal(stop)));

@@ -17,8 +17,8 @@ internal sealed class Supervisor(Cluster cluster, FaultReport report, Action<str
     /// <summary>Runs until it is canceled, or until too many nodes have crashed.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        using PeriodicTimer timer = new(s_period);
-        while (_crashes < CrashesMax && await timer.WaitForNextTickAsync(stop))
+        using Pacing timer = new(s_period);
+        while (_crashes < CrashesMax && await timer.NextAsync(stop))
         {
             foreach (Machine machine in cluster.Machines)
             {

@@ -31,5 +31,5 @@ internal static class WorkloadLimits
 
     /// <summary>Paces a client. It returns early, without an exception, if it is stopped.</summary>
     public static async Task PauseAsync(TimeSpan time, CancellationToken stop) =>
-        await Wait.ForAsync(time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Pacing.HoldAsync(time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }

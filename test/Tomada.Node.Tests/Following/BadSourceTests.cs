@@ -58,7 +58,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
 
         link.Blocks = batch => batch;
         await follower.ReachAsync(members.A.Ledger.State.Height);
-        await Members.UntilAsync(() => follower.Feature.Loop.IsCurrent);
+        await Eventually.UntilAsync(() => follower.Feature.Loop.IsCurrent);
         Assert.Contains("READY", await http.GetStringAsync(ready, Members.Stop));
     }
 
@@ -68,7 +68,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         using FaultyLink link = new() { Blocks = batch => batch with { LagMs = 60_000 } };
         await using TestFollower follower = await TestFollower.StartAsync(
             link.Before(new(members.NewDirectory(), [members.A.Url])));
-        await Members.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
+        await Eventually.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
 
         Assert.InRange(follower.Feature.Loop.LagMs!.Value, 60_000, int.MaxValue);
         Assert.Equal([HealthCodes.FollowerBehind], follower.Feature.Client.ListOutages());
@@ -87,11 +87,11 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         link.Hold = () =>
         {
             long dueMs = TimeProvider.System.MonotonicMs() + (++responses == 3 ? SlowMs : 0);
-            return Members.UntilAsync(() => TimeProvider.System.MonotonicMs() >= dueMs);
+            return Eventually.UntilAsync(() => TimeProvider.System.MonotonicMs() >= dueMs);
         };
         await using TestFollower follower = await TestFollower.StartAsync(
             link.Before(new(members.NewDirectory(), [members.A.Url])));
-        await Members.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
+        await Eventually.UntilAsync(() => follower.Feature.Loop.LagMs is not null);
 
         Assert.InRange(follower.Feature.Loop.LagMs!.Value, SlowMs, int.MaxValue);
     }
@@ -147,9 +147,9 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         long height = await members.GrowAsync();
 
         await follower.LogsAsync(message);
-        await Members.UntilAsync(() => follower.Sources.Current == follower.Sources.All[1]);
+        await Eventually.UntilAsync(() => follower.Sources.Current == follower.Sources.All[1]);
         await follower.ReachAsync(height);
-        await Members.UntilAsync(() => follower.State.Tip == members.A.Ledger.State.Tip);
+        await Eventually.UntilAsync(() => follower.State.Tip == members.A.Ledger.State.Tip);
     }
 
     /// <summary>Makes the source look like that of an idle network.</summary>

@@ -58,7 +58,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
             "/v1/export/transactions.csv", "/v1/places?name=salv", "/openapi/v1.json",
         ])
         {
-            await Members.UntilAsync(
+            await Eventually.UntilAsync(
                 async () => await ReadAsync(members.A.Url, path) is var expected
                     && await ReadAsync(first.Url, path) == expected
                     && await ReadAsync(second.Url, path) == expected,
@@ -73,7 +73,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         Assert.Equal((status, plans), await PlanAsync(second.Url, journey));
 
         // The CPO's signed forecast arrives through both followers.
-        await Members.UntilAsync(() => second.Feature.Chain.Outlooks.View.Book.Epoch > 0);
+        await Eventually.UntilAsync(() => second.Feature.Chain.Outlooks.View.Book.Epoch > 0);
         JsonNode network = JsonNode.Parse(await ReadAsync(second.Url, "/v1/network"))!;
         Assert.Equal("zz-000", (string?)network["self"]);
         Assert.Equal(1, (int)network["follower"]!["sources"]!);
@@ -224,7 +224,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
 
     [Fact]
     public Task It_rejects_the_directory_of_a_company() =>
-        RejectAsync(new(members.B.Directory, [members.A.Url]), "belongs to a company's node");
+        RejectAsync(new(members.B.Data, [members.A.Url]), "belongs to a company's node");
 
     [Fact]
     public async Task It_rejects_an_audit_mirror_and_leaves_it_unchanged()
@@ -243,7 +243,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
     [Fact]
     public async Task A_busy_port_and_a_wrong_scheme_are_explained_in_terms_of_its_options()
     {
-        Uri secure = new($"https://{members.A.Endpoints!.Http}");
+        Uri secure = new($"https://{members.A.Addresses!.Http}");
         UserException scheme = await Assert.ThrowsAsync<UserException>(
             () => TestFollower.StartAsync(new(members.NewDirectory(), [secure])));
         Assert.Contains("use http://", scheme.Message, StringComparison.Ordinal);
@@ -251,7 +251,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         await RejectAsync(
             new(members.NewDirectory(), [members.A.Url])
             {
-                Metrics = IPEndPoint.Parse(members.A.Endpoints.Http!),
+                Metrics = IPEndPoint.Parse(members.A.Addresses.Http!),
             },
             "choose another address with --metrics");
     }
@@ -317,14 +317,14 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         // A start saves the log's tree, so that the next one can prune at its first attempt.
         await using (TestFollower saving = await TestFollower.StartAsync(options))
         {
-            await Members.UntilAsync(
+            await Eventually.UntilAsync(
                 () => saving.Feature.Chain.Log.View.Height == saving.State.Height);
         }
 
         await using (TestFollower pruning =
             await TestFollower.StartAsync(options with { KeepBlocksFor = TimeSpan.Zero }))
         {
-            await Members.UntilAsync(() => pruning.Store.Chain.ReadBlock(1) is null);
+            await Eventually.UntilAsync(() => pruning.Store.Chain.ReadBlock(1) is null);
         }
 
         await using TestFollower pruned = await TestFollower.StartAsync(options);

@@ -31,7 +31,7 @@ public sealed class GovernanceTests : IAsyncLifetime
         await VoteAsync(A.Ledger.State.Rules with { KeyDelayMs = 1_000 });
         MemberRecord before = A.Ledger.State.Members[B.Company];
         LedgerClient old = B.Ledger;
-        using (ControlClient control = ControlClient.Open(B.Directory))
+        using (ControlClient control = ControlClient.Open(B.Data))
         {
             await control.ChangeAsync("rotate-key", new JsonObject { ["key"] = "voting" }, Stop);
             await live.ReachAsync(await _members.GrowAsync());
@@ -39,13 +39,13 @@ public sealed class GovernanceTests : IAsyncLifetime
         }
 
         // The node restarts its features to load the new identity key.
-        await Members.UntilAsync(() => B.Ledger != old);
+        await Eventually.UntilAsync(() => B.Ledger != old);
         await live.ReachAsync(await _members.GrowAsync());
         Assert.NotEqual(before.VotingKey, live.State.Members[B.Company].VotingKey);
         Assert.NotEqual(before.IdentityKey, live.State.Members[B.Company].IdentityKey);
 
         await B.ApplyAsync(new Leave());
-        await Members.UntilAsync(() => A.Ledger.State.Members.Count == 1);
+        await Eventually.UntilAsync(() => A.Ledger.State.Members.Count == 1);
         long height = await _members.GrowAsync();
         await using TestFollower late = await TestFollower.StartAsync(Options());
         await Task.WhenAll(live.ReachAsync(height), late.ReachAsync(height));
@@ -86,20 +86,20 @@ public sealed class GovernanceTests : IAsyncLifetime
         SetRules vote = new(rules with { Version = rules.Version + 1 });
         await A.ApplyAsync(vote);
         await B.ApplyAsync(vote);
-        await Members.UntilAsync(() => A.Ledger.State.Rules.Version > rules.Version);
+        await Eventually.UntilAsync(() => A.Ledger.State.Rules.Version > rules.Version);
     }
 
     private async Task<Digest> RecoverWithoutBAsync()
     {
         await B.StopAsync();
-        using ControlClient control = ControlClient.Open(A.Directory);
+        using ControlClient control = ControlClient.Open(A.Data);
         RecoveryClient client = new(control);
         await client.StartAsync(new([B.Company.Value], AcceptLoss: true, Force: true), Stop);
         RecoveryPlanAnswer? plan = null;
-        await Members.UntilAsync(
+        await Eventually.UntilAsync(
             async () => (plan = (await client.GetAsync(Stop)).Plan) is not null);
         await client.SignAsync(plan!.Digest, Stop);
-        await Members.UntilAsync(() => A.Ledger.State.Members.Count == 1);
+        await Eventually.UntilAsync(() => A.Ledger.State.Members.Count == 1);
         return plan.Digest;
     }
 }

@@ -55,12 +55,13 @@ public sealed class RestrictionTests : IAsyncLifetime
         // No source or peer is left to repair the block.
         await Task.WhenAll(A.StopAsync(), _members.B.StopAsync());
         Damage(options.DataDirectory);
-        Damage(A.Directory);
+        Damage(A.Data);
         await using TestFollower follower = await TestFollower.StartAsync(options);
-        Members.Member member = new(A.Company, A.Directory);
+        Members.Member member = new(A.Company, A.Data);
         try
         {
-            await Members.UntilAsync(() => member.IsStarted);
+            member.Launch();
+            await member.RunningAsync(Members.Stop);
             Assert.Null(follower.State.Rules.RestrictedAudit);
             Assert.Null(member.Ledger.State.Rules.RestrictedAudit);
             string path = $"/v1/blocks/{height}";
@@ -119,7 +120,7 @@ public sealed class RestrictionTests : IAsyncLifetime
             new(Vote().Rules with { Auditors = Auditors.Of([new("ipe", key.Public)]) });
         await A.ApplyAsync(admit);
         long height = await _members.B.ApplyAsync(admit);
-        await Members.UntilAsync(() => A.Ledger.State.Height >= height);
+        await Eventually.UntilAsync(() => A.Ledger.State.Height >= height);
         await using TestFollower follower = await TestFollower.StartAsync(
             new(_members.NewDirectory(), [A.Url]) { Token = () => token });
         await follower.ReachAsync(height);

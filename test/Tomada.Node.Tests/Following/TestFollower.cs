@@ -44,10 +44,10 @@ internal sealed class TestFollower : IAsyncDisposable, ILoggerFactory, ILogger
     }
 
     /// <summary>Waits for a block, and for a checkpoint that includes it.</summary>
-    public Task ReachAsync(long height) => UntilAsync(
+    public Task ReachAsync(long height) => WatchAsync(
         () => State.Height >= height && Feature.Chain.Log.Newest?.Height >= height);
 
-    public Task LogsAsync(string text) => UntilAsync(() => Logged(text));
+    public Task LogsAsync(string text) => WatchAsync(() => Logged(text));
 
     public bool Logged(string text) =>
         _lines.Any(line => line.Contains(text, StringComparison.Ordinal));
@@ -83,11 +83,11 @@ internal sealed class TestFollower : IAsyncDisposable, ILoggerFactory, ILogger
         _lines.Enqueue(formatter(state, exception));
     }
 
-    private async Task UntilAsync(Func<bool> condition)
+    private async Task WatchAsync(Func<bool> condition)
     {
         try
         {
-            await Members.UntilAsync(() => _running.IsCompleted || condition());
+            await Eventually.UntilAsync(() => _running.IsCompleted || condition());
             await (_running.IsCompleted ? _running : Task.CompletedTask);
         }
         catch

@@ -5,69 +5,60 @@ using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
-using Tomada.Node.Keys;
 using Tomada.Node.Storage;
-using Tomada.Node.Tests.Peers;
-using Tomada.Primitives;
+using Xunit.Sdk;
 
 namespace Tomada.Node.Tests.Hosting;
 
-public sealed class NodeHostTests : IDisposable
+public sealed class NodeHostTests : IAsyncDisposable
 {
-    private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
+    private readonly TestNetwork _network = new(founders: 1);
 
-    private readonly TempDirectory _directory = new();
-
-    public void Dispose() => _directory.Dispose();
+    public ValueTask DisposeAsync() => _network.DisposeAsync();
 
     [Fact]
     public async Task A_node_that_is_told_to_stop_stops_and_lets_go_of_its_directory()
     {
-        Init();
-        using CancellationTokenSource stop = new();
-        Task running = NodeHost.RunAsync(_directory.Path, stop.Token);
-        await ServingAsync(running);
-        await stop.CancelAsync();
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        await node.StopAsync();
 
-        await running.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
-        using NodeStore free = NodeStore.Open(_directory.Path);
-        Assert.Null(NodeEndpoints.TryLoad(_directory.Path));
+        using NodeStore free = NodeStore.Open(node.Data);
+        Assert.Null(NodeEndpoints.TryLoad(node.Data));
     }
 
     [Fact]
     public async Task A_node_that_is_stopped_before_it_starts_ends_without_an_error()
     {
-        Init();
-        await NodeHost.RunAsync(_directory.Path, new CancellationToken(canceled: true));
-        using NodeStore free = NodeStore.Open(_directory.Path);
-        Assert.Null(NodeEndpoints.TryLoad(_directory.Path));
+        InProcessNode node = _network.Add();
+        await NodeHost.RunAsync(node.Data, new CancellationToken(canceled: true));
+        using NodeStore free = NodeStore.Open(node.Data);
+        Assert.Null(NodeEndpoints.TryLoad(node.Data));
     }
 
     [Fact]
     public async Task A_locked_directory_is_reported_and_keeps_its_endpoints()
     {
-        Init();
-        using NodeStore owner = NodeStore.Open(_directory.Path);
+        InProcessNode node = _network.Add();
+        using NodeStore owner = NodeStore.Open(node.Data);
         NodeEndpoints endpoints = new("127.0.0.1:1", "127.0.0.1:2", null, null);
-        endpoints.Save(_directory.Path);
+        endpoints.Save(node.Data);
         await Assert.ThrowsAsync<DataDirectoryException>(
-            () => NodeHost.RunAsync(_directory.Path, Stop));
-        Assert.Equal(endpoints, NodeEndpoints.TryLoad(_directory.Path));
+            () => NodeHost.RunAsync(node.Data, Stop));
+        Assert.Equal(endpoints, NodeEndpoints.TryLoad(node.Data));
     }
 
     [Fact]
     public async Task An_operator_lets_devices_in_and_puts_them_out()
     {
-        Init();
-        using CancellationTokenSource stop = new();
-        Task running = NodeHost.RunAsync(_directory.Path, stop.Token);
-        await ServingAsync(running);
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
         using HttpClient control = new()
         {
-            BaseAddress = new Uri($"http://{NodeEndpoints.TryLoad(_directory.Path)!.Control}"),
+            BaseAddress = new Uri($"http://{NodeEndpoints.TryLoad(node.Data)!.Control}"),
         };
         control.DefaultRequestHeaders.Authorization = new(
-            "Bearer", ControlToken.LoadOrCreate(_directory.Path));
+            "Bearer", ControlToken.LoadOrCreate(node.Data));
         Assert.Equal(HttpStatusCode.OK, await PostAsync(control, "", "car", "one"));
         Assert.Equal(HttpStatusCode.OK, await PostAsync(control, "/tokens", "station", "two"));
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(control, "", "boat", "one"));
@@ -84,8 +75,7 @@ public sealed class NodeHostTests : IDisposable
         Assert.DoesNotContain(
             "SECRET", await control.GetStringAsync("/control/v1/devices", Stop),
             StringComparison.Ordinal);
-        await stop.CancelAsync();
-        await running.WaitAsync(TimeSpan.FromSeconds(30), Stop);
+        await node.StopAsync();
     }
 
     [Theory]
@@ -98,13 +88,33 @@ public sealed class NodeHostTests : IDisposable
         using Socket taken = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         taken.Listen();
-        Init(name => name == which
-            ? (IPEndPoint)taken.LocalEndPoint! : new IPEndPoint(IPAddress.Loopback, 0));
+        IPEndPoint used = (IPEndPoint)taken.LocalEndPoint!;
+        InProcessNode node = _network.Add(config => which switch
+        {
+            "peer" => config with { Peer = new(used) },
+            "control" => config with { Control = new(used) },
+            "mqtt" => config with { Mqtt = new(MqttMode.Embedded, used) },
+            _ => config with { Http = new(used) },
+        });
         DataDirectoryException refused = await Assert.ThrowsAsync<DataDirectoryException>(
-            () => NodeHost.RunAsync(_directory.Path, Stop)
+            () => NodeHost.RunAsync(node.Data, Stop)
                 .WaitAsync(TimeSpan.FromMinutes(2), Stop));
         Assert.StartsWith(which, refused.Message, StringComparison.Ordinal);
         Assert.Contains("in use", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_wait_for_a_network_fails_with_the_error_of_a_node_that_exits()
+    {
+        await using TestNetwork network = new(founders: 2);
+        network.Add();
+        ProcessNode broken = network.Own(new ProcessNode(network.CreateData()));
+        File.Delete(Path.Combine(broken.Data, NodeConfig.FileName));
+
+        FailException failure =
+            await Assert.ThrowsAsync<FailException>(() => network.StartAsync(Stop));
+        Assert.Contains("Exit code 3", failure.Message, StringComparison.Ordinal);
+        Assert.Contains(NodeConfig.FileName, failure.Message, StringComparison.Ordinal);
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -118,31 +128,5 @@ public sealed class NodeHostTests : IDisposable
         using HttpResponseMessage response = await control.PostAsync(
             new Uri($"/control/v1/devices{path}", UriKind.Relative), json, Stop);
         return response.StatusCode;
-    }
-
-    private void Init() => Init(_ => new IPEndPoint(IPAddress.Loopback, 0));
-
-    private void Init(Func<string, IPEndPoint> listenOf)
-    {
-        Room room = Room.Random(founders: 1);
-        NodeConfig config = new(
-            s_company, "One", room.Network, room.Multicast, new ListenConfig(listenOf("peer")),
-            new MqttConfig(MqttMode.Embedded, listenOf("mqtt")),
-            new ListenConfig(listenOf("http")),
-            new ListenConfig(listenOf("control")));
-        config.Save(_directory.Path);
-        NodeKeys.Create(_directory.Path, s_company, TimeProvider.System).Dispose();
-    }
-
-    /// <summary>Until everything that a member runs has its address in the file.</summary>
-    private async Task ServingAsync(Task running)
-    {
-        using CancellationTokenSource watchdog = new(TimeSpan.FromSeconds(120));
-        while (NodeEndpoints.TryLoad(_directory.Path)?.Mqtt is null)
-        {
-            watchdog.Token.ThrowIfCancellationRequested();
-            Assert.False(running.IsCompleted, running.Exception?.ToString());
-            await Task.Yield();
-        }
     }
 }

@@ -26,7 +26,7 @@ public sealed class FenceTests
             await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
         await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
         string file = Path.Combine(b.Store.DataDirectory, InstanceFile.FileName);
-        await UntilAsync(() => HasRaisedMark(b));
+        await Eventually.UntilAsync(() => HasRaisedMark(b));
         using TempDirectory folder = new();
         File.Copy(file, Path.Combine(folder.Path, InstanceFile.FileName));
         using NodeStore store = NodeStore.Open(folder.Path);
@@ -36,7 +36,7 @@ public sealed class FenceTests
             NullLogger<PeerNetwork>.Instance, stop);
 
         await Assert.ThrowsAsync<DataDirectoryException>(() => copy.Fence.Stale.WaitAsync(stop));
-        await UntilAsync(() => b.Network.Fence.Findings().Any());
+        await Eventually.UntilAsync(() => b.Network.Fence.Findings().Any());
         Assert.Equal(HealthCodes.DuplicateNode, b.Network.Fence.Findings().Single().Code);
         Assert.False(b.Network.Fence.Stale.IsCompleted);
         await b.UntilReachableAsync(1, stop);
@@ -51,8 +51,9 @@ public sealed class FenceTests
         await using TestPeer b =
             await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
         await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
-        await UntilAsync(() => a.Network.Fence.NewestClaimOf(b.Network.Self.Member).Length > 0
-            && HasRaisedMark(b));
+        await Eventually.UntilAsync(
+            () => a.Network.Fence.NewestClaimOf(b.Network.Self.Member).Length > 0
+                && HasRaisedMark(b));
 
         await b.StopAsync();
         await b.StartAsync(stop);
@@ -135,13 +136,4 @@ public sealed class FenceTests
 
     private static bool HasRaisedMark(TestPeer peer) => InstanceFile
         .Open(peer.Store.DataDirectory, takesOver: false, TimeProvider.System).Own.Sequence > 0;
-
-    private static async Task UntilAsync(Func<bool> isSo)
-    {
-        using PeriodicTimer timer = new(TimeSpan.FromMilliseconds(20));
-        while (!isSo())
-        {
-            await timer.WaitForNextTickAsync(TestContext.Current.CancellationToken);
-        }
-    }
 }

@@ -5,9 +5,7 @@ using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Consensus;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
-using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Bootstrap;
@@ -29,25 +27,17 @@ public sealed class FloodTests : IAsyncDisposable
     // Only a test that hangs meets this.
     private readonly CancellationTokenSource _watchdog = new(TimeSpan.FromSeconds(120));
     private readonly Room _room = Room.Random(founders: 3);
-    private readonly TempDirectory[] _folders = [new(), new(), new()];
-    private readonly CancellationTokenSource[] _stops = [new(), new(), new()];
-    private readonly List<Task> _nodes = [];
+    private readonly TestNetwork _network = new(founders: 3);
+    private readonly List<InProcessNode> _nodes = [];
     private readonly HttpClient _http = new();
 
     private CancellationToken Stop => _watchdog.Token;
 
     public async ValueTask DisposeAsync()
     {
-        foreach (CancellationTokenSource each in _stops)
-        {
-            await each.CancelAsync();
-        }
-
-        await Task.WhenAll(_nodes).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        foreach (IDisposable each in (IDisposable[])[.. _folders, .. _stops, _http, _watchdog])
-        {
-            each.Dispose();
-        }
+        _http.Dispose();
+        _watchdog.Dispose();
+        await _network.DisposeAsync();
     }
 
     [Fact]
@@ -55,15 +45,13 @@ public sealed class FloodTests : IAsyncDisposable
     {
         for (int i = 0; i < s_ids.Length; i++)
         {
-            Init(i);
-            _nodes.Add(NodeHost.RunAsync(_folders[i].Path, _stops[i].Token));
+            _nodes.Add(_network.Add(config => config with { Network = _room.Network }));
         }
 
-        await ServingAsync();
-        await _stops[2].CancelAsync();
-        await _nodes[2];
+        await _network.StartAsync(Stop);
+        await _nodes[2].StopAsync();
         using NodeKeys stolen = NodeKeys.LoadOrCreate(
-            _folders[2].Path, CompanyId.Parse(s_ids[2]), TimeProvider.System);
+            _nodes[2].Data, CompanyId.Parse(s_ids[2]), TimeProvider.System);
         Impostor impostor = new(_room.Network, NetworkOf(2), stolen, CompanyId.Parse(s_ids[2]));
 
         using CancellationTokenSource enough =
@@ -80,47 +68,22 @@ public sealed class FloodTests : IAsyncDisposable
             Assert.All(pouring, each => Assert.False(each.IsCompleted));
 
             // It comes in bursts, as fast as it is read: only a flood that has ended stays there.
-            while (floods.Sum(each => each.Frames) == before)
-            {
-                Stop.ThrowIfCancellationRequested();
-                await Task.Yield();
-            }
+            await Eventually.UntilAsync(() => floods.Sum(each => each.Frames) > before);
         }
 
         await enough.CancelAsync();
         await Task.WhenAll(pouring);
     }
 
-    private void Init(int number)
-    {
-        IPEndPoint free = new(IPAddress.Loopback, 0);
-        CompanyId company = CompanyId.Parse(s_ids[number]);
-        new NodeConfig(
-            company, s_ids[number], _room.Network, _room.Multicast, new ListenConfig(free),
-            new MqttConfig(MqttMode.Embedded, free), new ListenConfig(free),
-            new ListenConfig(free)).Save(_folders[number].Path);
-        NodeKeys.Create(_folders[number].Path, company, TimeProvider.System).Dispose();
-    }
-
-    private async Task ServingAsync()
-    {
-        while (_folders.Any(each => NodeEndpoints.TryLoad(each.Path)?.Mqtt is null))
-        {
-            Assert.All(_nodes, each => Assert.False(each.IsCompleted, each.Exception?.ToString()));
-            Stop.ThrowIfCancellationRequested();
-            await Task.Yield();
-        }
-    }
-
     private Digest NetworkOf(int number)
     {
         using NodeStore store =
-            NodeStore.Open(_folders[number].Path, DeviceStore.Extension);
+            NodeStore.Open(_nodes[number].Data, DeviceStore.Extension);
         return FoundingService.ReadGenesis(store)!.NetworkId;
     }
 
     private IPEndPoint EndPointOf(int number, Func<NodeEndpoints, string> which) =>
-        IPEndPoint.Parse(which(NodeEndpoints.TryLoad(_folders[number].Path)!));
+        IPEndPoint.Parse(which(NodeEndpoints.TryLoad(_nodes[number].Data)!));
 
     private async Task<HttpStatusCode> SubmitAsync(int number, string tariff)
     {
@@ -130,7 +93,7 @@ public sealed class FloodTests : IAsyncDisposable
                 Currency.Parse("BRL"),
                 [new TariffElement([new PriceComponent(TariffDimension.Energy, 1, 1)])]));
         string token = await File.ReadAllTextAsync(
-            Path.Combine(_folders[number].Path, ControlToken.FileName), Stop);
+            Path.Combine(_nodes[number].Data, ControlToken.FileName), Stop);
         using HttpRequestMessage request = new(
             HttpMethod.Post,
             $"http://{EndPointOf(number, each => each.Control!)}/control/v1/transactions");

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Peers.Discovery;
@@ -29,7 +30,8 @@ public sealed class MulticastSocketTests
         Task waiting = socket.ReceiveAsync(new byte[10], stop).AsTask();
         socket.Dispose();
         socket.Reopen();
-        await Assert.ThrowsAnyAsync<Exception>(() => waiting);
+        Exception? closed = await Record.ExceptionAsync(() => waiting);
+        Assert.True(closed is SocketException or ObjectDisposedException, $"{closed}");
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Ledger;
@@ -25,11 +24,9 @@ internal sealed record Room(MulticastConfig? Multicast, NetworkConfig Network)
 
     public static Room Random(int founders)
     {
-        using Socket free = new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
-        free.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         byte[] group = [239, 255, .. RandomNumberGenerator.GetBytes(2)];
         return new Room(
-            new MulticastConfig(new IPAddress(group), ((IPEndPoint)free.LocalEndPoint!).Port, "lo"),
+            new MulticastConfig(new IPAddress(group), Ports.Reserve(), "lo"),
             new NetworkConfig("nordeste", null, s_code, founders, Simulated: true));
     }
 }

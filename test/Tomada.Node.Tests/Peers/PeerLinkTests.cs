@@ -40,7 +40,7 @@ public class PeerLinkTests
         for (int second = 1; second <= 60; second++)
         {
             await incoming.Writer.WriteAsync(new byte[1], stop);
-            Assert.True(SpinWait.SpinUntil(() => stream.Progress == second, Timeout.Infinite));
+            await Eventually.UntilAsync(() => stream.Progress == second);
             Assert.True(await TickAsync(), $"The link ended after {second} s.");
         }
 

@@ -76,11 +76,7 @@ public sealed class PeerNetworkTests : IDisposable
         await Task.WhenAll(a.EnterAsync(Stop), b.EnterAsync(Stop));
 
         await using TestPeer late = await TestPeer.StartAsync(room, "br-ccc", Stop);
-        while (late.Founding.Status is not FoundingStatus.MustJoin)
-        {
-            Stop.ThrowIfCancellationRequested();
-            await Task.Yield();
-        }
+        await Eventually.UntilAsync(() => late.Founding.Status is FoundingStatus.MustJoin);
 
         Assert.DoesNotContain(late.Company, a.Network.Reachable);
     }
@@ -108,15 +104,10 @@ public sealed class PeerNetworkTests : IDisposable
         await b.StartAsync(Stop);
     }
 
-    private async Task UntilToldAsync(TestPeer peer, string trouble)
-    {
-        while (!peer.Network.Watch.Check().Any(
-            each => each.Message.StartsWith(trouble, StringComparison.Ordinal)))
-        {
-            Stop.ThrowIfCancellationRequested();
-            await Task.Yield();
-        }
-    }
+    private static Task UntilToldAsync(TestPeer peer, string trouble) => Eventually.UntilAsync(
+        () => peer.Network.Watch.Check().Any(
+            each => each.Message.StartsWith(trouble, StringComparison.Ordinal)),
+        trouble);
 
     [Fact]
     public async Task Garbage_and_strangers_change_nothing()

@@ -108,11 +108,7 @@ public sealed class ReaderThreadsTests : IAsyncLifetime
         await read;
 
         _threads.Dispose();
-        while (_threads.Count > 0)
-        {
-            Stop.ThrowIfCancellationRequested();
-            await Task.Yield();
-        }
+        await Eventually.UntilAsync(() => _threads.Count == 0);
     }
 
     private Task<PeerSocket> ConnectAsync(EndPoint to) => PeerSocket.ConnectAsync(
@@ -147,7 +143,7 @@ public sealed class WakeSignalTests
             {
                 each.WakeSoon();
                 new Thread(each.WakeSoon).Start();
-                Assert.True(SpinWait.SpinUntil(() => next.IsCompleted, TimeSpan.FromMinutes(1)));
+                Assert.True(((IAsyncResult)next).AsyncWaitHandle.WaitOne(Eventually.Timeout));
             },
             signal);
     }

@@ -35,6 +35,7 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     private LoneNode? _other;
     private ReplicationLoop? _loop;
     private CancellationTokenSource _stop = new();
+    private Task _started = Task.CompletedTask;
     private Task _running = Task.CompletedTask;
 
     /// <summary>A company that is no member and follows a founded network.</summary>
@@ -111,7 +112,11 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     {
         _loop = loop;
         CancellationToken stop = _stop.Token;
-        _running = Task.Run(() => loop.RunAsync(stop), CancellationToken.None);
+        // The outer task ends when each of the loop's workers has done its first, synchronous part.
+        Task<Task> started = Task.Factory.StartNew(
+            () => loop.RunAsync(stop), CancellationToken.None, TaskCreationOptions.DenyChildAttach,
+            TaskScheduler.Default);
+        (_started, _running) = (started, started.Unwrap());
     }
 
     /// <summary>The public API of the running node.</summary>
@@ -135,6 +140,8 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     /// </summary>
     public async Task GrowAsync(long height)
     {
+        // The repair worker writes when it starts, which would undo damage that a test does next.
+        await _started.WaitAsync(_stop.Token);
         while (Desk.State.Height < height)
         {
             _stop.Token.ThrowIfCancellationRequested();

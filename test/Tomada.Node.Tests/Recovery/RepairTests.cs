@@ -111,15 +111,8 @@ public sealed class RepairTests
         node.Start(Never);
         await node.GrowAsync(5);
         Digest root = node.Desk.State.GovernanceRoot;
-        bool Damage()
-        {
-            node.Store.Write(db => db.Execute("UPDATE governance SET bytes = x'00'"));
-            return node.Store.Chain.ReadGovernance(root) is null;
-        }
-
-        // The repair task writes this record once when it starts, which can undo one attempt.
-        bool isDamaged = Damage();
-        Assert.True(isDamaged || Damage());
+        node.Store.Write(connection => connection.Execute("UPDATE governance SET bytes = x'00'"));
+        Assert.Null(node.Store.Chain.ReadGovernance(root));
         node.Receive(new PeerMessage.Syncing(new SyncMessage.SealsAsked(1, 5)));
         while ((await node.Sent.ReadAsync(TestContext.Current.CancellationToken)).Message
             is not PeerMessage.Syncing { Message: SyncMessage.Seals { Links.Length: 5 } })

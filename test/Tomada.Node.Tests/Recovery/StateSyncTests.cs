@@ -248,11 +248,7 @@ public sealed class StateSyncTests
         if (lie == "silence")
         {
             // Who leaves is not waited for.
-            while (!newcomer.Said("Downloading the snapshot"))
-            {
-                await Task.Yield();
-            }
-
+            await Eventually.UntilAsync(() => newcomer.Said("Downloading the snapshot"));
             newcomer.Reach();
         }
 

@@ -36,14 +36,14 @@ public sealed class HandoverTests
         SetRules restrict = new(rules with { Version = rules.Version + 1, RestrictedAudit = true });
         await world.Others[0].Ledger.SubmitAsync(restrict, Stop);
         await world.First.Ledger.SubmitAsync(restrict, Stop);
-        await PairWorld.UntilAsync(() => world.First.Ledger.State.Rules.RestrictedAudit == true);
+        await Eventually.UntilAsync(() => world.First.Ledger.State.Rules.RestrictedAudit == true);
         ConcurrentBag<string> enrolled = [];
         foreach ((PairMachine from, PairMachine to) in
             new[] { (world.First, world.Second), (world.Second, world.First) })
         {
             int before = enrolled.Count;
             Task load = EnrollUntilRejectedAsync(from, enrolled);
-            await PairWorld.UntilAsync(() => enrolled.Count > before + 3);
+            await Eventually.UntilAsync(() => enrolled.Count > before + 3);
             Assert.True(await to.PromoteAsync() is { IsPlanned: true, WasActive: false });
             await load;
 
@@ -94,7 +94,7 @@ public sealed class HandoverTests
         using CancellationTokenSource waiting = new();
         Task submitted = old.SubmitAsync(waiting.Token);
         long height = old.Store.Chain.TipHeight;
-        await PairWorld.UntilAsync(() => old.Store.ReadVotes(height + 1).Count > 0);
+        await Eventually.UntilAsync(() => old.Store.ReadVotes(height + 1).Count > 0);
         string[] votes = Votes(old, height + 1);
         TransactionId pending = Assert.Single(old.Store.ReadPending()).Id;
         await waiting.CancelAsync();
@@ -106,11 +106,11 @@ public sealed class HandoverTests
         Assert.False(old.IsVoter);
         await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "another"));
 
-        await next.Start().ServesAsync();
+        await next.Start().RunningAsync(Stop);
         Assert.Empty(votes.Except(Votes(next, height + 1)));
         Assert.Equal(height, next.Store.Chain.TipHeight);
         Assert.True(next.Store.IsPending(pending));
-        await old.ReadyAsync();
+        await old.StandsByAsync();
         await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "ticket"));
 
         stall.Dispose();
@@ -136,13 +136,13 @@ public sealed class HandoverTests
         Assert.True(forced is { IsPlanned: false, IsSuspended: false });
         Assert.True(forced.DataUntil > enrolledAt);
         Assert.Single(next.Devices.Credentials);
-        await PairWorld.UntilAsync(() => next.VotingKey != key);
+        await Eventually.UntilAsync(() => next.VotingKey != key);
 
         Assert.StartsWith(
             HealthCodes.DuplicateNode, await old.Start().FailsAsync(), StringComparison.Ordinal);
         world.CreateStandby(old, next);
         (RoleFile.Read(old.Data) with { Ticket = "copied" }).Save(old.Data);
-        await old.Start().ReadyAsync();
+        await old.Start().StandsByAsync();
 
         // While the active node responds, --force is a planned handover.
         key = next.VotingKey;
@@ -168,11 +168,11 @@ public sealed class HandoverTests
         Assert.True(await old.PromoteAsync(force: true, review: true)
             is { IsPlanned: false, IsSuspended: true });
         Assert.True(old.Store.Holds.IsHeld(HoldKind.Car, "ana"));
-        await PairWorld.UntilAsync(() => old.Services.GetRequiredService<LedgerFeature>()
+        await Eventually.UntilAsync(() => old.Services.GetRequiredService<LedgerFeature>()
             .Loop.LostKey.IsNamed(old.Ledger));
 
         // The standby's old ticket completes nothing.
-        await next.Start().ReadyAsync();
+        await next.Start().StandsByAsync();
         Assert.Equal(PairRole.Active, old.Role);
     }
 
@@ -228,7 +228,7 @@ public sealed class HandoverTests
             restoration.Install();
         }
 
-        await active.Start().ServesAsync();
+        await active.Start().RunningAsync(Stop);
         long generation = RoleFile.Read(active.Data).Generation;
         string? problem = null;
         await standby.UntilAsync(status => status.Generation == generation

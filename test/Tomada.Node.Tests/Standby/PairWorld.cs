@@ -1,18 +1,12 @@
-using System.Collections.Immutable;
 using System.Net;
-using System.Net.Sockets;
-using System.Runtime.CompilerServices;
 using Microsoft.Extensions.DependencyInjection;
-using Tomada.Api;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Backup;
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
-using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.Features;
-using Tomada.Node.Keys;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Backup;
@@ -24,9 +18,9 @@ namespace Tomada.Node.Tests.Standby;
 /// <summary>Whole nodes in the test process. The first company has two machines.</summary>
 internal sealed class PairWorld : IAsyncDisposable
 {
-    private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(3);
+    private readonly TestNetwork _network;
 
-    private readonly TempDirectory _root = new();
+    private PairWorld(int companies) => _network = new TestNetwork(companies);
 
     public static CompanyId Company { get; } = CompanyId.Parse("br-aaa");
 
@@ -43,61 +37,39 @@ internal sealed class PairWorld : IAsyncDisposable
 
     public static async Task<PairWorld> StartAsync(int companies)
     {
-        PairWorld world = new();
-        IPEndPoint any = new(IPAddress.Loopback, 0);
-        IPEndPoint[] ports = FreeAddresses(companies + 3);
-        ImmutableArray<HostPort> seeds = [.. ports[2..].Select(HostOf)];
-        NetworkConfig network =
-            new("pair", null, InvitationHash.Of("pair", "abra-te-sesamo"), companies, true);
-        PairMachine Add(int at, CompanyId company, StandbyConfig? standby)
-        {
-            string data = Path.Combine(world._root.Path, $"{at}");
-            new NodeConfig(
-                company, company.Value, network, null, new(ports[at + 2]),
-                new(MqttMode.Embedded, any), new(any), new(any), seeds, Standby: standby)
-                .Save(data);
-            return new PairMachine(data);
-        }
+        PairWorld world = new(companies);
+        IPEndPoint[] ports =
+            [.. Enumerable.Range(0, companies + 3).Select(_ => Ports.ReserveAddress())];
+        PairMachine Add(int at, CompanyId company, StandbyConfig? standby) =>
+            world._network.Own(new PairMachine(world._network.CreateData(
+                config => config with
+                {
+                    Company = company,
+                    Name = company.Value,
+                    Peer = new(ports[at + 2]),
+                    Seeds = [.. ports[2..].Select(HostOf)],
+                    Standby = standby,
+                },
+                hasKeys: at < companies)));
 
         world.First = Add(0, Company, new(ports[0], HostOf(ports[1])));
         world.Second = Add(companies, Company, new(ports[1], HostOf(ports[0])));
-        NodeKeys.Create(world.First.Data, Company, TimeProvider.System).Dispose();
         DeviceKeys.Create(Company, world.First.Data, TimeProvider.System);
         for (int at = 1; at < companies; at++)
         {
-            CompanyId other = CompanyId.Parse($"br-{new string((char)('a' + at), 3)}");
-            world.Others.Add(Add(at, other, null));
-            NodeKeys.Create(world.Others[^1].Data, other, TimeProvider.System).Dispose();
+            world.Others.Add(Add(at, TestNetwork.CompanyAt(at), null));
         }
 
-        await Task.WhenAll(
-            world.Others.Append(world.First).Select(each => each.Start().ServesAsync()));
+        await TestNetwork.StartAsync([.. world.Others, world.First], Stop);
         await world.First.DecideAsync();
         world.CreateStandby(world.Second, world.First);
-        await world.Second.Start().ReadyAsync();
+        await world.Second.Start().StandsByAsync();
         return world;
-    }
-
-    public static Task UntilAsync(
-        Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
-        UntilAsync(() => Task.FromResult(condition()), what);
-
-    public static async Task UntilAsync(
-        Func<Task<bool>> condition, [CallerArgumentExpression(nameof(condition))] string what = "")
-    {
-        long started = TimeProvider.System.GetTimestamp();
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(50));
-        while (!await condition())
-        {
-            Assert.True(
-                TimeProvider.System.GetElapsedTime(started) < s_timeout, $"Timed out: {what}");
-            await poll.WaitForNextTickAsync(Stop);
-        }
     }
 
     public string BackUp(PairMachine machine)
     {
-        string archive = Path.Combine(_root.Path, $"{Guid.NewGuid():N}.backup");
+        string archive = Path.Combine(_network.Folder, $"{Guid.NewGuid():N}.backup");
         new BackupMaker(machine.Data, BackupSite.Silent, TimeProvider.System).Run(archive, null);
         return archive;
     }
@@ -109,42 +81,14 @@ internal sealed class PairWorld : IAsyncDisposable
         Assert.True(StandbyDirectory.Install(restoration, standby.Data));
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await Task.WhenAll(Others.Append(First).Append(Second).Select(each => each.StopAsync()));
-        _root.Dispose();
-    }
+    public ValueTask DisposeAsync() => _network.DisposeAsync();
 
     private static HostPort HostOf(IPEndPoint address) => HostPort.Parse(address.ToString());
-
-    /// <summary>Its own loopback address keeps other tests away from the freed ports.</summary>
-    private static IPEndPoint[] FreeAddresses(int count)
-    {
-        IPAddress own =
-            new([127, 41, (byte)Random.Shared.Next(256), (byte)Random.Shared.Next(2, 255)]);
-        TcpListener[] listeners =
-            [.. Enumerable.Range(0, count).Select(_ => new TcpListener(own, 0))];
-        Array.ForEach(listeners, each => each.Start());
-        IPEndPoint[] free = [.. listeners.Select(each => (IPEndPoint)each.LocalEndpoint)];
-        Array.ForEach(listeners, each => each.Dispose());
-        return free;
-    }
 }
 
 /// <summary>One data directory and the node that runs on it.</summary>
-internal sealed class PairMachine(string data)
+internal sealed class PairMachine(string data) : InProcessNode(data)
 {
-    private Func<Task> _stop = () => Task.CompletedTask;
-    private volatile IServiceProvider? _services;
-
-    public string Data => data;
-
-    public Task Running { get; private set; } = Task.CompletedTask;
-
-    public IServiceProvider Services => _services!;
-
-    public LedgerClient Ledger => Services.GetRequiredService<LedgerFeature>().Client;
-
     public NodeStore Store => Services.GetRequiredService<NodeStore>();
 
     public DeviceRegistry Devices =>
@@ -152,28 +96,16 @@ internal sealed class PairMachine(string data)
 
     public PublicKey VotingKey => Ledger.State.Members[PairWorld.Company].VotingKey;
 
-    public PairRole Role => RoleFile.Read(data).Role;
+    public PairRole Role => RoleFile.Read(Data).Role;
 
     /// <summary>Whether it listens for peers, which only an active node does.</summary>
-    public bool IsVoter => NodeEndpoints.TryLoad(data)?.Peer is not null;
+    public bool IsVoter => Addresses?.Peer is not null;
 
     public PairMachine Start()
     {
-        CancellationTokenSource stop = new();
-        _services = null;
-        Running = Task.Run(
-            () => NodeHost.RunAsync(data, false, all => _services = all, stop.Token),
-            CancellationToken.None);
-        _stop = async () =>
-        {
-            await stop.CancelAsync();
-            await Running;
-            stop.Dispose();
-        };
+        Launch();
         return this;
     }
-
-    public Task StopAsync() => Interlocked.Exchange(ref _stop, () => Task.CompletedTask)();
 
     /// <summary>Blocks every write to node.db until the result is disposed.</summary>
     public IDisposable StallDisk()
@@ -188,24 +120,19 @@ internal sealed class PairMachine(string data)
     /// <summary>Waits for the node to exit by itself with an error.</summary>
     public async Task<string> FailsAsync()
     {
-        await PairWorld.UntilAsync(() => Running.IsCompleted);
+        await Eventually.UntilAsync(() => HasExited);
         return (await Assert.ThrowsAsync<Node.Common.DataDirectoryException>(StopAsync)).Message;
     }
 
-    public async Task ServesAsync()
-    {
-        await PairWorld.UntilAsync(() => _services is not null || Running.IsCompleted);
-        await (Running.IsCompleted ? Running : Task.CompletedTask);
-    }
+    public Task StandsByAsync() =>
+        UntilAsync(x => x is { Role: PairRole.Standby, Problem: null });
 
-    public Task ReadyAsync() => UntilAsync(x => x is { Role: PairRole.Standby, Problem: null });
-
-    public Task UntilAsync(Func<PairStatus, bool> condition) => PairWorld.UntilAsync(async () =>
+    public Task UntilAsync(Func<PairStatus, bool> condition) => Eventually.UntilAsync(async () =>
     {
-        await (Running.IsCompleted ? Running : Task.CompletedTask);
+        await AssertAliveAsync();
         try
         {
-            return condition(await StandbyDirectory.StatusAsync(data, PairWorld.Stop));
+            return condition(await StandbyDirectory.StatusAsync(Data, PairWorld.Stop));
         }
         catch (UserException starting) when (starting.ExitCode == ExitCodes.Unreachable)
         {
@@ -214,7 +141,7 @@ internal sealed class PairMachine(string data)
     });
 
     public Task<Promoted> PromoteAsync(bool force = false, bool review = false) =>
-        StandbyDirectory.PromoteAsync(data, new PromoteRequest(force, review), PairWorld.Stop);
+        StandbyDirectory.PromoteAsync(Data, new PromoteRequest(force, review), PairWorld.Stop);
 
     /// <summary>Submits a transaction that the ledger records but rejects.</summary>
     public Task<TransactionResult> SubmitAsync(CancellationToken stop) =>

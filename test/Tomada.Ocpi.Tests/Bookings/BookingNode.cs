@@ -145,7 +145,7 @@ internal sealed class BookingNode : IAsyncDisposable
                     Query = new QueryCollection(
                         QueryHelpers.ParseQuery(parts.ElementAtOrDefault(1))),
                 },
-                OcpiWorld.Stop).WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop);
+                OcpiWorld.Stop).WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
         }
         catch (OcpiFieldException invalid)
         {
@@ -173,7 +173,7 @@ internal sealed class BookingNode : IAsyncDisposable
     public async Task<LegId> WaitForHoldAsync() => new(
         (await Ledger.WaitForAsync(
                 state => state.Trips.Values.FirstOrDefault(each => each.State == TripState.Held))
-            .WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop)).Id,
+            .WaitAsync(Eventually.Timeout, OcpiWorld.Stop)).Id,
         1);
 
     /// <summary>Lets the CPO accept or reject the first leg of the next held trip.</summary>
@@ -188,7 +188,7 @@ internal sealed class BookingNode : IAsyncDisposable
     public async Task<JsonNode> WaitAsync(Func<JsonNode, bool> condition)
     {
         JsonNode? booking = null;
-        await OcpiWorld.UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
             (booking = (await CallAsync("bookings")).Data!.AsArray().FirstOrDefault()) is not null
             && condition(booking));
         return booking!;
@@ -231,7 +231,7 @@ internal sealed class BookingNode : IAsyncDisposable
     }
 
     private async Task<string> ResultOfAsync(CommandReply reply) => reply.Run is { } run
-        ? (await run(_stop.Token).WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop)).Result
+        ? (await run(_stop.Token).WaitAsync(Eventually.Timeout, OcpiWorld.Stop)).Result
         : reply.Response;
 
     private OcpiRequest RequestOf(JsonObject? body) => new(Partner, OcpiParty.Of(Home))

@@ -62,7 +62,7 @@ public class BookingTests
         await using BookingNode node = await StartAsync();
         Task<JsonNode> reply = node.PostAsync(Request("b1", 1, 60, 90));
         await node.WaitForHoldAsync();
-        await OcpiWorld.UntilAsync(() =>
+        await Eventually.UntilAsync(() =>
         {
             node.Clock.Advance(BookingLimits.DecisionWait);
             return reply.IsCompleted;
@@ -215,7 +215,7 @@ public class BookingTests
         node.Ledger.Delay = body =>
             sent.TrySetResult(body) ? new TaskCompletionSource().Task : Task.CompletedTask;
         _ = node.CallAsync("bookings", Request("b1", 1, 60, 90));
-        Body proposal = await sent.Task.WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop);
+        Body proposal = await sent.Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
 
         await node.RestartAsync(() =>
         {
@@ -244,7 +244,7 @@ public class BookingTests
         node.Ledger.Delay =
             _ => sent.TrySetResult() ? new TaskCompletionSource().Task : Task.CompletedTask;
         _ = node.CallAsync("bookings", Canceled(Request("b1", 1, 60, 90)));
-        await sent.Task.WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop);
+        await sent.Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
 
         await node.RestartAsync();
 
@@ -320,7 +320,7 @@ public class BookingTests
         node.Submit(new WithdrawEvse(EvseOf(2)));
         string changed = $"bookings/booking_locations?date_from={TimeOf(1)}"
             + $"&timeslot_to={TimeOf(180)}";
-        await OcpiWorld.UntilAsync(async () => (await node.CallAsync(changed)).Total == 2);
+        await Eventually.UntilAsync(async () => (await node.CallAsync(changed)).Total == 2);
 
         JsonNode locations = (await node.CallAsync(changed)).Data!;
         Assert.Equal(

@@ -17,7 +17,7 @@ public class ReserveNowTests
 
         Assert.Equal("ACCEPTED", await node.ReserveAsync("1", 1, 30));
         Assert.Equal(TimeSpan.FromMinutes(90), node.LegOf(leg).Request.Window.Length);
-        await OcpiWorld.UntilAsync(() =>
+        await Eventually.UntilAsync(() =>
         {
             node.Clock.Advance(TimeSpan.FromSeconds(node.Clock.GetUtcNow() == Noon ? 1_795 : 1));
             return node.LegOf(leg).GivenUpAt is not null;
@@ -79,7 +79,7 @@ public class ReserveNowTests
 
         node.Submit(new AnswerLeg(leg, null));
 
-        await OcpiWorld.UntilAsync(() => node.LegOf(leg).GivenUpAt is not null);
+        await Eventually.UntilAsync(() => node.LegOf(leg).GivenUpAt is not null);
         Assert.True(restarts || await result != "ACCEPTED");
     }
 

@@ -130,7 +130,7 @@ public sealed class TripBookingTests : IAsyncDisposable
             .Select(each => (Id: new LegId(each.Id, 1), Leg: each.Legs[0]))
             .MinBy(each => each.Leg.Request.Window.From);
 
-        await OcpiWorld.UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
             (await station.AuthorizeAsync(card, leg.Request.Evse, OcpiWorld.Stop)).Secret
                 is { } secret && LegRequest.HashSecret(secret) == leg.Request.SecretHash);
 
@@ -140,7 +140,7 @@ public sealed class TripBookingTests : IAsyncDisposable
         SimulatedCommand start = await Emsp.StartSessionAsync(
             "app-1", "BRBBB-site", $"BRBBB-{leg.Request.Evse.Name}");
         Assert.Equal("ACCEPTED", await start.ResultAsync());
-        await OcpiWorld.UntilAsync(() => _events.OfType<StationEvent.Invited>().Any(
+        await Eventually.UntilAsync(() => _events.OfType<StationEvent.Invited>().Any(
             each => LegRequest.HashSecret(each.Secret!) == leg.Request.SecretHash));
 
         await _world.B.SubmitAsync(new BreakLeg(
@@ -161,7 +161,7 @@ public sealed class TripBookingTests : IAsyncDisposable
         JsonObject trip =
             new() { ["trip_id"] = id, ["booking_requests"] = new JsonArray(requests) };
         OcpiReply? reply = null;
-        await OcpiWorld.UntilAsync(
+        await Eventually.UntilAsync(
             async () => (reply = await Emsp.BookTripAsync(trip)).Data.Text("status") != "PENDING");
         Assert.True(reply!.IsSuccess, reply.Message);
         return reply.Data!;
@@ -204,7 +204,7 @@ public sealed class TripBookingTests : IAsyncDisposable
                 evse, Availability.Available, node.Ledger.Now().Plus(TimeSpan.FromDays(5))));
         }
 
-        await OcpiWorld.UntilAsync(() => evses.All(each => _world.A.State.Evses
+        await Eventually.UntilAsync(() => evses.All(each => _world.A.State.Evses
             .GetValueOrDefault(each)?.IsOffered(_world.A.Ledger.Now()) == true));
         return station;
     }

@@ -64,7 +64,7 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
         (Bridge, _stop) = (new OcpiBridge(context, []), new CancellationTokenSource());
         if (listens || Bridge.Listener.Listen is not null)
         {
-            IPEndPoint? listen = listens ? new(IPAddress.Loopback, 0) : null;
+            IPEndPoint? listen = listens ? Ports.ReserveAddress() : null;
             Assert.Null(await Bridge.Listener.StartAsync(listen, null, OcpiWorld.Stop));
         }
 

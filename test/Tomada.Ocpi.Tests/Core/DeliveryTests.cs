@@ -58,13 +58,13 @@ public sealed class DeliveryTests : IAsyncDisposable
         _backend.Respond = _ => _backend.Urls.Count == 1 ? first.Task : Task.FromResult(Reply());
         await _rig.StartAsync(BridgeRig.Registered);
         await MarkAsync("a");
-        await UntilAsync(() => _backend.Urls.Count == 1);
+        await Eventually.UntilAsync(() => _backend.Urls.Count == 1);
         await MarkAsync("a", "b");
-        await UntilAsync(() => _rig.Context.Outbox.Count(BridgeRig.Name) == 1);
+        await Eventually.UntilAsync(() => _rig.Context.Outbox.Count(BridgeRig.Name) == 1);
         Assert.Equal([$"{Origin}/cdrs/a", $"{Origin}/cdrs/b"], _backend.Urls);
 
         first.SetResult(Reply());
-        await UntilAsync(() => _rig.Context.Outbox.Count(BridgeRig.Name) == 0);
+        await Eventually.UntilAsync(() => _rig.Context.Outbox.Count(BridgeRig.Name) == 0);
         Assert.Equal(3, _backend.Urls.Count);
     }
 
@@ -92,7 +92,7 @@ public sealed class DeliveryTests : IAsyncDisposable
     public async Task A_backend_is_offline_after_90_seconds_without_a_response()
     {
         await _rig.StartAsync(BridgeRig.Registered);
-        await UntilAsync(() => _rig.Partner.IsReachable);
+        await Eventually.UntilAsync(() => _rig.Partner.IsReachable);
         _backend.IsDown = true;
         _clock.Advance(TimeSpan.FromSeconds(89));
         Assert.True(_rig.Partner.IsReachable);
@@ -108,7 +108,7 @@ public sealed class DeliveryTests : IAsyncDisposable
         _pulls = true;
         _backend.Respond = _ => Task.FromResult(Page(2, null, ("A", "SIM"), ("B", "XYZ")));
         await _rig.StartAsync(BridgeRig.Registered);
-        await UntilAsync(() => _pulled.Count == 2);
+        await Eventually.UntilAsync(() => _pulled.Count == 2);
         await AdvanceUntilAsync(() => _pulled.Count >= 4);
         Assert.Equal(["A", "full", "A", "changes"], _pulled.Take(4));
         Assert.Equal(
@@ -250,9 +250,10 @@ public sealed class DeliveryTests : IAsyncDisposable
         db => Array.ForEach(keys, key =>
             _rig.Context.Outbox.Mark(db, BridgeRig.Name, "cdr", key, OutboxPriority.Money)));
 
-    private Task AdvanceUntilAsync(Func<bool> condition, int seconds = 5) => UntilAsync(() =>
-    {
-        _clock.Advance(TimeSpan.FromSeconds(condition() ? 0 : seconds));
-        return condition();
-    });
+    private Task AdvanceUntilAsync(Func<bool> condition, int seconds = 5) =>
+        Eventually.UntilAsync(() =>
+        {
+            _clock.Advance(TimeSpan.FromSeconds(condition() ? 0 : seconds));
+            return condition();
+        });
 }

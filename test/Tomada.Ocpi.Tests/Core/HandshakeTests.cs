@@ -71,7 +71,7 @@ public sealed class HandshakeTests : IAsyncDisposable
 
         backend.DropsResponse = null;
         await _rig.StartAsync();
-        await UntilAsync(() => _rig.Partner.Connection.Tokens.Offered is null);
+        await Eventually.UntilAsync(() => _rig.Partner.Connection.Tokens.Offered is null);
         await AssertWorksAsync(backend);
     }
 

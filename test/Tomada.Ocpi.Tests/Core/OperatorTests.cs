@@ -38,7 +38,7 @@ public sealed class OperatorTests
 
         await node.Control.RenewOcpiAsync(Connection, new(), Stop);
         await node.RestartAsync();
-        await UntilAsync(() => node.Partner().IsReachable);
+        await Eventually.UntilAsync(() => node.Partner().IsReachable);
         await backend.RenewAsync();
 
         await node.Context.Problems.RaiseAsync(
@@ -51,7 +51,7 @@ public sealed class OperatorTests
         await node.Control.ResolveOcpiProblemAsync(number, "dismiss", Stop);
 
         await node.Control.RemoveOcpiAsync(Connection, force: false, Stop);
-        await UntilAsync(() => node.Context.Partners.All.IsEmpty);
+        await Eventually.UntilAsync(() => node.Context.Partners.All.IsEmpty);
         Assert.False(backend.IsRegistered);
         Assert.Empty(backend.Violations);
 

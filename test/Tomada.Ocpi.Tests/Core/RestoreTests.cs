@@ -33,7 +33,7 @@ public sealed class RestoreTests : IDisposable
             Path.Combine(node.DataDirectory, OcpiDatabase.FileName), [], Stop);
         await ShipAsync(node);
         SimulatedBackend backend = await world.ConnectAsync(node, BackendRoles.Both);
-        await UntilAsync(() => node.State.Evses.Count > 0);
+        await Eventually.UntilAsync(() => node.State.Evses.Count > 0);
         await ShipAsync(node);
         await backend.RenewAsync();
         (await backend.Emsp.PutCardAsync("LATE")).EnsureSuccess();
@@ -46,7 +46,7 @@ public sealed class RestoreTests : IDisposable
         Assert.True(report is { Record.IsComplete: true, HasChain: true, Holds: [] });
         Assert.Equal(rows, Dump(node));
         await node.StartAsync();
-        await UntilAsync(() => node.Partner().IsReachable);
+        await Eventually.UntilAsync(() => node.Partner().IsReachable);
         Assert.Equal(200, await GetCardAsync());
 
         await node.StopAsync();
@@ -68,7 +68,8 @@ public sealed class RestoreTests : IDisposable
     {
         DateTimeOffset now = TimeProvider.System.GetUtcNow();
         EventShipper shipper = node.Status.Shipper!;
-        await UntilAsync(() => shipper.ShippedUntil > now || shipper.Failure is not null);
+        await Eventually.UntilAsync(
+            () => shipper.ShippedUntil > now || shipper.Failure is not null);
         Assert.Null(shipper.Failure);
     }
 

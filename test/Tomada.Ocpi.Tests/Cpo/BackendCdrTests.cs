@@ -28,7 +28,7 @@ public class BackendCdrTests
         await world.A.RestartAsync();
         Assert.Null(await world.A.Context.Pulls.PullAsync(
             world.A.Partner(), null, isFull: true, OcpiWorld.Stop));
-        await OcpiWorld.UntilAsync(() => world.Sessions.TrueForAll(each => !each.IsOpen));
+        await Eventually.UntilAsync(() => world.Sessions.TrueForAll(each => !each.IsOpen));
         Assert.Equal(billed, world.Cdrs.Select(each => each.EnergyWh).Order());
         Assert.All(world.Cdrs, each => Assert.Equal(each.EnergyWh / 5, each.Total.Amount));
         Assert.Empty(world.Backend.Violations);

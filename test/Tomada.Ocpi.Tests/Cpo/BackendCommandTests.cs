@@ -120,7 +120,7 @@ public class BackendCommandTests
                     new Money(1_000, Currency.Brl), LegRequest.HashSecret(secret)),
             ]));
         LegId leg = new(world.B.State.Trips.Keys.Single(), 1);
-        await OcpiWorld.UntilAsync(
+        await Eventually.UntilAsync(
             () => LegUse.Find(world.A.State, leg)?.State == LegState.Confirmed);
 
         TapResult other = await world.Cpo.TapAsync(ChargingWorld.Card, "LOC1", "LOC1-1");
@@ -129,7 +129,7 @@ public class BackendCommandTests
         OrderResult? started = await world.B.Status.Ocpi!.Parts.Calls.CallAsync(
             world.A.Company, RoamingCalls.Start,
             new(ChargingWorld.Evse, null, null, new(leg, ChargingWorld.Evse, secret)),
-            OcpiWorld.Timeout, OcpiWorld.Stop);
+            Eventually.Timeout, OcpiWorld.Stop);
         Assert.Equal(ReplyCode.Ok, started!.Code);
         SimulatedSession session = await world.Cpo.WaitForSessionAsync(each => !each.IsStopped);
         await session.ChargeAsync(0.6m);

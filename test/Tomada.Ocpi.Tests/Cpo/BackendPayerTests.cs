@@ -31,7 +31,7 @@ public class BackendPayerTests
         await world.ChargeOfflineAsync(3);
         await world.WaitForAsync(3_000);
         await world.A.Control.RemoveOcpiAsync(OcpiWorld.Connection, true, OcpiWorld.Stop);
-        await OcpiWorld.UntilAsync(() => world.A.Context.Partners.All.IsEmpty);
+        await Eventually.UntilAsync(() => world.A.Context.Partners.All.IsEmpty);
         Assert.True(world.A.Context.Database.Read(ChargingModule.HasCardIds));
 
         await world.A.Context.Database.WriteAsync(db =>
@@ -39,7 +39,8 @@ public class BackendPayerTests
             + db.Execute("UPDATE cpo_objects SET changed_at = 0"));
         await world.A.RestartAsync();
 
-        await OcpiWorld.UntilAsync(() => !world.A.Context.Database.Read(ChargingModule.HasCardIds));
+        await Eventually.UntilAsync(
+            () => !world.A.Context.Database.Read(ChargingModule.HasCardIds));
     }
 
     /// <summary>The voucher of the tap begins too late to pay for the offline session.</summary>
@@ -140,7 +141,7 @@ public class BackendPayerTests
 
         await world.B.Control.AddCardAsync(new("0A11CE03"), OcpiWorld.Stop);
 
-        await OcpiWorld.UntilAsync(() => Count("SENT") == 0);
+        await Eventually.UntilAsync(() => Count("SENT") == 0);
         Assert.Equal(1, Count("UNSENT"));
 
         long Count(string id) => world.A.Context.Database.Read(db => db.Select(
@@ -150,7 +151,7 @@ public class BackendPayerTests
     private static async Task LoseTariffAsync(ChargingWorld world)
     {
         (await world.Cpo.DeleteTariffAsync("STANDARD")).EnsureSuccess();
-        await OcpiWorld.UntilAsync(
+        await Eventually.UntilAsync(
             () => !world.A.State.Evses[ChargingWorld.Evse].IsInService(world.A.Ledger.Now()));
 
         TapResult tap = await world.Cpo.TapAsync(ChargingWorld.Card, "LOC1", "LOC1-1");

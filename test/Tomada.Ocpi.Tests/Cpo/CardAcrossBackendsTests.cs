@@ -71,7 +71,7 @@ public class CardAcrossBackendsTests
         for (int at = 0; at < s_sessions; at++)
         {
             SimulatedSession? session = null;
-            await OcpiWorld.UntilAsync(async () =>
+            await Eventually.UntilAsync(async () =>
                 (session = (await cpo.Cpo.TapAsync(
                     Card, startedAt: TimeProvider.System.GetUtcNow().AddSeconds(-20))).Session)
                 is not null);
@@ -83,7 +83,7 @@ public class CardAcrossBackendsTests
             await (at % 100 == 2 ? world.A.RestartAsync() : Task.CompletedTask);
         }
 
-        await OcpiWorld.UntilAsync(() => emsp.Emsp.Cdrs.Count >= s_sessions);
+        await Eventually.UntilAsync(() => emsp.Emsp.Cdrs.Count >= s_sessions);
         Assert.Null(await world.A.Context.Pulls.PullAsync(
             world.A.Partner(), null, isFull: true, OcpiWorld.Stop));
 

@@ -47,7 +47,7 @@ internal sealed class ChargingWorld(OcpiWorld world, SimulatedBackend backend) :
         return new ChargingWorld(world, backend);
     }
 
-    public static Task WaitForEvsesAsync(OcpiWorld world) => OcpiWorld.UntilAsync(() =>
+    public static Task WaitForEvsesAsync(OcpiWorld world) => Eventually.UntilAsync(() =>
         world.Nodes.All(node =>
             node.State.Evses.Values.Count(each => each.IsInService(node.Ledger.Now())) == 4));
 
@@ -73,7 +73,7 @@ internal sealed class ChargingWorld(OcpiWorld world, SimulatedBackend backend) :
     public async Task<CpoSession> WaitForAsync(long energyWh, CpoState state = CpoState.Billed)
     {
         CpoSession? found = null;
-        await OcpiWorld.UntilAsync(() =>
+        await Eventually.UntilAsync(() =>
             (found = Sessions.Find(each => each.Total.EnergyWh == energyWh)) is { } session
             && (session.State == state ? session.Next is null : session.State == CpoState.Held));
         Assert.True(found!.State == state, $"{found.State}: {found.Review}");

@@ -25,7 +25,7 @@ public class TokenAndMeterTests
 
         await LeaveOutAsync("br-bbb");
         DateTimeOffset? removedAt = (await WaitForAsync("OTHER", false)).Time("last_updated");
-        await OcpiWorld.UntilAsync(() => world.A.Context.Outbox.Count(OcpiWorld.Connection) == 0);
+        await Eventually.UntilAsync(() => world.A.Context.Outbox.Count(OcpiWorld.Connection) == 0);
 
         await LeaveOutAsync("none");
         Assert.True((await WaitForAsync("OTHER", true)).Time("last_updated") > removedAt);
@@ -50,13 +50,13 @@ public class TokenAndMeterTests
         JsonObject location = world.Cpo.Locations.Find("LOC1")!.DeepClone().AsObject();
         location["evses"]![0]!["meter_public_key"] = meter.KeyText;
         (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
-        await OcpiWorld.UntilAsync(() => new[] { world.A, world.B }.All(
+        await Eventually.UntilAsync(() => new[] { world.A, world.B }.All(
             node => node.State.Evses[ChargingWorld.Evse].Published.MeterKey == meter.Hash));
         SignedValueService emsp = world.B.Services.GetRequiredService<SignedValueFeature>().Service;
 
         await ChargeAsync(5, text => text);
         SessionId honest = (await world.WaitForAsync(5_000)).Cdr!.Value;
-        await OcpiWorld.UntilAsync(() => emsp.Store.Find(honest) is not null);
+        await Eventually.UntilAsync(() => emsp.Store.Find(honest) is not null);
         Assert.Equal(SignedStatus.Verified, emsp.Store.Find(honest)!.Verdict.Status);
 
         await ChargeAsync(9, text => text.Replace(":75000", ":79000", StringComparison.Ordinal));
@@ -66,7 +66,7 @@ public class TokenAndMeterTests
 
         Assert.Null((await world.A.Status.Cpo!.Review.BillAsync(held.Id, null, null, null)).Why);
         SessionId changed = (await world.WaitForAsync(9_000)).Cdr!.Value;
-        await OcpiWorld.UntilAsync(() => world.B.State.Of(Tables.Disputes).ContainsKey(changed));
+        await Eventually.UntilAsync(() => world.B.State.Of(Tables.Disputes).ContainsKey(changed));
         Assert.Equal(0, world.B.State.Of(Tables.Disputes)[changed].Admitted.Amount);
         Assert.Equal(SignedStatus.Invalid, emsp.Store.Find(changed)!.Verdict.Status);
         Assert.False(world.B.State.Of(Tables.Disputes).ContainsKey(honest));

@@ -20,14 +20,14 @@ public sealed class GatewayRoamingTests
     [Fact]
     public async Task A_card_and_an_app_start_and_stop_another_companys_charger()
     {
-        IPEndPoint gateway = FreeAddress();
+        IPEndPoint gateway = Ports.ReserveAddress();
         await using OcpiWorld world = await StartAsync(configure: config =>
             config with { Ocpp = config.Company == EmspNode.Operator ? new(gateway) : null });
         SimulatedBackend backend = await world.ConnectAsync(world.A, BackendRoles.Emsp);
         SimulatedEmsp emsp = backend.Emsp;
         await using OcppCharger charger = new();
         await PublishAsync(world.B);
-        await UntilAsync(() =>
+        await Eventually.UntilAsync(() =>
             IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Contains(gateway));
         await charger.ConnectAsync(new Uri($"ws://{gateway}/ocpp/CP"));
         await emsp.WaitForEvseAsync((_, evse) => evse.Text("status") == "AVAILABLE");
@@ -37,7 +37,7 @@ public sealed class GatewayRoamingTests
 
         // The card starts a session, and the app stops it.
         string card = emsp.CardUid(1);
-        await UntilAsync(() => world.B.Status.Cards!.Cards.Find(card) is not null);
+        await Eventually.UntilAsync(() => world.B.Status.Cards!.Cards.Find(card) is not null);
         Assert.Equal("Accepted", await charger.AuthorizeAsync(card));
         int transaction = await charger.StartAsync(card);
         JsonObject byCard = await StopByAppAsync(emsp, charger, transaction, 37);
@@ -56,7 +56,7 @@ public sealed class GatewayRoamingTests
         await emsp.Sessions.WaitForAsync(each => each.Text("status") == "ACTIVE");
         backend.IsOnline = false;
         await charger.StopAsync(transaction, 41);
-        await UntilAsync(() => world.A.Context.Outbox.CountMoney(Connection) == 1);
+        await Eventually.UntilAsync(() => world.A.Context.Outbox.CountMoney(Connection) == 1);
         backend.IsOnline = true;
         await world.A.RestartAsync();
         JsonObject byApp =
@@ -90,13 +90,6 @@ public sealed class GatewayRoamingTests
     }
 
     private static decimal Gross(JsonObject cdr) => (decimal)cdr["total_cost"]!["incl_vat"]!;
-
-    private static IPEndPoint FreeAddress()
-    {
-        using Socket trial = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        trial.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return (IPEndPoint)trial.LocalEndPoint!;
-    }
 
     private static async Task<JsonObject> StopByAppAsync(
         SimulatedEmsp emsp, OcppCharger charger, int transaction, int energyWh)

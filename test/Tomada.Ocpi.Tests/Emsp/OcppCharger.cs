@@ -31,7 +31,7 @@ internal sealed class OcppCharger : IAsyncDisposable
     public async Task<JsonNode> TakeAsync(string action)
     {
         JsonNode? payload = null;
-        await OcpiWorld.UntilAsync(() => _commands.TryRemove(action, out payload), action);
+        await Eventually.UntilAsync(() => _commands.TryRemove(action, out payload), action);
         return payload!;
     }
 
@@ -81,7 +81,7 @@ internal sealed class OcppCharger : IAsyncDisposable
         string id = Guid.NewGuid().ToString();
         _calls[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         await SendAsync(new JsonArray(2, id, action, payload));
-        return await _calls[id].Task.WaitAsync(OcpiWorld.Timeout, OcpiWorld.Stop);
+        return await _calls[id].Task.WaitAsync(Eventually.Timeout, OcpiWorld.Stop);
     }
 
     private Task SendAsync(JsonArray frame) => _socket.SendAsync(

@@ -38,7 +38,7 @@ public sealed class FeedNetworkTests
         await emsp.WaitAsync(() => emsp.Emsp.Locations.Count == 3);
 
         // Its own company's backend gets only the native location and tariff.
-        await OcpiWorld.UntilAsync(() => world.B.Context.Database.Read(
+        await Eventually.UntilAsync(() => world.B.Context.Database.Read(
             db => world.B.State.Locations.Keys.All(
                 each => FeedRows.FindLocation(db, OutgoingIds.Of(each)) is not null)));
         Assert.Equal((1, 1), (await cpo.PullAsync("locations"), await cpo.PullAsync("tariffs")));

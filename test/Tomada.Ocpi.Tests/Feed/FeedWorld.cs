@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
@@ -128,14 +127,24 @@ internal sealed class FeedWorld : IAsyncDisposable
     /// <summary>Advances the clock in small steps until a condition holds.</summary>
     public async Task UntilAsync(Func<bool> holds)
     {
-        Stopwatch waited = Stopwatch.StartNew();
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(1));
-        while (!holds())
+        using Pacing steps = new(TimeSpan.FromMilliseconds(1));
+        await Eventually.UntilAsync(AdvanceAsync, requests => requests is null, "the feed");
+
+        // Returns null once the condition holds, or else the requests for the error message.
+        async Task<string?> AdvanceAsync()
         {
-            Assert.True(
-                waited.Elapsed < TimeSpan.FromSeconds(60), string.Join('\n', _backend.Requests));
-            Clock.Advance(TimeSpan.FromMilliseconds(50));
-            await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+            for (int step = 0; step < 100; step++)
+            {
+                if (holds())
+                {
+                    return null;
+                }
+
+                Clock.Advance(TimeSpan.FromMilliseconds(50));
+                await steps.NextAsync(TestContext.Current.CancellationToken);
+            }
+
+            return string.Join('\n', _backend.Requests);
         }
     }
 

@@ -110,7 +110,7 @@ public class BackendReservationTests
         JsonObject location = world.Cpo.Locations.Find(id)!.DeepClone().AsObject();
         location["evses"]![1]!["connectors"]![0]!["max_electric_power"] = 7_000;
         (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
-        await OcpiWorld.UntilAsync(() => world.World.A.State.Evses[ReservingWorld.IdOf($"{id}-2")]
+        await Eventually.UntilAsync(() => world.World.A.State.Evses[ReservingWorld.IdOf($"{id}-2")]
             .Published.Connectors[0].MaxPowerW == 7_000);
         string name = $"BRAAA-{id.ToLowerInvariant()}";
         await app.Emsp.WaitForEvseAsync((_, evse) => evse.Text("uid") == $"{name}-1");
@@ -126,7 +126,7 @@ public class BackendReservationTests
         // The driver can still use the reserved EVSE until the leg ends.
         Assert.Equal(LegState.Confirmed, world.LegOf(leg).State);
         await world.World.B.SubmitAsync(new CancelTrip(leg.Trip));
-        await OcpiWorld.UntilAsync(() =>
+        await Eventually.UntilAsync(() =>
         {
             world.World.A.Bridge.Module<ReservationsModule>().Wake(leg);
             return world.LegOf(leg).State != LegState.Confirmed;
@@ -142,11 +142,11 @@ public class BackendReservationTests
         JsonObject locked = await world.WaitForLockAsync("LOC2-1");
         Assert.Equal(
             world.LegOf(leg).Request.Window.Until.ToDateTimeOffset(), locked.Time("expiry_date"));
-        await OcpiWorld.UntilAsync(() => world.World.A.Context.Database
+        await Eventually.UntilAsync(() => world.World.A.Context.Database
             .Read(db => KeptLegRows.ListLocks(db, leg)) is [{ IsHeld: true }]);
 
         await world.World.A.RestartAsync();
-        await OcpiWorld.UntilAsync(() => world.World.A.Partner().IsReachable);
+        await Eventually.UntilAsync(() => world.World.A.Partner().IsReachable);
         await world.World.B.SubmitAsync(new CancelTrip(leg.Trip));
 
         await world.WaitForAsync(leg, LegState.Unused);
@@ -192,7 +192,7 @@ public class BackendReservationTests
 
         // An EVSE that works without a lock is better for the driver than a penalty.
         LegId kept = await world.ReserveAsync("LOC4-1");
-        await OcpiWorld.UntilAsync(
+        await Eventually.UntilAsync(
             () => world.World.A.Context.Problems.List(null, EvseLocks.RejectedProblem).Count == 3);
 
         // A break would be on the ledger before this later answer.
@@ -228,7 +228,7 @@ public class BackendReservationTests
         await world.SetStatusAsync("LOC3-2", "UNKNOWN");
         await world.SetStatusAsync("LOC3-1", "UNKNOWN");
         await world.World.B.SubmitAsync(new CancelTrip(leg.Trip));
-        await OcpiWorld.UntilAsync(() => world.World.A.Context.Database
+        await Eventually.UntilAsync(() => world.World.A.Context.Database
             .Read(db => KeptLegRows.FindWatch(db, leg)).Denied is not null);
         Assert.Equal(LegState.Confirmed, world.LegOf(leg).State);
 

@@ -39,7 +39,7 @@ internal sealed class ReservingWorld(OcpiWorld world, SimulatedBackend backend) 
         await backend.Cpo.PutTariffAsync(tariff);
         await OcpiWorld.ConnectAsync(
             world.A, backend, request => request with { Settings = [new("keeps", keeps)] });
-        await OcpiWorld.UntilAsync(() => world.Nodes.All(node =>
+        await Eventually.UntilAsync(() => world.Nodes.All(node =>
             node.State.Evses.Values.Count(each => each.IsOffered(node.Ledger.Now()))
             == 2 * options.Locations));
         return new ReservingWorld(world, backend);
@@ -83,16 +83,16 @@ internal sealed class ReservingWorld(OcpiWorld world, SimulatedBackend backend) 
 
         Assert.Null(held.Why);
         LegId leg = new(new TripId(held.Id.Digest), 1);
-        await OcpiWorld.UntilAsync(() => LegOf(leg).State != LegState.Held);
+        await Eventually.UntilAsync(() => LegOf(leg).State != LegState.Held);
         Assert.Equal(expected, LegOf(leg).State);
         return leg;
     }
 
     public Task WaitForAsync(LegId leg, LegState state) =>
-        OcpiWorld.UntilAsync(() => LegOf(leg).State == state);
+        Eventually.UntilAsync(() => LegOf(leg).State == state);
 
     public Task WaitForMoveAsync(LegId leg, string uid) =>
-        OcpiWorld.UntilAsync(() => LegOf(leg).Request.Evse == IdOf(uid));
+        Eventually.UntilAsync(() => LegOf(leg).Request.Evse == IdOf(uid));
 
     public Task<JsonObject> WaitForLockAsync(string uid) =>
         Cpo.Reservations.WaitForAsync(each => each.Text("evse_uid") == uid);

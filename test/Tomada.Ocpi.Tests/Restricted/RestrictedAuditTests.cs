@@ -87,7 +87,7 @@ public class RestrictedAuditTests
         Assert.NotEmpty(await other.Blocks(1).ToListAsync(Stop));
 
         await leaver.SubmitAsync(new Leave());
-        await OcpiWorld.UntilAsync(() => world.Nodes.All(each => each.State.Parties.Count == 1));
+        await Eventually.UntilAsync(() => world.Nodes.All(each => each.State.Parties.Count == 1));
 
         await Assert.ThrowsAsync<UserException>(() => other.Blocks(1).ToListAsync(Stop).AsTask());
         using PublicClient own = PublicClient.Open(leaver.DataDirectory);
@@ -97,7 +97,7 @@ public class RestrictedAuditTests
         Assert.NotEmpty(readers.Filter(joined, keys, frames));
 
         // A fast ledger clock ends the grace time.
-        await OcpiWorld.UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
         {
             Rules rules = world.A.State.Rules;
             SetRules vote = new(rules with { Version = rules.Version + 1, ClockFactor = 600 });
@@ -114,15 +114,15 @@ public class RestrictedAuditTests
         (WorldNode a, WorldNode b) = (world.Network.A, world.Network.B);
         await world.PlantAsync();
         await world.Network.SetRulesAsync(rules => rules with { RestrictedAudit = true });
-        await OcpiWorld.UntilAsync(() => a.State.Cdrs.Values.Single().State == CdrState.Accepted);
+        await Eventually.UntilAsync(() => a.State.Cdrs.Values.Single().State == CdrState.Accepted);
         await a.SubmitAsync(new ClosePeriod(1));
         await b.SubmitAsync(new ReportPayment(1, 1, Digest.Of([1])));
         await b.SubmitAsync(new Leave());
-        await OcpiWorld.UntilAsync(() => a.State.Parties.Count == 1);
+        await Eventually.UntilAsync(() => a.State.Parties.Count == 1);
 
         // A fast ledger clock ends the grace time after leaving.
         Timestamp late = a.State.Time.Plus(TimeSpan.FromMinutes(11));
-        await OcpiWorld.UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
         {
             Rules rules = a.State.Rules;
             int factor = a.Ledger.Now() > late ? 1 : 600;
@@ -133,10 +133,11 @@ public class RestrictedAuditTests
         });
         await b.StopAsync();
         await a.SubmitAsync(new ConfirmPayment(1, 1, Digest.Of([1])));
-        await b.StartAsync();
+        b.Node.Launch();
+        await b.Node.RunningAsync(Stop);
 
         Assert.False(Obligations.Has(a.State, b.Company));
-        await OcpiWorld.UntilAsync(() => !Obligations.Has(b.State, b.Company));
+        await Eventually.UntilAsync(() => !Obligations.Has(b.State, b.Company));
     }
 
     private static string TokenOf(RestrictedWorld world, double days = 1, Digest? network = null) =>
@@ -151,7 +152,7 @@ public class RestrictedAuditTests
         RestrictedWorld world, HttpResponseMessage stream)
     {
         string sent =
-            await stream.Content.ReadAsStringAsync(Stop).WaitAsync(OcpiWorld.Timeout, Stop);
+            await stream.Content.ReadAsStringAsync(Stop).WaitAsync(Eventually.Timeout, Stop);
         Assert.Contains("event: alive", sent, StringComparison.Ordinal);
         Assert.DoesNotContain($"{world.Network.B.State.Tip}", sent, StringComparison.Ordinal);
     }
@@ -207,7 +208,7 @@ public class RestrictedAuditTests
         await AssertDeniedAsync(world, world.Drivers.Ana, "bad-token", "/v1/cdrs/a/b/c");
 
         // The receipt verifies with nothing but the public policy.
-        await OcpiWorld.UntilAsync(async () => HttpStatusCode.Accepted
+        await Eventually.UntilAsync(async () => HttpStatusCode.Accepted
             != (await world.SendAsync($"{trip}/receipt?wait=10", world.Drivers.Ana)).Status);
         byte[] receipt = (await world.SendAsync($"{trip}/receipt", world.Drivers.Ana)).Body;
         byte[] keys = (await world.SendAsync("/v1/network/policy")).Body;
@@ -259,11 +260,11 @@ public class RestrictedAuditTests
         Task running = FollowerHost.RunAsync(options, stop.Token);
         try
         {
-            await OcpiWorld.UntilAsync(
+            await Eventually.UntilAsync(
                 () => running.IsCompleted || NodeEndpoints.TryLoad(folder)?.Http is not null);
             Assert.False(running.IsCompleted, running.Exception?.ToString());
             world.Address = NodeEndpoints.TryLoad(folder)!.Http;
-            await OcpiWorld.UntilAsync(async () =>
+            await Eventually.UntilAsync(async () =>
                 (await world.SendAsync("/v1/trips")).Status == HttpStatusCode.Unauthorized);
 
             Assert.Empty(walk.Leaks(await walk.WalkAsync(null)));

@@ -55,7 +55,7 @@ internal sealed class RestrictedWorld(OcpiWorld world) : IAsyncDisposable
         await session.ChargeAsync(EnergyWh / 1_000m, TimeSpan.FromHours(1));
         await session.StopAsync();
         await ReserveAsync(ana);
-        await OcpiWorld.UntilAsync(() => !world.B.State.Cdrs.IsEmpty);
+        await Eventually.UntilAsync(() => !world.B.State.Cdrs.IsEmpty);
         Cdr = world.B.State.Cdrs.Values.Single();
     }
 
@@ -64,7 +64,7 @@ internal sealed class RestrictedWorld(OcpiWorld world) : IAsyncDisposable
         string path, string? bearer = null, string method = "GET", string? cookie = null)
     {
         Page? page = null;
-        await OcpiWorld.UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
         {
             using HttpResponseMessage response = await OpenAsync(path, bearer, method, cookie);
             bool isStream = response.Content.Headers.ContentType?.MediaType == "text/event-stream";

@@ -30,8 +30,9 @@ public sealed class NetworkTests
         Stopwatch watch = Stopwatch.StartNew();
         await ConnectAsync(
             world.A, backend, request => request with { Settings = [new("keeps", "promised")] });
-        await UntilAsync(() => world.B.State.Evses is var all && all.Count == 4 * locations
-            && all.Values.All(each => each.Availability == Availability.Available));
+        await Eventually.UntilAsync(
+            () => world.B.State.Evses is var all && all.Count == 4 * locations
+                && all.Values.All(each => each.Availability == Availability.Available));
         TestContext.Current.TestOutputHelper!.WriteLine($"Published in {watch.Elapsed}");
 
         watch.Restart();
@@ -49,8 +50,9 @@ public sealed class NetworkTests
         StationAnswer station = Assert.Single(await world.A.Control.StationsAsync(Stop));
         Assert.Equal("ocpi:backend", station.Id);
         Assert.Equal("OUTOFORDER", station.Evses.Single(each => each.Uid == evse.Name).Status);
-        await UntilAsync(() => world.B.Services.GetRequiredService<LedgerFeature>().Loop.Outlooks
-            .View.Of(evse).Condition == EvseCondition.Unusable);
+        await Eventually.UntilAsync(
+            () => world.B.Services.GetRequiredService<LedgerFeature>().Loop.Outlooks
+                .View.Of(evse).Condition == EvseCondition.Unusable);
 
         long submitted = Submitted();
         await world.A.RestartAsync();
@@ -59,9 +61,10 @@ public sealed class NetworkTests
         Assert.Equal(submitted, Submitted());
 
         await backend.Cpo.RemoveEvseAsync("LOC1", "LOC1-1");
-        await UntilAsync(() => world.B.State.Evses.GetValueOrDefault(evse)?.IsWithdrawn != false);
+        await Eventually.UntilAsync(
+            () => world.B.State.Evses.GetValueOrDefault(evse)?.IsWithdrawn != false);
         await world.A.Control.RemoveOcpiAsync(Connection, false, Stop);
-        await UntilAsync(() => world.B.State.Evses.Values.All(each => each.IsWithdrawn));
+        await Eventually.UntilAsync(() => world.B.State.Evses.Values.All(each => each.IsWithdrawn));
         Assert.Empty(backend.Violations);
 
         long Submitted() => world.A.State.Lanes[new LaneId(world.A.Company, 0)].Highest;
@@ -80,7 +83,7 @@ public sealed class NetworkTests
                 4, world.A.State.Evses.Values.Count(x => x.IsInService(world.A.Ledger.Now())));
             Assert.Empty(world.A.Context.Problems.List());
             await world.A.Control.RemoveOcpiAsync(Connection, false, Stop);
-            await UntilAsync(() => world.A.Context.Partners.Find(Connection) is null);
+            await Eventually.UntilAsync(() => world.A.Context.Partners.Find(Connection) is null);
         }
     }
 }

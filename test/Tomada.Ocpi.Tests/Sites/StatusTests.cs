@@ -63,7 +63,7 @@ public sealed class StatusTests
         await rig.AddAsync(rig.Location("L1", "E1"));
         using CancellationTokenSource stop = new();
         Task watch = rig.Partner.WatchAsync(stop.Token);
-        await OcpiWorld.UntilAsync(() => rig.Partner.IsReachable);
+        await Eventually.UntilAsync(() => rig.Partner.IsReachable);
         rig.IsDown = true;
 
         await rig.PassAsync(89 * s_second);

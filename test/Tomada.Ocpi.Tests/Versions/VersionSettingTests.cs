@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.OcpiSimulator;
 
 namespace Tomada.Ocpi.Tests.Versions;
@@ -18,11 +19,11 @@ public class VersionSettingTests
         location["evses"]![0]!["uid"] = new string('E', 39);
         await cpo.Cpo.PutLocationAsync(location);
 
-        Exception refused = await Assert.ThrowsAnyAsync<Exception>(
+        Exception refused = await Assert.ThrowsAnyAsync<UserException>(
             () => OcpiWorld.ConnectAsync(world.A, cpo, x => x with { Version = "2.1.1" }));
         Assert.Contains("--role cpo --vat PERCENT", refused.Message, StringComparison.Ordinal);
         await OcpiWorld.ConnectAsync(world.A, cpo, x => x with { Settings = [new("vat", "none")] });
-        await OcpiWorld.UntilAsync(() => world.A.State.Evses.Count == 2);
+        await Eventually.UntilAsync(() => world.A.State.Evses.Count == 2);
         await SetAsync(world.A, "vat", "17");
 
         await WaitForPublicTariffAsync(
@@ -34,7 +35,7 @@ public class VersionSettingTests
         Assert.Contains(
             world.A.Context.Problems.List(),
             each => each.Text.Contains(": location is missing", StringComparison.Ordinal));
-        await Assert.ThrowsAnyAsync<Exception>(() => SetAsync(world.A, "vat", "unknown"));
+        await Assert.ThrowsAnyAsync<UserException>(() => SetAsync(world.A, "vat", "unknown"));
         Assert.Empty(cpo.Violations);
     }
 
@@ -68,14 +69,14 @@ public class VersionSettingTests
 
         await SetAsync(world.A, "leave-out", "br-bbb");
         await backend.HubClients.WaitForAsync(each => each.Text("status") == "SUSPENDED");
-        await OcpiWorld.UntilAsync(() => backend.PartnerParties is ["BR-TOM"]);
+        await Eventually.UntilAsync(() => backend.PartnerParties is ["BR-TOM"]);
 
         (await backend.Emsp.PutCardAsync("04AB12CD", "NEVER")).EnsureSuccess();
         await older.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == "04AB12CD");
-        await OcpiWorld.UntilAsync(() => world.B.State.Evses.Values.Count(
+        await Eventually.UntilAsync(() => world.B.State.Evses.Values.Count(
             each => each.IsInService(world.B.Ledger.Now())) == 8);
         await world.A.StopAsync();
-        await OcpiWorld.UntilAsync(() => !world.B.Context.Parts.IsConnected(world.A.Company));
+        await Eventually.UntilAsync(() => !world.B.Context.Parts.IsConnected(world.A.Company));
         SimulatedCommand start = await older.Emsp.StartSessionAsync(
             older.Emsp.CardUid(1), older.Emsp.Locations.All()[0].Text("id")!);
         OcpiReply tap = await older.SendAsync(
@@ -92,7 +93,7 @@ public class VersionSettingTests
         Uri url = new($"http://{node.Endpoints.Http}/ocpi/2.3.0/tariffs");
 
         // The feed may reject a request because of its rate limit.
-        await OcpiWorld.UntilAsync(async () =>
+        await Eventually.UntilAsync(async () =>
         {
             using HttpResponseMessage response = await http.GetAsync(url, OcpiWorld.Stop);
             return response.IsSuccessStatusCode

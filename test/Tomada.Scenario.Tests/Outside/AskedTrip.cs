@@ -67,8 +67,7 @@ internal sealed class AskedTrip : IDisposable
 
     /// <summary>Says what is missing until the ledger has come so far.</summary>
     public Task ReachAsync(TripStep goal, Company seenAt, CancellationToken stop) =>
-        Waiting.UntilAsync(
-            $"the trip to be {goal}",
+        Eventually.UntilAsync(
             async () =>
             {
                 JsonNode? trip = (await FindAsync(seenAt, stop)).FirstOrDefault(IsAlive);
@@ -81,7 +80,7 @@ internal sealed class AskedTrip : IDisposable
                 return step;
             },
             step => step >= goal,
-            stop);
+            $"the trip to be {goal}");
 
     /// <summary>Every trip that was ever asked for there, as a company tells it.</summary>
     public async Task<JsonNode[]> FindAsync(Company at, CancellationToken stop) =>

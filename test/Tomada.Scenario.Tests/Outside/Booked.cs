@@ -6,12 +6,11 @@ internal static class Booked
     public static async Task ByCommandsAsync(
         Company home, Company owner, string trip, CancellationToken stop)
     {
-        await Waiting.UntilAsync(
-            "every charge to be accepted",
+        await Eventually.UntilAsync(
             async () => (await home.RunAsync(
                 stop, "company", "cdrs", "--state", "accepted", "--csv", "-")).Output,
             csv => csv.Trim().Split('\n').Length == 4,
-            stop);
+            "every charge to be accepted");
         Ended one = await home.RunAsync(
             stop, "company", "cdrs", "--with", owner.Id, "--until", "2000-01-01", "--csv", "-");
         Assert.Single(one.Output.Trim().Split('\n'));

@@ -46,12 +46,11 @@ internal static class BrokenStop
     private static async Task BreakAsync(
         Company owner, string evse, string from, CancellationToken stop)
     {
-        JsonNode trip = (await Waiting.UntilAsync(
-            $"the stop at {evse} to be confirmed",
+        JsonNode trip = (await Eventually.UntilAsync(
             async () => (await owner.ListAsync("/v1/trips", stop)).Find(each =>
                 (string?)each["legs"]![0]!["window"]!["from"] == from),
             each => (string?)each?["state"] == "CONFIRMED",
-            stop))!;
+            $"the stop at {evse} to be confirmed"))!;
         JsonObject said = new()
         {
             ["leg"] = $"{trip["id"]}/1",

@@ -11,7 +11,7 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(200);
 
-    private readonly PeriodicTimer _pause = new(s_retry);
+    private readonly Pacing _pause = new(s_retry);
     private readonly byte[] _buffer = new byte[16_384];
     private ClientWebSocket? _socket;
     private int _messages;
@@ -40,7 +40,7 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
         await StatusAsync("Preparing", stop);
         while (!await AuthorizeAsync(card, stop))
         {
-            await _pause.WaitForNextTickAsync(stop);
+            await _pause.NextAsync(stop);
         }
 
         JsonNode started = await CallAsync(
@@ -57,11 +57,11 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
         if (IsAccepted(started))
         {
             await StatusAsync("Charging", stop);
-            await _pause.WaitForNextTickAsync(stop);
+            await _pause.NextAsync(stop);
             JsonObject halfway = Reading(transaction, _registerWh + (energyWh / 2));
             await CallAsync("MeterValues", halfway, stop);
             await Midway();
-            await _pause.WaitForNextTickAsync(stop);
+            await _pause.NextAsync(stop);
             _registerWh += energyWh;
         }
 
@@ -122,7 +122,7 @@ internal sealed class CardReader(string name, Uri address, string password) : ID
             {
                 _socket?.Dispose();
                 _socket = null;
-                await _pause.WaitForNextTickAsync(stop);
+                await _pause.NextAsync(stop);
             }
         }
     }

@@ -15,11 +15,10 @@ internal static class Followed
         OutsideNetwork network, string trip, CancellationToken stop)
     {
         string paid = await PayAsync(network, stop);
-        await Waiting.UntilAsync(
-            $"{network.C.Id} to prove the payment",
+        await Eventually.UntilAsync(
             () => network.C.GetAsync($"/v1/transactions/{paid}/receipt?wait=2s", stop),
             each => each.Status == System.Net.HttpStatusCode.OK,
-            stop);
+            $"{network.C.Id} to prove the payment");
 
         string mirror = Path.Combine(network.NewFolder(), "mirror");
         string receipts = Path.Combine(network.NewFolder(), "receipts");
@@ -57,11 +56,10 @@ internal static class Followed
         ];
         foreach (Company party in (Company[])[network.A, network.B])
         {
-            await Waiting.UntilAsync(
-                $"{party.Id} to log the payment",
+            await Eventually.UntilAsync(
                 () => Task.FromResult(party.Node.Output),
                 log => Regex.IsMatch(log, steps[^1]),
-                stop);
+                $"{party.Id} to log the payment");
             Assert.All(steps, step => Assert.Matches(step, party.Node.Output));
         }
 

@@ -12,11 +12,10 @@ internal static class HealthWaits
         string text = "")
     {
         long began = Stopwatch.GetTimestamp();
-        JsonNode health = await Waiting.UntilAsync(
-            $"{company.Id} to report {code} {subject}",
+        JsonNode health = await Eventually.UntilAsync(
             async () => (await company.StatusAsync(stop))["health"]!,
             seen => Find(seen) is not null,
-            stop);
+            $"{company.Id} to report {code} {subject}");
         string message = (string)Find(health)!["message"]!;
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{company.Id} {code} after {Stopwatch.GetElapsedTime(began)}: {message}");
@@ -30,11 +29,10 @@ internal static class HealthWaits
 
     /// <summary>Waits until the node has started and all its checks pass.</summary>
     public static Task HealthyAsync(this Company company, CancellationToken stop) =>
-        Waiting.UntilAsync(
-            $"all health checks of {company.Id} to pass",
+        Eventually.UntilAsync(
             async () => (await company.ControlAsync("/control/v1/health", null, stop)).Json,
             seen => (bool)seen["ready"]! && seen["problems"]!.AsArray().Count == 0,
-            stop);
+            $"all health checks of {company.Id} to pass");
 
     /// <summary>Asserts that both listeners report the node as alive, but not ready.</summary>
     public static async Task AssertNotReadyAsync(
@@ -55,8 +53,7 @@ internal static class HealthWaits
 
     /// <summary>Waits until the node has logged a text.</summary>
     public static Task LogsAsync(this Company company, string text, CancellationToken stop) =>
-        Waiting.UntilAsync(
-            $"{company.Id} to log '{text}'",
+        Eventually.UntilAsync(
             () => company.Node.Output.Contains(text, StringComparison.Ordinal),
-            stop);
+            $"{company.Id} to log '{text}'");
 }

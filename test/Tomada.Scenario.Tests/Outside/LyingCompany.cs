@@ -46,8 +46,8 @@ internal sealed class LyingCompany : IAsyncDisposable
     }
 
     /// <summary>Waits until it has a channel to both others.</summary>
-    public Task ReachesAsync(int others, CancellationToken stop) => Waiting.UntilAsync(
-        "the liar to reach the others", () => _peers.Reachable.Count >= others, stop);
+    public Task ReachesAsync(int others, CancellationToken stop) => Eventually.UntilAsync(
+        () => _peers.Reachable.Count >= others, "the liar to reach the others");
 
     /// <summary>Endorses a value of its own invention at height 1, to one company alone.</summary>
     public void Endorse(string to, string value)

@@ -14,16 +14,14 @@ internal static class Newcomer
         string? breakDigest = null)
     {
         await company.InitAsync(stop, network.InitOptions(founders: 3));
-        company.Start();
-        await Waiting.UntilAsync(
-            $"{company.Id} to hear of the network",
+        company.Launch();
+        await Eventually.UntilAsync(
             () => company.Endpoints?["control"] is not null,
-            stop);
-        await Waiting.UntilAsync(
-            $"{company.Id} to be told that it must join",
+            $"{company.Id} to hear of the network");
+        await Eventually.UntilAsync(
             () => company.StatusAsync(stop),
             seen => seen["phase"]!.GetValue<string>() == "MUST_JOIN",
-            stop);
+            $"{company.Id} to be told that it must join");
 
         Ended invited = await members[0].RunAsync(stop, "network", "invite");
         Assert.True(invited.ExitCode == 0, invited.Errors);
@@ -39,12 +37,11 @@ internal static class Newcomer
         await company.RunningAsync(stop);
         foreach (Company member in members)
         {
-            await Waiting.UntilAsync(
-                $"{member.Id} to see {company.Id} at the door",
+            await Eventually.UntilAsync(
                 async () => (await member.ControlAsync("/control/v1/network", null, stop)).Json,
                 seen => seen["candidates"]!.AsArray()
                     .Any(each => each!["company"]!.GetValue<string>() == company.Id),
-                stop);
+                $"{member.Id} to see {company.Id} at the door");
         }
     }
 }

@@ -1,21 +1,13 @@
 using System.Net;
-using System.Net.Sockets;
 
 namespace Tomada.Scenario.Tests.Outside;
 
 /// <summary>Sets up one OCPP charging station at a node's built-in gateway.</summary>
 internal static class OcppSite
 {
-    /// <summary>Returns different loopback addresses that were free a moment ago.</summary>
-    public static string[] FreeAddresses(int count)
-    {
-        TcpListener[] probes =
-            [.. Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0))];
-        Array.ForEach(probes, each => each.Start());
-        string[] addresses = [.. probes.Select(each => $"{each.LocalEndpoint}")];
-        Array.ForEach(probes, each => each.Dispose());
-        return addresses;
-    }
+    /// <summary>Returns loopback addresses with reserved ports.</summary>
+    public static string[] FreeAddresses(int count) =>
+        [.. Enumerable.Range(0, count).Select(_ => Ports.ReserveAddress().ToString())];
 
     /// <summary>Sets one section of a company's <c>tomada.json</c>.</summary>
     public static void Configure(Company company, string section, JsonNode value)

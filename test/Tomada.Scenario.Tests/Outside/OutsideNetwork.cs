@@ -14,15 +14,15 @@ public sealed class OutsideNetwork : IAsyncLifetime
 
     private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(Waiting.TestMs);
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-scenario-").FullName;
+    private readonly TestNetwork _network = new(founders: 3);
     private readonly List<OutsideProcess> _stations = [];
     private readonly Lazy<Task> _up;
 
     public OutsideNetwork()
     {
-        A = new Company("br-aaa", _folder);
-        B = new Company("br-bbb", _folder);
-        C = new Company("br-ccc", _folder);
+        A = _network.Own(new Company("br-aaa", _network.Folder));
+        B = _network.Own(new Company("br-bbb", _network.Folder));
+        C = _network.Own(new Company("br-ccc", _network.Folder));
         _up = new Lazy<Task>(StartAsync);
     }
 
@@ -39,7 +39,7 @@ public sealed class OutsideNetwork : IAsyncLifetime
     internal string Stations { get; init; } = OutsideProcess.Today;
 
     /// <summary>Where its stations and cars meet.</summary>
-    internal string Cables => Path.Combine(_folder, "cables");
+    internal string Cables => Path.Combine(_network.Folder, "cables");
 
     internal Company A { get; }
 
@@ -52,7 +52,7 @@ public sealed class OutsideNetwork : IAsyncLifetime
     /// <summary>Where the nodes announce themselves.</summary>
     internal IPEndPoint Multicast { get; } = new(
         new IPAddress([239, 255, .. RandomNumberGenerator.GetBytes(2)]),
-        RandomNumberGenerator.GetInt32(20_000, 32_000));
+        Ports.Reserve());
 
     internal string Code { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
 
@@ -61,16 +61,15 @@ public sealed class OutsideNetwork : IAsyncLifetime
     /// <summary>A folder for a test, removed with everything else.</summary>
     internal string NewFolder() => Directory.CreateDirectory(
         Path.Combine(
-            _folder, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4)))).FullName;
+            _network.Folder, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4)))).FullName;
 
     /// <summary>
-    /// The options of init that bring a company into a network like this. Many are written here
-    /// before they start, so each listens at ports that the system gives it then.
+    /// The options of init that bring a company into a network like this.
     /// </summary>
     internal string[] InitOptions(int founders) =>
     [
         .. InitOptionsWithOwnPorts(founders),
-        .. s_listen.SelectMany(each => (string[])[each, "127.0.0.1:0"]),
+        .. s_listen.SelectMany(each => (string[])[each, $"{Ports.ReserveAddress()}"]),
     ];
 
     /// <summary>The same, with ports that init chooses.</summary>
@@ -94,12 +93,11 @@ public sealed class OutsideNetwork : IAsyncLifetime
     }
 
     /// <summary>All three at the same block: their statuses.</summary>
-    internal Task<JsonNode[]> SettledAsync(CancellationToken stop) => Waiting.UntilAsync(
-        "all companies to reach the same block",
+    internal Task<JsonNode[]> SettledAsync(CancellationToken stop) => Eventually.UntilAsync(
         () => Task.WhenAll(All.Select(each => each.StatusAsync(stop))),
         all => all.Select(each => each["height"]!.GetValue<long>()).Distinct().Count() == 1
             && all.All(each => each["pending"]!.GetValue<int>() == 0),
-        stop);
+        "all companies to reach the same block");
 
     /// <summary>All three at the same block, with one state root.</summary>
     internal async Task<string> OneRootAsync(CancellationToken stop)
@@ -122,15 +120,7 @@ public sealed class OutsideNetwork : IAsyncLifetime
             await station.DisposeAsync();
         }
 
-        foreach (Company company in All)
-        {
-            await company.DisposeAsync();
-        }
-
-        if (Environment.GetEnvironmentVariable("TOMADA_KEEP") is null)
-        {
-            Directory.Delete(_folder, recursive: true);
-        }
+        await _network.DisposeAsync();
     }
 
     private async Task StartAsync()
@@ -144,26 +134,20 @@ public sealed class OutsideNetwork : IAsyncLifetime
         }
 
         await Task.WhenAll(All.Select(each => each.InitAsync(stop, InitOptions(founders: 3))));
-        foreach (Company company in All)
-        {
-            company.Start();
-        }
-
-        await Task.WhenAll(All.Select(each => each.RunningAsync(stop)));
+        await _network.StartAsync(stop);
         _stations.AddRange(await Task.WhenAll(
             All.Select((each, number) => SiteOf(number).OpenAsync(each, cables, stop, Stations))));
     }
 
     private async Task WholeAsync(CancellationToken stop)
     {
-        await Task.WhenAll(All.Select(each => each.RunningAsync(stop)));
+        await TestNetwork.ReadyAsync(All, stop);
         foreach (Company company in All)
         {
-            await Waiting.UntilAsync(
-                $"the station of {company.Id} to be online",
+            await Eventually.UntilAsync(
                 async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
                 seen => seen.AsArray() is [{ } station] && station["online"]!.GetValue<bool>(),
-                stop);
+                $"the station of {company.Id} to be online");
         }
     }
 }

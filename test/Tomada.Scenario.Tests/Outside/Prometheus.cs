@@ -41,11 +41,10 @@ internal sealed partial class Prometheus(OutsideProcess process) : IAsyncDisposa
     /// <summary>Returns the labels of each series that a query finds now.</summary>
     public async Task<JsonArray> QueryAsync(string query, CancellationToken stop)
     {
-        await Waiting.UntilAsync(
-            "Prometheus to start",
+        await Eventually.UntilAsync(
             () => process.HasExited || (Listening().IsMatch(process.Errors)
                 && process.Errors.Contains("Server is ready", StringComparison.Ordinal)),
-            stop);
+            "Prometheus to start");
         Assert.False(process.HasExited, process.Errors);
         string address = Listening().Match(process.Errors).Groups[1].Value;
         using HttpResponseMessage response = await _http.GetAsync(
@@ -58,7 +57,7 @@ internal sealed partial class Prometheus(OutsideProcess process) : IAsyncDisposa
 
     /// <summary>Waits until a query finds something.</summary>
     public Task<JsonArray> FindAsync(string query, CancellationToken stop) =>
-        Waiting.UntilAsync(query, () => QueryAsync(query, stop), found => found.Count > 0, stop);
+        Eventually.UntilAsync(() => QueryAsync(query, stop), found => found.Count > 0, query);
 
     public ValueTask DisposeAsync()
     {

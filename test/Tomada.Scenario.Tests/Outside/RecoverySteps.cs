@@ -54,30 +54,28 @@ internal sealed partial class RecoverySteps(OutsideNetwork network, Cancellation
     /// <summary>Starts a node, and waits until it can take part in a recovery.</summary>
     public async Task StartAsync(Company company)
     {
-        company.Start();
+        company.Launch();
         await company.RunningAsync(stop);
         await RecoveryAsync(company, "to start", seen => seen["participants"] is not null);
     }
 
     public Task<JsonNode> RecoveryAsync(Company company, string what, Func<JsonNode, bool> isSo) =>
-        Waiting.UntilAsync(
-            $"{company.Id} {what}",
+        Eventually.UntilAsync(
             async () => (await company.ControlAsync(Route, null, stop)).Json,
             isSo,
-            stop);
+            $"{company.Id} {what}");
 
     public Task<JsonNode> StatusAsync(Company company, string what, Func<JsonNode, bool> isSo) =>
-        Waiting.UntilAsync($"{company.Id} {what}", () => company.StatusAsync(stop), isSo, stop);
+        Eventually.UntilAsync(() => company.StatusAsync(stop), isSo, $"{company.Id} {what}");
 
     /// <summary>Updates a mirror when a checkpoint covers the node's whole log.</summary>
     public async Task<Ended> MirrorAsync(Company company, string folder)
     {
-        await Waiting.UntilAsync(
-            $"a checkpoint of the whole log at {company.Id}",
+        await Eventually.UntilAsync(
             async () => (await company.GetAsync("/v1/network", stop)).Json,
             seen => $"{seen["checkpoint"]}".Split('\n') is [_, var size, ..]
                 && size == $"{seen["treeSize"]}",
-            stop);
+            $"a checkpoint of the whole log at {company.Id}");
         return await AuditAsync("mirror", $"http://{company.Endpoints!["http"]}", "--out", folder);
     }
 

@@ -28,8 +28,7 @@ internal static class Remade
         }
 
         Directory.Delete(Path.Combine(company.Data, "states"), recursive: true);
-        company.Start();
-        await company.RunningAsync(stop);
+        await company.StartAsync(stop);
         Assert.Equal(before, await ToldAsync(company, trip, stop));
     }
 

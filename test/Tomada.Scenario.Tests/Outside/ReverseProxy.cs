@@ -19,7 +19,7 @@ internal sealed class ReverseProxy : IAsyncDisposable
     public static async Task<ReverseProxy> StartAsync(
         string server, Company company, string folder, CancellationToken stop)
     {
-        int port = FreePort();
+        int port = Ports.Reserve();
         string shipped = (await File.ReadAllTextAsync(
                 Path.Combine(
                     AppContext.BaseDirectory, "proxy",
@@ -68,8 +68,7 @@ internal sealed class ReverseProxy : IAsyncDisposable
     private async Task WaitUntilUpAsync(CancellationToken stop)
     {
         using HttpClient visitor = Visitor("127.0.0.9");
-        await Waiting.UntilAsync(
-            "the proxy to serve both hosts",
+        await Eventually.UntilAsync(
             async () =>
             {
                 Assert.False(_process.HasExited, _process.Errors);
@@ -86,7 +85,7 @@ internal sealed class ReverseProxy : IAsyncDisposable
                 }
             },
             seen => seen is not null,
-            stop);
+            "the proxy to serve both hosts");
     }
 
     private static OutsideProcess Nginx(string shipped, string folder, int port)
@@ -134,12 +133,5 @@ internal sealed class ReverseProxy : IAsyncDisposable
             ProgramOf("caddy"),
             ["run", "--config", file],
             ("HOME", folder), ("XDG_DATA_HOME", folder), ("XDG_CONFIG_HOME", folder));
-    }
-
-    private static int FreePort()
-    {
-        using Socket free = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        free.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)free.LocalEndPoint!).Port;
     }
 }

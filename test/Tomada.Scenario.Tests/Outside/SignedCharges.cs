@@ -17,18 +17,16 @@ internal sealed class SignedCharges(OutsideNetwork network)
         JsonNode tariff = (await cpo.ListAsync("/v1/tariffs", stop))
             .Single(each => (string?)each["id"] == $"{cpo.Id}/dc");
         // The window that has begun may be over by the time of the block; then the next one is.
-        Answer held = await Waiting.UntilAsync(
-            "a window that has begun",
+        Answer held = await Eventually.UntilAsync(
             () => network.A.SubmitAsync(nameof(ProposeTrip), TripOf(tariff), stop),
             answer => answer.Status == HttpStatusCode.OK,
-            stop);
+            "a window that has begun");
         string trip = (string)held.Json["id"]!;
-        await Waiting.UntilAsync(
-            "the trip to be confirmed",
+        await Eventually.UntilAsync(
             () => cpo.GetAsync($"/v1/trips/{trip}", stop),
             answer => answer.Status == HttpStatusCode.OK
                 && (string?)answer.Json["state"] == "CONFIRMED",
-            stop);
+            "the trip to be confirmed");
         return LegId.Parse($"{trip}/1");
     }
 

@@ -24,11 +24,10 @@ internal static class Stranger
     public static async Task<Checkpoint> HeadAsync(
         Company company, TlogPolicy policy, CancellationToken stop)
     {
-        Answer answer = await Waiting.UntilAsync(
-            $"{company.Id} to have a cosigned head",
+        Answer answer = await Eventually.UntilAsync(
             () => company.GetAsync("/checkpoint", stop),
             each => each.Status == HttpStatusCode.OK,
-            stop);
+            $"{company.Id} to have a cosigned head");
         Assert.True(
             SignedNote.TryParse(
                 Encoding.UTF8.GetBytes(answer.Text), out SignedNote? note, out string? why),

@@ -42,11 +42,11 @@ internal sealed class Submitter(OutsideNetwork network, Company at, int charger)
     /// <summary>Confirms up to two trips per second, until the caller has enough.</summary>
     public async Task RunAsync(CancellationToken enough, CancellationToken stop)
     {
-        using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(500));
+        using Pacing pace = new(TimeSpan.FromMilliseconds(500));
         while (!enough.IsCancellationRequested && _trips < LoadTripsMax)
         {
             await ConfirmAsync(stop);
-            await pace.WaitForNextTickAsync(stop);
+            await pace.NextAsync(stop);
         }
     }
 
@@ -54,11 +54,10 @@ internal sealed class Submitter(OutsideNetwork network, Company at, int charger)
     public async Task ConfirmAsync(CancellationToken stop)
     {
         await SubmitAsync(1, stop);
-        JsonNode trip = await Waiting.UntilAsync(
-            "the owners to answer",
+        JsonNode trip = await Eventually.UntilAsync(
             async () => (await at.GetAsync($"/v1/trips/{Answers[^1].Id}", stop)).Json,
             seen => seen["state"]?.GetValue<string>() is "CONFIRMED" or "REFUSED" or "EXPIRED",
-            stop);
+            "the owners to answer");
         Assert.True(trip["state"]!.GetValue<string>() == "CONFIRMED", trip["reason"]?.ToString());
     }
 

@@ -7,7 +7,8 @@ namespace Tomada.Testing.Nodes.Outside;
 /// <summary>
 /// One company as its operator and the public see it: a process, HTTP, and files.
 /// </summary>
-internal sealed class Company(string id, string folder) : IAsyncDisposable
+internal sealed class Company(string id, string folder)
+    : ProcessNode(Path.Combine(folder, id, "node"))
 {
     private const int PageSize = 100;
 
@@ -15,18 +16,9 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
     private readonly HttpClient _http =
         new() { Timeout = TimeSpan.FromMilliseconds(Waiting.TestMs) };
 
-    private OutsideProcess? _node;
-
     public string Id => id;
 
     public string Folder { get; } = Path.Combine(folder, id);
-
-    public string Data => Path.Combine(Folder, "node");
-
-    public OutsideProcess Node => _node!;
-
-    /// <summary>What its operator has installed.</summary>
-    public string Program { get; set; } = OutsideProcess.Today;
 
     /// <summary>Where the node listens, as it says itself; null while it does not say.</summary>
     public JsonNode? Endpoints
@@ -61,8 +53,14 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
     /// <summary>A command of its operator, about this company's data.</summary>
     public async Task<Ended> RunAsync(CancellationToken stop, params string[] command)
     {
-        await using OutsideProcess process =
-            OutsideProcess.TomadaOf(Program, [.. command, "--data", Data]);
+        string[] arguments = [.. command, "--data", Data];
+        if (Program == OutsideProcess.Today && TestedProgram.Chosen is null
+            && InProcessCommand.Supports(arguments))
+        {
+            return await InProcessCommand.RunAsync(arguments, stop);
+        }
+
+        await using OutsideProcess process = OutsideProcess.TomadaOf(Program, arguments);
         return await process.EndAsync(stop);
     }
 
@@ -73,71 +71,15 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
         Assert.True(ended.ExitCode == 0, $"{order[0]}: {ended.Output} {ended.Errors}");
     }
 
-    /// <summary>The environment variables that its node starts with.</summary>
-    public (string Name, string Value)[] Variables { get; set; } = [];
-
-    public void Start() => StartWith();
-
-    public void StartWith(params string[] options) => _node =
-        OutsideProcess.Start(Program, ["node", "--data", Data, .. options], Variables);
-
-    /// <summary>Waits until the node takes part in a network and serves everything.</summary>
-    public async Task RunningAsync(CancellationToken stop)
-    {
-        await Waiting.UntilAsync(
-            $"the node of {id} to run: {Node.Errors}",
-            () => Node.HasExited || Endpoints is { } all && all["http"] is not null
-                && all["mqtt"] is not null,
-            stop);
-        Assert.False(Node.HasExited, Node.Errors);
-    }
-
-    /// <summary>
-    /// SIGKILL. What comes back listens where it did: devices know those addresses.
-    /// </summary>
-    public Task KillAsync() => EndAsync(Node.KillAsync);
-
     /// <summary>
     /// Its operator stops the node, installs another program, and starts it on the same data.
     /// </summary>
     public async Task UpdateAsync(string program, CancellationToken stop)
     {
-        await EndAsync(async () =>
-        {
-            Node.PressControlC();
-            await Node.EndAsync(stop);
-        });
+        await StopAsync();
         Program = program;
-        Start();
-        await RunningAsync(stop);
-        await Waiting.UntilAsync(
-            $"{id} to reach the other members again",
-            () => StatusAsync(stop),
-            seen => seen["reachable"]!.AsArray().Count == seen["members"]!.AsArray().Count - 1,
-            stop);
+        await StartAsync(stop);
     }
-
-    private async Task EndAsync(Func<Task> end)
-    {
-        JsonNode bound = Endpoints!;
-        JsonNode configuration = JsonNode.Parse(await File.ReadAllTextAsync(Configuration))!;
-        foreach (string part in (string[])["peer", "control", "http", "mqtt"])
-        {
-            configuration[part]!["listen"] = bound[part]!.GetValue<string>();
-        }
-
-        await File.WriteAllTextAsync(Configuration, configuration.ToJsonString());
-        await end();
-        Keep();
-        // It could not take its addresses back; what waits for the next process must not see them.
-        File.Delete(Path.Combine(Data, "endpoints.json"));
-    }
-
-    /// <summary>
-    /// What the node has said so far stays beside its data: TOMADA_KEEP keeps both.
-    /// </summary>
-    private void Keep() => File.AppendAllText(
-        Path.Combine(Folder, "node.log"), $"{Node.Output}\n{Node.Errors}\n--- {Node.Id}\n");
 
     public Task<Answer> GetAsync(string path, CancellationToken stop) =>
         SendAsync(HttpMethod.Get, "http", path, null, null, stop);
@@ -223,14 +165,9 @@ internal sealed class Company(string id, string folder) : IAsyncDisposable
         return items;
     }
 
-    public async ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
-        if (_node is not null)
-        {
-            Keep();
-            await _node.DisposeAsync();
-        }
-
+        await base.DisposeAsync();
         _http.Dispose();
     }
 }

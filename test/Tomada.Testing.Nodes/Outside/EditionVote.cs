@@ -17,20 +17,18 @@ internal static class EditionVote
             foreach (Company voter in voters)
             {
                 // The command votes only when the node knows that every member is ready.
-                await Waiting.UntilAsync(
-                    $"{voter.Id} to vote for edition {next}",
+                await Eventually.UntilAsync(
                     () => voter.RunAsync(stop, "network", "upgrade"),
                     ended => ended.ExitCode == 0,
-                    stop);
+                    $"{voter.Id} to vote for edition {next}");
             }
 
             foreach (Company member in voters.Append(other))
             {
-                await Waiting.UntilAsync(
-                    $"{member.Id} to follow edition {next}",
+                await Eventually.UntilAsync(
                     () => EditionAsync(member, stop),
                     edition => edition == next,
-                    stop);
+                    $"{member.Id} to follow edition {next}");
             }
         }
     }

@@ -1,5 +1,4 @@
 using CsCheck;
-using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Testing.Driver;

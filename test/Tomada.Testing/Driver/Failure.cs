@@ -1,5 +1,3 @@
-using Tomada.Ledger;
-
 namespace Tomada.Testing.Driver;
 
 /// <summary>The first thing that went wrong in a history.</summary>

@@ -1,0 +1,118 @@
+using System.Collections.Immutable;
+using Tomada.Node.Configuration;
+using Tomada.Node.Keys;
+using Tomada.Primitives;
+
+namespace Tomada.Testing.Nodes;
+
+/// <summary>The one way to start a network. It owns its nodes and their data directories.</summary>
+/// <param name="founders">The number of companies that create the network.</param>
+internal sealed class TestNetwork(int founders) : IAsyncDisposable
+{
+    private const string Name = "test";
+
+    // The hash is slow by design, so all networks share it. Without multicast they never meet.
+    private static readonly Lazy<InvitationHash> s_code =
+        new(() => InvitationHash.Of(Name, "abra-te-sesamo"));
+
+    private readonly List<TestNode> _nodes = [];
+    private ImmutableArray<HostPort> _seeds = [];
+
+    /// <summary>A temporary folder that holds the data directories.</summary>
+    public string Folder { get; } = Directory.CreateTempSubdirectory("tomada-network-").FullName;
+
+    /// <summary>Returns br-aaa for 0, br-bbb for 1, and so on.</summary>
+    public static CompanyId CompanyAt(int index) =>
+        CompanyId.Parse($"br-{new string((char)('a' + index), 3)}");
+
+    /// <summary>Starts nodes together, and waits until all are ready.</summary>
+    public static async Task StartAsync(IReadOnlyList<TestNode> nodes, CancellationToken stop)
+    {
+        foreach (TestNode node in nodes)
+        {
+            node.Launch();
+            if (node is InProcessNode && node != nodes[^1])
+            {
+                // The next node has this one as a seed, and would back off if it came too early.
+                await node.WatchAsync(
+                    () => Task.FromResult(node.Addresses?.Peer is not null), "to listen", stop);
+            }
+        }
+
+        await ReadyAsync(nodes, stop);
+    }
+
+    /// <summary>Waits until all nodes are ready, and fails at once if one of them exits.</summary>
+    public static Task ReadyAsync(IReadOnlyList<TestNode> nodes, CancellationToken stop) =>
+        Eventually.WithinAsync(
+            Eventually.Timeout, () => WhyNotReadyAsync(nodes, stop), why => why is null,
+            "the nodes to be ready", stop);
+
+    /// <summary>Starts all added nodes, and waits until they are ready.</summary>
+    public Task StartAsync(CancellationToken stop) => StartAsync(_nodes, stop);
+
+    /// <summary>Adds the next company with a node in the test process.</summary>
+    public InProcessNode Add(Func<NodeConfig, NodeConfig>? configure = null) =>
+        Own(new InProcessNode(CreateData(configure)));
+
+    /// <summary>Adds any kind of node, to be started and disposed with the others.</summary>
+    public T Own<T>(T node)
+        where T : TestNode
+    {
+        _nodes.Add(node);
+        return node;
+    }
+
+    /// <summary>Writes the next company's data directory, with keys and reserved ports.</summary>
+    /// <param name="configure">Changes the configuration.</param>
+    /// <param name="hasKeys">False for a standby, which gets its keys from a backup.</param>
+    public string CreateData(Func<NodeConfig, NodeConfig>? configure = null, bool hasKeys = true)
+    {
+        CompanyId company = CompanyAt(_seeds.Length);
+        string data = Path.Combine(Folder, $"node-{_seeds.Length}");
+        NodeConfig config = new(
+            company, $"Company {company.PartyId}", new(Name, null, s_code.Value, founders, true),
+            null, new(Ports.ReserveAddress()), new(MqttMode.Embedded, Ports.ReserveAddress()),
+            new(Ports.ReserveAddress()), new(Ports.ReserveAddress()),
+            _seeds.IsEmpty ? null : _seeds);
+        config = configure?.Invoke(config) ?? config;
+        config.Save(data);
+        if (hasKeys)
+        {
+            NodeKeys.Create(data, config.Company, TimeProvider.System).Dispose();
+        }
+
+        _seeds = _seeds.Add(HostPort.Parse(config.Peer.Listen.ToString()));
+        return data;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            await Task.WhenAll(_nodes.Select(each => each.DisposeAsync().AsTask()));
+        }
+        finally
+        {
+            if (Environment.GetEnvironmentVariable("TOMADA_KEEP") is null)
+            {
+                Directory.Delete(Folder, recursive: true);
+            }
+        }
+    }
+
+    private static async Task<string?> WhyNotReadyAsync(
+        IReadOnlyList<TestNode> nodes, CancellationToken stop)
+    {
+        await Task.WhenAll(nodes.Select(each => each.AssertAliveAsync()));
+        foreach (TestNode node in nodes)
+        {
+            if (await node.WhyNotReadyAsync(stop) is { } why)
+            {
+                return $"{node.Data}: {why}";
+            }
+        }
+
+        return null;
+    }
+}
