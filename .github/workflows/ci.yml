@@ -1,0 +1,41 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # The tests use Debian's packages. Fault runs create network namespaces and mount small disks.
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --shm-size 1g
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # Earlier releases are built from the history.
+          persist-credentials: false
+      - name: Let git read the checkout, which belongs to the runner's user
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results
+          path: |
+            artifacts/test-results
+            artifacts/browser
