@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Extracts the ISO 20022 payment schemas that tests need from a Debian package that includes them.
-# Fails if the package cannot be downloaded. Usage: eng/payment-schemas.sh FOLDER
+# Fails if the package cannot be downloaded. Usage: eng/check/payment-schemas.sh FOLDER
 set -eu
 to=$1
 [ -e "$to/pain.001.001.03.xsd" ] && exit 0

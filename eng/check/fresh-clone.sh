@@ -2,12 +2,12 @@
 # Runs ./check and the demo in a fresh clone. The demo runs twice to show that it is repeatable.
 # Fails if any temporary file or process is left behind.
 set -eu
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 git clone --quiet "$root" "$folder/tomada"
 cd "$folder/tomada"
-env -u TOMADA_LONG ./check # The long tests have already run in the original checkout.
+env -u TOMADA_LONG -u TOMADA_KILLS ./check # The long tests have already run in the original checkout.
 mkdir "$folder/tmp"
 export TMPDIR="$folder/tmp"
 for _ in 1 2; do

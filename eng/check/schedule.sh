@@ -1,0 +1,120 @@
+# Runs the steps of ./check without overloading the cores, and records how each one ended.
+
+results=$root/artifacts/test-results
+cores=$(nproc)
+# Steps that run nodes wait for much of their time, so there is one more of them than cores.
+slots=${TOMADA_JOBS:-$((cores + 1))}
+declare -A running=() # The step of each process ID.
+
+is_among() { [[ " ${*:2} " == *" $1 "* ]]; }
+
+say() { printf '%3d:%02d  %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$*"; }
+
+open_results() { # not empty to keep the last results
+  mkdir -p "$root/artifacts" && exec 8> "$root/artifacts/.check-lock" || return
+  if ! flock -n 8; then
+    echo "check: another ./check is running in this folder. Wait until it ends." >&2
+    return 1
+  fi
+  [ -n "$1" ] || rm -rf "$results"
+  mkdir -p "$results"
+  trap 'stop_steps; exit 130' INT TERM HUP
+}
+
+stop_steps() {
+  local id
+  for id in "${!running[@]}"; do kill -- "-$id" 2> /dev/null; done
+  wait 2> /dev/null
+}
+
+# Runs a step. Its files start with $report, and only a step that passes removes its ".failed" file.
+run_step() { # step, "shown" or "logged"
+  local report=$results/$1${selection:+.$selection} TIMEFORMAT='%0R %0U %0S' outcome=FAILED
+  local command=("step_${1//-/_}") log wall user system
+  log=$report.log
+  is_among "${1%-*}" "${projects[@]}" && command=(test_project "$1")
+  touch "$report.failed"
+  if { time with_output "$2" "${command[@]}"; } 2> "$report.time"; then
+    outcome=ok
+    rm "$report.failed"
+  fi
+  read -r wall user system < <(tail -1 "$report.time")
+  say "$(printf '%-6s  %-16s %4d s, CPU %4d s' "$outcome" "$1" "$wall" $((user + system)))"
+  [ "$outcome" = ok ]
+}
+
+with_output() ( # "shown" or "logged", command...
+  set -o pipefail
+  if [ "$1" = shown ]; then
+    "${@:2}" 2>&1 | tee "$log" | while IFS= read -r line; do echo "        $line"; done
+  else
+    "${@:2}" > "$log" 2>&1
+  fi
+)
+
+# Each step has its own process group, so that no process outlives it.
+start_step() { # step, "shown" or "logged", niceness
+  set -m
+  (
+    [ "$3" -eq 0 ] || renice -n "$3" -p "$BASHPID" > /dev/null 2>&1
+    run_step "$1" "$2"
+  ) < /dev/null 8>&- &
+  set +m
+  running[$!]=$1
+}
+
+forget_ended_steps() {
+  local id
+  for id in "${!running[@]}"; do
+    kill -0 "$id" 2> /dev/null && continue
+    kill -KILL -- "-$id" 2> /dev/null
+    unset "running[$id]"
+  done
+}
+
+run_alone() { # step
+  local selection='' ended
+  say "start   $1"
+  start_step "$1" shown 0
+  wait $!
+  ended=$?
+  forget_ended_steps
+  return "$ended"
+}
+
+# Steps that only compute have no deadlines. They get a low priority and use the time in which the
+# nodes of the other steps wait.
+is_computing() { is_among "$1" "${computing_projects[@]}" "${computing_steps[@]}"; }
+
+has_free_slot() { # step
+  local step computing=0
+  for step in "${running[@]}"; do is_computing "$step" && computing=$((computing + 1)); done
+  if is_computing "$1"; then
+    [ "$computing" -lt $(((slots + 1) / 2)) ]
+  else
+    [ $((${#running[@]} - computing)) -lt "$slots" ]
+  fi
+}
+
+run_side_by_side() { # steps, in the order in which they should start
+  local waiting=() at niceness reported=$SECONDS
+  [ $# -gt 0 ] || return 0
+  mapfile -t waiting < <(split_large_projects "$@")
+  say "start   ${waiting[*]}" | fold -s -w 84 | sed '1!s/^/                /'
+  while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
+    for at in "${!waiting[@]}"; do
+      has_free_slot "${waiting[at]}" || continue
+      niceness=0
+      is_computing "${waiting[at]}" && niceness=12
+      start_step "${waiting[at]}" logged "$niceness"
+      unset "waiting[at]"
+      reported=$SECONDS
+    done
+    sleep 0.5
+    forget_ended_steps
+    if [ $((SECONDS - reported)) -ge 60 ] && [ ${#running[@]} -gt 0 ]; then
+      say "running ${running[*]}"
+      reported=$SECONDS
+    fi
+  done
+}

@@ -1,0 +1,100 @@
+# The steps of ./check and ./check --full besides the C# tests. The step "web" is step_web.
+
+default_steps=(demo web)
+full_steps=(browser analyzers lint types format)
+computing_steps=(web analyzers lint types format)
+
+# The precompiled copy of the program.
+program=$root/artifacts/bin/Tomada.Scenario.Tests/release/tomada.dll
+
+# A missing tool does not stop the run. Its tests are skipped, and the summary lists them.
+set_up_machine() { run_alone setup; }
+step_setup() { eng/setup || [ $? -eq 3 ]; }
+
+skip() { echo "$1" > "$report.skipped"; }
+
+# Builds and downloads what the given projects and steps need.
+prepare() {
+  local name built=() npm_folders=()
+  for name in "$@"; do
+    case $name in
+      web | lint | types | analyzers) npm_folders+=(web) ;;
+      browser) npm_folders+=(web) built+=(Scenario) ;;
+      native) npm_folders+=(web) built+=(Scenario Postgres) ;;
+      demo | exploration | faults | processor-time) built+=(Scenario) ;;
+      fuzzing) built+=(Fuzz) ;;
+      format | fresh-clone) ;;
+      *) built+=("$name") ;;
+    esac
+    [ -d "test/Tomada.$name.Tests/npm" ] && npm_folders+=("test/Tomada.$name.Tests/npm")
+  done
+  run_alone build
+}
+
+step_build() {
+  local filter=$root/artifacts/check.slnf paths installing
+  # The build of the web apps waits for this lock, and so for the packages.
+  exec 9> "$root/artifacts/.pages-lock" && flock 9
+  install_npm_packages &
+  installing=$!
+  exec 9>&-
+  if [ ${#built[@]} -gt 0 ]; then
+    paths=$(printf '%s\n' "${built[@]}" | sort -u \
+      | sed 's|.*|"test/Tomada.&.Tests/Tomada.&.Tests.csproj"|' | paste -sd ,)
+    echo "{ \"solution\": { \"path\": \"../Tomada.slnx\", \"projects\": [$paths] } }" > "$filter"
+    eng/build-with-progress.sh "$filter" || return
+  fi
+  wait "$installing" || return
+  if [ -n "$coverage" ]; then
+    dotnet tool restore > /dev/null
+  else
+    eng/check/precompile.sh "${built[@]}"
+  fi
+}
+
+install_npm_packages() {
+  local folder
+  for folder in "${npm_folders[@]}"; do eng/npm-install.sh "$folder" > /dev/null || return; done
+}
+
+step_demo() { measured "$report" dotnet "$program" demo --once; }
+
+step_web() {
+  cd web && limited npm run --silent test -- \
+    --reporter=default --reporter=json --outputFile.json="$report.vitest.json"
+}
+
+# Tests the web apps in a real browser against one real network. Only --long uses Chromium's own
+# window, because it costs more CPU time than our pages.
+step_browser() {
+  local bare=/usr/bin/chromium-headless-shell
+  [ -z "${TOMADA_LONG-}" ] && [ -x "$bare" ] && export TOMADA_BROWSER=${TOMADA_BROWSER:-$bare}
+  export TOMADA_BROWSER_PROGRAM=${TOMADA_PROGRAM:-$program}
+  cd web && TOMADA_BROWSER_RESULTS=$report.playwright.json limited npm run --silent browser
+}
+
+# Compiles every project into another folder, so that the tests can run meanwhile.
+step_analyzers() {
+  eng/build.sh Tomada.slnx --artifacts-path "$root/artifacts/analyzed" -p:SkipPages=true \
+    -p:CopyLocalLockFileAssemblies=false -p:DebugType=none -p:Optimize=false
+}
+
+step_format() { dotnet format whitespace --folder --verify-no-changes --exclude artifacts; }
+
+step_types() { cd web && npm run --silent check; }
+
+# Lints every JavaScript, TypeScript and Svelte file, and every shell script with what it sources.
+step_lint() {
+  local ended=0 shell=()
+  (cd web && npm run --silent lint) || ended=1
+  mapfile -t shell < <(grep -rlIzP --exclude-dir={.git,artifacts,node_modules} \
+    '\A#!.*\b(ba|da)?sh\b' .)
+  if command -v shellcheck > /dev/null; then
+    shellcheck --check-sourced "${shell[@]}" || ended=1
+  else
+    skip "shellcheck is not installed. Run eng/setup."
+  fi
+  # Debian has no package of actionlint, so it is optional.
+  if command -v actionlint > /dev/null; then actionlint .github/workflows/*.yml || ended=1; fi
+  return "$ended"
+}
