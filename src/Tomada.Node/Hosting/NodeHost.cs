@@ -142,8 +142,8 @@ public static class NodeHost
         .AddFeature<EvseMonitorFeature>()
         .AddFeature<ShippingFeature>()
         .AddFeature<UptimeFeature>()
-        .AddFeature<PublicApiFeature>()
         .AddFeature<MembershipFeature>()
+        .AddFeature<PublicApiFeature>() // reports that the node is ready
         .AddFeature<EvidenceFeature>()
         .AddFeature<BackupAgeFeature>()
         .AddFeature<PostgresFeature>()
