@@ -59,4 +59,9 @@ internal static class Properties
     public static void Sample<T1, T2, T3, T4>(
         this Gen<(T1, T2, T3, T4)> gen, Func<T1, T2, T3, T4, bool> holds, long iter = 100) =>
         gen.Sample(it => holds(it.Item1, it.Item2, it.Item3, it.Item4), iter);
+
+    public static void Sample<T1, T2, T3, T4, T5>(
+        this Gen<(T1, T2, T3, T4, T5)> gen, Func<T1, T2, T3, T4, T5, bool> holds,
+        long iter = 100) =>
+        gen.Sample(it => holds(it.Item1, it.Item2, it.Item3, it.Item4, it.Item5), iter);
 }
