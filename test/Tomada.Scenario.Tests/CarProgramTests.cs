@@ -152,7 +152,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
                 "/dev/null",
             ],
             ("TERM", "xterm"));
-        await SeenAsync(screen, "help", stop);
+        await SeenAsync(screen, "help");
         (string Typed, string Seen)[] talk =
         [
             ("plam\n", "Unknown command 'plam'"),
@@ -164,7 +164,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
         foreach ((string typed, string seen) in talk)
         {
             await screen.WriteAsync(typed, stop);
-            await SeenAsync(screen, seen, stop);
+            await SeenAsync(screen, seen);
         }
 
         Assert.Contains("From where?", screen.Output, StringComparison.Ordinal);
@@ -178,7 +178,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
     private const string Terminal = "/usr/bin/script";
 
     private static Task<string> SeenAsync(
-        OutsideProcess screen, string text, CancellationToken stop) => Eventually.UntilAsync(
+        OutsideProcess screen, string text) => Eventually.UntilAsync(
             () => Task.FromResult(screen.Output),
             seen => seen.Contains(text, StringComparison.Ordinal),
             $"'{text}' on the screen");

@@ -165,14 +165,27 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         return leg;
     }
 
+    /// <summary>Starts a shell only for a line that names a file or uses shell syntax.</summary>
+    private async Task<Ended> RunAsync(Company company, string line)
+    {
+        string[] words = line.Split(' ');
+        if (!line.Any(each => each is '\'' or '<')
+            && !words.Any(each => File.Exists(Path.Combine(_folder, each))))
+        {
+            return await company.RunAsync(Stop, ["company", .. words]);
+        }
+
+        await using OutsideProcess shell = OutsideProcess.Start("bash", [
+            "-c",
+            $"cd '{_folder}'; dotnet '{company.Program}' company {line} --data '{company.Data}'"]);
+        return await shell.EndAsync(Stop);
+    }
+
     private async Task<string> TypeAsync(
         Company company, string line, string expected, int exitCode = 0)
     {
         await _network.SettledAsync(Stop);
-        await using OutsideProcess shell = OutsideProcess.Start("bash", [
-            "-c",
-            $"cd '{_folder}'; dotnet '{company.Program}' company {line} --data '{company.Data}'"]);
-        Ended ended = await shell.EndAsync(Stop);
+        Ended ended = await RunAsync(company, line);
         Assert.True(ended.ExitCode == exitCode, $"{line}: {ended}");
         Assert.Contains(expected, ended.Output + ended.Errors, StringComparison.Ordinal);
         if (ended.Output.Contains("Recorded in block", StringComparison.Ordinal)

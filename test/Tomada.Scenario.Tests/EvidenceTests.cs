@@ -21,7 +21,7 @@ public sealed class EvidenceTests : IAsyncDisposable
         await _network.C.KillAsync();
         await using (LyingCompany liar = await LyingCompany.StartAsync(_network.C.Data, stop))
         {
-            await liar.ReachesAsync(others: 2, stop);
+            await liar.ReachesAsync(others: 2);
             liar.Endorse(_network.A.Id, "what A shall believe");
             liar.Endorse(_network.B.Id, "what B shall believe");
             liar.Endorse(_network.A.Id, "something else again");

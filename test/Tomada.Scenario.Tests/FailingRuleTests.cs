@@ -53,7 +53,7 @@ public sealed class FailingRuleTests : IAsyncDisposable
         foreach (Company company in _network.All)
         {
             await ProblemAsync(company, $"deadline TripDecision {trip}", stop);
-            await company.LogsAsync("Health check rule-parked failed: Parked since block", stop);
+            await company.LogsAsync("Health check rule-parked failed: Parked since block");
             Assert.Equal(HttpStatusCode.OK, (await company.GetAsync("/readyz", stop)).Status);
         }
 

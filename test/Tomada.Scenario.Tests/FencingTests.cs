@@ -17,7 +17,7 @@ public sealed class FencingTests
         await Task.WhenAll(((Company[])[peer, old])
             .Select(each => each.InitAsync(stop, network.InitOptions(founders: 2))));
         await TestNetwork.StartAsync([peer, old], stop);
-        await KnownAsync(peer, old, after: "", stop);
+        await KnownAsync(peer, old, after: "");
         old.Node.Terminate();
         await old.Node.EndAsync(stop);
 
@@ -31,7 +31,7 @@ public sealed class FencingTests
         moved.ChangePorts();
         moved.Launch();
         await moved.RunningAsync(stop);
-        await KnownAsync(peer, moved, after: OwnMark(old), stop);
+        await KnownAsync(peer, moved, after: OwnMark(old));
 
         // The first start hears the proof from a peer, and the second remembers it.
         foreach (string source in (string[])["(br-aaa|the node at)", "an earlier start"])
@@ -51,13 +51,13 @@ public sealed class FencingTests
         await using OutsideProcess back =
             OutsideProcess.Tomada("node", "--data", old.Data, "--take-over");
         Assert.Equal(Stale, (await moved.Node.EndAsync(stop)).ExitCode);
-        await KnownAsync(peer, old, after: "", stop);
+        await KnownAsync(peer, old, after: "");
         Assert.False(back.HasExited, back.Errors);
     }
 
     /// <summary>Waits until a peer has stored a mark of a node that is not the given one.</summary>
     private static Task KnownAsync(
-        Company peer, Company of, string? after, CancellationToken stop) =>
+        Company peer, Company of, string? after) =>
         Eventually.UntilAsync(
             () => Marks(peer)?["peers"]!.AsArray() is [{ } known]
                 && known["mark"]!["run"]!.ToString() is var run

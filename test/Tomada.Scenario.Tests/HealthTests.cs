@@ -45,7 +45,7 @@ public sealed class HealthTests : IAsyncDisposable
         await A.FailsAsync("no-quorum", "", stop, $"br-bbb {NoKey}; br-ccc {NoKey}.");
         await A.FailsAsync("chain-stalled", "", stop);
         await A.AssertNotReadyAsync("no-quorum", stop);
-        await A.LogsAsync("Health check no-quorum failed: Only 1 of 3 members can vote", stop);
+        await A.LogsAsync("Health check no-quorum failed: Only 1 of 3 members can vote");
         string file = Path.Combine(folder, "health.json");
         await AssertDoctorAsync(A, 1, "no-quorum (critical, since ", stop, "--json", file);
         JsonNode health = JsonNode.Parse(await File.ReadAllTextAsync(file, stop))!;
@@ -87,7 +87,7 @@ public sealed class HealthTests : IAsyncDisposable
 
         faults.DelaySyncs(TimeSpan.Zero);
         await AllHealthyAsync(stop);
-        await C.LogsAsync("Health check disk-hung passes again", stop);
+        await C.LogsAsync("Health check disk-hung passes again");
         await _network.OneRootAsync(stop);
     }
 
@@ -112,7 +112,7 @@ public sealed class HealthTests : IAsyncDisposable
         await SkewAsync(TimeSpan.FromDays(1), "24 h ahead of");
 
         faults.SetClockAhead(TimeSpan.Zero);
-        await A.LogsAsync("Health check clock-skew passes again for br-ccc", stop);
+        await A.LogsAsync("Health check clock-skew passes again for br-ccc");
         await AllVoteAsync(stop);
         await AllHealthyAsync(stop);
 

@@ -327,7 +327,7 @@ public sealed class RestoreTests : IAsyncDisposable
         string output = await RunAsync(["restore", _backup, .. options]);
         A.Launch();
         await A.RunningAsync(Stop);
-        await A.LogsAsync("restored or repaired, so it may lack votes", Stop);
+        await A.LogsAsync("restored or repaired, so it may lack votes");
         return output;
     }
 }

@@ -33,7 +33,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
 
         JsonNode reserved = await ReserveAsync(network, stop);
         string trip = (string)reserved["trip"]!;
-        await TracedAsync(receiver, trip, stop);
+        await TracedAsync(receiver, trip);
         await LoggedAsync(network, receiver, trip, stop);
         await CountedAsync(a, prometheus, stop);
         await DashboardFitsAsync(a, prometheus, stop);
@@ -145,7 +145,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
     }
 
     private static async Task TracedAsync(
-        OtlpReceiver receiver, string trip, CancellationToken stop)
+        OtlpReceiver receiver, string trip)
     {
         // The root ends last, so its children have arrived too.
         await Eventually.UntilAsync(

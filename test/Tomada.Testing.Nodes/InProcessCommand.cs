@@ -20,7 +20,15 @@ internal static class InProcessCommand
     public static bool Supports(string[] arguments) => arguments
         is ["init" or "staff" or "token", ..]
         or ["card", "import", ..]
-        or ["network", "invite" or "join" or "approve" or "remove" or "leave", ..];
+        or ["network", "invite" or "join" or "approve" or "remove" or "leave", ..]
+        or [
+            "company",
+            "cdrs" or "money" or "set-rules" or "set-credit-limit" or "set-availability"
+                or "withdraw-evse" or "close-period" or "dispute-cdr" or "credit-cdr"
+                or "vote-dispute" or "withdraw-dispute" or "report-payment" or "confirm-payment"
+                or "withdraw-payment-report" or "vote-payment" or "vote-write-off",
+            ..]
+        && !arguments.Contains("-");
 
     public static async Task<Ended> RunAsync(string[] arguments, CancellationToken stop)
     {

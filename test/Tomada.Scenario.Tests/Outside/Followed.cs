@@ -38,12 +38,12 @@ internal static class Followed
             stop, "audit", "verify-receipt", files[^1], "--policy", Path.Combine(mirror, "policy"));
         Assert.True(last.ExitCode == 0, last.ToString());
         await ClosedBooks.AfterPayingAsync(network, mirror, trip, stop);
-        await LoggedAsync(network, trip, stop);
+        await LoggedAsync(network, trip);
     }
 
     /// <summary>Both parties log each step with its ID, and the third company does not.</summary>
     private static async Task LoggedAsync(
-        OutsideNetwork network, string trip, CancellationToken stop)
+        OutsideNetwork network, string trip)
     {
         const string Payment = @"Payment \d of period 1, \S+ BRL from br-aaa to br-bbb, is";
         string[] steps =

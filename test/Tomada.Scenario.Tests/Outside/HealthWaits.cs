@@ -52,7 +52,7 @@ internal static class HealthWaits
     }
 
     /// <summary>Waits until the node has logged a text.</summary>
-    public static Task LogsAsync(this Company company, string text, CancellationToken stop) =>
+    public static Task LogsAsync(this Company company, string text) =>
         Eventually.UntilAsync(
             () => company.Node.Output.Contains(text, StringComparison.Ordinal),
             $"{company.Id} to log '{text}'");

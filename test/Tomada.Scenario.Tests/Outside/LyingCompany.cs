@@ -46,7 +46,7 @@ internal sealed class LyingCompany : IAsyncDisposable
     }
 
     /// <summary>Waits until it has a channel to both others.</summary>
-    public Task ReachesAsync(int others, CancellationToken stop) => Eventually.UntilAsync(
+    public Task ReachesAsync(int others) => Eventually.UntilAsync(
         () => _peers.Reachable.Count >= others, "the liar to reach the others");
 
     /// <summary>Endorses a value of its own invention at height 1, to one company alone.</summary>
