@@ -8,7 +8,6 @@ computing_steps=(web analyzers lint types format)
 program=$root/artifacts/bin/Tomada.Scenario.Tests/release/tomada.dll
 
 # A missing tool does not stop the run. Its tests are skipped, and the summary lists them.
-set_up_machine() { run_alone setup; }
 step_setup() { eng/setup || [ $? -eq 3 ]; }
 
 skip() { echo "$1" > "$report.skipped"; }

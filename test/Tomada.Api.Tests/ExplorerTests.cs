@@ -1,12 +1,10 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Microsoft.Playwright;
-using Tomada.Node.Chain;
 using Tomada.Node.PublicApi;
 
 namespace Tomada.Api.Tests;
 
-/// <summary>The page that the node serves, in a real browser where there is one.</summary>
+/// <summary>The page that the node serves.</summary>
 public sealed partial class ExplorerTests(OneCompany company)
 {
     /// <summary>Compressed; what only some views need is loaded with them.</summary>
@@ -45,33 +43,6 @@ public sealed partial class ExplorerTests(OneCompany company)
         }
 
         Assert.InRange(bytes, 1, FirstScriptBytesMax);
-    }
-
-    [Fact]
-    public async Task A_person_sees_new_blocks_opens_a_transaction_and_changes_the_language()
-    {
-        await using ExplorerBrowser browser = await ExplorerBrowser.OpenAsync();
-        IPage page = browser.Page;
-
-        // Other tests add blocks too, so block 1 may no longer be on the first page.
-        TransactionResult before = await company.AddBlockAsync();
-        await page.GotoAsync($"{company.Client.Address}#/blocks");
-        await page.Locator($"a[href='#/blocks/{before.Height}']").First.WaitForAsync();
-        await page.GetByText(
-            "Live", new PageGetByTextOptions { Exact = true }).First.WaitForAsync();
-        TransactionResult added = await company.AddBlockAsync();
-        await page.Locator($"a[href='#/blocks/{added.Height}']").First.WaitForAsync();
-
-        await page.GotoAsync($"{company.Client.Address}#/transactions");
-        await page.Locator($"a[href='#/transactions/{added.Id}']").First.ClickAsync();
-        await page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = "PutLocation" })
-            .Or(page.GetByText("PutLocation")).First.WaitForAsync();
-
-        await browser.SpeakPortugueseAsync();
-        await page.GetByRole(AriaRole.Link, new PageGetByRoleOptions { Name = "Transações" })
-            .First.WaitForAsync();
-        Assert.Equal("pt-BR", await page.Locator("html").GetAttributeAsync("lang"));
-        Assert.Empty(browser.Errors);
     }
 
     [GeneratedRegex("src=\"(/assets/[^\"]+)\"")]

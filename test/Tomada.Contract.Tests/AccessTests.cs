@@ -21,8 +21,8 @@ public class AccessTests
     [Theory]
     [InlineData(Company.Embedded, DeviceKind.Car)]
     [InlineData(Company.Embedded, DeviceKind.Station)]
-    [InlineData(Company.External, DeviceKind.Car)]
-    [InlineData(Company.External, DeviceKind.Station)]
+    [FullCheckData(Company.External, DeviceKind.Car)]
+    [FullCheckData(Company.External, DeviceKind.Station)]
     public async Task No_device_reads_or_writes_a_topic_that_is_not_its_own(
         string mode, DeviceKind kind)
     {
@@ -93,6 +93,7 @@ public class AccessTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task No_device_takes_messages_from_the_nodes_share_of_a_broker()
     {
         await using Company company = await Company.StartAsync(Company.External);

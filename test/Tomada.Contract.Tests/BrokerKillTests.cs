@@ -19,6 +19,7 @@ public class BrokerKillTests
     };
 
     [Fact]
+    [FullCheck]
     public async Task A_broker_that_is_killed_loses_and_doubles_nothing_that_a_station_signed()
     {
         await using Company company = await Company.StartAsync(Company.External, s_rules);

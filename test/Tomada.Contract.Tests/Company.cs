@@ -65,8 +65,7 @@ internal sealed class Company : IAsyncDisposable
         Company company = new(rules ?? Rules.Default, wall);
         if (mode != Embedded)
         {
-            Assert.SkipUnless(
-                File.Exists(MosquittoProcess.Program), "mosquitto is not installed.");
+            CheckLevel.RequireTool("mosquitto", File.Exists(MosquittoProcess.Program));
             company._mosquitto = await MosquittoProcess.StartAsync(company._folder);
             company._external = mode == ExternalTls
                 ? company._mosquitto.TlsConfig

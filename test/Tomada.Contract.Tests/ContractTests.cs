@@ -17,22 +17,15 @@ public class ContractTests
     public Task The_document_is_AsyncAPI_3_and_every_sample_fits_its_schema() =>
         NodeAgreesAsync("document.mjs");
 
-    public static TheoryData<string, string, string> EachWay()
-    {
-        TheoryData<string, string, string> each = [];
-        foreach (string mode in (string[])[Company.Embedded, Company.External])
-        {
-            each.Add(mode, "4", "station");
-            each.Add(mode, "5", "station");
-            each.Add(mode, "4", "car");
-            each.Add(mode, "5", "car");
-        }
-
-        return each;
-    }
-
     [Theory]
-    [MemberData(nameof(EachWay))]
+    [InlineData(Company.Embedded, "4", "station")]
+    [InlineData(Company.Embedded, "5", "station")]
+    [InlineData(Company.Embedded, "4", "car")]
+    [InlineData(Company.Embedded, "5", "car")]
+    [FullCheckData(Company.External, "4", "station")]
+    [FullCheckData(Company.External, "5", "station")]
+    [FullCheckData(Company.External, "4", "car")]
+    [FullCheckData(Company.External, "5", "car")]
     public async Task The_npm_client_keeps_the_contract(string mode, string version, string kind)
     {
         using RefusalCounter refused = new();
@@ -52,7 +45,7 @@ public class ContractTests
     [Theory]
     [InlineData(Company.Embedded, "ws")]
     [InlineData(Company.Embedded, "mqtts")]
-    [InlineData(Company.External, "mqtts")]
+    [FullCheckData(Company.External, "mqtts")]
     public async Task The_npm_client_keeps_it_over_other_transports(string mode, string transport)
     {
         await using Company company = await Company.StartAsync(mode);
@@ -65,6 +58,7 @@ public class ContractTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(Company.Embedded, "mqttv311")]
     [InlineData(Company.Embedded, "mqttv5")]
     [InlineData(Company.External, "mqttv311")]
@@ -72,7 +66,7 @@ public class ContractTests
     [InlineData(Company.ExternalTls, "mqttv5")]
     public async Task Mosquitto_asks_and_is_answered(string mode, string version)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_sub"), "mosquitto-clients is missing.");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_sub"));
         await using Company company = await Company.StartAsync(mode);
         string secret = await company.EnrollAsync(DeviceKind.Car, "one");
         string[] who =

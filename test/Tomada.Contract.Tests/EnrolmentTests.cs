@@ -15,11 +15,12 @@ public class EnrolmentTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Theory]
+    [FullCheck]
     [InlineData(Company.Embedded)]
     [InlineData(Company.External)]
     public async Task A_token_becomes_a_certificate_that_is_good_until_it_is_revoked(string mode)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_sub"), "mosquitto-clients is missing.");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_sub"));
         await using Company company = await Company.StartAsync(mode);
         string token = await company.IssueTokenAsync(DeviceKind.Car, "one");
         await File.WriteAllTextAsync(
@@ -63,11 +64,12 @@ public class EnrolmentTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(Company.Embedded)]
     [InlineData(Company.External)]
     public async Task A_token_without_a_request_becomes_a_secret(string mode)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_sub"), "mosquitto-clients is missing.");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_sub"));
         await using Company company = await Company.StartAsync(mode);
         string token = await company.IssueTokenAsync(DeviceKind.Car, "one");
         string[] who =
@@ -84,11 +86,12 @@ public class EnrolmentTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(Company.Embedded)]
     [InlineData(Company.External)]
     public async Task A_revoked_device_is_disconnected_and_comes_in_no_more(string mode)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_sub"), "mosquitto-clients is missing.");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_sub"));
         await using Company company = await Company.StartAsync(mode);
         string secret = await company.EnrollAsync(DeviceKind.Car, "one");
         string[] who =

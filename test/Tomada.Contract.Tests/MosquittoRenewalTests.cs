@@ -10,6 +10,7 @@ public class MosquittoRenewalTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullCheck]
     public async Task A_Mosquitto_that_runs_shows_the_certificate_that_the_node_made_anew()
     {
         await using Company company = await Company.StartAsync(Company.External);

@@ -17,7 +17,7 @@ public class ReferenceStationTests
 
     [Theory]
     [InlineData(Company.Embedded)]
-    [InlineData(Company.External)]
+    [FullCheckData(Company.External)]
     public async Task A_station_that_was_reset_counts_on_above_its_older_self(string mode)
     {
         await using Company company = await Company.StartAsync(mode);
@@ -40,7 +40,7 @@ public class ReferenceStationTests
 
     [Theory]
     [InlineData(Company.Embedded)]
-    [InlineData(Company.External)]
+    [FullCheckData(Company.External)]
     public async Task A_new_station_makes_a_secret_of_its_token_and_works_over_TLS(string mode)
     {
         await using Company company = await Company.StartAsync(mode);
@@ -85,6 +85,7 @@ public class ReferenceStationTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_node_that_started_anew_behind_its_broker_learns_of_every_station()
     {
         await using Company company = await Company.StartAsync(Company.External);
@@ -97,6 +98,7 @@ public class ReferenceStationTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task What_devices_say_while_the_node_is_away_is_kept_for_it()
     {
         await using Company company = await Company.StartAsync(Company.External);
@@ -127,7 +129,7 @@ public class ReferenceStationTests
 
     [Theory]
     [InlineData(Company.Embedded)]
-    [InlineData(Company.External)]
+    [FullCheckData(Company.External)]
     public async Task What_is_missing_of_a_stations_messages_is_asked_for(string mode)
     {
         await using Company company = await Company.StartAsync(mode);

@@ -14,12 +14,13 @@ public class SlowedDeviceTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Theory]
+    [FullCheck]
     [InlineData("mqttv311")]
     [InlineData("mqttv5")]
     public async Task Of_300_requests_at_once_all_are_acknowledged_and_all_are_answered(
         string version)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_sub"), "mosquitto-clients is missing.");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_sub"));
         await using Company company = await Company.StartAsync(wall: new QuickTime());
         string secret = await company.EnrollAsync(DeviceKind.Car, "one");
         string[] who =

@@ -281,9 +281,10 @@ public class BrokerTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Mosquitto_speaks_with_the_broker()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_pub"), "mosquitto_pub is not installed");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_pub"));
         await using BrokerWorld world = await BrokerWorld.StartAsync();
         string up = BrokerWorld.Car.UpPrefix + "state";
         string[] who =
@@ -303,11 +304,12 @@ public class BrokerTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("mqttv311")]
     [InlineData("mqttv5")]
     public async Task A_message_of_QoS_2_is_taken_once_and_is_on_disk(string version)
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/mosquitto_pub"), "mosquitto_pub is not installed");
+        CheckLevel.RequireTool("mosquitto-clients", File.Exists("/usr/bin/mosquitto_pub"));
         await using BrokerWorld world = await BrokerWorld.StartAsync();
         string told = await RunAsync(
             "mosquitto_pub",

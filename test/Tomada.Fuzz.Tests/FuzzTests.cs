@@ -15,6 +15,8 @@ public class FuzzTests
     /// <summary>Changed inputs for each decoder of a codec, of JSON, and of a text.</summary>
     private const int Executions = 3_000;
 
+    private const int ShortExecutions = 200;
+
     private static readonly ILookup<string, Target> s_groups =
         CodecTargets.All.Concat(TextTargets.All).Concat(DeviceTargets.All)
             .Concat(PeerTargets.All).Concat(RoadTargets.All)
@@ -47,7 +49,15 @@ public class FuzzTests
 
     [Theory]
     [MemberData(nameof(Rows))]
-    public void Decoders_refuse_or_accept_and_do_nothing_else(string group)
+    public void Every_decoder_withstands_a_short_run(string group) => Fuzz(group, ShortExecutions);
+
+    [Theory]
+    [FullCheck]
+    [MemberData(nameof(Rows))]
+    public void Decoders_refuse_or_accept_and_do_nothing_else(string group) =>
+        Fuzz(group, s_executions);
+
+    private static void Fuzz(string group, int runs)
     {
         Target[] targets = Find(group);
         TimeSpan share = s_part is null ? TimeSpan.Zero : Entrances.Time;
@@ -63,7 +73,7 @@ public class FuzzTests
             Campaign campaign = new(target, seed);
             try
             {
-                campaign.Run(s_executions, share);
+                campaign.Run(runs, share);
             }
             catch (FindingException finding)
             {
@@ -82,7 +92,7 @@ public class FuzzTests
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{targets.Length} decoders, {executions} inputs, at most {allocated} bytes beyond an "
             + $"input's share; none accepted: {string.Join(' ', refusedAll)}");
-        if (Kept.IsKeeping && s_part is null)
+        if (Kept.IsKeeping && s_part is null && runs == s_executions)
         {
             Kept.Write(group, keepers);
         }

@@ -7,6 +7,7 @@ using Tomada.Faults.Runs;
 namespace Tomada.Network.Tests;
 
 /// <summary>Injects faults into real nodes, as <c>tomada sim faults</c> does.</summary>
+[FullCheck]
 public sealed class FaultTests
 {
     /// <summary>Each round lasts until the other companies have had a decision.</summary>
@@ -40,7 +41,7 @@ public sealed class FaultTests
     [Fact]
     public Task A_node_that_is_megabytes_behind_catches_up_at_2_Mbit_per_second()
     {
-        Assert.SkipUnless(Sandboxed.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         return Sandboxed.RunAsync(async stop =>
         {
             string folder = Directory.CreateDirectory("/dev/shm/run").FullName;

@@ -7,12 +7,10 @@ internal static class Sandboxed
 {
     private const string Finished = "The sandboxed test has finished.";
 
-    public static bool IsLongCheck => Environment.GetEnvironmentVariable("TOMADA_LONG") == "1";
-
     /// <summary>Call this as the whole body of a <c>[Fact]</c>.</summary>
     public static async Task RunAsync(Func<CancellationToken, Task> test)
     {
-        Assert.SkipWhen(Sandbox.Missing is not null, Sandbox.Missing ?? "");
+        CheckLevel.Require(Sandbox.Missing is null, Sandbox.Missing ?? "");
         ITestContext context = TestContext.Current;
         if (Sandbox.IsInside)
         {

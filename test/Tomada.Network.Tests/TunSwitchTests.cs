@@ -5,6 +5,7 @@ using Tomada.Faults.Lan;
 namespace Tomada.Network.Tests;
 
 /// <summary>Checks that the switch really injects the faults that runs rely on.</summary>
+[FullCheck]
 public sealed class TunSwitchTests
 {
     private const int Port = 9_000;

@@ -8,6 +8,7 @@ namespace Tomada.Network.Tests;
 /// Their devices use Mosquitto and a separate OCPP gateway. The new processes run the same program,
 /// because no released version has a standby yet.
 /// </summary>
+[FullCheck]
 public sealed class UpgradeTests
 {
     private const int Seed = 41;
@@ -18,13 +19,13 @@ public sealed class UpgradeTests
     [Fact]
     public Task All_companies_upgrade_in_turn_without_losing_a_request_or_a_connection()
     {
-        Assert.SkipUnless(Sandboxed.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         return RunAsync(4, 4);
     }
 
     private static Task RunAsync(int companies, int upgrading)
     {
-        Assert.SkipWhen(DeviceServers.Missing is not null, DeviceServers.Missing ?? "");
+        CheckLevel.Require(DeviceServers.Missing is null, DeviceServers.Missing ?? "");
         return Sandboxed.RunAsync(async stop =>
         {
             string folder = Directory.CreateTempSubdirectory("tomada-upgrade-").FullName;

@@ -8,6 +8,7 @@ using Tomada.Ledger;
 namespace Tomada.Ocpp.Tests;
 
 /// <summary>The gateway as a process of its own that is killed again and again.</summary>
+[FullCheck]
 public class KillTests
 {
     private const int Chargers = 20;

@@ -26,8 +26,7 @@ public class LoadTests
     [Fact(DisableParallelization = true)]
     public async Task A_thousand_chargers_are_served_by_one_gateway_in_a_gigabyte()
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long does it.");
+        CheckLevel.RequireLong();
         await using GatewayWorld world =
             await GatewayWorld.StartAsync(Chargers + 1, "secret", Chargers + 1, isFree: true);
         string config = await world.HandOverAsync();

@@ -14,9 +14,8 @@ internal static class Oracle
     /// <summary>Go with golang.org/x/mod, as Debian packages both.</summary>
     public static Task GoAgreesAsync(Cases cases)
     {
-        Assert.SkipUnless(
-            OnPath("go") && Directory.Exists($"{GoPath}/src/golang.org/x/mod/sumdb"),
-            "golang-go and golang-golang-x-mod-dev are not installed; ./check as root does it.");
+        CheckLevel.RequireTool(
+            "golang-go", OnPath("go") && Directory.Exists($"{GoPath}/src/golang.org/x/mod/sumdb"));
         ProcessStartInfo start = new("go");
         start.ArgumentList.Add("run");
         start.ArgumentList.Add(Path.Combine(s_here, "go", "main.go"));

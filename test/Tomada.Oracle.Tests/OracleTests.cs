@@ -17,10 +17,12 @@ public class OracleTests
     private static readonly Lazy<Log> s_log = new(() => new Log(LargeMax));
 
     [Fact]
+    [FullCheck]
     public Task Go_agrees_on_every_inclusion_proof_of_every_small_log() =>
         Oracle.GoAgreesAsync(new Cases { Inclusions = SmallInclusions() });
 
     [Fact]
+    [FullCheck]
     public Task Go_agrees_on_every_consistency_proof_of_every_small_log() =>
         Oracle.GoAgreesAsync(new Cases { Consistencies = SmallConsistencies() });
 
@@ -53,6 +55,7 @@ public class OracleTests
         });
 
     [Fact]
+    [FullCheck]
     public Task Go_reads_whole_logs_through_our_tiles_and_proves_as_we_do()
     {
         int[] sizes = [1, 2, 3, 255, 256, 257, 511, 512, 513, 65_535, 65_536, 65_537, LargeMax];
@@ -70,6 +73,7 @@ public class OracleTests
     }
 
     [Fact]
+    [FullCheck]
     public Task Go_reads_our_checkpoints_and_cosignatures()
     {
         List<CheckpointCase> checkpoints = [];
@@ -100,6 +104,7 @@ public class OracleTests
     }
 
     [Fact]
+    [FullCheck]
     public Task Go_reads_our_receipts()
     {
         string key = Signer.Number(1).LogKey.ToString();

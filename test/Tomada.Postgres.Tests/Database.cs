@@ -15,18 +15,14 @@ public sealed class Database : IAsyncLifetime
     private PostgresServer? _server;
     private int _schemas;
 
-    public static bool IsLong => Environment.GetEnvironmentVariable("TOMADA_LONG") == "1";
-
     internal PostgresServer Server
     {
         get
         {
-            Assert.SkipWhen(_server is null, "PostgreSQL is not installed.");
+            CheckLevel.RequireTool("postgresql", _server is not null);
             return _server;
         }
     }
-
-    public static void SkipUnlessLong() => Assert.SkipUnless(IsLong, "./check --long runs it.");
 
     public async ValueTask InitializeAsync() => _server =
         PostgresServer.Programs is null ? null : await PostgresServer.CreateAsync(syncs: false);

@@ -13,11 +13,12 @@ namespace Tomada.Postgres.Tests;
 
 /// <summary>The tables equal the ledger, however the blocks are divided among writes.</summary>
 [Collection(nameof(Database))]
+[FullCheck]
 public sealed class HistoryTests(Database database)
 {
     private const string Disputes = Edition2 + "/disputes";
 
-    public static TheoryData<string> Chains => IsLong
+    public static TheoryData<string> Chains => CheckLevel.IsLong
         ?
         [
             .. Release.All.SelectMany(x => x.ChainNames, (each, chain) => $"{each.Name}/{chain}"),
@@ -42,7 +43,7 @@ public sealed class HistoryTests(Database database)
         while (writers.Any(each => each.Height != last))
         {
             heights = [.. heights.Select(
-                each => Math.Min(last, each + random.Next(IsLong ? 4 : 2 + (last / 10))))];
+                each => Math.Min(last, each + random.Next(CheckLevel.IsLong ? 4 : 2 + (last / 10))))];
             await Task.WhenAll(writers.Select(WriteAsync));
         }
 
@@ -59,7 +60,7 @@ public sealed class HistoryTests(Database database)
     public async Task Every_block_that_changes_a_row_names_its_trip_or_session()
     {
         int changed = 0;
-        foreach (int seed in Enumerable.Range(2, IsLong ? 150 : 2))
+        foreach (int seed in Enumerable.Range(2, CheckLevel.IsLong ? 150 : 2))
         {
             await using StoredChain chain = new(Read($"random/{seed}"));
             Dictionary<object, (string Rows, string Keys)> before = [];

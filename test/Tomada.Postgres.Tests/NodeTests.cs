@@ -20,6 +20,7 @@ namespace Tomada.Postgres.Tests;
 
 /// <summary>Whole nodes with a database that fails.</summary>
 [Collection(nameof(Database))]
+[FullCheck]
 public sealed class NodeTests(Database database) : IDisposable
 {
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
@@ -37,7 +38,7 @@ public sealed class NodeTests(Database database) : IDisposable
     public async Task After_a_kill_in_the_middle_of_a_write_the_lines_equal_the_statements(
         string release, bool killsNode)
     {
-        Assert.SkipUnless(killsNode || Database.IsLong, "./check --long runs it.");
+        CheckLevel.RequireLong(unless: killsNode);
         using Unpacked unpacked = Release.Of(release).Unpack();
         await using StoredChain chain = new(Read($"{release}/network"));
         PostgresConfig schema = database.NewSchema();
@@ -71,7 +72,7 @@ public sealed class NodeTests(Database database) : IDisposable
     [Fact]
     public async Task A_node_keeps_deciding_and_restarts_while_its_database_is_down()
     {
-        Database.SkipUnlessLong();
+        CheckLevel.RequireLong();
         PostgresConfig schema = database.NewSchema();
         string data = Create(schema);
         await using ProcessNode first = Start(data);
@@ -132,7 +133,7 @@ public sealed class NodeTests(Database database) : IDisposable
     [Fact]
     public async Task A_follower_writes_the_history_and_stops_at_once_without_its_database()
     {
-        Database.SkipUnlessLong();
+        CheckLevel.RequireLong();
         using Unpacked unpacked = Release.Of(Edition2).Unpack();
         IReadOnlyList<AppliedBlock> blocks = Read(Edition2 + "/network");
         string source = Isolate(unpacked, null);

@@ -13,6 +13,7 @@ namespace Tomada.Postgres.Tests;
 
 /// <summary>A database that is down or hung delays neither a handover nor a shutdown.</summary>
 [Collection(nameof(Database))]
+[FullCheck]
 public sealed class OutageTests(Database database)
 {
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");

@@ -34,6 +34,7 @@ public sealed class SchemaTests(Database database)
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_wrong_password_database_or_privilege_is_explained()
     {
         await using StoredChain chain = new(Read(Network));
@@ -65,6 +66,7 @@ public sealed class SchemaTests(Database database)
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_migration_applies_whole_or_not_at_all_and_stops_older_writers()
     {
         await using StoredChain chain = new(Read(Network));
@@ -93,6 +95,7 @@ public sealed class SchemaTests(Database database)
     }
 
     [Fact]
+    [FullCheck]
     public async Task The_manual_lists_every_column_and_its_queries_return_rows()
     {
         await using StoredChain chain = new(Read(Network));

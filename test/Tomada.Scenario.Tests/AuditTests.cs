@@ -7,6 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// What a stranger does with a network: copies its log over HTTP, and checks it with the command
 /// line alone.
 /// </summary>
+[FullCheck]
 public sealed class AuditTests(OutsideNetwork network)
 {
     private const int Passed = 0;

@@ -5,7 +5,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>An operator follows docs/how-to/back-up.md and restore.md.</summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class BackupTests
 {
     private const string Card = "04C0FFEE000001";
@@ -54,7 +54,7 @@ public sealed class BackupTests
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_node_does_not_start_while_its_credentials_lack_their_key()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         Company company = network.A;

@@ -3,6 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>The measuring command works; what it measures is nothing for a test to judge.</summary>
+[FullCheck]
 public sealed class BenchTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]
@@ -46,8 +47,7 @@ public sealed class BenchTests(OutsideNetwork network)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task No_decision_is_faster_than_the_simulated_links_allow()
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string file = Path.Combine(network.NewFolder(), "bench.json");
         Ended ended = await OutsideProcess.RunAsync(
@@ -67,7 +67,7 @@ public sealed class BenchTests(OutsideNetwork network)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_baseline_is_compared_in_alternating_rounds()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string file = Path.Combine(network.NewFolder(), "bench.json");
         Ended ended = await OutsideProcess.RunAsync(
@@ -92,8 +92,7 @@ public sealed class BenchTests(OutsideNetwork network)
     [InlineData("--memory", "ocpi-memory-on-resident", "ocpi-off-resources")]
     public async Task A_small_OCPI_bench_measures(string option, string positive, string zero)
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string file = Path.Combine(network.NewFolder(), "bench.json");
         Ended ended = await OutsideProcess.RunAsync(

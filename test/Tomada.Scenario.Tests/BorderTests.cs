@@ -6,6 +6,7 @@ namespace Tomada.Scenario.Tests;
 /// <summary>
 /// Bad input at every border of running nodes: told, counted, and nothing changed.
 /// </summary>
+[FullCheck]
 public sealed class BorderTests(OutsideNetwork network)
 {
     private const string Submit = "/control/v1/transactions";
@@ -117,7 +118,7 @@ public sealed class BorderTests(OutsideNetwork network)
         "tomada.mqtt.refused",
         async (company, stop) =>
         {
-            Assert.SkipUnless(MosquittoCar.CanRun, MosquittoCar.Missing);
+            CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
             await using MosquittoCar car = await MosquittoCar.EnrolAsync(company, "rude", stop);
             string good = car.Envelope(
                 """{"socPermille":500,"rangeM":1000}""", MosquittoCar.NewId());

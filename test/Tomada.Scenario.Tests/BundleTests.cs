@@ -6,6 +6,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary><c>tomada doctor --bundle</c> on a real node whose secrets the test knows.</summary>
+[FullCheck]
 public sealed class BundleTests : IAsyncDisposable
 {
     private const string CardId = "04A1B2C3D4E5F6";

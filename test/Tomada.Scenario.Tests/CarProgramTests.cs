@@ -6,6 +6,7 @@ namespace Tomada.Scenario.Tests;
 /// What a driver's program says and asks, and how it comes back. These drivers share a network, in
 /// which at most one of them holds chargers.
 /// </summary>
+[FullCheck]
 public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
     : IClassFixture<CarProgramTests.Drivers>
 {

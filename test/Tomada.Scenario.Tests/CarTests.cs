@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// A driver's program on real processes: a whole journey by script, over several starts of the car.
 /// The clock is moved, and chargers of all companies are held, so each test has its own network.
 /// </summary>
+[FullCheck]
 public sealed class CarTests : IAsyncLifetime
 {
     private const int DriveFactor = 600;
@@ -28,7 +29,7 @@ public sealed class CarTests : IAsyncLifetime
     [Fact(Timeout = 2 * Waiting.TestMs)]
     public async Task A_script_plans_reserves_drives_charges_and_proves_its_trip()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         DriverCar car = await DriverCar.EnrolAsync(_network, A, "scripted", stop);
@@ -81,7 +82,7 @@ public sealed class CarTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_driver_whose_stop_was_taken_reserves_what_is_planned_instead_in_one_word()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         DriverCar car = await DriverCar.EnrolAsync(_network, A, "second-best", stop);

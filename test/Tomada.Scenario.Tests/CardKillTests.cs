@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// Cards of company A charge at B, whose gateway is a separate process, and at C, whose gateway is
 /// in the node. Nodes and the gateway are killed in an order that a seed draws.
 /// </summary>
+[FullCheck]
 public sealed class CardKillTests : IAsyncDisposable
 {
     private const int Seed = 20_261_226;
@@ -27,8 +28,7 @@ public sealed class CardKillTests : IAsyncDisposable
     [Fact(Timeout = 6 * Waiting.TestMs)]
     public Task A_thousand_card_sessions_with_random_kills_give_a_thousand_correct_CDRs()
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CheckLevel.RequireLong();
         return RunAsync(chargers: 20, rounds: 50, kills: 24)
             .WaitAsync(TestContext.Current.CancellationToken);
     }

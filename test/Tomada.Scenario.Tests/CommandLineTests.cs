@@ -3,6 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>What the command line says to those who use it wrongly.</summary>
+[FullCheck]
 public sealed class CommandLineTests(OutsideNetwork network)
 {
     private const int Usage = 2;

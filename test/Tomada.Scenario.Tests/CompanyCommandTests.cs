@@ -6,7 +6,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>The <c>company</c> commands, typed with values and with files.</summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class CompanyCommandTests : IAsyncDisposable
 {
     private const int Rejected = 1;

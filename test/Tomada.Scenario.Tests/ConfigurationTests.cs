@@ -3,6 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>A configuration with one thing wrong does not start, and says which.</summary>
+[FullCheck]
 public sealed class ConfigurationTests(OutsideNetwork network)
 {
     private const int AtOnce = 2;

@@ -6,12 +6,13 @@ namespace Tomada.Scenario.Tests;
 /// <summary>
 /// A station that contradicts the ledger, on a network of its own, for its legs end broken.
 /// </summary>
+[FullCheck]
 public sealed class ConflictTests
 {
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_walk_in_gives_way_to_a_reservation_and_a_fault_under_one_breaks_it()
     {
-        Assert.SkipUnless(MosquittoCar.CanRun, MosquittoCar.Missing);
+        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         await network.UpAsync();

@@ -5,6 +5,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>B bills A for impossible energy, and A never pays what is left of it.</summary>
+[FullCheck]
 public sealed class DishonestChargeTests : IAsyncDisposable
 {
     private readonly OutsideNetwork _network = new();

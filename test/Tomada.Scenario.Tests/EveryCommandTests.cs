@@ -4,7 +4,6 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Runs every command of the native executable with Outside/every-command.sh.</summary>
-[Trait("lane", "2")]
 public sealed partial class EveryCommandTests(OutsideNetwork network)
 {
     private static readonly string s_script = Path.Combine(

@@ -6,6 +6,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Who lies is named by the others; who only lost its disk is not.</summary>
+[FullCheck]
 public sealed class EvidenceTests : IAsyncDisposable
 {
     private readonly OutsideNetwork _network = new();

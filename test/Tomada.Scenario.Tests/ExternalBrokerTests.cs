@@ -5,6 +5,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>An operator follows docs/how-to/external-broker.md with Debian's Mosquitto.</summary>
+[FullCheck]
 public sealed class ExternalBrokerTests
 {
     private const string Mosquitto = "/usr/sbin/mosquitto";
@@ -15,7 +16,7 @@ public sealed class ExternalBrokerTests
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_built_in_gateway_and_the_driver_app_work_and_no_log_has_the_group()
     {
-        Assert.SkipUnless(File.Exists(Mosquitto), "the package mosquitto is not installed");
+        CheckLevel.RequireTool("mosquitto", File.Exists(Mosquitto));
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         Company company = network.A;

@@ -6,6 +6,7 @@ namespace Tomada.Scenario.Tests;
 /// <summary>
 /// Three nodes run a copy of the program in which SetCreditLimit and the expiry of a trip throw.
 /// </summary>
+[FullCheck]
 public sealed class FailingRuleTests : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-faulty-").FullName;
@@ -39,7 +40,7 @@ public sealed class FailingRuleTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_network_outlives_a_failing_rule_and_a_failing_deadline()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
 

@@ -4,6 +4,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Two copies of one company's data directory, on real processes.</summary>
+[FullCheck]
 public sealed class FencingTests
 {
     private const int Stale = 3;

@@ -5,6 +5,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Real faults make the health checks of real nodes fail, and repairs end that.</summary>
+[FullCheck]
 public sealed class HealthTests : IAsyncDisposable
 {
     private const string Mosquitto = "/usr/sbin/mosquitto";
@@ -161,7 +162,7 @@ public sealed class HealthTests : IAsyncDisposable
     public async Task Rejected_logins_and_a_broker_that_hangs_or_stops_are_reported()
     {
         Packages.OnlyInLongCheck();
-        Assert.SkipUnless(File.Exists(Mosquitto) && MosquittoCar.CanRun, "Mosquitto is missing.");
+        CheckLevel.RequireTool("mosquitto", File.Exists(Mosquitto) && MosquittoCar.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await StartAsync([A], stop);
         string port = ((string)A.Endpoints!["mqtt"]!).Split(':')[1];

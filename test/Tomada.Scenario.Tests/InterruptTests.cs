@@ -5,7 +5,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Ctrl-C ends what runs, and all that it started.</summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class InterruptTests(OutsideNetwork network)
 {
     private const int Interrupted = 130;

@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// br-bbb keeps its id and its business after its keys are stolen or lost, by the steps in
 /// docs/how-to/replace-keys.md.
 /// </summary>
+[FullCheck]
 public sealed class KeyLossTests : IAsyncLifetime
 {
     private readonly OutsideNetwork _network = new();
@@ -34,7 +35,7 @@ public sealed class KeyLossTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_copy_cannot_take_the_company_unnoticed_and_a_vote_gives_it_back()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         Submitter trips = new(_network, A, charger: 1);
@@ -87,7 +88,7 @@ public sealed class KeyLossTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_node_restored_with_replaced_keys_is_reported_and_the_printed_steps_fix_it()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         RecoverySteps steps = new(_network, stop);
         await _network.UpAsync();
@@ -127,7 +128,7 @@ public sealed class KeyLossTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_recovery_key_replaces_the_keys_of_a_running_node_and_of_a_lost_one()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await KeyDelay.ShortenAsync([A, C], stop);
@@ -174,7 +175,7 @@ public sealed class KeyLossTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_suspended_company_that_lost_its_keys_gets_new_ones_and_returns()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "This test runs in ./check --long.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await B.KillAsync();

@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// Nodes are killed again and again while transactions go in, at moments that a seed draws: while
 /// they work, and while they start. Set TOMADA_KILLS for more of it, TOMADA_KILL_SEED for others.
 /// </summary>
+[FullCheck]
 public sealed class KillTests(OutsideNetwork network)
 {
     /// <summary>Kills in one run, unless TOMADA_KILLS says otherwise.</summary>

@@ -7,7 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// Who installed Tomada has the product alone; in a checkout <c>sim</c> and <c>bench</c> are there
 /// like every other command.
 /// </summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class LabTests(OutsideNetwork network)
 {
     private const int Configuration = 3;

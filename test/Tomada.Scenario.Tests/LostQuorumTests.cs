@@ -4,11 +4,11 @@ using static Tomada.Scenario.Tests.Outside.RecoverySteps;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Real nodes lose their quorum, and their operators follow the manual.</summary>
+[FullCheck]
 public sealed class LostQuorumTests : IAsyncLifetime
 {
     private const int Rollback = 20;
     private const int Break = 24;
-    private const string LongOnly = "./check --long runs it.";
 
     private readonly OutsideNetwork _network = new();
     private readonly List<Company> _others = [];
@@ -60,7 +60,7 @@ public sealed class LostQuorumTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task After_a_break_a_removed_member_must_accept_it_and_a_new_one_can_join()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await _network.SettledAsync(stop);
@@ -94,7 +94,7 @@ public sealed class LostQuorumTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_restored_sole_member_loses_blocks_only_if_its_operator_accepts_that()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         Company sole = Other("br-aaa");
         await sole.InitAsync(stop, _network.InitOptions(founders: 1));
@@ -129,7 +129,7 @@ public sealed class LostQuorumTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_restored_sole_member_continues_its_log_from_shipped_blocks()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         Company sole = Other("br-aaa");
         (string events, string mirror) = (_network.NewFolder(), _network.NewFolder());

@@ -3,6 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Types the commands of docs/how-to/publish.md into a shell.</summary>
+[FullCheck]
 public sealed class ManualTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]

@@ -6,6 +6,7 @@ namespace Tomada.Scenario.Tests;
 /// A network of processes whose members change: one joins, keys rotate, one is put out, one is
 /// replaced, and trips go on.
 /// </summary>
+[FullCheck]
 public sealed class MembershipTests : IAsyncLifetime
 {
     private const int Trips = 3;
@@ -68,7 +69,7 @@ public sealed class MembershipTests : IAsyncLifetime
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Who_was_away_while_all_others_changed_their_keys_finds_them_again()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await KeyDelay.ShortenAsync([A, B], stop);

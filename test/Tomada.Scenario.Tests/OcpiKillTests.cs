@@ -9,6 +9,7 @@ namespace Tomada.Scenario.Tests;
 /// Cards of company A's OCPI backend charge at company B's backend. The two nodes are killed at
 /// moments that a seed draws, and the sessions go on without them.
 /// </summary>
+[FullCheck]
 public sealed class OcpiKillTests : IAsyncDisposable
 {
     private const int Seed = 20_261_227;
@@ -27,8 +28,7 @@ public sealed class OcpiKillTests : IAsyncDisposable
     [Fact(Timeout = 6 * Waiting.TestMs)]
     public Task A_thousand_sessions_with_random_kills_give_one_equal_CDR_each_at_both_backends()
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CheckLevel.RequireLong();
         return RunAsync().WaitAsync(TestContext.Current.CancellationToken);
     }
 

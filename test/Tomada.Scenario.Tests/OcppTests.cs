@@ -9,6 +9,7 @@ namespace Tomada.Scenario.Tests;
 /// An operator lets a charger in that speaks OCPP, with what one command prints, at a node that
 /// serves chargers itself.
 /// </summary>
+[FullCheck]
 public sealed class OcppTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-scenario-").FullName;

@@ -7,7 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// The program as people install it: made by one command, tried from an empty folder with an empty
 /// home, and with nothing to write where it lies.
 /// </summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed partial class PackageTests(OutsideNetwork network)
 {
     private const int TestMs = 4 * Waiting.TestMs;

@@ -3,6 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>The local network of <c>tomada play</c>.</summary>
+[FullCheck]
 public sealed class PlayTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]

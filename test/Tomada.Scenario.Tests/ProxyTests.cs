@@ -7,6 +7,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>A node behind the real Caddy and nginx, with the shipped configurations.</summary>
+[FullCheck]
 public sealed class ProxyTests
 {
     private static readonly Uri s_events = new("/v1/events", UriKind.Relative);
@@ -15,9 +16,8 @@ public sealed class ProxyTests
     public async Task Visitors_have_their_own_limits_and_use_streams_and_websockets()
     {
         string[] servers = ["nginx", "caddy"];
-        Assert.SkipUnless(
-            servers.All(each => File.Exists(ReverseProxy.ProgramOf(each))),
-            "nginx and caddy are needed");
+        CheckLevel.RequireTool(
+            "nginx or caddy", servers.All(each => File.Exists(ReverseProxy.ProgramOf(each))));
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         Company company = network.A;

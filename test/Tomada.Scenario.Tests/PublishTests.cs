@@ -6,7 +6,7 @@ namespace Tomada.Scenario.Tests;
 /// A feed becomes sites that cars plan with, and they are what is left when another company dies.
 /// One dies, so the network is this test's own.
 /// </summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class PublishTests : IAsyncLifetime
 {
     /// <summary>As feeds are: kilowatts, no format, a plug that does not say its phases.</summary>

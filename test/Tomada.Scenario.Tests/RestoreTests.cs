@@ -9,6 +9,7 @@ namespace Tomada.Scenario.Tests;
 /// Company A makes a backup, revokes and enrolls devices, and loses its disk. It is then restored
 /// as the manual describes. Its drivers charge at B.
 /// </summary>
+[FullCheck]
 public sealed class RestoreTests : IAsyncDisposable
 {
     private const string Blocked = "04AA000001";
@@ -37,7 +38,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Shipped_events_keep_revocations_enrollments_and_reservations()
     {
-        Assert.SkipUnless(MosquittoCar.CanRun, MosquittoCar.Missing);
+        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await OpenAsync(s_other, B);
         MosquittoCar revoked = await CarAsync("revoked");
@@ -67,7 +68,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Without_events_nothing_spends_money_until_the_operator_confirms_it()
     {
-        SkipUnlessLong();
+        CheckLevel.RequireLong();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await OpenAsync(s_other, B);
         await OpenAsync(s_own, A);
@@ -119,7 +120,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_charge_that_ends_during_the_outage_is_billed_once_after_the_restore()
     {
-        SkipUnlessLong();
+        CheckLevel.RequireLong();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);
 
@@ -148,7 +149,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_hung_shipment_delays_nothing_and_a_sole_member_gets_its_blocks_back()
     {
-        SkipUnlessLong();
+        CheckLevel.RequireLong();
         await StartAsync([A], TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);
         await ShippedAsync();
@@ -183,11 +184,10 @@ public sealed class RestoreTests : IAsyncDisposable
         await _network.DisposeAsync();
     }
 
-    private static void SkipUnlessLong()
+    private static void CheckLevel.RequireLong()
     {
-        Assert.SkipUnless(MosquittoCar.CanRun, MosquittoCar.Missing);
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("TOMADA_LONG") == "1", "./check --long runs it.");
+        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
+        CheckLevel.RequireLong();
     }
 
     private static async Task ConfigureAsync(Company company, string part, JsonObject value)

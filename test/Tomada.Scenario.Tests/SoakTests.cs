@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// Very many devices that meet every trouble, at a node that dies again and again. It ends by what
 /// was done, not by time: a slow machine takes longer.
 /// </summary>
+[FullCheck]
 public sealed partial class SoakTests
 {
     private const int Stations = 1_000;
@@ -19,7 +20,7 @@ public sealed partial class SoakTests
     [Fact(Timeout = SoakMs)]
     public async Task What_stations_signed_is_on_the_ledger_once_whatever_dies_and_whenever()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new() { IsSimulated = true };
         string folder = options.NewFolder();

@@ -16,6 +16,7 @@ public enum Dying
 /// trip is on all legs with one end, its money is the same for everybody, and nothing is lost that
 /// somebody was told.
 /// </summary>
+[FullCheck]
 public sealed class StepKillTests(OutsideNetwork network)
 {
     private const int PriceCents = 209;
@@ -48,9 +49,7 @@ public sealed class StepKillTests(OutsideNetwork network)
     public async Task A_node_that_dies_at_a_step_leaves_the_trip_whole_and_stops_nobody(
         TripStep step, Dying dying, bool isUsual)
     {
-        Assert.SkipUnless(
-            isUsual || Environment.GetEnvironmentVariable("TOMADA_LONG") is not null,
-            "every step for everybody is for a long check: ./check --long");
+        CheckLevel.RequireLong(unless: isUsual);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await network.UpAsync();
 

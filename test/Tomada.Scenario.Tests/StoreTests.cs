@@ -4,7 +4,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>One company alone, whose disk is full, or whose caches are made again.</summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class StoreTests
 {
     private const int KillsMax = 4;
@@ -49,8 +49,7 @@ public sealed class StoreTests
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new();
         string folder = options.NewFolder();
-        Assert.SkipUnless(
-            await MountAsync(folder, stop), "a small disk needs root: mount -t tmpfs");
+        await MountAsync(folder, stop);
         try
         {
             await using Company company = new("br-aaa", folder);
@@ -98,12 +97,11 @@ public sealed class StoreTests
     [InlineData(104)]
     public async Task A_start_on_a_nearly_full_disk_deletes_nothing_and_can_be_repeated(int freeKiB)
     {
-        Assert.SkipUnless(freeKiB == 36 || ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong(unless: freeKiB == 36);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new();
         string folder = options.NewFolder();
-        Assert.SkipUnless(
-            await MountAsync(folder, stop), "a small disk needs root: mount -t tmpfs");
+        await MountAsync(folder, stop);
         try
         {
             await using Company company = new("br-aaa", folder);
@@ -173,11 +171,14 @@ public sealed class StoreTests
         ["timeZone"] = "America/Bahia",
     };
 
-    private static async Task<bool> MountAsync(string folder, CancellationToken stop)
+    private static async Task MountAsync(string folder, CancellationToken stop)
     {
+        CheckLevel.Require(Environment.IsPrivilegedProcess, "Mounting a small disk needs root.");
         await using OutsideProcess mount = OutsideProcess.Start(
             "mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", folder]);
-        return (await mount.EndAsync(stop)).ExitCode == 0;
+        CheckLevel.Require(
+            (await mount.EndAsync(stop)).ExitCode == 0,
+            "This machine does not allow root to mount a small disk (tmpfs).");
     }
 
     private static void Fill(string path)

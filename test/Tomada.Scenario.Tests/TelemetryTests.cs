@@ -6,6 +6,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Metrics, alerts, traces and logs, as an operator's own tools receive them.</summary>
+[FullCheck]
 public sealed partial class TelemetryTests(OutsideNetwork shared)
 {
     private const string ApiKey = "key-of-the-receiver";
@@ -18,8 +19,8 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_reservation_is_traced_logged_and_counted_and_a_lost_quorum_raises_an_alert()
     {
-        Assert.SkipUnless(Prometheus.CanRun, Prometheus.Missing);
-        Assert.SkipUnless(MosquittoCar.CanRun, MosquittoCar.Missing);
+        CheckLevel.RequireTool("prometheus", Prometheus.CanRun);
+        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OtlpReceiver receiver = new();
         await receiver.StartAsync(stop);
@@ -66,7 +67,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_alert_rules_pass_their_unit_tests()
     {
-        Assert.SkipUnless(Prometheus.CanRun, Prometheus.Missing);
+        CheckLevel.RequireTool("prometheus", Prometheus.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
         string folder = Path.Combine(AppContext.BaseDirectory, "monitoring");
         string tests = Path.Combine(folder, "alerts.test.yml");

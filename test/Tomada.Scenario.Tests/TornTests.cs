@@ -7,7 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// <summary>
 /// Disks that come back from a kill torn, changed or old. Set TOMADA_TORN_SEED for other places.
 /// </summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class TornTests : IAsyncDisposable
 {
     /// <summary>Locations between two damages, by each company.</summary>
@@ -59,7 +59,7 @@ public sealed class TornTests : IAsyncDisposable
     [Fact(Timeout = TestMs)]
     public async Task A_kill_keeps_the_voting_key_but_a_damaged_vote_log_retires_it()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await SubmitAsync(stop);

@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// The whole scenario from outside: HTTP for the companies, Mosquitto for the car, and every check
 /// made at another company than the car's own.
 /// </summary>
+[FullCheck]
 public sealed class TripTests(OutsideNetwork network)
 {
     internal const string Vehicle = """
@@ -21,7 +22,7 @@ public sealed class TripTests(OutsideNetwork network)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_trip_is_confirmed_at_all_its_companies_and_a_taken_window_at_none()
     {
-        Assert.SkipUnless(MosquittoCar.CanRun, MosquittoCar.Missing);
+        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await network.UpAsync();
         await using MosquittoCar car = await MosquittoCar.EnrolAsync(network.A, "first", stop);

@@ -7,7 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// code 0 and print what the page shows. A block below <c>&lt;!-- repeat --&gt;</c> is repeated
 /// until it does.
 /// </summary>
-[Trait("lane", "2")]
+[FullCheck]
 public sealed class TutorialTests(OutsideNetwork network)
 {
     private const int TutorialMs = 3 * Waiting.TestMs;
@@ -17,7 +17,7 @@ public sealed class TutorialTests(OutsideNetwork network)
     [Fact(Timeout = TutorialMs)]
     public async Task A_reader_runs_the_demo_and_reserves_a_trip()
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs the demo.");
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using ReaderShell shell = new(network.NewFolder(), isInstalled: false);
         await FollowAsync(shell, "tutorials/demo.md", ShownOutput.MatchesWords, stop);

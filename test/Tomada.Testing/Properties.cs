@@ -12,7 +12,7 @@ namespace Tomada;
 internal static class Properties
 {
     private static readonly ulong s_start =
-        Environment.GetEnvironmentVariable("TOMADA_LONG") is null
+        !CheckLevel.IsLong
             ? 1
             : (ulong)Stopwatch.GetTimestamp();
 

@@ -41,6 +41,7 @@ public sealed class TamperTests : IDisposable
     }
 
     [Fact]
+    [FullCheck]
     public void No_byte_of_a_block_can_be_changed_even_by_who_makes_the_log_anew()
     {
         // The tree, the tiles and the signed head fit the change; the members' votes do not.

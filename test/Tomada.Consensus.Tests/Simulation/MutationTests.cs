@@ -4,6 +4,7 @@ using Xunit;
 namespace Tomada.Consensus.Tests.Simulation;
 
 /// <summary>The simulation is only worth what it finds: every planted defect must fall.</summary>
+[FullCheck]
 public class MutationTests
 {
     public static TheoryData<string> Names => [.. Mutants.Names];

@@ -12,7 +12,7 @@ public class SimulationTests
     /// </summary>
     private static int Count { get; } = int.Parse(
         Environment.GetEnvironmentVariable("SEEDS")
-            ?? (Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? "3000" : "12000"),
+            ?? (CheckLevel.IsLong ? "12000" : "3000"),
         null);
 
     private static ulong First { get; } =

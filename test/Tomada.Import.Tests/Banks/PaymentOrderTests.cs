@@ -42,6 +42,7 @@ public class PaymentOrderTests
     ];
 
     [Fact]
+    [FullCheck]
     public void The_published_schema_finds_no_fault()
     {
         byte[] file = new CreditTransfers(s_accounts, PainVersion.V3).Write(s_owed, s_now).Content;

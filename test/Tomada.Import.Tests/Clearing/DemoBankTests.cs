@@ -7,6 +7,7 @@ namespace Tomada.Import.Tests.Clearing;
 public class DemoBankTests
 {
     [Fact]
+    [FullCheck]
     public void The_demo_bank_writes_valid_notifications()
     {
         BankTransfer transfer = new("TOMADA-0123abcd-3-1", new Money(10_000, Currency.Brl));

@@ -5,7 +5,7 @@ using System.Xml.Schema;
 namespace Tomada.Import.Tests.Clearing;
 
 /// <summary>
-/// The schemas that ISO 20022 publishes; <c>eng/payment-schemas.sh</c> fetches them, and tests are
+/// The schemas that ISO 20022 publishes; <c>eng/setup</c> fetches them, and tests are
 /// skipped where it could not.
 /// </summary>
 internal static class PublishedSchemas
@@ -16,7 +16,7 @@ internal static class PublishedSchemas
     public static List<string> FaultsIn(byte[] message, string schema)
     {
         string file = Path.Combine(SmallData.Root, "artifacts", "iso20022", $"{schema}.xsd");
-        Assert.SkipUnless(File.Exists(file), $"needs {schema}.xsd: eng/payment-schemas.sh");
+        CheckLevel.RequireTool("An ISO 20022 schema", File.Exists(file));
         XmlSchemaSet schemas = new();
         using (XmlReader read = XmlReader.Create(file))
         {

@@ -27,9 +27,7 @@ public class DriverTests(ITestOutputHelper output)
         "effect WorkParked", "effect WorkReleased", "deadline ParkedWork",
     ];
 
-    public static TheoryData<int> Parts => [.. Enumerable.Range(1, IsLong ? LongParts : 1)];
-
-    private static bool IsLong => Environment.GetEnvironmentVariable("TOMADA_LONG") is not null;
+    public static TheoryData<int> Parts => [.. Enumerable.Range(1, CheckLevel.IsLong ? LongParts : 1)];
 
     [Fact]
     public void Fixed_histories_pass_every_check_and_reach_every_kind()
@@ -45,7 +43,7 @@ public class DriverTests(ITestOutputHelper output)
     [MemberData(nameof(Parts))]
     public void New_histories_pass_every_check(int part)
     {
-        Assert.SkipUnless(IsLong, "./check --long runs it.");
+        CheckLevel.RequireLong();
         Coverage coverage = new();
         long first = Random.Shared.NextInt64(1_000_000_000_000);
         long seed = first;

@@ -194,9 +194,10 @@ public sealed class BackupMakerTests : IDisposable
     }
 
     [Fact(Timeout = 120_000)]
+    [FullCheck]
     public async Task The_programs_age_and_tar_open_a_backup_without_Tomada()
     {
-        Assert.SkipUnless(File.Exists("/usr/bin/age"), "the package age is not installed");
+        CheckLevel.RequireTool("age", File.Exists("/usr/bin/age"));
         byte[] roads = RandomNumberGenerator.GetBytes(200_000);
         _site.Write("roads.graph", roads);
         _site.BackUp([.. "correct horse"u8]);

@@ -40,6 +40,7 @@ public sealed class LogKeeperTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("")]
     [InlineData("UPDATE tiles SET hashes = x'00'")]
     [InlineData("UPDATE edge SET hashes = x'00'")]

@@ -41,6 +41,7 @@ public sealed class FloodTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task Two_nodes_decide_while_the_third_member_floods_them_with_all_it_may_send()
     {
         for (int i = 0; i < s_ids.Length; i++)

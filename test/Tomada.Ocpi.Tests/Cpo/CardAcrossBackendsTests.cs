@@ -15,7 +15,7 @@ public class CardAcrossBackendsTests
     private const string Card = "04D15C0DEBEEF1";
 
     private static readonly int s_sessions =
-        Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 4 : 1_000;
+        CheckLevel.IsLong ? 1_000 : 4;
 
     [Fact]
     public async Task A_card_of_one_backend_charges_at_another_and_its_ID_stays_private()

@@ -82,7 +82,7 @@ public sealed class CdrTests
     [Fact]
     public async Task Restarts_and_skipped_blocks_neither_lose_nor_double_a_CDR()
     {
-        int count = Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 15 : 1_000;
+        int count = CheckLevel.IsLong ? 1_000 : 15;
         await using EmspNode node = await StartAsync();
         for (int at = 0; at < count; at++)
         {

@@ -130,7 +130,7 @@ public sealed class TokenTests
     [Fact]
     public async Task A_long_list_takes_at_most_240_bytes_a_token()
     {
-        int count = Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? 2_500 : 1_000_000;
+        int count = CheckLevel.IsLong ? 1_000_000 : 2_500;
         await using EmspNode node = await StartAsync();
         await PullAsync(node, count, Numbered);
         Assert.Equal(count, node.Cards.Own.Count);

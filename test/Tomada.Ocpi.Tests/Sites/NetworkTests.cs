@@ -16,7 +16,7 @@ public sealed class NetworkTests
     [Fact]
     public async Task A_backends_evses_reach_the_network_with_their_statuses()
     {
-        int locations = Environment.GetEnvironmentVariable("TOMADA_LONG") == "1" ? 2_500 : 3;
+        int locations = CheckLevel.IsLong ? 2_500 : 3;
         await using OcpiWorld world = await StartAsync();
         SimulatedBackend backend = await world.StartBackendAsync(new BackendOptions
         {

@@ -16,7 +16,7 @@ public class VersionPairTests
     private static readonly bool[] s_hubModes = [false, true];
 
     public static TheoryData<string, string, bool> Pairs =>
-        Environment.GetEnvironmentVariable("TOMADA_LONG") is null
+        !CheckLevel.IsLong
             ? new() { { V211, V230, false }, { V221, V211, false }, { V230, V221, true } }
             : new(
                 from cpo in new[] { V211, V221, V230 }

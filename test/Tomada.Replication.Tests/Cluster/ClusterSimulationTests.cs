@@ -13,7 +13,7 @@ public class ClusterSimulationTests
     /// </summary>
     private static int Count { get; } = int.Parse(
         Environment.GetEnvironmentVariable("SEEDS")
-            ?? (Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? $"{Usual}" : "500"),
+            ?? (CheckLevel.IsLong ? "500" : $"{Usual}"),
         null);
 
     /// <summary>
@@ -31,13 +31,20 @@ public class ClusterSimulationTests
     private const int ServedWithinMs = 2_000;
 
     [Fact]
-    public void Every_history_of_the_scenario_keeps_all_rules_and_comes_to_its_end()
+    public void The_first_histories_keep_all_rules_and_come_to_their_end() => Simulate(30);
+
+    [Fact]
+    [FullCheck]
+    public void Every_history_of_the_scenario_keeps_all_rules_and_comes_to_its_end() =>
+        Simulate(Count);
+
+    private static void Simulate(int count)
     {
         FaultTable met = new();
-        string[] missing = Count < Usual ? [] : [.. ClusterFaults.Kinds];
-        for (int run = 0; run < Count || (missing.Length > 0 && run < CountMax); run += AtOnce)
+        string[] missing = count < Usual ? [] : [.. ClusterFaults.Kinds];
+        for (int run = 0; run < count || (missing.Length > 0 && run < CountMax); run += AtOnce)
         {
-            ClusterHistory[] histories = new ClusterHistory[Math.Min(AtOnce, Count)];
+            ClusterHistory[] histories = new ClusterHistory[Math.Min(AtOnce, count)];
             ulong first = First + (ulong)run;
             Parallel.For(
                 0, histories.Length, i => histories[i] = ClusterSimulation.Run(first + (ulong)i));
@@ -124,9 +131,7 @@ public class ClusterSimulationTests
     public void When_all_want_the_same_plugs_every_trip_is_whole_and_comes_to_an_end(
         int members, int drivers, int evses)
     {
-        Assert.SkipUnless(
-            members < 10 || Environment.GetEnvironmentVariable("TOMADA_LONG") is not null,
-            "ten companies are for a long check: ./check --long");
+        CheckLevel.RequireLong(unless: members < 10);
         ClusterHistory history = ClusterSimulation.Run(
             1, new ClusterOptions { Plan = ClusterPlan.Crowded(members, drivers, evses) });
         Assert.True(history.Violation is null, $"{history.Violation}\n{history.Plan}");

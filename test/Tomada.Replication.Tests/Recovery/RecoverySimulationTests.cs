@@ -11,12 +11,12 @@ public class RecoverySimulationTests
     /// <summary>Histories of one run. SEEDS sets another number, and SEED the first seed.</summary>
     private static int Count { get; } = int.Parse(
         Environment.GetEnvironmentVariable("SEEDS")
-            ?? (Environment.GetEnvironmentVariable("TOMADA_LONG") is null ? $"{Usual}" : "2000"),
+            ?? (CheckLevel.IsLong ? "2000" : $"{Usual}"),
         null);
 
     /// <summary>Each defect is compiled, which is slow, so only a long check plants all.</summary>
     public static TheoryData<string> Defects =>
-        Environment.GetEnvironmentVariable("TOMADA_LONG") is null
+        !CheckLevel.IsLong
             ? ["FollowAnyBreak", "RecoveryDropsLock"]
             : [.. Mutants.RecoveryNames];
 
@@ -44,6 +44,7 @@ public class RecoverySimulationTests
     }
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(Defects))]
     public void The_simulation_catches(string defect) =>
         Assert.NotNull(Mutants.Run(defect).CaughtBy);

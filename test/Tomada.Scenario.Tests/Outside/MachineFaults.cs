@@ -10,7 +10,7 @@ internal sealed class MachineFaults(string file)
     public static async Task<MachineFaults> InstallAsync(
         Company company, string folder, CancellationToken stop)
     {
-        Assert.SkipUnless(File.Exists(Compiler), "gcc is not installed.");
+        CheckLevel.RequireTool("gcc", File.Exists(Compiler));
         string source = Path.Combine(AppContext.BaseDirectory, "Outside", "machine-faults.c");
         string library = Path.Combine(folder, "machine-faults.so");
         await using OutsideProcess build =

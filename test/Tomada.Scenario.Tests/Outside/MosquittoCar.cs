@@ -28,10 +28,6 @@ internal sealed class MosquittoCar : IAsyncDisposable
 
     public string Id { get; }
 
-    /// <summary>What makes a test that needs the clients skip.</summary>
-    public static string Missing =>
-        "mosquitto_pub is missing; the package mosquitto-clients has it";
-
     public static bool CanRun { get; } = (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(Path.PathSeparator)
         .Any(folder => File.Exists(Path.Combine(folder, "mosquitto_pub")));

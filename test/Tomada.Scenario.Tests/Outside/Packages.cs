@@ -24,13 +24,14 @@ internal static class Packages
 
     /// <summary>Skips a test that takes minutes.</summary>
     public static void OnlyInLongCheck() =>
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, "./check --long runs it.");
+        CheckLevel.RequireLong();
 
     /// <summary>Skips a test without the native executable, or without these programs.</summary>
     public static void OnlyWithNative(params ReadOnlySpan<string> programs)
     {
+        CheckLevel.RequireLong(unless: TestedProgram.Chosen is not null);
         Assert.SkipWhen(
-            TestedProgram.Chosen is null, "./check --long runs it with the native executable.");
+            TestedProgram.Chosen is null, "./check native runs it with the native executable.");
         foreach (string program in programs)
         {
             Assert.SkipUnless(File.Exists($"/usr/bin/{program}"), $"{program} is not installed.");

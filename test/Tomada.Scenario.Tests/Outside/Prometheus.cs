@@ -5,8 +5,6 @@ namespace Tomada.Scenario.Tests.Outside;
 /// <summary>A Prometheus server that scrapes one node and evaluates its alert rules.</summary>
 internal sealed partial class Prometheus(OutsideProcess process) : IAsyncDisposable
 {
-    public const string Missing = "prometheus is missing; the package prometheus has it";
-
     private readonly HttpClient _http = new();
 
     public static bool CanRun { get; } = (Environment.GetEnvironmentVariable("PATH") ?? "")

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 
-namespace Tomada.Api.Tests;
+namespace Tomada.Testing.Nodes;
 
 /// <summary>What came back: status, headers and the JSON body.</summary>
 internal sealed record ApiAnswer(HttpResponseMessage Response, JsonElement Body)

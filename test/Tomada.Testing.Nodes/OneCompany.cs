@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
-using Tomada.Api.Tests;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
@@ -15,9 +14,7 @@ using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
-[assembly: AssemblyFixture(typeof(OneCompany))]
-
-namespace Tomada.Api.Tests;
+namespace Tomada.Testing.Nodes;
 
 /// <summary>
 /// A network of one company, which decides alone, with a history of every kind: a trip from its

@@ -1,7 +1,7 @@
 using Microsoft.Playwright;
 using Tomada.Node.PublicApi;
 
-namespace Tomada.Api.Tests;
+namespace Tomada.Explorer.Tests;
 
 /// <summary>One tab of a real browser, and what went wrong in it.</summary>
 internal sealed class ExplorerBrowser : IAsyncDisposable
@@ -39,12 +39,13 @@ internal sealed class ExplorerBrowser : IAsyncDisposable
     /// <summary>Skips the test where there is no browser, or no page to look at.</summary>
     public static async Task<ExplorerBrowser> OpenAsync()
     {
-        Assert.SkipUnless(File.Exists(Chromium), $"{Chromium} is not installed.");
+        CheckLevel.RequireTool("chromium", File.Exists(Chromium));
         Assert.SkipUnless(PublicApiHost.HasPages, "The explorer is not built.");
         IPlaywright playwright = await Playwright.CreateAsync();
         IBrowser browser = await playwright.Chromium.LaunchAsync(
             new BrowserTypeLaunchOptions { ExecutablePath = Chromium, Args = s_arguments });
         IPage page = await browser.NewPageAsync(new BrowserNewPageOptions { Locale = "en-US" });
+        page.SetDefaultTimeout((float)Eventually.Timeout.TotalMilliseconds);
         return new ExplorerBrowser(playwright, browser, page);
     }
 

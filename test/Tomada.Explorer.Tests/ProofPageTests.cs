@@ -6,7 +6,7 @@ using Tomada.Node.Chain;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
-namespace Tomada.Api.Tests;
+namespace Tomada.Explorer.Tests;
 
 /// <summary>
 /// What the page shows of proofs, and that the files behind its links are what the offline

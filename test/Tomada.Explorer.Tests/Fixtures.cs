@@ -1,0 +1,2 @@
+[assembly: AssemblyFixture(typeof(OneCompany))]
+[assembly: FullCheck]
