@@ -42,6 +42,15 @@ public sealed class LedgerClock(TimeProvider wall)
         }
     }
 
+    /// <summary>Converts a time of the wall clock to ledger time.</summary>
+    public Timestamp ToLedger(Timestamp wallTime)
+    {
+        lock (_gate)
+        {
+            return At(wallTime);
+        }
+    }
+
     /// <summary>Takes what the node said.</summary>
     /// <param name="ledger">The ledger clock at that instant.</param>
     /// <param name="wallThen">The wall clock at that instant.</param>

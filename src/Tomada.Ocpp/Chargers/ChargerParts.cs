@@ -196,8 +196,8 @@ internal sealed class ChargerParts
     }
 
     /// <summary>A time of this machine's clock by the ledger's, which may run faster.</summary>
-    public Timestamp ToLedger(DateTimeOffset at) => new(Clock.Now.UnixMs
-        - ((Clock.WallNow.UnixMs - at.ToUnixTimeMilliseconds()) * Clock.Factor));
+    public Timestamp ToLedger(DateTimeOffset at) =>
+        Clock.ToLedger(new(at.ToUnixTimeMilliseconds()));
 
     /// <summary>Converts a ledger time to this machine's clock.</summary>
     public DateTimeOffset? ToWall(Timestamp? at) =>

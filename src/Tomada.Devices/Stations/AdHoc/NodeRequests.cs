@@ -81,8 +81,9 @@ internal sealed class NodeRequests(DeviceLink link)
         RequestOp op, T body, TimeSpan timeout, Func<ReplyCode, bool> mayPass, CancellationToken ct)
         where T : class, IDeviceBody<T>
     {
-        using CancellationTokenSource limited = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        limited.CancelAfter(timeout);
+        using CancellationTokenSource timer = new(timeout, Clock.Wall);
+        using CancellationTokenSource limited =
+            CancellationTokenSource.CreateLinkedTokenSource(ct, timer.Token);
         Reply? reply = null;
         try
         {
