@@ -108,11 +108,7 @@ public class AccessTests
             await car.PublishAsync(other.UpPrefix + "state", Stolen());
         }
 
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (company.Kept("state") < Said)
-        {
-            await look.WaitForNextTickAsync(Stop);
-        }
+        await Eventually.UntilAsync(() => company.Kept("state"), kept => kept >= Said);
     }
 
     private static string Stolen() => System.Text.Encoding.UTF8.GetString(Envelope.Encode(

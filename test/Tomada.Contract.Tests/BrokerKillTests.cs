@@ -10,10 +10,8 @@ public class BrokerKillTests
 {
     private const int Kills = 2;
 
-    // A minute of the ledger is half a second.
     private static readonly Rules s_rules = Rules.Default with
     {
-        ClockFactor = 120,
         GridMs = 60_000,
         DecisionMaxMs = Rules.DecisionMostMs,
     };
@@ -35,7 +33,7 @@ public class BrokerKillTests
         await company.RestartNodeAsync(async () =>
         {
             await station.UnplugAsync();
-            await DeliveredAsync(station);
+            await Eventually.UntilAsync(() => station.Journal.IsDelivered);
             await company.KillBrokerAsync();
         });
         await SessionAsync(company, SessionState.Completed);
@@ -47,16 +45,6 @@ public class BrokerKillTests
     private static Task<Session> SessionAsync(Company company, SessionState state) =>
         company.Ledger.WaitForAsync(ledger =>
             ledger.Sessions.Values.SingleOrDefault(each => each.State == state));
-
-    /// <summary>Ends when the broker has acknowledged everything.</summary>
-    private static async Task DeliveredAsync(ChargingStation station)
-    {
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (!station.Journal.IsDelivered)
-        {
-            await look.WaitForNextTickAsync(TestContext.Current.CancellationToken);
-        }
-    }
 
     /// <summary>Null for what no station signs.</summary>
     private static string? SignatureOf(Body body) => body switch

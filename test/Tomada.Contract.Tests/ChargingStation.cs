@@ -57,6 +57,7 @@ internal sealed class ChargingStation : IAsyncDisposable
         await station.HearAsync<StationEvent.Online>();
         TimeWindow window = station.Reserve(company.Ledger);
         await station.HearAsync<StationEvent.Reserved>();
+        SpeedUp(company.Ledger);
 
         // By its own clock: it refuses whom it sees a moment too early.
         await station._station.Clock.WaitUntilAsync(window.From, Stop);
@@ -67,10 +68,10 @@ internal sealed class ChargingStation : IAsyncDisposable
     /// <summary>Power flows until the station has signed so many more readings.</summary>
     public async Task ChargeAsync(int readings)
     {
-        using PeriodicTimer pace = new(TimeSpan.FromMilliseconds(50));
+        using Pacing pace = new(TimeSpan.FromMilliseconds(50));
         while (readings > 0)
         {
-            await pace.WaitForNextTickAsync(Stop);
+            await pace.NextAsync(Stop);
             _energyWh++;
             await SayAsync(CableKind.Draw);
             while (_events.Reader.TryRead(out StationEvent? said))
@@ -94,6 +95,17 @@ internal sealed class ChargingStation : IAsyncDisposable
         await (_cable?.DisposeAsync() ?? default);
         await _station.DisposeAsync();
         _stop.Dispose();
+    }
+
+    /// <summary>
+    /// Makes a ledger minute last half a second. A slow machine would miss the deadlines of a
+    /// reservation at this speed, so call it afterwards.
+    /// </summary>
+    private static void SpeedUp(LocalLedger ledger)
+    {
+        Rules rules = ledger.State.Rules;
+        SetRules faster = new(rules with { Version = rules.Version + 1, ClockFactor = 120 });
+        Assert.Equal(Outcome.Applied, ledger.Submit(faster).Outcome);
     }
 
     private async Task HearAsync<T>()

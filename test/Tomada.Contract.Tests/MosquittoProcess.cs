@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Net.Sockets;
 using System.Threading.Channels;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
@@ -49,7 +48,7 @@ internal sealed class MosquittoProcess : IAsyncDisposable
 
     public static async Task<MosquittoProcess> StartAsync(string dataDirectory)
     {
-        IPEndPoint[] free = FreePorts(5);
+        IPEndPoint[] free = [.. Enumerable.Range(0, 5).Select(_ => Ports.ReserveAddress())];
         MosquittoListeners listeners = new(free[0], free[1], free[2], free[3], free[4]);
         string folder = MosquittoConf.Write(
             Company.Id, dataDirectory, listeners, [], TimeProvider.System);
@@ -103,24 +102,5 @@ internal sealed class MosquittoProcess : IAsyncDisposable
         {
             _reloads.Writer.TryWrite(line);
         }
-    }
-
-    /// <summary>Ports that were free a moment ago.</summary>
-    private static IPEndPoint[] FreePorts(int count)
-    {
-        TcpListener[] listeners =
-            [.. Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0))];
-        foreach (TcpListener each in listeners)
-        {
-            each.Start();
-        }
-
-        IPEndPoint[] free = [.. listeners.Select(each => (IPEndPoint)each.LocalEndpoint)];
-        foreach (TcpListener each in listeners)
-        {
-            each.Dispose();
-        }
-
-        return free;
     }
 }

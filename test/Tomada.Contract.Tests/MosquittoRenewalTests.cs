@@ -21,10 +21,7 @@ public class MosquittoRenewalTests
         await company.HeardAsync();
 
         // It says that it reads its files before it has.
-        while (await ShownAsync(company) == first)
-        {
-            Stop.ThrowIfCancellationRequested();
-        }
+        await Eventually.UntilAsync(() => ShownAsync(company), serial => serial != first);
     }
 
     private static async Task<string> ShownAsync(Company company)

@@ -120,11 +120,7 @@ public class ReferenceStationTests
                     MqttQualityOfServiceLevel.AtLeastOnce, cancellationToken: Stop);
             }
         });
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (company.Kept("state") < 50)
-        {
-            await look.WaitForNextTickAsync(Stop);
-        }
+        await Eventually.UntilAsync(() => company.Kept("state"), kept => kept >= 50);
     }
 
     [Theory]
@@ -182,15 +178,10 @@ public class ReferenceStationTests
         Assert.Equal(new ResendCommand(Bs: 9, FromSeq: 3, UntilSeq: 5), resend);
     }
 
-    private static async Task ShownAsync(Company company, EvseStatus status)
-    {
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (!(await company.Handlers.StationsAsync(Stop)).SelectMany(each => each.Evses)
-            .Any(each => each.Evse == s_evse && each.Shown.Status == status))
-        {
-            await look.WaitForNextTickAsync(Stop);
-        }
-    }
+    private static Task ShownAsync(Company company, EvseStatus status) => Eventually.UntilAsync(
+        async () => (await company.Handlers.StationsAsync(Stop)).SelectMany(each => each.Evses)
+            .Any(each => each.Evse == s_evse && each.Shown.Status == status),
+        $"the EVSE to be {status}");
 
     private sealed class RunningStation : IAsyncDisposable
     {

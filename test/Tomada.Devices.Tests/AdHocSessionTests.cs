@@ -176,7 +176,7 @@ public class AdHocSessionTests
     [Fact]
     public async Task A_card_is_rejected_if_the_node_does_not_respond()
     {
-        await using AdHocWorld world = await AdHocWorld.StartAsync();
+        await using AdHocWorld world = await AdHocWorld.StartAsync(TimeProvider.System);
         CardAnswer answer =
             await world.Station.AuthorizeAsync(Card, null, TestContext.Current.CancellationToken);
         Assert.Equal("the node did not respond", answer.Why);

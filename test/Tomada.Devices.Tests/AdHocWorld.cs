@@ -7,7 +7,8 @@ namespace Tomada.Devices.Tests;
 
 /// <summary>A gateway's station on a real broker. The test plays the node and the gateway.
 /// </summary>
-internal sealed class AdHocWorld(BrokerWorld broker) : IAsyncDisposable, IProgress<StationEvent>
+internal sealed class AdHocWorld(BrokerWorld broker, TimeProvider wall)
+    : IAsyncDisposable, IProgress<StationEvent>
 {
     private readonly Channel<StationEvent> _events = Channel.CreateUnbounded<StationEvent>();
     private readonly List<Received> _early = [];
@@ -27,10 +28,13 @@ internal sealed class AdHocWorld(BrokerWorld broker) : IAsyncDisposable, IProgre
 
     private string Folder => broker.LinkOf(BrokerWorld.Station).Folder;
 
-    public static async Task<AdHocWorld> StartAsync()
+    /// <param name="wall">The station's clock. By default, its short time limits are extended.
+    /// </param>
+    public static async Task<AdHocWorld> StartAsync(TimeProvider? wall = null)
     {
-        AdHocWorld world = new(await BrokerWorld.StartAsync(
-            node: () => BrokerWorld.Node with { Now = Now, Factor = 1 }));
+        BrokerWorld broker = await BrokerWorld.StartAsync(
+            node: () => BrokerWorld.Node with { Now = Now, Factor = 1 });
+        AdHocWorld world = new(broker, wall ?? new PatientClock());
         await world.RunAsync(goesOn: false);
         return world;
     }
@@ -136,7 +140,7 @@ internal sealed class AdHocWorld(BrokerWorld broker) : IAsyncDisposable, IProgre
         (_plugs, _stop) = (new MemoryPlugs(goesOn), new CancellationTokenSource());
         StationOptions options = new()
         {
-            Link = broker.LinkOf(BrokerWorld.Station),
+            Link = broker.LinkOf(BrokerWorld.Station) with { Wall = wall },
             Evses = [new StationEvse(Evse, 60_000)],
             Plugs = _ => _plugs,
         };

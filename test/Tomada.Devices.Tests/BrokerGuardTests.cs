@@ -91,14 +91,8 @@ public class BrokerGuardTests
         await car.SubscribeAsync(BrokerWorld.Car.DownPrefix + "#");
         Assert.Equal(1, await world.Broker.CountSessionsAsync());
         await car.DisconnectAsync();
-        while (world.Broker.IsConnected(BrokerWorld.Car)
-            || await world.Broker.CountSessionsAsync() > 0)
-        {
-            Stop.ThrowIfCancellationRequested();
-            await Task.Yield();
-        }
-
-        Assert.Equal(0, await world.Broker.CountSessionsAsync());
+        await Eventually.UntilAsync(() => !world.Broker.IsConnected(BrokerWorld.Car));
+        await Eventually.UntilAsync(async () => await world.Broker.CountSessionsAsync() == 0);
     }
 
     [Fact]

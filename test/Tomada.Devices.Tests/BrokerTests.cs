@@ -251,11 +251,7 @@ public class BrokerTests
             return;
         }
 
-        while (world.Broker.IsConnected(BrokerWorld.Car))
-        {
-            await Task.Yield();
-        }
-
+        await Eventually.UntilAsync(() => !world.Broker.IsConnected(BrokerWorld.Car));
         using TestClient other = await world.ConnectAsync(BrokerWorld.Other);
         await other.PublishAsync(BrokerWorld.Other.UpPrefix + "state", BrokerWorld.Payload(Online));
         Assert.Equal(BrokerWorld.Other, (await world.NextAsync()).From);

@@ -13,19 +13,19 @@ namespace Tomada.Devices.Tests;
 /// <summary>A node's connection to a broker that does not do as it should.</summary>
 public sealed class BrokerWorkerTests
 {
-    private static readonly TimeSpan s_watchdog = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_watchdog = Eventually.Timeout;
 
     [Fact]
     public async Task A_refused_subscription_is_tried_again_until_the_broker_allows_it()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
-        IPEndPoint address = FreePort();
-        using MqttServer broker = new MqttServerFactory().CreateMqttServer(
-            new MqttServerOptionsBuilder()
-                .WithDefaultEndpoint()
-                .WithDefaultEndpointBoundIPAddress(address.Address)
-                .WithDefaultEndpointPort(address.Port)
-                .Build());
+        MqttServerOptions options = new MqttServerOptionsBuilder()
+            .WithDefaultEndpoint()
+            .WithDefaultEndpointBoundIPAddress(IPAddress.Loopback)
+            .WithDefaultEndpointBoundIPV6Address(IPAddress.None)
+            .WithDefaultEndpointPort(0)
+            .Build();
+        using MqttServer broker = new MqttServerFactory().CreateMqttServer(options);
         int asked = 0;
         broker.InterceptingSubscriptionAsync += args =>
         {
@@ -36,6 +36,7 @@ public sealed class BrokerWorkerTests
             return Task.CompletedTask;
         };
         await broker.StartAsync();
+        IPEndPoint address = new(IPAddress.Loopback, options.DefaultEndpointOptions.Port);
         await using (BrokerWorker worker = Worker(address, TimeProvider.System))
         {
             worker.Start();
@@ -113,11 +114,4 @@ public sealed class BrokerWorkerTests
         "worker", "tomada/#",
         new Intake(null!, null!, Channel.CreateUnbounded<Received>(), new()), // No message arrives.
         wall, NullLogger.Instance);
-
-    private static IPEndPoint FreePort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return (IPEndPoint)listener.LocalEndpoint;
-    }
 }

@@ -72,7 +72,8 @@ public class CarRequestTests
     public async Task A_driver_ends_his_session_from_afar_and_hears_what_it_cost()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromHours(23));
+        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TripWorld.Ample);
+        await world.StationEventAsync<StationEvent.Reserved>();
         LegId leg = reserved.Legs!.Value[0].Leg;
         Assert.Equal(ReplyCode.Conflict, (await world.Car.StopAsync(leg, Stop)).Code);
         world.Hear = heard =>
@@ -102,7 +103,7 @@ public class CarRequestTests
     public async Task A_stop_that_was_charged_without_the_program_is_behind_the_car()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        ReserveReply reserved = await world.ConfirmedAsync(slot: 1);
+        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TripWorld.Ample);
         await world.StationEventAsync<StationEvent.Reserved>();
         long before = world.Car.EnergyWh;
         Assert.NotNull(world.Car.Trip);
@@ -139,7 +140,8 @@ public class CarRequestTests
     public async Task A_car_switched_off_while_it_charges_keeps_what_flowed_and_is_told_so()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TimeSpan.FromHours(23));
+        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TripWorld.Ample);
+        await world.StationEventAsync<StationEvent.Reserved>();
         using CancellationTokenSource off = CancellationTokenSource.CreateLinkedTokenSource(Stop);
         world.Hear = heard =>
         {

@@ -5,7 +5,7 @@ namespace Tomada.Devices.Tests;
 
 public class DeviceLinkTests
 {
-    private static readonly TimeSpan s_watchdog = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan s_watchdog = Eventually.Timeout;
 
     [Fact]
     public async Task A_connection_that_is_lost_while_it_is_made_is_not_taken_for_one()

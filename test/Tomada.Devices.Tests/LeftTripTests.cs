@@ -10,7 +10,7 @@ namespace Tomada.Devices.Tests;
 /// </summary>
 public class LeftTripTests
 {
-    private static readonly TimeSpan s_long = TimeSpan.FromMilliseconds(
+    private static readonly TimeSpan s_long = TripWorld.Ample + TimeSpan.FromMilliseconds(
         LedgerLimits.EndedStaysMs + 3_600_000);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -25,26 +25,24 @@ public class LeftTripTests
         ReserveReply canceled = await world.ConfirmedAsync(slot: 20);
         TripId taken = canceled.Trip!.Value;
         Assert.True((await world.Car.CancelAsync(taken, null, Stop)).Ok);
-        ReserveReply reserved = await world.ConfirmedAsync(slot: 1);
+        ReserveReply reserved = await world.ConfirmedAsync(slot: 1, TripWorld.Ample);
         TripId driven = reserved.Trip!.Value;
+        await world.StationEventAsync<StationEvent.Reserved>(each => each.Leg.Trip == driven);
         await world.DriveAsync(reserved);
         await world.Ledger.WaitForAsync(
             state => state.Cdrs.Values.FirstOrDefault(each => each.State == CdrState.Accepted));
         Assert.Equal(Outcome.Applied, world.Ledger.Submit(new ClosePeriod(1)).Outcome);
 
+        world.SlowDown();
         world.Ledger.Pass(s_long);
         world.Ledger.Submit(new CancelTrip(new TripId(Digest.Zero)));
         Assert.Empty(world.Ledger.State.Trips);
         Assert.Empty(world.Ledger.State.Sessions);
 
-        HistoryReply? trips;
-        do
-        {
-            // Desks that have yet to come to that block still know both trips.
-            Reply history = await world.Car.HistoryAsync(Stop);
-            Assert.True(history.TryRead(out trips, out string? why), why);
-        }
-        while (isTooFast && trips.Trips[0].State == ReservationState.Completed);
+        // Handlers that have not reached that block yet still know both trips.
+        HistoryReply trips = await Eventually.UntilAsync(
+            () => ReadHistoryAsync(world),
+            read => !isTooFast || read.Trips.All(each => each.State == ReservationState.Unknown));
 
         Assert.Equal(
             isTooFast
@@ -63,5 +61,12 @@ public class LeftTripTests
         int later = (int)(s_long / TimeSpan.FromMinutes(30)) + 400;
         Assert.Equal(ReplyCode.Conflict, (await world.ReserveAsync(later, replaces: driven)).Code);
         await world.ConfirmedAsync(later);
+    }
+
+    private static async Task<HistoryReply> ReadHistoryAsync(TripWorld world)
+    {
+        Reply reply = await world.Car.HistoryAsync(Stop);
+        Assert.True(reply.TryRead(out HistoryReply? history, out string? why), why);
+        return history;
     }
 }

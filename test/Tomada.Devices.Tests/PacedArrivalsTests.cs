@@ -83,15 +83,16 @@ public class PacedArrivalsTests
     /// <summary>Time goes on until there is one.</summary>
     private async Task<Received> NextAsync()
     {
-        Received? next;
-        while (!_desks.Reader.TryRead(out next))
+        await Eventually.UntilAsync(() =>
         {
-            Stop.ThrowIfCancellationRequested();
-            _wall.Advance(TimeSpan.FromSeconds(1) / DeviceLimits.RatePerSecond);
-            await Task.Yield();
-        }
+            if (_desks.Reader.Count == 0)
+            {
+                _wall.Advance(TimeSpan.FromSeconds(1) / DeviceLimits.RatePerSecond);
+            }
 
-        return next;
+            return _desks.Reader.Count > 0;
+        });
+        return await _desks.Reader.ReadAsync(Stop);
     }
 
     private static Received Message(DeviceAddress from, long seq)

@@ -58,7 +58,8 @@ public class ReplacedStopTests
         Break(world, old.Legs[0].Leg);
         LegId instead = await TakeAsync(world, old.Legs[0].Leg, 1, TimeSpan.FromHours(12));
 
-        world.Hurry();
+        await world.StationEventAsync<StationEvent.Reserved>(each => each.Leg == instead);
+        await world.ApproachAsync(world.Slot(1));
         await world.Car.DriveAsync(world.Car.Journey!, Stop);
 
         StationEvent.SessionEnded ended =

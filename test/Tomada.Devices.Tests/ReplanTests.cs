@@ -15,8 +15,6 @@ namespace Tomada.Devices.Tests;
 /// </summary>
 public sealed class ReplanTests : IAsyncLifetime
 {
-    private const int Factor = 300;
-
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
     private static readonly EvseId s_one = EvseId.Parse("br-aaa/dc-1");
     private static readonly EvseId s_two = EvseId.Parse("br-aaa/dc-2");
@@ -26,7 +24,6 @@ public sealed class ReplanTests : IAsyncLifetime
     private readonly Channel<StationEvent> _events = Channel.CreateUnbounded<StationEvent>();
     private readonly LocalLedger _ledger = new(s_company, Rules.Default with
     {
-        ClockFactor = Factor,
         DecisionMaxMs = 3_600_000,
     });
 

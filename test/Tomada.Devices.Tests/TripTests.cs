@@ -11,12 +11,13 @@ public class TripTests
     public async Task A_car_reserves_charges_and_its_company_accepts_the_bill()
     {
         await using TripWorld world = await TripWorld.StartAsync();
-        Reply reply = await world.ReserveAsync(slot: 1);
+        Reply reply = await world.ReserveAsync(slot: 1, TripWorld.Ample);
         Assert.True(reply.Ok, reply.Why);
         Assert.True(reply.TryRead(out ReserveReply? reserved, out string? why), why);
         Assert.Equal(ReservationState.Confirmed, reserved.State);
         await world.StationEventAsync<StationEvent.Reserved>();
-        world.Hurry();
+        await world.PassUntilAsync(
+            world.Slot(1).From.Plus(TimeSpan.FromMilliseconds(-Rules.Default.LeadMs)));
         await world.StationEventAsync<StationEvent.StatusChanged>(
             each => each.Status == EvseStatus.Reserved);
         await world.DriveAsync(reserved);
@@ -79,7 +80,10 @@ public class TripTests
     [Fact]
     public async Task A_silent_station_is_unreachable_and_the_history_shows_the_end()
     {
-        await using TripWorld world = await TripWorld.StartAsync(withStation: false);
+        // The node waits 15 s for a station, so its clock runs ten times as fast.
+        await using TripWorld world = await TripWorld.StartAsync(
+            withStation: false,
+            nodeClock: new DriftingClock(TimeProvider.System, TimeSpan.Zero, driftPpm: 9_000_000));
         Reply reply = await world.ReserveAsync(slot: 2);
         Assert.True(reply.TryRead(out ReserveReply? refused, out _));
         Assert.Equal("STATION_UNREACHABLE", refused.Reason);

@@ -26,6 +26,9 @@ internal sealed class TripWorld : IAsyncDisposable
     public const long EnergyWh = 5_000;
     private const int DriveFactor = 300;
 
+    /// <summary>Extra length for a window that must outlast a test on the fast clock.</summary>
+    public static readonly TimeSpan Ample = TimeSpan.FromHours(23);
+
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
 
     private static readonly VehicleModel s_vehicle = new(
@@ -70,7 +73,7 @@ internal sealed class TripWorld : IAsyncDisposable
 
     public static async Task<TripWorld> StartAsync(
         bool withStation = true, bool isTooFast = false, TripWorld? keysOf = null,
-        CompanyId? other = null)
+        CompanyId? other = null, TimeProvider? nodeClock = null)
     {
         TripWorld world = new(isTooFast, other);
         foreach (string key in keysOf is null ? [] : Directory.GetFiles(keysOf.Keys))
@@ -79,7 +82,7 @@ internal sealed class TripWorld : IAsyncDisposable
             File.Copy(key, Path.Combine(world.Keys, Path.GetFileName(key)));
         }
 
-        await world.StartNodeAsync();
+        await world.StartNodeAsync(nodeClock ?? TimeProvider.System);
         StationOptions station = new()
         {
             Link = world.Link(DeviceKind.Station),
@@ -166,6 +169,18 @@ internal sealed class TripWorld : IAsyncDisposable
         }
     };
 
+    /// <summary>Returns the clock to real speed.</summary>
+    public void SlowDown() => SetClock(1);
+
+    /// <summary>Skips to just before a window, and speeds up the clocks of both devices.</summary>
+    public async Task ApproachAsync(TimeWindow window)
+    {
+        await PassUntilAsync(window.From.Plus(TimeSpan.FromMinutes(-2)));
+        Hurry();
+        await Eventually.UntilAsync(
+            () => Car.Clock.Factor == DriveFactor && Station.Clock.Factor == DriveFactor);
+    }
+
     /// <summary>Time passes at once, also for the car and the station.</summary>
     public Task PassUntilAsync(Timestamp time)
     {
@@ -178,10 +193,10 @@ internal sealed class TripWorld : IAsyncDisposable
 
     /// <param name="reserved">What is driven.</param>
     /// <param name="stop">Switches the car off; default: with the test.</param>
-    public Task DriveAsync(ReserveReply reserved, CancellationToken? stop = null)
+    public async Task DriveAsync(ReserveReply reserved, CancellationToken? stop = null)
     {
-        Hurry();
         ReservedLegBody leg = reserved.Legs!.Value[0];
+        await ApproachAsync(leg.Window);
         Timestamp now = Car.Clock.Now;
         DriveBody drive = new("here", "there", [new EdgeBody("there", "BR-101", 1_000, 60)]);
         StopBody charge = new(
@@ -189,22 +204,22 @@ internal sealed class TripWorld : IAsyncDisposable
                 "br-aaa/site"), "there", "IEC_62196_T2_COMBO", "DC", 60_000,
             leg.Window, now, 300, now, now, 400, leg.EnergyWh, leg.PriceCap);
         PlanBody plan = new(now, now, 300, leg.PriceCap, [drive], [charge]);
-        return Car.DriveAsync(
+        await Car.DriveAsync(
             plan, [leg], stop ?? TestContext.Current.CancellationToken);
     }
 
     /// <summary>A driver shows his secret at the plug by himself; the car's program sleeps.
     /// </summary>
-    public Task ChargeElsewhereAsync(ReserveReply reserved)
+    public async Task ChargeElsewhereAsync(ReserveReply reserved)
     {
-        Hurry();
+        await ApproachAsync(reserved.Legs!.Value[0].Window);
         PlugIn plug = new(
             "one",
             SocketWorld.Battery(300),
             Car.Clock,
             Cables,
             new Sink<CarEvent>(this, Channel.CreateUnbounded<CarEvent>().Writer));
-        return plug.ChargeAsync(
+        await plug.ChargeAsync(
             reserved.Legs!.Value[0],
             PowerType.Dc,
             Car.Clock.Now,
@@ -250,7 +265,7 @@ internal sealed class TripWorld : IAsyncDisposable
         return new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30)));
     }
 
-    private async Task StartNodeAsync()
+    private async Task StartNodeAsync(TimeProvider wall)
     {
         LocalCalls calls = new(s_company, TimeProvider.System, NullLogger.Instance, _stop.Token);
         FakeCards cards = new(s_company);
@@ -269,10 +284,11 @@ internal sealed class TripWorld : IAsyncDisposable
                 DataDirectory = _folder,
                 Listen = new IPEndPoint(IPAddress.Loopback, 0),
                 Receipts = (trip, _) => Task.FromResult<string?>($"receipt of {trip}"),
+                Wall = wall,
                 Emsp = _emsp,
                 Cpo = stations => new CpoService(
                     new CpoParts(
-                        Ledger.Desk, calls, cards, stations, TimeProvider.System,
+                        Ledger.Desk, calls, cards, stations, new PatientClock(),
                         NullLogger.Instance),
                     _store),
             },
@@ -293,6 +309,7 @@ internal sealed class TripWorld : IAsyncDisposable
         Secret = _desks.Registry.Enroll(kind, "one"),
         Broker = _desks.Embedded.EndPoint,
         Folder = Path.Combine(_folder, DeviceAddress.KindName(kind)),
+        Wall = new PatientClock(),
     };
 
     private void Publish(PublicKey stationKey) => Ledger.Offer(

@@ -27,7 +27,7 @@ public class CardTests
         CpoSession session = Assert.Single(await world.AdHocAsync(1));
         Assert.Equal((CpoState.Recorded, 100, 20), Summary(session));
         Assert.NotNull(session.Report.Authorization);
-        await GatewayWorld.PollAsync(() => !Directory
+        await Eventually.UntilAsync(() => !Directory
             .GetFiles(Path.Combine(world.ChargerFolder, "transactions"), "*.json")
             .Any(path => File.ReadAllText(path).Contains(told.Tag, StringComparison.Ordinal)));
         Assert.DoesNotContain(
@@ -75,7 +75,7 @@ public class CardTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
-        BookedLeg leg = await world.BookAsync(steps: 280);
+        BookedLeg leg = await world.BookAsync();
         string group = (await charger.ToldToReserveAsync()).Group;
         await world.UntilAsync(leg.Window.From);
         world.Cards.Reservation = new LegSecret(leg.Leg, GatewayWorld.Evse, leg.Secret);
@@ -130,19 +130,11 @@ public class CardTests
     private static (CpoState, long, long?) Summary(CpoSession session) =>
         (session.State, session.Report.Readings[^1].EnergyWh, session.Cost?.Amount);
 
-    /// <summary>Presents a tag again if a slow machine misses the time limit.</summary>
-    /// <returns>Its group.</returns>
+    /// <summary>Presents a tag that must be accepted, and returns its group.</summary>
     private static async Task<string?> AcceptedAsync(SpokenCharger charger, string tag)
     {
-        const int TapsMax = 5;
-        for (int taps = 1; ; taps++)
-        {
-            if (await charger.AuthorizeAsync(tag) is ("Accepted", var group))
-            {
-                return group;
-            }
-
-            Assert.True(taps < TapsMax, "the tag was rejected");
-        }
+        (string status, string? group) = await charger.AuthorizeAsync(tag);
+        Assert.Equal("Accepted", status);
+        return group;
     }
 }

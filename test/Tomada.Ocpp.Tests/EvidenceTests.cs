@@ -31,7 +31,7 @@ public class EvidenceTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
-        BookedLeg leg = await world.BookAsync(steps: 280);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         Told told = Told.Now(leg.Code);
         await charger.StartAsync(told);

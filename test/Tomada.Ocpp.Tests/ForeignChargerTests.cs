@@ -22,7 +22,7 @@ public class ForeignChargerTests
             ("CHARGER_URL", world.AddressOf(GatewayWorld.Charger).ToString()),
             ("CHARGER_WH", "490"));
         await world.ShownAsync(DeviceApi.EvseStatus.Available);
-        BookedLeg leg = await world.BookAsync(steps: 280);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         JsonNode shown = await world.ShowAsync(leg);
         Assert.Equal("STARTED", shown["state"]!.GetValue<string>());

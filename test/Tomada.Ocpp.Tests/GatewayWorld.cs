@@ -39,7 +39,9 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public static readonly TimeSpan Lead = TimeSpan.FromHours(1);
     public const string Charger = "CP-1";
     private const long EnergyWh = 20_000;
-    private const int BookingsMax = 5;
+
+    // Almost the longest window. It lasts as many real seconds, so it outlasts a test.
+    private const int AmpleSteps = 280;
 
     private static readonly CompanyId s_company = CompanyId.Parse("br-aaa");
 
@@ -50,7 +52,10 @@ internal sealed class GatewayWorld : IAsyncDisposable
     private CancellationTokenSource _stopGateway = new();
     private Task _gatewayWork = Task.CompletedTask;
     private Gateway _gateway = null!;
-    private IPEndPoint? _listen;
+
+    // A restart binds the same ports again.
+    private readonly IPEndPoint _listen = Ports.ReserveAddress();
+    private readonly IPEndPoint _broker = Ports.ReserveAddress();
 
     private GatewayWorld(int factor)
     {
@@ -62,7 +67,8 @@ internal sealed class GatewayWorld : IAsyncDisposable
                 ClockFactor = factor,
                 DecisionMaxMs = 3_600_000,
                 LeadMs = (long)Lead.TotalMilliseconds,
-            });
+            },
+            Wall);
         Cards = new TestCards(Ledger);
     }
 
@@ -82,8 +88,8 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public IEnumerable<string> Warnings =>
         Heard.All.OfType<ChargerEvent.Odd>().Select(each => each.Why);
 
-    /// <summary>The gateway's.</summary>
-    public SkippingClock Wall { get; } = new();
+    /// <summary>The clock of the ledger, the node and the gateway.</summary>
+    public GatewayClock Wall { get; } = new();
 
     /// <summary>As the gateway's file has them.</summary>
     public ImmutableArray<ChargerConfig> Chargers { get; private set; }
@@ -121,7 +127,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
             IsFree = isFree,
             EvseCount = evses,
         };
-        await world.StartNodeAsync(new IPEndPoint(IPAddress.Loopback, 0));
+        await world.StartNodeAsync();
         Digest? hash = password is null ? null : ChargerPassword.HashOf(password);
         world.Save([.. Enumerable.Range(1, chargers).Select(
             number => world.Enrol(number, number == passwordOf ? hash : null))]);
@@ -152,15 +158,11 @@ internal sealed class GatewayWorld : IAsyncDisposable
         ShownAsync(all => all.GetValueOrDefault(Evse) == status);
 
     /// <summary>The same of all of them.</summary>
-    public async Task ShownAsync(Func<IReadOnlyDictionary<EvseId, EvseStatus>, bool> isRight)
-    {
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (!isRight((await _desks.StationsAsync(Ct)).SelectMany(each => each.Evses)
-            .ToDictionary(each => each.Evse, each => each.Shown.Status)))
-        {
-            await look.WaitForNextTickAsync(Ct);
-        }
-    }
+    public Task ShownAsync(Func<IReadOnlyDictionary<EvseId, EvseStatus>, bool> isRight) =>
+        Eventually.UntilAsync(
+            async () => isRight((await _desks.StationsAsync(Ct)).SelectMany(each => each.Evses)
+                .ToDictionary(each => each.Evse, each => each.Shown.Status)),
+            "the node to show the expected EVSE status");
 
     /// <summary>A trip with one leg at a charger, from soon on; its station knows of it.</summary>
     /// <param name="evse">Default: the first.</param>
@@ -168,50 +170,38 @@ internal sealed class GatewayWorld : IAsyncDisposable
     /// <param name="steps">For how many of them.</param>
     /// <param name="energyWh">What was promised.</param>
     public async Task<BookedLeg> BookAsync(
-        EvseId? evse = null, int stepsAhead = 2, int steps = 120, long energyWh = EnergyWh)
+        EvseId? evse = null, int stepsAhead = 1, int steps = AmpleSteps, long energyWh = EnergyWh)
     {
         EvseId at = evse ?? Evse;
 
         // Nobody can promise the time of a station that is not there yet.
         await ShownAsync(
             all => all.GetValueOrDefault(at, EvseStatus.Unknown) != EvseStatus.Unknown);
-        for (int tried = 1; ; tried++)
-        {
-            BookedLeg booked = Propose(at, stepsAhead, steps, energyWh);
-            Trip decided = await Ledger.WaitForAsync(state =>
-                state.Trips[booked.Leg.Trip] is { State: not TripState.Held } trip ? trip : null);
-            if (decided.State == TripState.Confirmed)
-            {
-                await Heard.StationAsync<StationEvent.Reserved>(each => each.Leg == booked.Leg);
-                return booked;
-            }
-
-            // Where this machine is too slow for the fast clock it is asked for again.
-            Assert.True(tried < BookingsMax, $"the trip is {decided.State}");
-        }
+        using IDisposable pause = Wall.Pause();
+        BookedLeg booked = Propose(at, stepsAhead, steps, energyWh);
+        Trip decided = await Ledger.WaitForAsync(state =>
+            state.Trips[booked.Leg.Trip] is { State: not TripState.Held } trip ? trip : null);
+        Assert.Equal(TripState.Confirmed, decided.State);
+        await Heard.StationAsync<StationEvent.Reserved>(each => each.Leg == booked.Leg);
+        return booked;
     }
 
-    /// <summary>The same trip, held on the ledger and not answered yet.</summary>
-    public BookedLeg Propose(EvseId at, int stepsAhead, int steps = 120, long energyWh = EnergyWh)
+    /// <summary>The same trip, held and not answered yet. Pause the clock first.</summary>
+    public BookedLeg Propose(
+        EvseId at, int stepsAhead, int steps = AmpleSteps, long energyWh = EnergyWh)
     {
         long gridMs = Ledger.State.Rules.GridMs;
-        while (true)
-        {
-            Timestamp from = new(((Ledger.Now().UnixMs / gridMs) + stepsAhead) * gridMs);
-            TimeWindow window = new(from, new Timestamp(from.UnixMs + (steps * gridMs)));
-            string code = PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length));
-            LegRequest request = new(
-                at, window, energyWh, Ledger.State.TariffHashes.Values.First(),
-                new Money(100_000, Currency.Brl), LegRequest.HashSecret(PlugCode.SecretOf(code)));
-            Submission proposed = Ledger.Submit(new ProposeTrip(
-                Digest.Of(RandomNumberGenerator.GetBytes(8)), PriorityClass.Normal,
-                Ledger.State.Rules.DecisionMaxMs, [request]));
-            if (proposed.Outcome?.Reason?.Code != ReasonCode.WindowBegan)
-            {
-                Assert.True(proposed.Outcome == Outcome.Applied, proposed.Why);
-                return new BookedLeg(new LegId(new TripId(proposed.Id.Digest), 1), window, code);
-            }
-        }
+        Timestamp from = new(((Ledger.Now().UnixMs / gridMs) + stepsAhead) * gridMs);
+        TimeWindow window = new(from, new Timestamp(from.UnixMs + (steps * gridMs)));
+        string code = PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length));
+        LegRequest request = new(
+            at, window, energyWh, Ledger.State.TariffHashes.Values.First(),
+            new Money(100_000, Currency.Brl), LegRequest.HashSecret(PlugCode.SecretOf(code)));
+        Submission proposed = Ledger.Submit(new ProposeTrip(
+            Digest.Of(RandomNumberGenerator.GetBytes(8)), PriorityClass.Normal,
+            Ledger.State.Rules.DecisionMaxMs, [request]));
+        Assert.True(proposed.Outcome == Outcome.Applied, proposed.Why);
+        return new BookedLeg(new LegId(new TripId(proposed.Id.Digest), 1), window, code);
     }
 
     /// <summary>The company's operator switches the first EVSE off.</summary>
@@ -219,57 +209,46 @@ internal sealed class GatewayWorld : IAsyncDisposable
         Evse, Availability.Inoperative, Ledger.Now().Plus(TimeSpan.FromDays(9)))).Outcome);
 
     /// <summary>A ledger time as the clock of a charger has it.</summary>
-    public string WallOf(Timestamp time) =>
-        QuirkCharger.At(Ledger.Now().Since(time) / Factor);
+    public string WallOf(Timestamp time) => QuirkCharger.Format(ToWall(time));
 
-    /// <summary>Waits for the ledger clock, also as each station knows it.</summary>
-    public async Task UntilAsync(Timestamp time)
-    {
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(5));
-        while (Ledger.Now() <= time || Chargers.Any(each =>
-            _gateway.Find(each.Id)?.Clock is { Factor: Factor } known && known.Now <= time))
+    /// <summary>
+    /// Waits for the ledger clock, also as each station knows it. A paused clock runs that far.
+    /// </summary>
+    public Task UntilAsync(Timestamp time) => Eventually.UntilAsync(
+        () =>
         {
-            await look.WaitForNextTickAsync(Ct);
-        }
-    }
+            DateTimeOffset now = Wall.GetUtcNow();
+            Timestamp slowest = Chargers.Select(each => _gateway.Find(each.Id)?.Clock)
+                .Where(clock => clock is { Factor: Factor }).Select(clock => clock!.Now)
+                .Append(Ledger.Now()).Min();
+            Wall.RunUntil(now.AddMilliseconds(1) + (time.Since(slowest) / Factor));
+            return slowest > time;
+        },
+        $"the ledger time {time}");
 
     /// <summary>Waits until the gateway has read a change to the first charger.</summary>
     public Task FollowedAsync(Func<ChargerConfig, bool> isChanged) =>
-        Operating.UntilAsync(() => _gateway.Find(Charger)!.Config, isChanged);
+        Eventually.UntilAsync(() => _gateway.Find(Charger)!.Config, isChanged);
 
     /// <summary>Waits for the price of a leg.</summary>
     public Task<Cdr> CdrAsync(LegId leg) => Ledger.WaitForAsync(
         state => state.Cdrs.Values.FirstOrDefault(each => each.Session.Leg == leg));
 
     /// <summary>Waits until the node has processed the end of so many ad hoc sessions.</summary>
-    public async Task<CpoSession[]> AdHocAsync(int count)
-    {
-        CpoSession[] ended = [];
-        await PollAsync(() => (ended = [.. _desks.Cpo!.Store.List(new(), long.MaxValue, count + 1)
-            .Select(each => each.Session).Where(each => each.State != CpoState.Charging)])
-            .Length >= count);
-        return ended;
-    }
+    public Task<CpoSession[]> AdHocAsync(int count) => Eventually.UntilAsync(
+        () => _desks.Cpo!.Store.List(new(), long.MaxValue, count + 1).Select(each => each.Session)
+            .Where(each => each.State != CpoState.Charging).ToArray(),
+        ended => ended.Length >= count);
 
     public Task WarnedAsync(string text) => Heard.UntilAsync<ChargerEvent.Odd>(
         each => each.Why.Contains(text, StringComparison.Ordinal));
 
-    public static async Task PollAsync(Func<bool> holds)
-    {
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(20));
-        while (!holds())
-        {
-            await look.WaitForNextTickAsync(Ct);
-        }
-    }
-
     /// <summary>The company's node ends, and begins anew at the same address.</summary>
     public async Task RestartNodeAsync()
     {
-        IPEndPoint listen = _desks.Embedded.EndPoint;
         await StopNodeAsync();
         _stop = new CancellationTokenSource();
-        await StartNodeAsync(listen);
+        await StartNodeAsync();
     }
 
     /// <summary>The gateway ends as by a power cut of its process, and begins anew.</summary>
@@ -287,7 +266,6 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public async Task<string> HandOverAsync()
     {
         await StopGatewayAsync();
-        Save(Chargers);
         return Path.Combine(GatewayFolder, GatewayConfig.FileName);
     }
 
@@ -300,7 +278,14 @@ internal sealed class GatewayWorld : IAsyncDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    private async Task StartNodeAsync(IPEndPoint listen)
+    private DateTimeOffset ToWall(Timestamp time)
+    {
+        DateTimeOffset now = Wall.GetUtcNow();
+        Timestamp ledgerNow = Ledger.State.Clock.ToLedger(new(now.ToUnixTimeMilliseconds()));
+        return now + (time.Since(ledgerNow) / Factor);
+    }
+
+    private async Task StartNodeAsync()
     {
         _desks = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
@@ -308,11 +293,10 @@ internal sealed class GatewayWorld : IAsyncDisposable
                 Ledger = Ledger.Desk,
                 Store = _store,
                 DataDirectory = Folder,
-                Listen = listen,
+                Listen = _broker,
+                Wall = Wall,
                 Cpo = stations => new CpoService(
-                    new CpoParts(
-                        Ledger.Desk, Cards, Cards, stations, TimeProvider.System,
-                        NullLogger.Instance),
+                    new CpoParts(Ledger.Desk, Cards, Cards, stations, Wall, NullLogger.Instance),
                     _store),
             },
             Ct);
@@ -342,15 +326,11 @@ internal sealed class GatewayWorld : IAsyncDisposable
             },
             Heard);
         _gatewayWork = _gateway.RunAsync(_stopGateway.Token);
-        using PeriodicTimer look = new(TimeSpan.FromMilliseconds(10));
-        while (_gateway.EndPoint is null && !_gatewayWork.IsCompleted)
-        {
-            await look.WaitForNextTickAsync(Ct);
-        }
+        await Eventually.UntilAsync(
+            () => _gateway.EndPoint is not null || _gatewayWork.IsCompleted);
 
         // A gateway that could not start says why.
         await (_gatewayWork.IsCompleted ? _gatewayWork : Task.CompletedTask);
-        _listen = _gateway.EndPoint;
     }
 
     private async Task StopGatewayAsync()
@@ -383,9 +363,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
     private void Save(ImmutableArray<ChargerConfig> chargers)
     {
         Chargers = chargers;
-        IPEndPoint listen = _listen ?? new IPEndPoint(IPAddress.Loopback, 0);
-        GatewayConfig config = new(
-            s_company, $"{listen}", $"{_desks.Embedded.EndPoint}", Tls, null, chargers);
+        GatewayConfig config = new(s_company, $"{_listen}", $"{_broker}", Tls, null, chargers);
         File.WriteAllText(
             Path.Combine(GatewayFolder, GatewayConfig.FileName),
             Encoding.UTF8.GetString(GatewayConfig.Codec.EncodeJson(config)));

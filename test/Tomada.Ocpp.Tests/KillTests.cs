@@ -31,7 +31,7 @@ public class KillTests
             }))];
         Task running = Task.WhenAll(chargers.Select(each => each.RunAsync(stop.Token)));
         BookedLeg[] legs = await Task.WhenAll(
-            world.Chargers.Select(each => world.BookAsync(each.Evses[0].Id, steps: 280)));
+            world.Chargers.Select(each => world.BookAsync(each.Evses[0].Id)));
         await world.UntilAsync(legs.Max(each => each.Window.From));
         string config = await world.HandOverAsync();
 
@@ -45,9 +45,9 @@ public class KillTests
             using Process gateway = await StartAsync(config);
 
             // However slow the machine is, the second half of the kills hits running sessions.
-            await GatewayWorld.PollAsync(() => i != Kills / 2 || started.Count == Chargers
+            await Eventually.UntilAsync(() => i != Kills / 2 || started.Count == Chargers
                 || sessions.Any(each => each.IsFaulted));
-            await TicksAsync(random.Next(1, 40));
+            await Pacing.HoldAsync(TimeSpan.FromMilliseconds(10 * random.Next(1, 40)), Ct);
             gateway.Kill();
             await gateway.WaitForExitAsync(Ct);
         }
@@ -102,7 +102,7 @@ public class KillTests
         {
             flowedWh += 10;
             await charger.SayAsync("MeterValues", Readings(number, startWh + flowedWh), Ct);
-            await TicksAsync(5);
+            await Pacing.HoldAsync(TimeSpan.FromMilliseconds(50), Ct);
         }
 
         await charger.SayAsync(
@@ -152,16 +152,5 @@ public class KillTests
         }
 
         throw new InvalidOperationException("the gateway ended");
-    }
-
-    /// <summary>So many times ten milliseconds: when a fault comes is drawn, not waited for.
-    /// </summary>
-    private static async Task TicksAsync(int count)
-    {
-        using PeriodicTimer timer = new(TimeSpan.FromMilliseconds(10));
-        for (; count > 0; count--)
-        {
-            await timer.WaitForNextTickAsync(Ct);
-        }
     }
 }

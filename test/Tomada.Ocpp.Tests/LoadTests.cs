@@ -72,10 +72,10 @@ public class LoadTests
 
     private static async Task GuessAsync(GatewayWorld world)
     {
-        using PeriodicTimer pace = new(TimeSpan.FromSeconds(0.6));
+        using Pacing pace = new(TimeSpan.FromSeconds(0.6));
         for (int round = 0; round < Rounds * 10 / 6; round++)
         {
-            await pace.WaitForNextTickAsync(Ct);
+            await pace.NextAsync(Ct);
             if (round >= FirstGuessed * 10 / 6)
             {
                 await Assert.ThrowsAsync<WebSocketException>(() => TestCharger.ConnectAsync(
@@ -99,10 +99,10 @@ public class LoadTests
             number = started["transactionId"]!.ToJsonString();
         }
 
-        using PeriodicTimer pace = new(TimeSpan.FromSeconds(1));
+        using Pacing pace = new(TimeSpan.FromSeconds(1));
         for (int round = 0; round < Rounds; round++)
         {
-            await pace.WaitForNextTickAsync(Ct);
+            await pace.NextAsync(Ct);
             if (number is null && (at + round) % 30 != 0)
             {
                 continue;

@@ -24,7 +24,7 @@ public class NewerVersionTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using NewerCharger charger = await ConnectAsync(world);
-        BookedLeg leg = await world.BookAsync(steps: 120);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         Task<JsonNode> shown = world.ShowAsync(leg);
         JsonObject told = await charger.Line.CalledAsync("RequestStartTransaction");
@@ -62,7 +62,7 @@ public class NewerVersionTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using NewerCharger charger = await ConnectAsync(world);
-        await world.BookAsync(steps: 120);
+        await world.BookAsync();
         int number = (await charger.Line.CalledAsync("ReserveNow"))["id"]!.GetValue<int>();
         await world.Heard.UntilAsync<ChargerEvent.Answered>(each => each.Told == "reserve");
         await charger.Line.CallAsync("ReservationStatusUpdate", $$"""

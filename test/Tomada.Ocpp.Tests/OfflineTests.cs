@@ -56,7 +56,7 @@ public class OfflineTests
         Told told;
         await using (SpokenCharger before = await SpokenCharger.ConnectAsync(world, version))
         {
-            leg = await world.BookAsync(steps: 120);
+            leg = await world.BookAsync();
             await world.UntilAsync(leg.Window.From);
             told = Told.Now(leg.Code);
             Assert.Equal("Accepted", await before.StartAsync(told));
@@ -81,7 +81,7 @@ public class OfflineTests
         await using GatewayWorld world = await GatewayWorld.StartAsync(
             patience: new Patience { OldStatusWaits = TimeSpan.FromHours(1) });
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
-        BookedLeg leg = await world.BookAsync(steps: 280);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         Told now = Told.Now(leg.Code, 50_000);
         await charger.StartAsync(now);
@@ -127,7 +127,7 @@ public class OfflineTests
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
         // Else it is soon asked for a boot, and the later one would be taken for the answer.
         await charger.BootAsync();
-        BookedLeg leg = await world.BookAsync(steps: 120);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         Told told = Told.Now(leg.Code);
         await charger.StartAsync(told);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Tomada.Node.Control.Chargers;
 
@@ -29,21 +28,7 @@ internal static class Operating
     /// <summary>Waits until the list shows the first station in a certain way.</summary>
     public static Task<Api.Control.ChargerAnswer> ListedAsync(
         this GatewayWorld world, Func<Api.Control.ChargerAnswer, bool> isReady) =>
-        UntilAsync(() => ChargerList.Read(world.Folder)[0], isReady);
-
-    public static async Task<T> UntilAsync<T>(Func<T> read, Func<T, bool> isReady)
-    {
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(20));
-        while (await poll.WaitForNextTickAsync(Ct))
-        {
-            if (read() is var value && isReady(value))
-            {
-                return value;
-            }
-        }
-
-        throw new UnreachableException();
-    }
+        Eventually.UntilAsync(() => ChargerList.Read(world.Folder)[0], isReady);
 
     public static JsonObject Json(string text) => JsonNode.Parse(text)!.AsObject();
 

@@ -52,7 +52,7 @@ public class PowerLimitTests
 
         Assert.Empty(await LocationPower.RemoveAsync(world.Folder, location, Ct));
         await again.Line.CalledAsync("ClearChargingProfile");
-        await UntilAsync(() => PowerState.Read(world.ChargerFolder), state => !state.HasProfile);
+        await Eventually.UntilAsync(() => !PowerState.Read(world.ChargerFolder).HasProfile);
         await ForeignChargerTests.FitsAsync(world.Heard.All, version);
     }
 
@@ -78,9 +78,12 @@ public class PowerLimitTests
         await world.FollowedAsync(charger => charger.FreeCharging == true);
     }
 
-    private static Task<long[]> SharesAsync(GatewayWorld world, params long[] wanted) => UntilAsync(
-        () => LocationPower.Read(world.Folder)[0].Chargers.Select(each => each.AllowedW).ToArray(),
-        shares => shares.SequenceEqual(wanted) && PowerState.Read(world.ChargerFolder).IsConfirmed);
+    private static Task<long[]> SharesAsync(GatewayWorld world, params long[] wanted) =>
+        Eventually.UntilAsync(
+            () => LocationPower.Read(world.Folder)[0].Chargers.Select(each => each.AllowedW)
+                .ToArray(),
+            shares => shares.SequenceEqual(wanted)
+                && PowerState.Read(world.ChargerFolder).IsConfirmed);
 
     private static (int Limit, string Unit) LimitOf(JsonNode request)
     {

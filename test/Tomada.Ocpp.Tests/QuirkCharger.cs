@@ -24,7 +24,9 @@ internal sealed class QuirkCharger(GatewayWorld world, int row) : IAsyncDisposab
 
     public static string Now => At(TimeSpan.Zero);
 
-    public static string At(TimeSpan ago) => (DateTime.UtcNow - ago).ToString(
+    public static string At(TimeSpan ago) => Format(DateTimeOffset.UtcNow - ago);
+
+    public static string Format(DateTimeOffset time) => time.UtcDateTime.ToString(
         "yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
 
     public async Task<TestCharger> ConnectAsync(

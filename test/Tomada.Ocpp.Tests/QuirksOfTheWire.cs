@@ -38,7 +38,7 @@ internal static class QuirksOfTheWire
             await line.CalledAsync("TriggerMessage");
 
             // A driver's order waits until the charger has answered what it was asked before.
-            BookedLeg leg = await charger.World.BookAsync(charger.Evse, steps: 120);
+            BookedLeg leg = await charger.World.BookAsync(charger.Evse);
             await charger.World.UntilAsync(leg.Window.From);
             Task<JsonNode> shown = charger.World.ShowAsync(leg, charger.Evse);
             await line.SendAsync("""[2,"a","Heartbeat",{}]""");
@@ -65,7 +65,7 @@ internal static class QuirksOfTheWire
         {
             TestCharger line = await charger.ConnectAsync(answer: (action, _) =>
                 action == "ReserveNow" ? null : new JsonObject { ["status"] = "Accepted" });
-            await charger.World.BookAsync(charger.Evse, steps: 120);
+            await charger.World.BookAsync(charger.Evse);
             await line.CalledAsync("ReserveNow");
             JsonObject stranger = await line.CallAsync("Authorize", """{"idTag":"CARD"}""");
             Assert.Equal("Blocked", stranger["idTagInfo"]!["status"]!.GetValue<string>());

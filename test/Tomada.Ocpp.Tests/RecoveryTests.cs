@@ -76,7 +76,7 @@ public class RecoveryTests
         Told told;
         await using (SpokenCharger before = await SpokenCharger.ConnectAsync(world, version))
         {
-            leg = await world.BookAsync(steps: 280);
+            leg = await world.BookAsync();
             await world.UntilAsync(leg.Window.From);
             told = Told.Now(leg.Code, 9_000);
             await before.StartAsync(told);

@@ -40,7 +40,7 @@ public class RemoteStartTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
-        BookedLeg leg = await world.BookAsync(steps: 280);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         OrderResult result =
             await world.Cards.StartAsync(new LegSecret(leg.Leg, GatewayWorld.Evse, leg.Secret));

@@ -24,9 +24,14 @@ public class ReservationTests
                 ["status"] = action == "ReserveNow" ? answer : "Accepted",
             });
         await charger.BootAsync();
-        BookedLeg leg = await world.BookAsync(stepsAhead: 15, steps: 120);
+        using IDisposable pause = world.Wall.Pause();
+        BookedLeg leg = await world.BookAsync(stepsAhead: 14);
         Timestamp lead = new(leg.Window.From.UnixMs - world.Ledger.State.Rules.LeadMs);
+        await world.UntilAsync(lead.Plus(TimeSpan.FromMinutes(-1)));
+        Assert.DoesNotContain(
+            world.Heard.All, each => each is ChargerEvent.Answered { Told: "reserve" });
 
+        await world.UntilAsync(lead);
         Assert.Equal(1, (await charger.ToldToReserveAsync()).Plug);
         Assert.InRange(world.Ledger.Now().UnixMs, lead.UnixMs, leg.Window.From.UnixMs - 1);
         await world.ShownAsync(EvseStatus.Reserved);
@@ -46,7 +51,7 @@ public class ReservationTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
-        BookedLeg leg = await world.BookAsync(steps: 120);
+        BookedLeg leg = await world.BookAsync();
         string group = (await charger.ToldToReserveAsync()).Group;
         await world.UntilAsync(leg.Window.From);
 
@@ -65,12 +70,16 @@ public class ReservationTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
-        BookedLeg leg = await world.BookAsync(stepsAhead: 11, steps: 120);
+        using IDisposable pause = world.Wall.Pause();
+        BookedLeg leg = await world.BookAsync(stepsAhead: 2);
         await world.ShownAsync(EvseStatus.Reserved);
         JsonNode shown = await world.ShowAsync(leg);
         Assert.Equal("WAITS", shown["state"]!.GetValue<string>());
-        await charger.ToldToStartAsync();
-        Assert.True(world.Ledger.Now() >= leg.Window.From);
+        Task<string> started = charger.ToldToStartAsync();
+        await world.UntilAsync(leg.Window.From.Plus(TimeSpan.FromMinutes(-1)));
+        Assert.False(started.IsCompleted);
+        await world.UntilAsync(leg.Window.From);
+        await started;
     }
 
     [Fact]

@@ -103,7 +103,7 @@ public class SessionEndTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
-        BookedLeg leg = await world.BookAsync(steps: 280);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
         TimeSpan zone = TimeSpan.FromHours(3);
         Assert.Equal("Invalid", await charger.StartAsync(new("CARD", 0, QuirkCharger.At(zone))));
@@ -120,7 +120,7 @@ public class SessionEndTests
     private static async Task<(BookedLeg Leg, Told Told)> StartAsync(
         GatewayWorld world, SpokenCharger charger, long energyWh = 20_000)
     {
-        BookedLeg leg = await world.BookAsync(steps: 280, energyWh: energyWh);
+        BookedLeg leg = await world.BookAsync(energyWh: energyWh);
         await world.UntilAsync(leg.Window.From);
         Told told = Told.Now(leg.Code);
         Assert.Equal("Accepted", await charger.StartAsync(told));

@@ -20,7 +20,7 @@ public class SessionTests
         await charger.BootAsync();
         await charger.ShowAsync("Available");
         await world.ShownAsync(EvseStatus.Available);
-        BookedLeg leg = await world.BookAsync(steps: 60);
+        BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);
 
         Task<JsonNode> shown = world.ShowAsync(leg);
@@ -65,7 +65,9 @@ public class SessionTests
             isHeld.TrySetResult();
             return mayAccept.Task;
         };
-        BookedLeg leg = world.Propose(GatewayWorld.Evse, stepsAhead: 0);
+        using IDisposable pause = world.Wall.Pause();
+        BookedLeg leg = world.Propose(GatewayWorld.Evse, stepsAhead: 1);
+        await world.UntilAsync(leg.Window.From);
         await isHeld.Task;
 
         Task<JsonNode> shown = world.ShowAsync(leg);
@@ -86,7 +88,7 @@ public class SessionTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
-        BookedLeg leg = await world.BookAsync(steps: 60, energyWh: 20_000);
+        BookedLeg leg = await world.BookAsync(energyWh: 20_000);
         await world.UntilAsync(leg.Window.From);
         Told told = Told.Now(leg.Code);
         Assert.Equal("Accepted", await charger.StartAsync(told));
@@ -106,7 +108,7 @@ public class SessionTests
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
         (BookedLeg leg, Told told) = await StartInTimeAsync(world, charger);
-        await StoppedAsync(charger, told);
+        Assert.Equal(told.Id, await charger.ToldToStopAsync());
         await charger.StopAsync(told, 9_000);
         Cdr cdr = await world.CdrAsync(leg.Leg);
         Assert.Equal(9_000, cdr.EnergyWh);
@@ -128,8 +130,8 @@ public class SessionTests
             });
         (BookedLeg leg, Told told) = await StartInTimeAsync(world, charger);
         await charger.ShowAsync("Charging");
-        await StoppedAsync(charger, told);
-        await StoppedAsync(charger, told);
+        Assert.Equal(told.Id, await charger.ToldToStopAsync());
+        Assert.Equal(told.Id, await charger.ToldToStopAsync());
         await world.ShownAsync(EvseStatus.OUTOFORDER);
 
         // The energy that it delivers meanwhile is billed.
@@ -139,35 +141,17 @@ public class SessionTests
         await world.ShownAsync(EvseStatus.Available);
     }
 
-    /// <summary>
-    /// Starts in a window that ends soon. Where this machine is too slow for it the next is tried.
-    /// </summary>
+    /// <summary>Starts a session in a window that ends soon.</summary>
     private static async Task<(BookedLeg Leg, Told Told)> StartInTimeAsync(
         GatewayWorld world, SpokenCharger charger)
     {
-        for (int steps = 2; ; steps *= 2)
-        {
-            BookedLeg leg = await world.BookAsync(steps: steps);
-            await world.UntilAsync(leg.Window.From);
-            Told told = Told.Now(leg.Code);
-            // After its window it is accepted too, as a walk-in.
-            if (await charger.StartAsync(told) == "Accepted"
-                && world.Heard.All.OfType<ChargerEvent.Station>().Select(each => each.Said)
-                    .OfType<StationEvent.SessionStarted>().Any(each => each.Session.Leg == leg.Leg))
-            {
-                return (leg, told);
-            }
-
-            await charger.StopAsync(told, 0);
-        }
-    }
-
-    /// <summary>Waits until it is told to stop this one.</summary>
-    private static async Task StoppedAsync(SpokenCharger charger, Told told)
-    {
-        while (await charger.ToldToStopAsync() != told.Id)
-        {
-            // Of one that came too late for its window.
-        }
+        using IDisposable pause = world.Wall.Pause();
+        BookedLeg leg = await world.BookAsync(steps: 2);
+        await world.UntilAsync(leg.Window.From);
+        Told told = Told.Now(leg.Code);
+        Assert.Equal("Accepted", await charger.StartAsync(told));
+        await world.Heard.StationAsync<StationEvent.SessionStarted>(
+            each => each.Session.Leg == leg.Leg);
+        return (leg, told);
     }
 }

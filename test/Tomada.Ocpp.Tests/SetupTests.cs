@@ -60,7 +60,7 @@ public class SetupTests
             });
         await charger.BootAsync();
         await charger.ShowAsync("Available");
-        ChargerSeen? seen = await UntilAsync(
+        ChargerSeen? seen = await Eventually.UntilAsync(
             () => ChargerSeen.Read(world.ChargerFolder),
             each => each?.SetUpFor != $"{version} V M ");
         Assert.Empty(seen!.Cannot);

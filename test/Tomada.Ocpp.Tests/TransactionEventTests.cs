@@ -22,7 +22,7 @@ public class TransactionEventTests
         BookedLeg leg;
         await using (TestCharger before = await ConnectAsync(world))
         {
-            leg = await world.BookAsync(s_second, steps: 280);
+            leg = await world.BookAsync(s_second);
             await world.UntilAsync(leg.Window.From);
             await SendAsync(before, Step(isCableFirst, 0, "Started"));
         }
@@ -121,7 +121,7 @@ public class TransactionEventTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using TestCharger line = await ConnectAsync(world);
-        BookedLeg leg = await world.BookAsync(steps: 280, energyWh: 1_000);
+        BookedLeg leg = await world.BookAsync(energyWh: 1_000);
         await world.UntilAsync(leg.Window.From);
         await SendAsync(line, new(0, "Started") { Evse = 1, Wh = 0, Token = leg.Code });
         await SendAsync(line, new(1, "Updated") { Wh = 1_100 });

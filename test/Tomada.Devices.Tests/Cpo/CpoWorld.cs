@@ -111,8 +111,10 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     public async Task<CpoSession> UntilAsync(
         ReportRequest report, Func<CpoSession, bool> holds, bool retriesOutage = false)
     {
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(2));
-        while (true)
+        return (await Eventually.UntilAsync(
+            FindAsync, found => found is not null, "the session to reach the expected state"))!;
+
+        async Task<CpoSession?> FindAsync()
         {
             await (_running.IsCompleted ? _running : Task.CompletedTask);
             if (Cpo.Store.Find(IdOf(report)) is { } session && holds(session))
@@ -125,7 +127,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
                 _clock.EndShortWaits();
             }
 
-            await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
+            return null;
         }
     }
 

@@ -168,13 +168,8 @@ public sealed class StationMessageTests : IAsyncLifetime
 
         await PublishAsync(new UpTopic.Session(session).Path, body);
 
-        using PeriodicTimer poll = new(TimeSpan.FromMilliseconds(2));
-        while (_handlers.Cpo!.Store.CountInReview() == 0)
-        {
-            await poll.WaitForNextTickAsync(TestContext.Current.CancellationToken);
-        }
-
-        CpoSession listed = _handlers.Cpo.Store.List(new(), long.MaxValue, 9).Single().Session;
+        await Eventually.UntilAsync(() => _handlers.Cpo!.Store.CountInReview() > 0);
+        CpoSession listed = _handlers.Cpo!.Store.List(new(), long.MaxValue, 9).Single().Session;
         Assert.Equal((session, 612_300), (listed.Reservation, listed.Report.Doubt!.ClaimedWh));
         Assert.Null((await _handlers.Cpo.Review.DismissAsync(listed.Id, null)).Session.Review);
     }

@@ -28,7 +28,8 @@ public sealed class OcpiTotalsTests
     [InlineData("2 hourly with a text", "09:00 charge 150 0", 4_750_000, 4_997_000)]
     [InlineData("3 energy in steps", "09:00 charge 60 20450", 5_625_000, 6_237_500)]
     [InlineData("5 free", "09:00 charge 60 20000", 0, 0)]
-    [InlineData("4 by current and day", "09:30 charge 165 9000 16000 park 42", 9_000_000, 10_300_000)]
+    [InlineData(
+        "4 by current and day", "09:30 charge 165 9000 16000 park 42", 9_000_000, 10_300_000)]
     [InlineData("15 reserved time", "09:00 keep 15 charge 60 20000", 6_750_000, 7_600_000)]
     [InlineData("16 reservation fee", "09:00 keep 13 charge 60 20000", 8_750_000, 10_000_000)]
     [InlineData("17 no-show fee", "09:00 keep 22 charge 60 20000", 6_500_000, 7_300_000)]
@@ -51,7 +52,8 @@ public sealed class OcpiTotalsTests
     public void The_printed_4_75_after_taxes_is_the_exact_sum_rounded()
     {
         // 1.90 for 2.5 h with 5.2 % is 4.997; the specification prints 5.00.
-        SessionPrice price = OcpiPricing.Price(Read("2 hourly with a text"), Monday("09:00 charge 150 0"));
+        SessionPrice price =
+            OcpiPricing.Price(Read("2 hourly with a text"), Monday("09:00 charge 150 0"));
 
         Assert.Equal(new Money(500, Currency.Eur), price.AfterTaxes);
         Assert.Equal(new Money(25, Currency.Eur), price.Taxes);

@@ -1,0 +1,21 @@
+namespace Tomada.Testing;
+
+/// <summary>
+/// The machine's clock, on which a short time limit lasts as long as a test may wait. Use it where
+/// the code under test gives a response only a few seconds, which a busy machine can miss. Only
+/// timers that cancel a token are extended, so delays and periodic work keep their speed.
+/// </summary>
+public class PatientClock : TimeProvider
+{
+    private static readonly TimeSpan s_shortMax = TimeSpan.FromSeconds(5);
+
+    /// <inheritdoc/>
+    public override ITimer CreateTimer(
+        TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+    {
+        bool isShortLimit =
+            state is CancellationTokenSource && dueTime > TimeSpan.Zero && dueTime <= s_shortMax;
+        return base.CreateTimer(
+            callback, state, isShortLimit ? Eventually.Timeout : dueTime, period);
+    }
+}
