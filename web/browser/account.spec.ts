@@ -121,11 +121,15 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
     .findLast(({ id, connectors }) => id.startsWith(owner) && connectors[0]!.maxPowerW <= 22_000)!;
 
   await test.step('the end of a charge with a card', async () => {
-    // The card's list may not have reached the operator yet.
-    await expect(async () => expect(await tomada(
+    await expect.poll(async () => {
+      const { members } =
+        await ask(company, '/cards/status') as { members: { company: string; sent: object }[] };
+      return members.find((each) => each.company === owner)?.sent;
+    }, 'the CPO has the card').toMatchObject({ state: 'CURRENT', pending: 0 });
+    expect(await tomada(
       'car', 'tap', evse, '04ACC0FFEE0001', '--kwh', '2', '--data', company.data,
       '--cables', company.data.replace(/[^/]+\/node$/, 'cables'),
-    )).toContain('unplugged')).toPass();
+    )).toContain('unplugged');
     const push = await service.next('Charging has ended');
     expect(push?.body).toContain(`kWh at ${name}`);
 

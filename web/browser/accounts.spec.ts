@@ -1,12 +1,12 @@
 // Staff sign in under a DNS name, following docs/how-to/staff-accounts.md on a node of their own.
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { ask, tomada } from './control';
+import { tomada } from './control';
+import { initNode } from './node';
 import { startProvider } from './provider';
 import { expect, glance, test } from './test';
-import { initNode } from './trio';
 
 const ana = 'ana@aratu.example';
 const bia = 'bia@aratu.example';
@@ -40,22 +40,16 @@ const accountTest = test.extend<{ site: Awaited<ReturnType<typeof startSite>> }>
 async function startSite() {
   const folder = await mkdtemp(join(tmpdir(), 'tomada-staff-'));
   const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
-  const file = join(node.company.data, 'tomada.json');
-  const config = JSON.parse(await readFile(file, 'utf8')) as { control: { listen: string } };
-  const { port } = new URL(`http://${config.control.listen}`);
+  const { port } = new URL(node.control);
   // Browsers resolve every name below localhost to this machine, and allow passkeys there.
   const url = `http://staff.aratu.localhost:${port}`;
   const provider = await startProvider(`${url}/company`);
-  await writeFile(file, JSON.stringify({ ...config, staff: { url, oidc: provider.settings } }));
+  await node.configure({ staff: { url, oidc: provider.settings } });
   return {
     url,
-    api: `http://${config.control.listen}/control/v1`,
+    api: `${node.control}/control/v1`,
     run: async (...words: string[]) => (await tomada(...words, '--data', node.company.data)).trim(),
-    restart: async () => {
-      await node.kill();
-      node.start();
-      await expect(() => ask(node.company, '/devices')).toPass();
-    },
+    restart: () => node.start(),
     end: async () => {
       provider.end();
       await node.kill();

@@ -1,6 +1,7 @@
 // A simulated OCPP 1.6 charging station that a test operates step by step.
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
+import { untilGatewayServes } from './wait';
 
 type Frame = [type: number, id: string, ...rest: unknown[]];
 const [call, result] = [2, 3];
@@ -28,8 +29,9 @@ export class Charger {
     });
   }
 
-  /** Connects and boots. Throws if the gateway rejects the password or does not listen yet. */
+  /** Connects and boots once the gateway is ready. Throws if it rejects the password. */
   static async connect(url: string, user: string, password: string): Promise<Charger> {
+    await untilGatewayServes(url);
     const socket = new WebSocket(url, 'ocpp1.6', { auth: `${user}:${password}` });
     const charger = new Charger(socket);
     await once(socket, 'open');

@@ -11,11 +11,16 @@ const run = promisify(execFile);
 export const tomada = async (...words: string[]): Promise<string> =>
   (await run(executable, [...prefix, ...words], { env: environment })).stdout;
 
-export async function ask(company: Company, path: string, body?: object): Promise<unknown> {
+/** Returns the origin of a running node's control API. */
+export async function controlOf(company: Company): Promise<string> {
   const endpoints = JSON.parse(
     await readFile(join(company.data, 'endpoints.json'), 'utf8')) as { control: string };
+  return `http://${endpoints.control}`;
+}
+
+export async function ask(company: Company, path: string, body?: object): Promise<unknown> {
   const token = await readFile(join(company.data, 'control.token'), 'utf8');
-  const answer = await fetch(`http://${endpoints.control}/control/v1${path}`, {
+  const answer = await fetch(`${await controlOf(company)}/control/v1${path}`, {
     headers: { authorization: `Bearer ${token.trim()}` },
     ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
   });

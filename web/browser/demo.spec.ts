@@ -1,10 +1,9 @@
 // The addresses that 'tomada demo' prints when its network is up, while it goes on; in a long check
 // also those after its table, when it stays up.
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Page } from '@playwright/test';
-import { environment, executable, prefix, startLimitMs } from './network';
+import { end, environment, executable, prefix, startLimitMs } from './network';
 import { expect, isLong, test } from './test';
 
 /** Reads on until the three pages are named, and opens each. */
@@ -51,9 +50,7 @@ test('the demo begins with its three pages, and each opens', async ({ page, comp
       expect(demo.exitCode).toBeNull();
     }
   } finally {
-    const gone = once(demo, 'exit');
-    demo.kill('SIGTERM');
-    await gone;
+    await end(demo);
   }
   // The page is left while it still asks.
   complaints.splice(0);

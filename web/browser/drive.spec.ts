@@ -7,6 +7,7 @@ import {
   button, choose, code, dialog, fact, heading, next, review, states, tab, viewport,
 } from './phone';
 import { expect, glance, isLong, test } from './test';
+import { untilCaughtUp } from './wait';
 
 test.use({ viewport });
 
@@ -311,6 +312,7 @@ test('a driver sees every fee, and a new price stops the reservation', async ({
     }),
   ));
   await publishFees(owner, 1_990_000);
+  await untilCaughtUp(company, owner);
   await signIn(page, company, 'trip-6');
   await choose(page, 'From', 'Praia do Forte');
   await choose(page, 'To', 'Lauro de Freitas');
@@ -327,6 +329,7 @@ test('a driver sees every fee, and a new price stops the reservation', async ({
   await expect(dialog(page)).toContainText(/Parking fee.*R\$6\.00\/h/);
   await glance(page, 'the review of a reservation');
   await publishFees(owner, 2_090_000);
+  await untilCaughtUp(company, owner);
   await button(page, 'Reserve 1 stop').click();
   await expect(page.getByRole('alert')).toContainText('The operator has changed the price.');
 });

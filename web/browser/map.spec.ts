@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { tomada } from './control';
 import { annotate } from './measure';
 import { root } from './network';
+import { initNode } from './node';
 import { waterArchive } from './pmtiles';
 import { expect, glance, test } from './test';
-import { initNode } from './trio';
 
 const frameOf = (page: Page) => page.locator('.tomada-map').getByRole('group');
 const scaleOf = (page: Page) => page.locator('.leaflet-control-scale-line');
@@ -48,6 +48,12 @@ test('the map names roads and towns from the node alone, and works by keyboard',
   page, companies: [{ address }],
 }) => {
   const names = await watchNames(page);
+  // Another test adds a location in São Paulo, which would change the first view.
+  const { items, ...rest } = await (await fetch(`${address}/v1/locations`)).json() as {
+    items: { city: string }[];
+  };
+  const json = { ...rest, items: items.filter(({ city }) => city !== 'São Paulo') };
+  await page.route('**/v1/locations', (route) => route.fulfill({ json }));
   const requests: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
   await page.goto(`${address}/#/stations`);
@@ -60,12 +66,9 @@ test('the map names roads and towns from the node alone, and works by keyboard',
   const whole = await scaleOf(page).innerText();
   await frameOf(page).press('Equal');
   await expect(scaleOf(page)).not.toHaveText(whole);
-  // Other tests add locations, which changes the first view. Road numbers appear closer in.
-  await expect(async () => {
-    await frameOf(page).press('Equal');
-    await expect.poll(names, { timeout: 2000 })
-      .toContainEqual(expect.stringMatching(/^[A-Z]{2}-\d{3}$/));
-  }).toPass();
+  // Road numbers appear closer in.
+  await frameOf(page).press('Equal');
+  await expect.poll(names).toContainEqual(expect.stringMatching(/^[A-Z]{2}-\d{3}$/));
   await frameOf(page).press('0');
   await expect(scaleOf(page)).toHaveText(whole);
   expect(requests.filter((url) => !url.startsWith('http://127.0.0.1:'))).toEqual([]);
@@ -144,18 +147,14 @@ test('an operator adds imported roads, a PMTiles file or a tile server', async (
   const folder = await mkdtemp(join(tmpdir(), 'tomada-map-'));
   const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
   const { address, data } = node.company;
-  const file = join(data, 'tomada.json');
-  const config = JSON.parse(await readFile(file, 'utf8')) as { control: { listen: string } };
-  const control = `http://${config.control.listen}`;
+  const { control } = node;
   const picture = await readFile(join(root, 'web/public/icon-192.png'));
   const tiles = createServer((_, response) => response.end(picture)).listen(0, '127.0.0.1');
   await once(tiles, 'listening');
   const start = async (map: object) => {
     await page.goto('about:blank');
-    await node.kill();
-    await writeFile(file, JSON.stringify({ ...config, map }));
-    node.start();
-    await expect(async () => expect((await fetch(`${control}/v1/map`)).ok).toBe(true)).toPass();
+    await node.configure({ map });
+    await node.start();
     await page.goto(`${address}/#/stations`);
   };
   try {

@@ -32,9 +32,12 @@ const said = /^\s+(.+?)\s+(http:\/\/[\d.:]+)\/\s+--data (.+)$/;
 // As ./tomada starts it: nothing stays behind in the temporary folder.
 export const environment = { ...process.env, DOTNET_EnableDiagnostics: '0' };
 
+export const hasEnded = (running: ChildProcess): boolean =>
+  running.exitCode !== null || running.signalCode !== null;
+
 /** Ends a process that we started, and waits until it is gone. */
-async function end(running: ChildProcess): Promise<void> {
-  if (running.exitCode !== null || running.signalCode !== null) {
+export async function end(running: ChildProcess): Promise<void> {
+  if (hasEnded(running)) {
     return;
   }
   const gone = once(running, 'exit');

@@ -5,8 +5,9 @@ import type { Page } from '@playwright/test';
 import { ask } from './control';
 import { forged } from './liar';
 import { startLimitMs } from './network';
+import { startAll } from './node';
 import { expect, hasNoViolation, test } from './test';
-import { startTrio, type Trio } from './trio';
+import { initTrio, type Trio } from './trio';
 
 // One network for all, and one test at a time: each does with it what it wants.
 test.describe.configure({ mode: 'serial', timeout: startLimitMs });
@@ -15,34 +16,19 @@ let trio: Trio;
 
 test.beforeAll(async () => {
   test.setTimeout(startLimitMs);
-  trio = await startTrio();
+  trio = await initTrio();
+  await startAll(trio.nodes);
   // Each company's node says by itself where its page is.
   await expect.poll(async () => {
-    try {
-      const answer = await fetch(`${trio.nodes[0].company.address}/v1/companies`);
-      const { items } = await answer.json() as { items: { page?: string }[] };
-      return items.map((each) => each.page);
-    } catch {
-      return 'no answer yet';
-    }
+    const answer = await fetch(`${trio.nodes[0].company.address}/v1/companies`);
+    const { items } = await answer.json() as { items: { page?: string }[] };
+    return items.map((each) => each.page);
   }, { message: 'where the companies say that their pages are', timeout: startLimitMs }).toEqual([
     trio.nodes[0].company.address, trio.liar.address, trio.nodes[2].company.address,
   ]);
 });
 
 test.afterAll(() => trio.end());
-
-/** Started anew, it answers. */
-async function comeBack({ company: { address }, start }: Trio['nodes'][0]): Promise<void> {
-  start();
-  await expect.poll(async () => {
-    try {
-      return (await fetch(`${address}/v1/network`)).ok;
-    } catch {
-      return false;
-    }
-  }, { message: 'the node to come back', timeout: startLimitMs }).toBe(true);
-}
 
 const allShowOne = (page: Page) =>
   expect(page.getByText('It matches the copies of Bandeirante and Caju.')).toBeVisible();
@@ -98,7 +84,7 @@ test('a page whose node is killed goes on with another company, and comes back',
   await page.getByRole('link', { name: 'JSON Lines' }).click();
   expect(await readFile(await (await saving).path(), 'utf8')).toContain('Posto Caju');
 
-  await comeBack(own);
+  await own.start();
   await expect(elsewhere).toHaveCount(0);
   await allShowOne(page);
   // The browser itself says that nobody answers.
@@ -130,7 +116,7 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   await expect(away).toBeVisible();
   await hasNoViolation(staff, 'a company without its node');
 
-  await comeBack(own);
+  await own.start();
   await expect(elsewhere).toHaveCount(0);
   // A sign-in survives a restart.
   await expect(staff.getByRole('navigation')).toBeVisible();

@@ -1,15 +1,14 @@
 // Two companies in real time, for tests that switch a charger off. The first has one location with
 // a simulated OCPP charging station, and the second reserves it.
-import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { createServer, type AddressInfo } from 'node:net';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect } from '@playwright/test';
 import { Charger } from './charger';
 import { ask, tomada } from './control';
 import type { Company } from './network';
-import { initNode } from './trio';
+import { initNode, startAll } from './node';
+import { reservePort } from './ports';
+import { untilCaughtUp } from './wait';
 
 const evse = 'br-aaa/praia-1';
 const location = 'br-aaa/praia';
@@ -19,20 +18,11 @@ const gridMs = 5 * 60_000;
 const submit = (company: Company, kind: string, body: object): Promise<unknown> =>
   ask(company, '/transactions', { kind, body });
 
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
-}
-
 async function publish(cpo: Company): Promise<void> {
   const components = [{ type: 'ENERGY', priceMicros: 2_000_000, stepSize: 1 }];
   const key = await tomada('ocpp', 'key', 'CP-1', '--data', cpo.data);
-  await expect(() => submit(
-    cpo, 'PutTariff', { id: tariff, tariff: { currency: 'BRL', elements: [{ components }] } },
-  )).toPass();
+  await submit(
+    cpo, 'PutTariff', { id: tariff, tariff: { currency: 'BRL', elements: [{ components }] } });
   await submit(cpo, 'PutLocation', {
     location, name: '<b>Posto da Praia</b>', address: 'Av. Oceânica, 400', city: 'Salvador',
     timeZone: 'America/Bahia', latitudeE6: -13_010_000, longitudeE6: -38_520_000,
@@ -66,30 +56,26 @@ export async function startOperator() {
     initNode(folder, 'Aratu', 0, '--founders', '2'), initNode(folder, 'Baobá', 1, '--founders', '2'),
   ]);
   const cpo = first.company;
-  const file = join(cpo.data, 'tomada.json');
-  const config = JSON.parse(await readFile(file, 'utf8')) as object;
-  await writeFile(
-    file, JSON.stringify({ ...config, ocpp: { listen: `127.0.0.1:${await freePort()}` } }));
+  await first.configure({ ocpp: { listen: `127.0.0.1:${await reservePort()}` } });
   let charger: Charger | undefined;
 
   return {
     cpo,
     emsp: second.company,
-    reserve: (aheadMs: number) => reserve(second.company, aheadMs),
+    async reserve(aheadMs: number) {
+      await untilCaughtUp(second.company, cpo);
+      return reserve(second.company, aheadMs);
+    },
     /** The gateway's requests to the charging station. */
     received: () => charger?.received.join('\n') ?? '',
     report: async (status: string) => charger?.report(status),
     async start() {
-      first.start();
-      second.start();
+      await startAll([first, second]);
       await publish(cpo);
-      await expect(() => ask(cpo, '/evses')).toPass();
       const { address, name, password } = await ask(
         cpo, '/ocpp/chargers', { charger: 'CP-1', evses: [evse] },
       ) as { address: string; name: string; password: string };
-      await expect(async () => {
-        charger = await Charger.connect(address, name, password);
-      }).toPass();
+      charger = await Charger.connect(address, name, password);
     },
     async end() {
       charger?.close();

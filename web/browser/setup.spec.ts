@@ -2,17 +2,17 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { Charger } from './charger';
 import { ask } from './control';
 import { environment, executable, prefix, type Company } from './network';
+import { initNode, startAll } from './node';
 import * as app from './phone';
+import { reservePort } from './ports';
 import { readRestricted, restrictAudit } from './restricted';
 import { expect, glance, isLong, test } from './test';
-import { initNode } from './trio';
 
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('main').getByRole('button', { name });
@@ -31,10 +31,9 @@ const newNetwork = (...names: string[]) => test.extend<{ members: [Company, ...C
     const nodes = await Promise.all(
       names.map((name, i) => initNode(folder, name, i, '--founders', String(names.length),
         '--simulated')));
-    nodes.forEach((node) => node.start());
     const members = nodes.map((node) => node.company) as [Company, ...Company[]];
     try {
-      await expect(() => Promise.all(members.map((each) => ask(each, '/setup')))).toPass();
+      await startAll(nodes);
       const { address } = await ask(members[0], '/links', { roles: [] }) as { address: string };
       await page.goto(address);
       await expect(page.getByRole('heading', { name: 'Get ready for your first charge' }))
@@ -47,14 +46,6 @@ const newNetwork = (...names: string[]) => test.extend<{ members: [Company, ...C
     }
   },
 });
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
-}
 
 async function addLocation(page: Page): Promise<void> {
   await follow(page, 'Add location');
@@ -85,13 +76,12 @@ async function addTariff(page: Page): Promise<void> {
 async function addCharger(page: Page): Promise<Charger> {
   await page.getByLabel('OCPP identity').fill('ALP-0012');
   await page.getByLabel('Accept connections from').selectOption('127.0.0.1');
-  await page.getByLabel('Port', { exact: true }).fill(String(await freePort()));
+  await page.getByLabel('Port', { exact: true }).fill(String(await reservePort()));
   await glance(page, 'a new charging station');
   await button(page, 'Add charging station').click();
   await expect(page.getByText('Waiting for the station…')).toBeVisible();
   const [url, password] = [await setting(page, 'Server URL'), await setting(page, 'Password')];
-  let charger!: Charger;
-  await expect(async () => (charger = await Charger.connect(url, 'ALP-0012', password))).toPass();
+  const charger = await Charger.connect(url, 'ALP-0012', password);
   await expect(page.getByRole('main').getByText('Connected', { exact: true })).toBeVisible();
   return charger;
 }
@@ -126,6 +116,7 @@ async function driveTrip(page: Page, charger: Charger, members: Company[]): Prom
   await setClockFactor(members, 1);
   await button(page, 'Start charging').click();
   await expect(heading(page, 'Plug in your car')).toBeVisible();
+  await expect.poll(() => request('RemoteStartTransaction')).toBeDefined();
   await charger.start(/"idTag":"([^"]+)"/.exec(request('RemoteStartTransaction')!)![1]!);
   await charger.deliver(100, 48_000);
   await expect(fact(page.getByRole('main'), 'Power')).toHaveText('48 kW');
@@ -258,7 +249,7 @@ async function connectBackend(
   await confirm(page, 'Publish locations');
   await expect(button(page, 'Publish locations')).toHaveCount(0);
 
-  await expect(() => ask(company, '/evses/loc1-1')).toPass();
+  await expect.poll(() => ask(company, '/evses/loc1-1').catch(String)).toHaveProperty('evse');
   await open(page, '#/chargers/br-aaa%2Floc1-1');
   await expect(page.getByText('Your OCPI backend operates this charge point')).toBeVisible();
   await expect(button(page, /Edit|Restart|Stop taking reservations/)).toHaveCount(0);

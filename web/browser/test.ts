@@ -104,7 +104,9 @@ export async function glance(page: Page, what: string): Promise<void> {
 /** For states that no address leads to. */
 export async function hasNoViolation(page: Page, what: string): Promise<void> {
   // The other mode opens a further page for each look, for frames that our pages do not have.
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
+  // Every rule still runs, but axe does not describe each element that passes.
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode()
+    .options({ resultTypes: ['violations'] }).analyze();
   const told = violations.map(({ id, help, nodes }) => ({
     id, help, where: nodes.slice(0, 5).map((node) => `${node.target.join(' ')}: ${node.html}`),
   }));
