@@ -14,7 +14,11 @@ public partial class SourceTests
     private static readonly string[] s_unfinished =
         ["TO" + "DO", "FIX" + "ME", "HA" + "CK", "NotImplemented" + "Exception"];
 
-    private static readonly string[] s_sleeps = ["Thread." + "Sleep", "Task." + "Delay"];
+    private static readonly string[] s_sleeps =
+    [
+        "Thread." + "Sleep", "Task." + "Delay", "Task." + "Yield", "Periodic" + "Timer",
+        "Spin" + "Wait",
+    ];
 
     [Fact]
     public void The_tests_look_at_real_files()
@@ -56,12 +60,11 @@ public partial class SourceTests
     [Fact]
     public void Tests_wait_for_what_happens_and_never_sleep() => Faults.AssertNone(
         from each in AllLines(Repository.Files("test", ".cs"))
-        // The length of an injected fault is a time, not a condition.
-        where !each.Place.Contains("Tomada.Faults/Wait.cs", StringComparison.Ordinal)
         where !each.Place.Contains("Tomada.Testing/Eventually.cs", StringComparison.Ordinal)
-        from call in s_sleeps
-        where each.Text.Contains(call + "(", StringComparison.Ordinal)
-        select $"{each.Place} calls {call}");
+        where !each.Place.Contains("Tomada.Testing/Pacing.cs", StringComparison.Ordinal)
+        from sleep in s_sleeps
+        where each.Text.Contains(sleep, StringComparison.Ordinal)
+        select $"{each.Place} uses {sleep}; use Eventually or Pacing instead");
 
     [Fact]
     public void One_word_is_used_for_nothing() => Faults.AssertNone(
