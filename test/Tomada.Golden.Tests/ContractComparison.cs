@@ -40,6 +40,11 @@ internal sealed class ContractComparison
             return released is null ? [] : [" is missing"];
         }
 
+        if (key == "requestBody" && !_isInput)
+        {
+            return Breaks(released, today, isInput: true);
+        }
+
         (released, today) = (Resolve(released), Resolve(today));
 
         // The empty entry ends the recursion of a schema that refers to itself.

@@ -1,21 +1,34 @@
 namespace Tomada.Golden.Tests;
 
 /// <summary>
-/// The HTTP API and the device contract keep everything that a release published. Other tests
+/// The HTTP APIs and the device contract keep everything that a release published. Other tests
 /// check that today's documents describe today's program.
 /// </summary>
 public class ContractTests
 {
     private const string Archive = "contracts.tar.br";
     private const string OpenApi = "openapi.json";
+    private const string ControlApi = "control-openapi.json";
     private const string AsyncApi = "asyncapi.yaml";
     private const string Extend = "schemas/request-extend.json";
+    private const string NewCard = "components schemas AddCardRequest required";
     private const string Places = "paths /v1/places get";
 
     /// <summary>The file names of the messages that a node sends start with these words.</summary>
     private static readonly string[] s_toDevices = ["reply-", "command-", "event-", "node."];
 
     public static TheoryData<string> Releases => Release.With(Archive);
+
+    /// <summary>Earlier releases had no OpenAPI document for the control API.</summary>
+    public static TheoryData<string> ControlReleases => Release.With(StoredCompanies.Archive);
+
+    [Theory]
+    [MemberData(nameof(ControlReleases))]
+    public void Every_released_control_route_parameter_and_field_remains(string name)
+    {
+        using Unpacked released = Release.Of(name).Unpack(Archive);
+        AssertKept(released[ControlApi], Today("src/Tomada.Node/Control", OpenApi));
+    }
 
     [Theory]
     [MemberData(nameof(Releases))]
@@ -51,6 +64,8 @@ public class ContractTests
     [InlineData(OpenApi, Places + " parameters 0 schema type", "\"integer\"", "was \"string\"")]
     [InlineData(
         OpenApi, "components schemas LedgerTripServed properties choice", null, "/choice is miss")]
+    [InlineData(ControlApi, "paths /control/v1/cards post", null, "/cards/post is missing")]
+    [InlineData(ControlApi, NewCard, """["id","label"]""", "/required gained label")]
     [InlineData(AsyncApi, "channels meter", null, "/channels/meter is missing")]
     [InlineData(AsyncApi, "channels meter address", "\"other\"", "/channels/meter/address was")]
     [InlineData(AsyncApi, "channels state parameters kind enum 0", null, "/enum lost \"car\"")]
@@ -77,7 +92,7 @@ public class ContractTests
     /// <summary>Compares a released document with a copy that has one value set or gone.</summary>
     private static string[] BreaksAfter(string file, string path, string? value)
     {
-        using Unpacked released = Release.Of("80d72838").Unpack(Archive);
+        using Unpacked released = Release.Of("96e8ce3a").Unpack(Archive);
         JsonNode changed = Read(released[file]);
         string[] steps = path.Split(' ');
         JsonNode parent = steps[..^1].Aggregate(
@@ -126,7 +141,7 @@ public class ContractTests
     private static string[] Breaks(string released, JsonNode today)
     {
         string name = Path.GetFileName(released);
-        bool isInput = name is not (OpenApi or AsyncApi)
+        bool isInput = name is not (OpenApi or ControlApi or AsyncApi)
             && !s_toDevices.Any(start => name.StartsWith(start, StringComparison.Ordinal));
         return ContractComparison.Breaks(Read(released), today, isInput);
     }

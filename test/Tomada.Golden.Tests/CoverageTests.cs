@@ -14,19 +14,7 @@ public class CoverageTests
     /// What no released program could write: the name of a transaction or effect, or a value such
     /// as "DeadlineKind.Snooze". A new reason code needs no entry here.
     /// </summary>
-    private static readonly string[] s_sinceTheLastRelease =
-    [
-        nameof(VoteWriteOff), nameof(PaymentWrittenOff), "PaymentState.WrittenOff",
-        "DeadlineKind.UndatedCdrs",
-        nameof(DeadlineRan), "DeadlineKind.WaitingOffer",
-        "DeadlineKind.FormerMemberTrips", "DeadlineKind.FormerMemberEvses",
-        nameof(AttemptFailed), nameof(MemberChange.Recover),
-        nameof(WorkParked), nameof(WorkReleased), "DeadlineKind.ParkedWork",
-        nameof(ReportCharge), nameof(RevokeCharge), nameof(ChargeRevoked),
-        nameof(MemberChange.ReplaceKeys), nameof(KeyChange.RecoveryKey),
-        nameof(WithdrawPaymentReport),
-        nameof(UseLeg), nameof(ReportLeg), nameof(MoveLeg), nameof(LegMoved),
-    ];
+    private static readonly string[] s_sinceTheLastRelease = [];
 
     private static readonly AppliedBlock[] s_blocks =
         [.. Release.All.SelectMany(each => each.Blocks)];

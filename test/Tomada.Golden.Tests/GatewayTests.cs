@@ -13,7 +13,9 @@ public partial class GatewayTests
     // The charging station's register, and the energy of its first stored session.
     private const long RegisterWh = 50_100;
     private const long StoredWh = 100;
-    private const long NewWh = 70;
+
+    // From edition 3 on, a session below 100 Wh is a failed attempt and has no CDR.
+    private const long NewWh = 120;
 
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/evse-1");
 

@@ -23,8 +23,8 @@ internal sealed class OcppCharger : IAsyncDisposable
     private Task _reading = Task.CompletedTask;
     private int _calls;
 
-    public static string Now => new Timestamp(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
-        .ToString();
+    public static string Now =>
+        new Timestamp(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds()).ToString();
 
     /// <summary>Connects and boots. Returns null if the gateway rejects the connection.</summary>
     public static async Task<OcppCharger?> ConnectAsync(
@@ -59,7 +59,7 @@ internal sealed class OcppCharger : IAsyncDisposable
     /// <summary>Returns a trip that starts in the current minute and that the code opens.</summary>
     public static ProposeTrip TripNow(EvseId evse, Digest tariff, string code, int minutes)
     {
-        long now = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+        long now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
         Timestamp from = new(now - (now % 60_000));
         LegRequest leg = new(
             evse,

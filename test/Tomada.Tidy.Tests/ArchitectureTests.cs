@@ -132,7 +132,8 @@ public partial class ArchitectureTests
         ];
 
         // Golden data is made among the sources of its release, not among these.
-        string[] apart = ["test/golden/maker/Maker.csproj"];
+        string[] apart =
+            ["test/golden/maker/Maker.csproj", "test/golden/recorder/Recorder.csproj"];
         Faults.AssertNone(found.Except(listed).Except(apart)
             .Select(path => $"{path} is missing in Tomada.slnx"));
     }

@@ -42,11 +42,11 @@ internal static class Archive
     }
 
     /// <summary>The genesis and every block, each after its length in four bytes.</summary>
-    public static void PackChain(Chain chain, string file)
+    public static void PackChain(IReadOnlyList<AppliedBlock> blocks, string file)
     {
         using MemoryStream bytes = new();
-        foreach (byte[] each in chain.Blocks.Select(block => block.Value)
-            .Prepend(Genesis.Codec.Encode(chain.Genesis)))
+        foreach (byte[] each in blocks.Select(block => Block.Codec.Encode(block.Block))
+            .Prepend(Genesis.Codec.Encode(blocks[0].After.Genesis)))
         {
             byte[] length = new byte[sizeof(int)];
             BinaryPrimitives.WriteInt32BigEndian(length, each.Length);
@@ -60,13 +60,13 @@ internal static class Archive
     /// <summary>Executes what a data directory holds, from genesis on.</summary>
     public static IEnumerable<AppliedBlock> Read(string dataDirectory)
     {
-        using NodeStore store = NodeStore.Open(dataDirectory, DeviceService.StoreExtension);
+        using NodeStore store = NodeHost.OpenStore(dataDirectory);
         Invariant.Require(
             Enumerable.Range(1, (int)store.Chain.TipHeight).Any(height => BlockProof.Codec.Decode(
                 store.Chain.ReadCertificate(height)!).Certificate.Ballot > 0),
             "a block was decided above ballot 0");
         LedgerState state = LedgerState.FromGenesis(
-            Node.Peers.FoundingService.ReadGenesis(store)!);
+            Node.Peers.Bootstrap.FoundingService.ReadGenesis(store)!);
         for (long height = 1; height <= store.Chain.TipHeight; height++)
         {
             Invariant.Require(

@@ -98,23 +98,6 @@ internal sealed class Chain : IDisposable
         return id;
     }
 
-    /// <summary>Adds two transactions that the block executes in this order.</summary>
-    public void OkInOrder(CompanyId sender, Body first, Body second)
-    {
-        // A block sorts by ID, and every new sequence number gives another ID.
-        while (true)
-        {
-            (SignedTransaction one, SignedTransaction two) =
-                (Sign(sender, first), Sign(sender, second));
-            if (one.Id.CompareTo(two.Id) < 0)
-            {
-                Add(one, null);
-                Add(two, null);
-                return;
-            }
-        }
-    }
-
     /// <summary>Adds transactions that share one signature.</summary>
     public void OkTogether(CompanyId sender, params Body[] bodies)
     {
@@ -134,22 +117,6 @@ internal sealed class Chain : IDisposable
         {
             Report($"{Genesis.Draft.Name}, after block {State.Height}: expected that {what}.");
         }
-    }
-
-    /// <summary>Continues from a snapshot of the state, as a restarted node does.</summary>
-    public void Reload()
-    {
-        StateLoader loader = new(Genesis);
-        foreach (StatePart part in StatePart.Of(State))
-        {
-            Invariant.Require(loader.TryAdd(part, out _), "the snapshot part loads");
-        }
-
-        Invariant.Require(
-            loader.TryFinish(Applied[^1].Seal, State.Tip, out LedgerState? loaded, out _),
-            "the snapshot has the state root");
-        State = loaded!;
-        Console.WriteLine($"{Genesis.Draft.Name}: reloaded after block {State.Height}");
     }
 
     /// <summary>One that was signed elsewhere.</summary>
@@ -177,7 +144,7 @@ internal sealed class Chain : IDisposable
             sign ?? this[sender].Identity.Sign);
 
     /// <summary>Makes the block and appends it; the next one comes a second later.</summary>
-    public AppliedBlock Seal()
+    public AppliedBlock Seal(params TimerWork[] parked)
     {
         MemberSet members = MemberSets.Of(State);
         CompanyId leader = members.Members[_term.StartIndex(members)].Company;
@@ -187,7 +154,8 @@ internal sealed class Chain : IDisposable
             Next,
             leader,
             _tip is null ? null : Certificate.Codec.Encode(_tip.Certificate),
-            Ed25519.Verify);
+            Ed25519.Verify,
+            parked);
         CheckOutcomes(block);
         _tip = new BlockProof(Certify(block, members), null);
         Blocks.Add(_tip.With(Block.Codec.Encode(block.Block)));
@@ -199,6 +167,15 @@ internal sealed class Chain : IDisposable
         _waiting.Clear();
         Next = State.Time.Plus(TimeSpan.FromSeconds(1));
         return block;
+    }
+
+    /// <summary>Makes blocks until no deadline is due.</summary>
+    public void Drain()
+    {
+        while (State.NextDeadline <= State.Time)
+        {
+            Seal();
+        }
     }
 
     public void Dispose()

@@ -144,7 +144,7 @@ internal static class ChargingStory
         TimeWindow window = Window("2026-10-24T18:30");
         TimeWindow after = Window("2026-10-24T19:00");
         Plug stays = new(chain, TripStory.Confirm(
-            chain, A, Trip(Leg(chain, Evse(B), window, 2_000))));
+            chain, A, Trip(Leg(chain, Evse(B), window, 4_200))));
         Plug waits = new(chain, TripStory.Confirm(
             chain, C, Trip(Leg(chain, Evse(B), after))));
         chain.At(window.From.Plus(2 * s_minute));

@@ -26,10 +26,6 @@ internal static class ClearingStory
         int number = payment.Number;
         chain.No(
             payment.To, new ReportPayment(1, number, s_reference), "number: that word is");
-        chain.No(
-            payment.To,
-            new ConfirmPayment(1, number, s_reference),
-            "number: the payment is Instructed, not Reported");
         chain.Seal();
         chain.Ok(payment.From, new ReportPayment(1, number, s_reference));
         chain.Seal();
@@ -37,10 +33,6 @@ internal static class ClearingStory
             payment.From,
             new ReportPayment(1, number, s_reference),
             "number: the payment is Reported, not Instructed");
-        chain.No(
-            payment.To,
-            new ConfirmPayment(1, number, Nothing),
-            "referenceHash: the debtor reported");
         chain.Seal();
         Pay(chain, 1);
         chain.No(A, new ClosePeriod(1), "period: it is Final");

@@ -3,7 +3,7 @@ using System.Reflection;
 
 namespace Tomada.Golden;
 
-/// <summary>Stores the command line, the HTTP API and the device contract of a release.</summary>
+/// <summary>Stores the command line, the HTTP APIs and the device contract of a release.</summary>
 internal static class Contracts
 {
     /// <param name="source">The sources of the release.</param>
@@ -26,6 +26,9 @@ internal static class Contracts
             File.Copy(file, Path.Combine(work, Path.GetFileName(file)));
         }
 
+        File.Copy(
+            Path.Combine(source, "src", "Tomada.Node", "Control", "openapi.json"),
+            Path.Combine(work, "control-openapi.json"));
         string schemas = Directory.CreateDirectory(Path.Combine(work, "schemas")).FullName;
         foreach (string file in
             Directory.GetFiles(Path.Combine(source, "spec", "devices", "schemas")))

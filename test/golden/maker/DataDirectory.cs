@@ -5,7 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
-using Tomada.Node.Peers;
+using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -24,7 +24,7 @@ internal static class DataDirectory
     {
         Configure(chain, company).Save(folder);
         chain[company].WriteKeys(folder);
-        using NodeStore store = NodeStore.Open(folder, DeviceService.StoreExtension);
+        using NodeStore store = NodeHost.OpenStore(folder);
         GenesisHeld held = new(chain.Genesis, company, chain[company].Identity.Sign(
             GenesisHeld.SignedMessage(chain.State.Network)));
         store.Write(new StoreBatch
@@ -50,7 +50,7 @@ internal static class DataDirectory
     public static void Snapshot(Chain chain, CompanyId company, string folder)
     {
         using NodeKeys keys = NodeKeys.Load(folder);
-        using NodeStore store = NodeStore.Open(folder, DeviceService.StoreExtension);
+        using NodeStore store = NodeHost.OpenStore(folder);
         Replicator replicator = new(
             new ReplicatorOptions(company, keys.SignVote, Ed25519.Verify), chain.Genesis);
         int executed = new ChainStart(replicator, store, null!, NullLogger.Instance)

@@ -25,7 +25,7 @@ internal static class DisputeStory
         });
         DenyPayments(chain);
         ReturnLoss(chain);
-        BlockForEver(chain);
+        VoteAgain(chain);
         return chain;
     }
 
@@ -34,9 +34,11 @@ internal static class DisputeStory
         chain.No(B, new SetCreditLimit(B, Currency.Brl, 1), ReasonCode.DebtorIsCreditor);
         chain.No(B, new SetCreditLimit(Stranger, Currency.Brl, 1), ReasonCode.NotMember);
         chain.Ok(B, new SetCreditLimit(A, Currency.Brl, 10_000));
+        string[] currencies =
+            "USD GBP CHF JPY CAD AUD NZD SEK NOK DKK PLN CZK HUF MXN ARS CLP".Split(' ');
         for (int i = 1; i < LedgerLimits.LimitCurrenciesMax; i++)
         {
-            chain.Ok(B, new SetCreditLimit(A, Currency.Parse($"QQ{(char)('A' + i)}"), i));
+            chain.Ok(B, new SetCreditLimit(A, Currency.Parse(currencies[i - 1]), i));
         }
 
         chain.Seal();
@@ -160,8 +162,8 @@ internal static class DisputeStory
         Pay(chain, period);
     }
 
-    /// <summary>In edition 2, only the payee can end the effect of an upheld denial.</summary>
-    private static void BlockForEver(Chain chain)
+    /// <summary>The judges vote again on a payment that they found unpaid.</summary>
+    private static void VoteAgain(Chain chain)
     {
         int period = Owe(chain, A, B);
         chain.Apply(A, new ReportPayment(period, 1, s_reference));
@@ -170,19 +172,13 @@ internal static class DisputeStory
         chain.Skip(s_deadline);
         chain.Seal();
         chain.Apply(A, new ReportPayment(period, 1, Nothing));
-        foreach (CompanyId judge in (CompanyId[])[C, D, E])
-        {
-            chain.No(judge, new VotePayment(period, 1, true), ReasonCode.PaymentInOtherState);
-        }
-
+        chain.Ok(C, new VotePayment(period, 1, true));
+        chain.Ok(D, new VotePayment(period, 1, true));
         chain.Seal();
         MembershipStory.Remove(chain, B);
         chain.Skip(TimeSpan.FromDays(400));
         StationStory.Offer(chain, [C]);
         chain.Seal();
-        chain.No(A, Trip(Leg(chain, Evse(C), Later(chain))), ReasonCode.PaymentsLate);
-        chain.Seal();
-        chain.Apply(B, new ConfirmPayment(period, 1, Nothing));
         TripStory.Confirm(chain, A, Trip(Leg(chain, Evse(C), Later(chain))));
     }
 

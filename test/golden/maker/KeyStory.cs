@@ -44,6 +44,10 @@ internal static class KeyStory
         chain.Ok(company, new RotateKey(new KeyChange.IdentityKey(
             identity.Public, ProofOf(identity))));
         chain.Seal();
+
+        // A new identity key takes effect after a delay.
+        chain.Skip(TimeSpan.FromDays(1));
+        chain.Seal();
         chain[company].Identity = identity;
         chain.Ok(company, new RotateKey(new KeyChange.VotingKey(voting.Public, ProofOf(voting))));
         chain.Seal();

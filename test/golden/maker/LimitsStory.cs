@@ -12,6 +12,7 @@ internal static class LimitsStory
 {
     private const int ClosingLane = 1;
     private const int TripLane = 2;
+    private const int TripsOfBlock = 200;
 
     // Ids decide the order within a block; so many in a row are found by trying.
     private const int ClosingsOfBlock = 200;
@@ -116,20 +117,24 @@ internal static class LimitsStory
         Plug unused = new(chain, TripStory.Confirm(
             chain, A, Trip(Leg(chain, Evse(A, 2), window))));
 
-        chain.At(window.Until.Plus(TimeSpan.FromDays(1)).Plus(TimeSpan.FromSeconds(-5)));
+        chain.At(window.Until.Plus(TimeSpan.FromDays(1)).Plus(TimeSpan.FromSeconds(-10)));
         TimeWindow next = Window("2026-10-26T00:00", 5);
-        LegRequest leg = Leg(chain, Evse(A), next, 0);
-        for (int i = 0; i < LedgerLimits.SweepMax; i++)
+        LegRequest leg = Leg(chain, Evse(A), next);
+        for (int i = 0; i < 2 * TripsOfBlock; i++)
         {
-            ProposeTrip trip = Trip(leg with { Window = next }) with { DecideWithinMs = 1_000 };
+            ProposeTrip trip = Trip(leg with { Window = next }) with { DecideWithinMs = 5_000 };
             chain.Add(chain.Sign(A, trip, TripLane), null);
             next = new TimeWindow(next.Until, next.Until.Plus(TimeSpan.FromMinutes(5)));
+            if ((i + 1) % TripsOfBlock == 0)
+            {
+                chain.Seal();
+            }
         }
 
         TripId last = new(chain.Ok(
-            A, Trip(leg with { Window = next }) with { DecideWithinMs = 2_000 }).Digest);
+            A, Trip(leg with { Window = next }) with { DecideWithinMs = 6_000 }).Digest);
         chain.Seal();
-        chain.At(chain.Next.Plus(TimeSpan.FromSeconds(5)));
+        chain.At(chain.Next.Plus(TimeSpan.FromSeconds(8)));
         chain.No(A, new AnswerLeg(new LegId(last, 1), null), "leg 1: the trip expired at");
         chain.No(A, new CancelTrip(last), "trip: it expired at");
         chain.No(
@@ -139,7 +144,7 @@ internal static class LimitsStory
         chain.No(
             A, unused.Begin(window.From), "session: the window's grace is over");
         chain.Seal();
-        chain.Seal();
+        chain.Drain();
     }
 
     /// <summary>Only a simulated network may do so; and its rules name no penalty.</summary>

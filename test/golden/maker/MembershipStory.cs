@@ -146,7 +146,7 @@ internal static class MembershipStory
     {
         chain.No(
             A,
-            Trip(Leg(chain, Evse(D), Window("2026-11-11T12:00"))),
+            Trip(Leg(chain, Evse(D), Window("2026-11-12T12:00"))),
             "leg 1: br-ddd is a member no more");
         MemberRecord other = chain[D].Member().Member with
         {

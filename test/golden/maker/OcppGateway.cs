@@ -25,27 +25,26 @@ internal static class OcppGateway
         string data = Path.Combine(folder, A.Value);
         Uri gateway = await InitAsync(data);
         using RunningNode node = new(data);
-        await UntilAsync(async () => await node.StatusAsync() is not null, stop);
+        await Eventually.UntilAsync(async () => await node.StatusAsync() is not null);
         string password = await PublishAsync(node, data);
 
         OcppCharger? connected = null;
-        await UntilAsync(
+        await Eventually.UntilAsync(
             async () => (connected = await OcppCharger.ConnectAsync(gateway, Name, password, stop))
-                is not null,
-            stop);
+                is not null);
         await using OcppCharger charger = connected!;
         await charger.ReportAsync(1, "Available", stop);
         await charger.ReportAsync(2, "Available", stop);
-        int ended = await charger.StartAsync(await ReserveAsync(node, charger, 1, stop), stop);
+        int ended = await charger.StartAsync(
+            await ReserveAsync(node, charger, 1, WindowMinutes, stop), stop);
         await charger.StopAsync(ended, 50_100, stop);
-        JsonObject running = await ReserveAsync(node, charger, 2, stop);
+        JsonObject running = await ReserveAsync(node, charger, 2, WindowMinutes, stop);
         int open = await charger.StartAsync(running, stop);
         await charger.ReportAsync(2, "Charging", stop);
-        await UntilAsync(
+        await Eventually.UntilAsync(
             async () => await node.GetAsync("/v1/export/transactions.csv") is var log
                 && log.Split(nameof(StartSession)).Length == 3
-                && log.Contains(nameof(AcceptCdr), StringComparison.Ordinal),
-            stop);
+                && log.Contains(nameof(AcceptCdr), StringComparison.Ordinal));
         await node.StopAsync();
 
         JsonObject known = new()
@@ -89,8 +88,7 @@ internal static class OcppGateway
             new SetEvseAvailability(Evse(A, 2), Availability.Available, until),
         ])
         {
-            JsonNode answer = await node.SubmitAsync(body);
-            Invariant.Require((string?)answer["outcome"] == "Applied", answer.ToJsonString());
+            await node.ApplyAsync(body);
         }
 
         string printed = await ReleasedProgram.RunAsync(
@@ -99,33 +97,22 @@ internal static class OcppGateway
     }
 
     /// <summary>Reserves a connector's EVSE and returns the StartTransaction for it.</summary>
-    private static async Task<JsonObject> ReserveAsync(
-        RunningNode node, OcppCharger charger, int connector, CancellationToken stop)
+    public static async Task<JsonObject> ReserveAsync(
+        RunningNode node, OcppCharger charger, int connector, int minutes, CancellationToken stop)
     {
         string code = OcppCharger.NewCode();
         string? state = null;
         while (state != "CONFIRMED")
         {
             JsonNode answer = await node.SubmitAsync(
-                OcppCharger.TripNow(Evse(A, connector), s_tariff.Hash(), code, WindowMinutes));
-            await UntilAsync(
+                OcppCharger.TripNow(Evse(A, connector), s_tariff.Hash(), code, minutes));
+            await Eventually.UntilAsync(
                 async () => (string?)answer["outcome"] != "Applied"
                     || (state = (string?)JsonNode.Parse(
-                        await node.GetAsync($"/v1/trips/{answer["id"]}"))!["state"]) != "HELD",
-                stop);
+                        await node.GetAsync($"/v1/trips/{answer["id"]}"))!["state"]) != "HELD");
         }
 
-        await UntilAsync(() => charger.IsAuthorizedAsync(code, stop), stop);
+        await Eventually.UntilAsync(() => charger.IsAuthorizedAsync(code, stop));
         return OcppCharger.Start(connector, code, 50_000);
-    }
-
-    private static async Task UntilAsync(Func<Task<bool>> condition, CancellationToken stop)
-    {
-        using PeriodicTimer timer = new(TimeSpan.FromMilliseconds(200));
-        do
-        {
-            await timer.WaitForNextTickAsync(stop);
-        }
-        while (!await condition());
     }
 }

@@ -2,8 +2,8 @@ using Tomada.Golden;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-// make.sh passes the folder for the golden data, an empty work folder, the part to make, and the
-// sources of the release.
+// make.sh passes the folder for the golden data, a work folder, the part to make, and the sources
+// of the release. The work folder of the part "chains" holds the recordings; the others are empty.
 string target = Directory.CreateDirectory(args[0]).FullName;
 string work = Directory.CreateDirectory(args[1]).FullName;
 return args[2] switch
@@ -11,37 +11,53 @@ return args[2] switch
     "chains" => MakeChains(),
     "network" => await MakeNetworkAsync(),
     "ocpp" => await MakeGatewayAsync(),
+    "companies" => await MakeCompaniesAsync(),
     "contracts" => MakeContracts(),
     _ => throw new ArgumentException($"Unknown part '{args[2]}'."),
 };
 
 int MakeChains()
 {
-    int faults = 0;
+    using Chain network = NetworkStory.Tell(out _);
+    List<AppliedBlock> stored = [.. network.Applied];
+    int faults = network.Faults;
     foreach ((string name, Func<Chain> tell) in ((string, Func<Chain>)[])
     [
-        ("orphan-kept", OrphanStory.Kept),
-        ("orphan-removed", OrphanStory.Removed),
-        ("orphan-waiting", OrphanStory.Waiting),
         ("reservations", ReservationStory.Tell),
         ("disputes", DisputeStory.Tell),
         ("netting", NettingStory.Tell),
-        ("loopholes", LoopholeStory.Tell),
+        ("parking", ParkingStory.Tell),
         ("upgrade", UpgradeStory.Tell),
         ("limits", LimitsStory.Tell),
     ])
     {
         using Chain chain = tell();
         faults += chain.Faults;
-        Texts.WriteRoots(Path.Combine(target, $"{name}.roots.txt"), chain.Applied);
-        Texts.WriteOutcomes(Path.Combine(target, $"{name}.outcomes.txt"), chain.Applied);
-        Archive.PackChain(chain, Path.Combine(target, $"{name}.blocks.br"));
+        stored.AddRange(chain.Applied);
+        StoreChain(name, chain.Applied);
+    }
+
+    if (faults > 0)
+    {
+        return 1;
+    }
+
+    foreach ((string name, AppliedBlock[] blocks) in RecordedChains.Choose(work, stored))
+    {
+        StoreChain(name, blocks);
     }
 
     File.WriteAllLines(
         Path.Combine(target, "reasons.txt"),
         Enum.GetValues<ReasonCode>().Select(each => $"{(int)each} {each}"));
-    return faults == 0 ? 0 : 1;
+    return 0;
+}
+
+void StoreChain(string name, IReadOnlyList<AppliedBlock> blocks)
+{
+    Texts.WriteRoots(Path.Combine(target, $"{name}.roots.txt"), blocks);
+    Texts.WriteOutcomes(Path.Combine(target, $"{name}.outcomes.txt"), blocks);
+    Archive.PackChain(blocks, Path.Combine(target, $"{name}.blocks.br"));
 }
 
 async Task<int> MakeNetworkAsync()
@@ -76,6 +92,21 @@ async Task<int> MakeGatewayAsync()
 {
     await OcppGateway.RunAsync(work);
     Archive.PackFolder(work, Path.Combine(target, "ocpp.tar.br"));
+    return 0;
+}
+
+async Task<int> MakeCompaniesAsync()
+{
+    await using (CompanyNetwork network = new(work))
+    {
+        await network.StartAsync();
+        await new CompanyStory(network).RunAsync();
+    }
+
+    Archive.PackFolder(work, Path.Combine(target, "companies.tar.br"));
+
+    // This comes after the archive, because opening a database merges its write-ahead log.
+    Texts.WriteSchemas(Path.Combine(target, "schemas.txt"), Path.Combine(work, World.A.Value));
     return 0;
 }
 

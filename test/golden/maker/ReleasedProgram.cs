@@ -6,7 +6,10 @@ namespace Tomada.Golden;
 internal static class ReleasedProgram
 {
     /// <summary>Runs a command that must succeed, and returns its standard output.</summary>
-    public static async Task<string> RunAsync(params string[] arguments)
+    public static Task<string> RunAsync(params string[] arguments) => RunAsync(0, arguments);
+
+    /// <summary>The same for a command that must exit with a given code.</summary>
+    public static async Task<string> RunAsync(int exitCode, string[] arguments)
     {
         ProcessStartInfo start = new(RunningNode.Program, arguments)
         {
@@ -15,7 +18,7 @@ internal static class ReleasedProgram
         using Process program = Process.Start(start)!;
         string output = await program.StandardOutput.ReadToEndAsync();
         await program.WaitForExitAsync();
-        return program.ExitCode == 0
+        return program.ExitCode == exitCode
             ? output
             : throw new InvalidOperationException(
                 $"tomada {string.Join(' ', arguments)} exited with {program.ExitCode}: {output}");

@@ -213,8 +213,6 @@ internal static class ReservationStory
         LegRequest leg = Leg(chain, Evse(B, 2), Later(chain, 1, 60));
         Plug plug = new(chain, TripStory.Confirm(chain, A, Trip(leg)));
         chain.At(leg.Window.From.Plus(TimeSpan.FromMinutes(20)));
-        chain.No(B, plug.Break(BreakReason.NotUsed, chain.Next, false), ReasonCode.NotUsedByRules);
-        chain.Seal();
         chain.Apply(A, new CancelTrip(plug.Leg.Trip));
         chain.Apply(B, plug.Break(BreakReason.NotUsed, chain.Next, true));
     }

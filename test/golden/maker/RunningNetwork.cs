@@ -10,7 +10,6 @@ namespace Tomada.Golden;
 /// </summary>
 internal sealed class RunningNetwork(Chain chain, string folder) : IDisposable
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(200);
     private readonly SortedDictionary<CompanyId, RunningNode> _nodes = [];
 
     /// <summary>Runs it until there is something of everything.</summary>
@@ -139,17 +138,6 @@ internal sealed class RunningNetwork(Chain chain, string folder) : IDisposable
         return all[0]!["tip"]!.ToString();
     }
 
-    private async Task<JsonNode?[]> UntilAsync(Func<JsonNode?[], bool> isSo)
-    {
-        using PeriodicTimer timer = new(s_look);
-        while (true)
-        {
-            await timer.WaitForNextTickAsync();
-            JsonNode?[] all = await Task.WhenAll(_nodes.Values.Select(each => each.StatusAsync()));
-            if (isSo(all))
-            {
-                return all;
-            }
-        }
-    }
+    private Task<JsonNode?[]> UntilAsync(Func<JsonNode?[], bool> isSo) => Eventually.UntilAsync(
+        () => Task.WhenAll(_nodes.Values.Select(each => each.StatusAsync())), isSo);
 }

@@ -1,6 +1,9 @@
 using System.Diagnostics;
 using System.Net.Http.Headers;
+using System.Text;
+using System.Text.Json;
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Golden;
 
@@ -11,13 +14,22 @@ internal sealed class RunningNode : IDisposable
     private readonly HttpClient _http = new() { Timeout = TimeSpan.FromMinutes(2) };
     private readonly Process _process;
 
-    public RunningNode(string folder)
+    public RunningNode(string folder, params (string Name, string Value)[] variables)
     {
         _folder = folder;
         ProcessStartInfo start = new(Program) { ArgumentList = { "node", "--data", folder } };
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
+        foreach ((string name, string value) in variables)
+        {
+            start.Environment[name] = value;
+        }
+
         _process = Process.Start(start)!;
     }
+
+    public string Company => Path.GetFileName(_folder);
+
+    public string Token => File.ReadAllText(Path.Combine(_folder, "control.token")).Trim();
 
     /// <summary>The release's own program, built beside this one.</summary>
     public static string Program => Path.Combine(AppContext.BaseDirectory, "tomada");
@@ -40,21 +52,40 @@ internal sealed class RunningNode : IDisposable
             throw new InvalidOperationException($"The node of {_folder} ended; see above.");
         }
 
-        return Endpoints is null ? null : await AskAsync("control", "/control/v1/status", null);
+        return Endpoints is null ? null : await ControlAsync("status");
     }
 
     /// <summary>Submits what the node signs for its company, and waits for its end.</summary>
-    public Task<JsonNode> SubmitAsync(Body body) => AskAsync(
-        "control",
-        "/control/v1/transactions",
-        new ByteArrayContent(Body.Codec.EncodeJson(body)));
+    public async Task<JsonNode> SubmitAsync(Body body)
+    {
+        string json = Encoding.UTF8.GetString(Body.Codec.EncodeJson(body));
+        using HttpResponseMessage response =
+            await SendAsync("control", "/control/v1/transactions", Token, json);
+        return JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+    }
+
+    /// <summary>Submits a transaction that the rules must accept.</summary>
+    public async Task ApplyAsync(Body body)
+    {
+        JsonNode answer = await SubmitAsync(body);
+        Invariant.Require((string?)answer["outcome"] == "Applied", answer.ToJsonString());
+    }
+
+    /// <summary>Calls the control API, with POST if there is a body. It must succeed.</summary>
+    public Task<JsonNode> ControlAsync(string path, object? body = null) =>
+        CallAsync("control", $"/control/v1/{path}", Token, body);
+
+    /// <summary>The same for a route of the driver app.</summary>
+    public Task<JsonNode> DriveAsync(string credential, string path, object body) =>
+        CallAsync("http", $"/drive/api/{path}", credential, body);
+
+    /// <summary>Runs a command on this node's data directory.</summary>
+    public Task<string> RunAsync(params string[] command) =>
+        ReleasedProgram.RunAsync([.. command, "--data", _folder]);
 
     /// <summary>Enrols a device: its secret.</summary>
-    public async Task<string> EnrolAsync(string kind, string id) => (await AskAsync(
-        "control",
-        "/control/v1/devices",
-        new StringContent(new JsonObject { ["kind"] = kind, ["id"] = id }.ToJsonString())))
-        ["secret"]!.ToString();
+    public async Task<string> EnrolAsync(string kind, string id) =>
+        (await ControlAsync("devices", new { kind, id }))["secret"]!.ToString();
 
     /// <summary>Where anybody may ask it.</summary>
     public string Public => Endpoints!["http"]!.ToString();
@@ -74,6 +105,14 @@ internal sealed class RunningNode : IDisposable
         }
     }
 
+    /// <summary>Kills the node, so that its write-ahead logs and its vote log remain.</summary>
+    public async Task KillAsync()
+    {
+        _process.Kill();
+        await _process.WaitForExitAsync();
+        File.Delete(Path.Combine(_folder, "endpoints.json"));
+    }
+
     public void Dispose()
     {
         if (!_process.HasExited)
@@ -85,20 +124,26 @@ internal sealed class RunningNode : IDisposable
         _http.Dispose();
     }
 
-    private async Task<JsonNode> AskAsync(string border, string path, HttpContent? content)
+    public async Task<HttpResponseMessage> SendAsync(
+        string listener, string path, string? token, string? json)
     {
+        JsonNode? address =
+            listener == "ocpi" ? (await ControlAsync("ocpi"))["listen"] : Endpoints![listener];
         using HttpRequestMessage request = new(
-            content is null ? HttpMethod.Get : HttpMethod.Post,
-            $"http://{Endpoints![border]}{path}");
-        request.Headers.Authorization = new AuthenticationHeaderValue(
-            "Bearer", (await File.ReadAllTextAsync(Path.Combine(_folder, "control.token"))).Trim());
-        request.Content = content;
-        if (content is not null)
-        {
-            content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
-        }
+            json is null ? HttpMethod.Get : HttpMethod.Post, $"http://{address}{path}");
+        request.Headers.Authorization =
+            token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+        request.Content = json is null ? null : new StringContent(json, null, "application/json");
+        return await _http.SendAsync(request);
+    }
 
-        using HttpResponseMessage response = await _http.SendAsync(request);
-        return JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
+    private async Task<JsonNode> CallAsync(string listener, string path, string token, object? body)
+    {
+        using HttpResponseMessage response = await SendAsync(
+            listener, path, token, body is null ? null : JsonSerializer.Serialize(body));
+        string text = await response.Content.ReadAsStringAsync();
+        return response.IsSuccessStatusCode
+            ? JsonNode.Parse(text.Length == 0 ? "{}" : text)!
+            : throw new InvalidOperationException($"{path} returned {response.StatusCode}: {text}");
     }
 }

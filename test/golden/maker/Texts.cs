@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 
 namespace Tomada.Golden;
@@ -17,6 +18,28 @@ internal static class Texts
     /// </summary>
     public static void WriteOutcomes(string path, IEnumerable<AppliedBlock> blocks) =>
         File.WriteAllLines(path, blocks.SelectMany(LinesOf));
+
+    /// <summary>Writes the SQL schema of every database in a data directory.</summary>
+    public static void WriteSchemas(string path, string dataDirectory)
+    {
+        using StreamWriter text = new(path);
+        foreach (string file in
+            Directory.GetFiles(dataDirectory, "*.db").Order(StringComparer.Ordinal))
+        {
+            using SqliteConnection db = new($"Data Source={file};Pooling=False");
+            db.Open();
+            using SqliteCommand query = new(
+                "SELECT 'PRAGMA user_version = ' || user_version FROM pragma_user_version "
+                + "UNION ALL SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL",
+                db);
+            using SqliteDataReader rows = query.ExecuteReader();
+            text.WriteLine($"-- {Path.GetFileName(file)}");
+            while (rows.Read())
+            {
+                text.WriteLine($"{rows.GetString(0)};");
+            }
+        }
+    }
 
     private static IEnumerable<string> LinesOf(AppliedBlock block)
     {

@@ -1,0 +1,92 @@
+using System.Net.Http.Headers;
+using System.Security.Cryptography;
+
+namespace Tomada.Golden.Tests;
+
+/// <summary>Repeats the requests of <c>responses.json</c>, and compares the responses.</summary>
+internal static class StoredResponses
+{
+    /// <summary>The fields of a route that describe the running process.</summary>
+    private static readonly Dictionary<string, string[]> s_live = new()
+    {
+        ["/control/v1/ocpi"] =
+            ["listen", "versionsUrl", "url", "origins", "state", "failure", "lastSeen", "unsent"],
+        ["/control/v1/ocpp/chargers"] = ["heardAt", "isConnected", "status"],
+    };
+
+    /// <summary>An error keeps these fields, but their text can change.</summary>
+    private static readonly string[] s_text = ["detail", "title", "status_message", "timestamp"];
+
+    /// <summary>Asserts that every released field has its value, and every file its bytes.
+    /// </summary>
+    public static async Task AssertSameAsync(StoredCompanies stored, Company company)
+    {
+        JsonNode[] all =
+        [
+            .. JsonNode.Parse(File.ReadAllText(stored["responses.json"]))!.AsArray()
+                .OfType<JsonNode>().Where(each => (string?)each["company"] == company.Id),
+        ];
+        Assert.NotEmpty(all);
+        using HttpClient http = new();
+        List<string> changes = [];
+        foreach (JsonNode released in all)
+        {
+            string path = (string)released["path"]!;
+            JsonNode today = await RepeatAsync(http, company, released);
+            changes.AddRange(Compare(released, today, path, s_live.GetValueOrDefault(path, [])));
+        }
+
+        Assert.True(changes.Count == 0, $"{company.Id}:\n{string.Join('\n', changes)}");
+    }
+
+    private static async Task<JsonNode> RepeatAsync(
+        HttpClient http, Company company, JsonNode released)
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string listener = (string)released["listener"]!;
+        JsonNode? address = listener == "ocpi"
+            ? (await StoredCompanies.ControlAsync(company, "ocpi"))["listen"]
+            : company.Endpoints![listener];
+        using HttpRequestMessage request =
+            new(HttpMethod.Get, $"http://{address}{released["path"]}");
+        if ((string?)released["token"] is { } token)
+        {
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        }
+
+        if ((string?)released["body"] is { } body)
+        {
+            request.Method = HttpMethod.Post;
+            request.Content = new StringContent(body, null, "application/json");
+        }
+
+        using HttpResponseMessage response = await http.SendAsync(request, stop);
+        byte[] bytes = await response.Content.ReadAsByteArrayAsync(stop);
+        JsonNode today = released.DeepClone();
+        today["status"] = (int)response.StatusCode;
+        today["type"] = response.Content.Headers.ContentType?.MediaType;
+        if (released["json"] is null)
+        {
+            today["sha256"] = Convert.ToHexStringLower(SHA256.HashData(bytes));
+        }
+        else
+        {
+            today["json"] = bytes.Length == 0 ? null : JsonNode.Parse(bytes);
+        }
+
+        return today;
+    }
+
+    private static IEnumerable<string> Compare(
+        JsonNode? released, JsonNode? today, string path, string[] live) => (released, today) switch
+        {
+            (JsonObject was, JsonObject now) => was
+                .Where(field => !live.Contains(field.Key)
+                    && !(s_text.Contains(field.Key) && now[field.Key] is not null))
+                .SelectMany(x => Compare(x.Value, now[x.Key], $"{path}.{x.Key}", live)),
+            (JsonArray was, JsonArray now) when was.Count == now.Count =>
+                was.SelectMany((item, i) => Compare(item, now[i], $"{path}[{i}]", live)),
+            _ when JsonNode.DeepEquals(released, today) => [],
+            _ => [$"{path} was {released?.ToJsonString()} and is {today?.ToJsonString()}"],
+        };
+}
