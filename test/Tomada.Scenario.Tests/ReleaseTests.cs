@@ -1,11 +1,12 @@
 using System.Net;
+using Tomada.Ledger;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
 
 /// <summary>
-/// Tests today's program together with the real programs of earlier releases. The rolling upgrade
-/// from the latest release is part of every check, and the rest needs <c>./check --long</c>.
+/// Tests today's program together with the real programs of earlier releases. CI runs the rolling
+/// upgrades from the last two releases, and the rest needs <c>./check --long</c>.
 /// </summary>
 public sealed class ReleaseTests : IAsyncLifetime
 {
@@ -97,9 +98,14 @@ public sealed class ReleaseTests : IAsyncLifetime
         Company d = new("br-ddd", _network.NewFolder()) { Program = old };
         _newcomers.Add(d);
         await JoinAsync(d, [A, B, C], stop);
-        Ended refused = await A.RunAsync(stop, "network", "upgrade");
-        Assert.Equal(LeftBehind, refused.ExitCode);
-        Assert.Matches(@"not ready for edition \d+: br-ddd\.", refused.Output);
+
+        // A release that supports the newest edition holds no vote back.
+        if (await EditionVote.EditionAsync(A, stop) < Edition.Newest.Number)
+        {
+            Ended refused = await A.RunAsync(stop, "network", "upgrade");
+            Assert.Equal(LeftBehind, refused.ExitCode);
+            Assert.Matches(@"not ready for edition \d+: br-ddd\.", refused.Output);
+        }
 
         await d.UpdateAsync(today, stop);
         await EditionVote.RaiseToNewestAsync([A, B, C], d, stop);

@@ -6,15 +6,19 @@ namespace Tomada.Scenario.Tests.Outside;
 /// </summary>
 internal static class ReleasedProgram
 {
-    private const string Latest = "80d72838";
+    private const string Latest = "96e8ce3a";
+
+    /// <summary>The latest release from which an upgrade includes an edition vote.</summary>
+    private const string LatestOfEarlierEdition = "80d72838";
 
     private static readonly SemaphoreSlim s_building = new(1);
 
     /// <summary>The revisions of all releases.</summary>
-    public static TheoryData<string> All => ["1f07707", Latest];
+    public static TheoryData<string> All => ["1f07707", LatestOfEarlierEdition, Latest];
 
-    /// <summary>All releases for <c>./check --long</c>, and otherwise the latest.</summary>
-    public static TheoryData<string> Checked => IsLongCheck ? All : [Latest];
+    /// <summary>All releases for <c>./check --long</c>, and otherwise the last two.</summary>
+    public static TheoryData<string> Checked =>
+        IsLongCheck ? All : [LatestOfEarlierEdition, Latest];
 
     public static bool IsLongCheck => Environment.GetEnvironmentVariable("TOMADA_LONG") == "1";
 
