@@ -8,11 +8,11 @@ namespace Tomada.Scenario.Tests;
 /// Tests today's program together with the real programs of earlier releases. CI runs the rolling
 /// upgrades from the last two releases, and the rest needs <c>./check --long</c>.
 /// </summary>
+[FullCheck]
 public sealed class ReleaseTests : IAsyncLifetime
 {
     private const int TestMs = 4 * Waiting.TestMs;
     private const int LeftBehind = 1;
-    private const string LongOnly = "this test runs in ./check --long";
 
     private readonly List<Company> _newcomers = [];
     private OutsideNetwork _network = new();
@@ -43,7 +43,7 @@ public sealed class ReleaseTests : IAsyncLifetime
     [MemberData(nameof(Releases))]
     public async Task An_old_car_station_and_command_line_work_with_todays_nodes(string release)
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string old = await ReleasedProgram.BuildAsync(release, stop);
         await _network.DisposeAsync();
@@ -79,7 +79,7 @@ public sealed class ReleaseTests : IAsyncLifetime
     public async Task Old_and_new_programs_found_and_join_until_the_edition_is_raised(
         string release)
     {
-        Assert.SkipUnless(ReleasedProgram.IsLongCheck, LongOnly);
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string old = await ReleasedProgram.BuildAsync(release, stop);
         string today = A.Program;

@@ -18,9 +18,7 @@ internal static class ReleasedProgram
 
     /// <summary>All releases for <c>./check --long</c>, and otherwise the last two.</summary>
     public static TheoryData<string> Checked =>
-        IsLongCheck ? All : [LatestOfEarlierEdition, Latest];
-
-    public static bool IsLongCheck => Environment.GetEnvironmentVariable("TOMADA_LONG") == "1";
+        CheckLevel.IsLong ? All : [LatestOfEarlierEdition, Latest];
 
     /// <summary>
     /// Builds a release, or reuses its build, and returns the path of its program. Skips the test
@@ -29,12 +27,10 @@ internal static class ReleasedProgram
     public static async Task<string> BuildAsync(string release, CancellationToken stop)
     {
         Ended top = await GitAsync(stop, "rev-parse", "--show-toplevel");
-        Assert.SkipUnless(
-            top.ExitCode == 0, $"release {release} is built from git, and this is not a checkout");
         Ended known = await GitAsync(stop, "cat-file", "-e", $"{release}^{{tree}}");
-        Assert.SkipUnless(
-            known.ExitCode == 0,
-            $"release {release} is not in this clone; run 'git fetch --unshallow' to test with it");
+        CheckLevel.Require(
+            top.ExitCode == 0 && known.ExitCode == 0,
+            "Earlier releases are built from the git history. Run 'git fetch --unshallow'.");
         await s_building.WaitAsync(stop);
         try
         {
