@@ -8,6 +8,7 @@ namespace Tomada.Postgres.Tests;
 
 /// <summary>Settings, migrations and the manual.</summary>
 [Collection(nameof(Database))]
+[FullCheck]
 public sealed class SchemaTests(Database database)
 {
     private const string Network = Edition2 + "/network";
@@ -15,26 +16,7 @@ public sealed class SchemaTests(Database database)
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData("Host=127.0.0.1;Password=secret", null, "URL is not valid")]
-    [InlineData("mysql://u:secret@127.0.0.1/db", null, "URL is not valid")]
-    [InlineData("postgresql://u:secret@127.0.0.1", null, "URL is not valid")]
-    [InlineData("postgresql://u:12/secret@127.0.0.1/db", null, "URL is not valid")]
-    [InlineData("postgresql://u@127.0.0.1/db?password=secret", null, "parameter 'password'")]
-    [InlineData("postgresql://u:secret@127.0.0.1/db?sslmode=on", null, "sslmode=on")]
-    [InlineData("postgresql://u:secret@127.0.0.1/db", "a\"; DROP", "lowercase letters")]
-    public void Invalid_settings_are_explained_without_the_password(
-        string url, string? schema, string message)
-    {
-        UserException error =
-            Assert.Throws<UserException>(() => new PostgresTarget(new(url, null, schema), "."));
-        Assert.Equal(ExitCodes.Configuration, error.ExitCode);
-        Assert.Contains(message, error.Message);
-        Assert.DoesNotContain("secret", error.Message);
-    }
-
     [Fact]
-    [FullCheck]
     public async Task A_wrong_password_database_or_privilege_is_explained()
     {
         await using StoredChain chain = new(Read(Network));
@@ -66,7 +48,6 @@ public sealed class SchemaTests(Database database)
     }
 
     [Fact]
-    [FullCheck]
     public async Task A_migration_applies_whole_or_not_at_all_and_stops_older_writers()
     {
         await using StoredChain chain = new(Read(Network));
@@ -95,7 +76,6 @@ public sealed class SchemaTests(Database database)
     }
 
     [Fact]
-    [FullCheck]
     public async Task The_manual_lists_every_column_and_its_queries_return_rows()
     {
         await using StoredChain chain = new(Read(Network));

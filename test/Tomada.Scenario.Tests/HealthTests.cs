@@ -64,7 +64,7 @@ public sealed class HealthTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_slow_hung_or_full_disk_is_reported_until_it_recovers()
     {
-        Packages.OnlyInLongCheck();
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         MachineFaults faults = await MachineFaults.InstallAsync(C, _network.NewFolder(), stop);
         await StartAsync(_network.All, stop);
@@ -95,7 +95,7 @@ public sealed class HealthTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_wrong_clock_is_reported_by_its_own_node_and_by_the_others()
     {
-        Packages.OnlyInLongCheck();
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         MachineFaults faults = await MachineFaults.InstallAsync(C, _network.NewFolder(), stop);
         await StartAsync(_network.All, stop);
@@ -129,7 +129,7 @@ public sealed class HealthTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Stopped_members_and_an_overdue_payment_are_reported()
     {
-        Packages.OnlyInLongCheck();
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         JsonNode rules = (await A.ControlAsync("/control/v1/rules", null, stop)).Json["rules"]!;
@@ -161,7 +161,7 @@ public sealed class HealthTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Rejected_logins_and_a_broker_that_hangs_or_stops_are_reported()
     {
-        Packages.OnlyInLongCheck();
+        CheckLevel.RequireLong();
         CheckLevel.RequireTool("mosquitto", File.Exists(Mosquitto) && MosquittoCar.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
         await StartAsync([A], stop);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using CsCheck;
+using Tomada.Testing;
 using Xunit;
 
 namespace Tomada;

@@ -22,10 +22,6 @@ internal static class Packages
         return file;
     }
 
-    /// <summary>Skips a test that takes minutes.</summary>
-    public static void OnlyInLongCheck() =>
-        CheckLevel.RequireLong();
-
     /// <summary>Skips a test without the native executable, or without these programs.</summary>
     public static void OnlyWithNative(params ReadOnlySpan<string> programs)
     {
