@@ -68,7 +68,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Without_events_nothing_spends_money_until_the_operator_confirms_it()
     {
-        CheckLevel.RequireLong();
+        SkipUnlessLong();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await OpenAsync(s_other, B);
         await OpenAsync(s_own, A);
@@ -120,7 +120,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_charge_that_ends_during_the_outage_is_billed_once_after_the_restore()
     {
-        CheckLevel.RequireLong();
+        SkipUnlessLong();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);
 
@@ -149,7 +149,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_hung_shipment_delays_nothing_and_a_sole_member_gets_its_blocks_back()
     {
-        CheckLevel.RequireLong();
+        SkipUnlessLong();
         await StartAsync([A], TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);
         await ShippedAsync();
@@ -184,10 +184,10 @@ public sealed class RestoreTests : IAsyncDisposable
         await _network.DisposeAsync();
     }
 
-    private static void CheckLevel.RequireLong()
+    private static void SkipUnlessLong()
     {
-        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
         CheckLevel.RequireLong();
+        CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
     }
 
     private static async Task ConfigureAsync(Company company, string part, JsonObject value)
