@@ -43,7 +43,8 @@ public sealed class HistoryTests(Database database)
         while (writers.Any(each => each.Height != last))
         {
             heights = [.. heights.Select(
-                each => Math.Min(last, each + random.Next(CheckLevel.IsLong ? 4 : 2 + (last / 10))))];
+                each => Math.Min(
+                    last, each + random.Next(CheckLevel.IsLong ? 4 : 2 + (last / 10))))];
             await Task.WhenAll(writers.Select(WriteAsync));
         }
 

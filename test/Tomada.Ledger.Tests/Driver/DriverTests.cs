@@ -27,7 +27,8 @@ public class DriverTests(ITestOutputHelper output)
         "effect WorkParked", "effect WorkReleased", "deadline ParkedWork",
     ];
 
-    public static TheoryData<int> Parts => [.. Enumerable.Range(1, CheckLevel.IsLong ? LongParts : 1)];
+    public static TheoryData<int> Parts =>
+        [.. Enumerable.Range(1, CheckLevel.IsLong ? LongParts : 1)];
 
     [Fact]
     public void Fixed_histories_pass_every_check_and_reach_every_kind()
