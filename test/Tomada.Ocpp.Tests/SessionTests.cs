@@ -148,7 +148,7 @@ public class SessionTests
         using IDisposable pause = world.Wall.Pause();
         BookedLeg leg = await world.BookAsync(steps: 2);
         await world.UntilAsync(leg.Window.From);
-        Told told = Told.Now(leg.Code);
+        Told told = new(leg.Code, 0, world.WallOf(world.Ledger.Now()));
         Assert.Equal("Accepted", await charger.StartAsync(told));
         await world.Heard.StationAsync<StationEvent.SessionStarted>(
             each => each.Session.Leg == leg.Leg);

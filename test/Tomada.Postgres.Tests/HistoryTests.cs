@@ -6,7 +6,6 @@ using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
-using static Tomada.Postgres.Tests.Database;
 using static Tomada.Postgres.Tests.StoredChain;
 
 namespace Tomada.Postgres.Tests;

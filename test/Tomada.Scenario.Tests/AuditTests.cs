@@ -8,6 +8,7 @@ namespace Tomada.Scenario.Tests;
 /// line alone.
 /// </summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class AuditTests(OutsideNetwork network)
 {
     private const int Passed = 0;

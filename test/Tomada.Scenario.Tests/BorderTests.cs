@@ -7,6 +7,7 @@ namespace Tomada.Scenario.Tests;
 /// Bad input at every border of running nodes: told, counted, and nothing changed.
 /// </summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class BorderTests(OutsideNetwork network)
 {
     private const string Submit = "/control/v1/transactions";

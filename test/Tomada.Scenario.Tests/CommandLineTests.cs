@@ -4,6 +4,7 @@ namespace Tomada.Scenario.Tests;
 
 /// <summary>What the command line says to those who use it wrongly.</summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class CommandLineTests(OutsideNetwork network)
 {
     private const int Usage = 2;

@@ -3,6 +3,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>One of three nodes loses its power while the others are at work.</summary>
+[Trait("network", "shared")]
 public sealed class CrashTests(OutsideNetwork network)
 {
     /// <summary>

@@ -9,6 +9,7 @@ namespace Tomada.Scenario.Tests;
 /// they work, and while they start. Set TOMADA_KILLS for more of it, TOMADA_KILL_SEED for others.
 /// </summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class KillTests(OutsideNetwork network)
 {
     /// <summary>Kills in one run, unless TOMADA_KILLS says otherwise.</summary>

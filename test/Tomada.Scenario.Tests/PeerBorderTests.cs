@@ -8,6 +8,7 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Strangers at the door that other companies' nodes use.</summary>
+[Trait("network", "shared")]
 public sealed class PeerBorderTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]

@@ -7,6 +7,7 @@ namespace Tomada.Scenario.Tests;
 
 /// <summary>Plans over files, and a node whose roads come from one.</summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class PlanTests(OutsideNetwork network)
 {
     /// <summary>Two sites on a road of 400 km; around them what real feeds have too.</summary>

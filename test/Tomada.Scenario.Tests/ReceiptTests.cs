@@ -7,6 +7,8 @@ using Tomada.Transparency;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>Receipts of real nodes, checked by who trusts none of them.</summary>
+[FullCheck]
+[Trait("network", "shared")]
 public sealed class ReceiptTests(OutsideNetwork network)
 {
     [Fact(Timeout = Waiting.TestMs)]

@@ -17,6 +17,7 @@ public enum Dying
 /// somebody was told.
 /// </summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class StepKillTests(OutsideNetwork network)
 {
     private const int PriceCents = 209;

@@ -7,6 +7,7 @@ namespace Tomada.Scenario.Tests;
 
 /// <summary>Metrics, alerts, traces and logs, as an operator's own tools receive them.</summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed partial class TelemetryTests(OutsideNetwork shared)
 {
     private const string ApiKey = "key-of-the-receiver";

@@ -9,6 +9,7 @@ namespace Tomada.Scenario.Tests;
 /// made at another company than the car's own.
 /// </summary>
 [FullCheck]
+[Trait("network", "shared")]
 public sealed class TripTests(OutsideNetwork network)
 {
     internal const string Vehicle = """

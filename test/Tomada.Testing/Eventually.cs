@@ -11,7 +11,7 @@ namespace Tomada.Testing;
 public static class Eventually
 {
     /// <summary>Only a failing test waits this long, so it allows for a busy machine.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
+    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(CheckLevel.IsLong ? 15 : 3);
 
     // Most conditions hold at once. A longer wait should leave the CPU to the code under test.
     private const int FirstPauseMs = 1;

@@ -1,13 +1,16 @@
 namespace Tomada.Testing;
 
 /// <summary>
-/// The machine's clock, on which a short time limit lasts as long as a test may wait. Use it where
+/// The machine's clock, on which a short time limit lasts many times as long. Use it where
 /// the code under test gives a response only a few seconds, which a busy machine can miss. Only
 /// timers that cancel a token are extended, so delays and periodic work keep their speed.
 /// </summary>
 public class PatientClock : TimeProvider
 {
     private static readonly TimeSpan s_shortMax = TimeSpan.FromSeconds(5);
+
+    // Shorter than a test waits, so that a request that was lost is still repeated in time.
+    private static readonly TimeSpan s_extended = TimeSpan.FromSeconds(45);
 
     /// <inheritdoc/>
     public override ITimer CreateTimer(
@@ -16,6 +19,6 @@ public class PatientClock : TimeProvider
         bool isShortLimit =
             state is CancellationTokenSource && dueTime > TimeSpan.Zero && dueTime <= s_shortMax;
         return base.CreateTimer(
-            callback, state, isShortLimit ? Eventually.Timeout : dueTime, period);
+            callback, state, isShortLimit ? s_extended : dueTime, period);
     }
 }

@@ -52,9 +52,9 @@ internal static class StandardTariffs
     {
         ["4 by current and day"] = Euros(
             Charge(Fee(2.5m, vat: 15)),
-            Charge(Hour(1m, stepS: 900, vat: 20)).When("max_current", 32),
-            Charge(Hour(2m, stepS: 600, vat: 20)).When("min_current", 32).On(Weekdays),
-            Charge(Hour(1.25m, stepS: 600, vat: 20)).When("min_current", 32)
+            Charge(Hour(1m, stepS: 900, vat: 20)).When("max_current", 32.00m),
+            Charge(Hour(2m, stepS: 600, vat: 20)).When("min_current", 32.00m).On(Weekdays),
+            Charge(Hour(1.25m, stepS: 600, vat: 20)).When("min_current", 32.00m)
                 .On(new("SATURDAY", "SUNDAY")),
             Charge(Parking(5m, stepS: 300, vat: 10)).Between("09:00", "18:00").On(Weekdays),
             Charge(Parking(6m, stepS: 300, vat: 10)).Between("10:00", "17:00").On(new("SATURDAY"))),
@@ -82,6 +82,10 @@ internal static class StandardTariffs
 
     private static JsonObject Priced(string currency, params JsonNode[] elements) => new()
     {
+        ["country_code"] = "PT",
+        ["party_id"] = "CCC",
+        ["id"] = "example",
+        ["last_updated"] = "2026-01-01T00:00:00Z",
         ["currency"] = currency,
         ["tax_included"] = "NO",
         ["elements"] = new JsonArray(elements),

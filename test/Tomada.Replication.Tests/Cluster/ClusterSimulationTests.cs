@@ -75,6 +75,7 @@ public class ClusterSimulationTests
     }
 
     [Fact]
+    [FullCheck]
     public void Without_complaints_it_ignores_the_company_as_long_as_it_likes()
     {
         Func<int, long> waitOf = Mutants.Plant("NoComplaints").Of<Func<int, long>>(CensoredWaitMs);
