@@ -14,7 +14,7 @@ fi
 
 page="$root/src/Tomada.Node/wwwroot/index.html"
 if [ ! -f "$page" ] || [ "$0" -nt "$page" ] || [ -n "$(find . \
-  \( -name node_modules -o -path ./browser \) -prune -o -type f -newer "$page" -print -quit)" ]; then
+  \( -name node_modules -o -path ./browser \) -prune -o ! -name . -newer "$page" -print -quit)" ]; then
   "$root/eng/npm-install.sh" . --omit=dev
   echo "step: Building the web apps"
   npm run --silent build

@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 const ticksPerSecond = 100;
 const [project, ...options] = process.argv.slice(2);
 
-function readProcess(id) {
+function readProcess(/** @type {string} */ id) {
   try {
     // The fields of proc_pid_stat(5) that follow the name. The times include children that have ended.
     const fields = readFileSync(`/proc/${id}/stat`, "utf8").replace(/^.*\) /s, "").split(" ").map(Number);
@@ -18,8 +18,9 @@ function readProcess(id) {
   }
 }
 
-function cpuSeconds(rootId) {
+function cpuSeconds(/** @type {number | undefined} */ rootId) {
   const all = readdirSync("/proc").filter((name) => /^\d+$/.test(name)).flatMap(readProcess);
+  /** @type {(some: typeof all) => number} */
   const sum = (some) =>
     some.reduce((total, { id, ticks }) => total + ticks + sum(all.filter(({ parent }) => parent === id)), 0);
   return sum(all.filter(({ id }) => id === rootId)) / ticksPerSecond;
@@ -35,14 +36,15 @@ const runner = spawn("dotnet", [assembly, "-automated", "sync", "-parallelMode",
 runner.on("exit", (code) => (process.exitCode = code ?? 1));
 runner.stdin.on("error", () => {});
 
-const start = (name) => ({ name, cpu: cpuSeconds(runner.pid), ms: performance.now() });
-function print({ name, cpu, ms }) {
+const start = (/** @type {string} */ name) => ({ name, cpu: cpuSeconds(runner.pid), ms: performance.now() });
+function print(/** @type {ReturnType<typeof start>} */ { name, cpu, ms }) {
   const times = [cpuSeconds(runner.pid) - cpu, (performance.now() - ms) / 1000];
   console.log([...times.map((seconds) => seconds.toFixed(1)), name].join("\t"));
 }
 
 console.log("CPU s\tWall s\tName");
-let testClass, method;
+let testClass = start(project);
+let method = testClass;
 for await (const line of createInterface({ input: runner.stdout })) {
   if (!line.startsWith('{"$type"')) continue;
   const message = JSON.parse(line);

@@ -1,9 +1,16 @@
 # Runs the steps of ./check without overloading the cores, and records how each one ended.
 
 results=$root/artifacts/test-results
-cores=$(nproc)
-# Steps that run nodes wait for much of their time, so there is one more of them than cores.
-slots=${TOMADA_JOBS:-$((cores + 1))}
+
+# Prints the number of cores, within a container's CPU quota. Beyond eight, memory becomes the limit.
+usable_cores() {
+  local quota=max period=1 limits=("$(nproc)" 8)
+  [ ! -r /sys/fs/cgroup/cpu.max ] || read -r quota period < /sys/fs/cgroup/cpu.max
+  [ "$quota" = max ] || limits+=($(((quota + period - 1) / period)))
+  printf '%s\n' "${limits[@]}" | sort -n | head -1
+}
+
+slots=${TOMADA_JOBS:-$(usable_cores)}
 declare -A running=() # The step of each process ID.
 
 is_among() { [[ " ${*:2} " == *" $1 "* ]]; }
@@ -24,13 +31,17 @@ open_results() { # not empty to keep the last results
 stop_steps() {
   local id
   for id in "${!running[@]}"; do kill -- "-$id" 2> /dev/null; done
-  wait 2> /dev/null
+  local deadline=$((SECONDS + 5))
+  for id in "${!running[@]}"; do
+    while kill -0 -- "-$id" && [ "$SECONDS" -lt "$deadline" ]; do sleep 0.2; done
+    kill -KILL -- "-$id"
+  done 2> /dev/null
 }
 
 # Runs a step. Its files start with $report, and only a step that passes removes its ".failed" file.
 run_step() { # step, "shown" or "logged"
   local report=$results/$1${selection:+.$selection} TIMEFORMAT='%0R %0U %0S' outcome=FAILED
-  local command=("step_${1//-/_}") log wall user system
+  local command=("step_${1//-/_}") log wall user system cpu
   log=$report.log
   is_among "${1%-*}" "${projects[@]}" && command=(test_project "$1")
   touch "$report.failed"
@@ -39,7 +50,10 @@ run_step() { # step, "shown" or "logged"
     rm "$report.failed"
   fi
   read -r wall user system < <(tail -1 "$report.time")
-  say "$(printf '%-6s  %-16s %4d s, CPU %4d s' "$outcome" "$1" "$wall" $((user + system)))"
+  printf -v cpu ', CPU %4d s' $((user + system))
+  # The compiler server is not a child of the step, so its CPU time is unknown.
+  is_among "$1" build analyzers && cpu=''
+  say "$(printf '%-6s  %-16s %4d s%s' "$outcome" "$1" "$wall" "$cpu")"
   [ "$outcome" = ok ]
 }
 
@@ -90,7 +104,7 @@ has_free_slot() { # step
   local step computing=0
   for step in "${running[@]}"; do is_computing "$step" && computing=$((computing + 1)); done
   if is_computing "$1"; then
-    [ "$computing" -lt $(((slots + 1) / 2)) ]
+    [ "$computing" -lt "$slots" ]
   else
     [ $((${#running[@]} - computing)) -lt "$slots" ]
   fi
@@ -100,17 +114,17 @@ run_side_by_side() { # steps, in the order in which they should start
   local waiting=() at niceness reported=$SECONDS
   [ $# -gt 0 ] || return 0
   mapfile -t waiting < <(split_large_projects "$@")
-  say "start   ${waiting[*]}" | fold -s -w 84 | sed '1!s/^/                /'
+  say "start   $(fold -s -w 80 <<< "${waiting[*]}" | sed '1!s/^/                /')"
   while [ $((${#waiting[@]} + ${#running[@]})) -gt 0 ]; do
     for at in "${!waiting[@]}"; do
       has_free_slot "${waiting[at]}" || continue
       niceness=0
-      is_computing "${waiting[at]}" && niceness=12
+      is_computing "${waiting[at]}" && niceness=10
       start_step "${waiting[at]}" logged "$niceness"
       unset "waiting[at]"
       reported=$SECONDS
     done
-    sleep 0.5
+    sleep 1
     forget_ended_steps
     if [ $((SECONDS - reported)) -ge 60 ] && [ ${#running[@]} -gt 0 ]; then
       say "running ${running[*]}"

@@ -80,7 +80,7 @@ step_analyzers() {
 
 step_format() { dotnet format whitespace --folder --verify-no-changes --exclude artifacts; }
 
-step_types() { cd web && npm run --silent check; }
+step_types() { cd web && npm run --silent check && npx --no-install tsc -p ../eng/check; }
 
 # Lints every JavaScript, TypeScript and Svelte file, and every shell script with what it sources.
 step_lint() {

@@ -4,7 +4,15 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 
-/** @typedef {{ name: string, status: string, message?: string }} Result */
+/**
+ * @typedef {{ name: string, status: string, message?: string }} Result
+ * @typedef {{ results: { tests: (Result & { trace?: string })[] } }} XunitReport
+ * @typedef {{ fullName: string, status: string, failureMessages: string[] }} VitestTest
+ * @typedef {{ testResults: { assertionResults: VitestTest[] }[] }} VitestReport
+ * @typedef {{ errors: { message: string, stack?: string }[] }} BrowserRun
+ * @typedef {{ status: string, results: BrowserRun[], annotations: Record<string, string>[] }} BrowserTest
+ * @typedef {{ file?: string, suites?: BrowserSuite[], specs?: { title: string, tests: BrowserTest[] }[] }} BrowserSuite
+ */
 
 const linesMax = 30;
 const folder = process.argv[2];
@@ -12,21 +20,21 @@ const files = readdirSync(folder);
 const read = (/** @type {string} */ file) => readFileSync(join(folder, file), "utf8");
 const linesOf = (text = "") => stripVTControlCharacters(text).split("\n").filter((line) => line.trim());
 
-/** @returns {Result[]} */
+/** @type {(report: XunitReport) => Result[]} */
 function fromXunit({ results }) {
   return results.tests.map(({ name, status, message = "", trace = "" }) => ({
     name, status, message: `${message}\n${trace}`,
   }));
 }
 
-/** @returns {Result[]} */
+/** @type {(report: VitestReport) => Result[]} */
 function fromVitest({ testResults }) {
   return testResults.flatMap((file) => file.assertionResults).map((test) => ({
     name: test.fullName, status: test.status, message: test.failureMessages.join("\n"),
   }));
 }
 
-/** @returns {Result[]} */
+/** @type {(report: BrowserSuite) => Result[]} */
 function fromPlaywright({ file, suites = [], specs = [] }) {
   const own = specs.flatMap(({ title, tests }) => tests.map(({ status, results, annotations }) => ({
     name: `${file}: ${title}`,
@@ -41,10 +49,11 @@ function fromPlaywright({ file, suites = [], specs = [] }) {
 /** @returns {Result[]} */
 function readReport(/** @type {string} */ file) {
   if (file.endsWith(".skipped")) return [{ name: file, status: "skipped", message: read(file) }];
-  const readers = { xunit: fromXunit, vitest: fromVitest, playwright: fromPlaywright };
-  const reader = readers[/\.(\w+)\.json$/.exec(file)?.[1]];
   try {
-    return reader?.(JSON.parse(read(file))) ?? [];
+    if (file.endsWith(".xunit.json")) return fromXunit(JSON.parse(read(file)));
+    if (file.endsWith(".vitest.json")) return fromVitest(JSON.parse(read(file)));
+    if (file.endsWith(".playwright.json")) return fromPlaywright(JSON.parse(read(file)));
+    return [];
   } catch (error) {
     return [{ name: `the report ${file}`, status: "failed", message: String(error) }];
   }
@@ -61,8 +70,11 @@ function readStep(/** @type {string} */ step) {
     const message = linesOf(read(`${step}.log`)).slice(-linesMax).join("\n");
     return [...tests, { name: `the step ${step}`, status: "failed", message }];
   }
-  // These do not count, so that a run fails if its filter matches no test.
-  if (["setup", "build", "coverage-report"].includes(step) || files.includes(`${step}.xunit.json`)) return tests;
+  if (files.includes(`${step}.xunit.json`) && tests.length === 0) {
+    const message = "No test matched. Check the filter, or add --full.";
+    return [{ name: `the step ${step}`, status: "failed", message }];
+  }
+  if (["setup", "build", "coverage-report"].includes(step)) return tests;
   return tests.length > 0 ? tests : [{ name: step, status: "passed" }];
 }
 
@@ -87,6 +99,6 @@ for (const { name, message } of failed) {
   console.log([`\nFailed: ${name}`, ...linesOf(message).slice(0, linesMax)].join("\n  "));
 }
 if (failed.length > 0) console.log(`\nThe complete logs are in ${folder}`);
-if (failed.length + passed.length === 0) console.log("\nNo test ran. Check the filter, or add --full or --long.");
+if (failed.length + passed.length === 0) console.log("\nEvery test was skipped.");
 console.log(`\n${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped`);
 process.exitCode = failed.length > 0 || passed.length === 0 ? 1 : 0;

@@ -1,7 +1,7 @@
 # Finds and runs the C# test projects for ./check. "Ledger" stands for test/Tomada.Ledger.Tests.
 
 # The slowest projects start first. The rest are found by their folders.
-projects=(Scenario Network Ocpp Node Ocpi Devices Replication Consensus Ledger)
+projects=(Scenario Network Ocpp Golden Node Ocpi Devices Replication Consensus Ledger)
 for folder in test/Tomada.*.Tests/*.csproj; do
   folder=$(basename "$folder" .Tests.csproj)
   is_among "${folder#Tomada.}" "${projects[@]}" || projects+=("${folder#Tomada.}")
@@ -14,7 +14,8 @@ mapfile -t default_projects < <(printf '%s\n' "${projects[@]}" | grep -vx Explor
 computing_projects=(Replication Consensus Ledger DeviceApi Fuzz Import Oracle Primitives Routing Spec
   Tidy Transparency)
 
-# Scenarios share a network and run one at a time, so several processes divide their classes.
+# Scenarios run one at a time, so several processes divide their classes. The last one takes those
+# that share a network, so that it is created only once.
 scenario_parts=3
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_EnableDiagnostics=0
@@ -48,7 +49,7 @@ split_large_projects() { # steps
 
 # Ends a command that hangs. The limit is far above the time of the slowest step.
 limited() {
-  local limit=30m
+  local limit=45m
   [ -z "${TOMADA_LONG-}" ] || limit=4h
   timeout --foreground --verbose --kill-after=30s "$limit" "${hears_interrupt[@]}" "$@"
 }
@@ -59,6 +60,8 @@ run_tests() { # project, start of the report's file name, xUnit options...
     -result-ctrf "$2.xunit.json" "${@:3}"
 }
 
+list_classes() { dotnet "$(assembly_of "$1")" -noColor -list classes "${@:2}"; }
+
 test_project() { # a project, or a part such as Scenario-2
   local project=${1%-*} options=(-preEnumerateTheories) classes class at=0
   case $selection in
@@ -67,10 +70,15 @@ test_project() { # a project, or a part such as Scenario-2
   esac
   # Several projects run at once, so each may not start a thread for every core.
   is_among -maxThreads "${xunit_options[@]}" || options+=(-maxThreads 2)
-  if [ "$project" != "$1" ]; then
-    classes=$(dotnet "$(assembly_of "$project")" -noColor -list classes "${options[@]}") || return
+  if [ "$1" = "Scenario-$scenario_parts" ]; then
+    # A second -trait would add tests, so the classes are named.
+    classes=$(list_classes "$project" -trait network=shared) || return
+    for class in $classes; do options+=(-class "$class"); done
+  elif [ "$project" != "$1" ]; then
+    options+=(-trait- network=shared)
+    classes=$(list_classes "$project" "${options[@]}") || return
     for class in $classes; do
-      [ $((at++ % scenario_parts + 1)) -eq "${1#*-}" ] || options+=(-class- "$class")
+      [ $((at++ % (scenario_parts - 1) + 1)) -eq "${1#*-}" ] || options+=(-class- "$class")
     done
   fi
   run_tests "$project" "$report" "${options[@]}" "${xunit_options[@]}"

@@ -50,7 +50,7 @@ step() { # label, command...
   echo "  done in $((SECONDS - started)) s" >&2
 }
 
-# Analyzers are off because ./check already runs them.
+# Analyzers are off because ./check --full runs them.
 dotnet_options=(-c Release -nologo -v quiet -nodeReuse:false -p:UseSharedCompilation=false
   -p:RunAnalyzers=false)
 
