@@ -19,6 +19,11 @@ if [ -n "$(ls -A "$folder/tmp")" ]; then
   ls -lA "$folder/tmp" >&2
   exit 1
 fi
+if [ -n "$(git status --porcelain)" ]; then
+  echo "fresh-clone: these files of the checkout were added or changed:" >&2
+  git status --short >&2
+  exit 1
+fi
 if pgrep -f "$folder/tomada/artifacts" > /dev/null; then
   echo "fresh-clone: these processes are still running:" >&2
   pgrep -fa "$folder/tomada/artifacts" >&2

@@ -99,6 +99,9 @@ internal sealed class CompanyStory(CompanyNetwork network)
         string folder = Directory.CreateDirectory(network["car"]).FullName;
         (string config, string script) = ($"{folder}/car.json", $"{folder}/trip.txt");
         string sample = await Emsp.RunAsync("company", "sample", "car", "--secret", secret);
+        // A relative folder would put the car's files into the current directory.
+        sample = sample.Replace(
+            "\"folder\": \"car-1\"", $"\"folder\": \"{folder}\"", StringComparison.Ordinal);
         await File.WriteAllTextAsync(
             config, sample.Replace("car-1", "ana", StringComparison.Ordinal));
         await File.WriteAllTextAsync(script, $"""
