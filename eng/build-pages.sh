@@ -17,5 +17,8 @@ if [ ! -f "$page" ] || [ "$0" -nt "$page" ] || [ -n "$(find . \
   \( -name node_modules -o -path ./browser \) -prune -o ! -name . -newer "$page" -print -quit)" ]; then
   "$root/eng/npm-install.sh" . --omit=dev
   echo "step: Building the web apps"
+  # The page gets the time at which the build began, so that an edit during it causes another.
+  touch "$root/artifacts/.pages-begun"
   npm run --silent build
+  touch -r "$root/artifacts/.pages-begun" "$page"
 fi
