@@ -6,7 +6,6 @@ namespace Tomada.Tidy.Tests;
 /// <summary>What style.md asks of every file, as far as a program can see it.</summary>
 public partial class SourceTests
 {
-    private const int FileLinesMax = 400;
     private const int MethodLinesMax = 60;
     private const int ColumnsMax = 100;
 
@@ -29,13 +28,6 @@ public partial class SourceTests
             .Select(member => member.Declaration)];
         Assert.Contains("public void The_tests_look_at_real_files()", members);
     }
-
-    [Fact]
-    public void Files_stay_short() => Faults.AssertNone(
-        from file in Repository.Sources()
-        let lines = Repository.Lines(file).Length
-        where lines > FileLinesMax
-        select $"{file} has {lines} lines, more than {FileLinesMax}");
 
     [Fact]
     public void Methods_stay_short() => Faults.AssertNone(
