@@ -40,6 +40,15 @@ public class ClockAndBatteryTests
     }
 
     [Fact]
+    public void A_wall_time_converts_to_the_same_ledger_time_however_slow_the_machine_is()
+    {
+        FakeTimeProvider wall = new() { AutoAdvanceAmount = TimeSpan.FromSeconds(1) };
+        LedgerClock clock = new(wall);
+        clock.Set(new Timestamp(1_000_000), new Timestamp(0), 60);
+        Assert.Equal(new Timestamp(1_120_000), clock.ToLedger(new Timestamp(2_000)));
+    }
+
+    [Fact]
     public void A_battery_takes_no_more_than_car_and_connector_can()
     {
         Battery battery = new(s_vehicle, 6_000);

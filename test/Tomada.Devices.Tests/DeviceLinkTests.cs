@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices.Broker;
 
@@ -152,5 +153,34 @@ public class DeviceLinkTests
         Assert.True((await published.WaitAsync(s_watchdog, stop)).Accepted);
         await over.CancelAsync();
         await running.WaitAsync(s_watchdog, stop);
+    }
+
+    [Fact]
+    public async Task A_stations_request_times_out_on_the_stations_own_clock()
+    {
+        await using BrokerWorld world = await BrokerWorld.StartAsync();
+        TimerRecorder wall = new();
+        LinkOptions options = world.LinkOf(BrokerWorld.Station) with { Wall = wall };
+        Directory.CreateDirectory(options.Folder);
+        await using DeviceLink link = new(options);
+        Task<CardDecision> asking = new NodeRequests(link).AuthorizeAsync(
+            new AuthorizeRequest("04A2B3C4"), TestContext.Current.CancellationToken);
+        Assert.Contains(ClientLimits.AuthorizeTimeout, wall.DueTimes);
+        Assert.False(asking.IsCompleted);
+
+        wall.Advance(ClientLimits.AuthorizeTimeout);
+        Assert.False((await asking).IsAnswered);
+    }
+
+    private sealed class TimerRecorder : FakeTimeProvider
+    {
+        public List<TimeSpan> DueTimes { get; } = [];
+
+        public override ITimer CreateTimer(
+            TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            DueTimes.Add(dueTime);
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
     }
 }

@@ -47,7 +47,7 @@ public sealed class InterruptTests(OutsideNetwork network)
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
         string temporary = network.NewFolder();
-        int steps = RandomNumberGenerator.GetInt32(1, stepsMax + 1);
+        int steps = CheckLevel.IsLong ? RandomNumberGenerator.GetInt32(1, stepsMax + 1) : stepsMax;
         await using OutsideProcess program = OutsideProcess.Start(
             OutsideProcess.Today, words, ("TMPDIR", temporary));
         try

@@ -30,7 +30,7 @@ internal static class StandardTariffs
         ["1 hourly"] = Euros(Charge(Hour(2m, stepS: 60, vat: 10))),
         ["2 hourly with a text"] = Euros(Charge(Hour(1.9m, stepS: 300, vat: 5.2m))).Described(),
         ["3 energy in steps"] = Euros(Charge(StartFee(), Energy(stepWh: 100)))
-            .With("tariff_alt_url", "https://aratu.example/prices"),
+            .With("type", "PROFILE_CHEAP").With("tariff_alt_url", "https://aratu.example/prices"),
         ["5 free"] = Euros(Charge(Component("FLAT", 0m, step: 0, vat: null))),
         ["6 maximum"] = Euros(Charge(StartFee(), Energy()))
             .With("max_price", Limit(10m, 11m)).With("end_date_time", "2020-01-01T00:00:00Z"),
@@ -57,7 +57,8 @@ internal static class StandardTariffs
             Charge(Hour(1.25m, stepS: 600, vat: 20)).When("min_current", 32.00m)
                 .On(new("SATURDAY", "SUNDAY")),
             Charge(Parking(5m, stepS: 300, vat: 10)).Between("09:00", "18:00").On(Weekdays),
-            Charge(Parking(6m, stepS: 300, vat: 10)).Between("10:00", "17:00").On(new("SATURDAY"))),
+            Charge(Parking(6m, stepS: 300, vat: 10)).Between("10:00", "17:00").On(new("SATURDAY")))
+            .With("type", "REGULAR"),
         ["14 by time of day"] = Euros(
             Charge(Hour(1.2m, stepS: 1_800), Parking(1m, stepS: 900)).Between("00:00", "17:00"),
             Charge(Hour(2.4m, stepS: 900), Parking(1m, stepS: 900)).Between("17:00", "20:00"),

@@ -12,7 +12,7 @@ namespace Tomada.Ocpi.Tests.Core;
 /// <summary>The outbox, the pulls and the checks on outgoing requests, on a fake clock.</summary>
 public sealed class DeliveryTests : IAsyncDisposable
 {
-    private readonly FakeTimeProvider _clock = new(new(2027, 1, 10, 12, 0, 0, TimeSpan.Zero));
+    private readonly InstantRequests _clock = new(new(2027, 1, 10, 12, 0, 0, TimeSpan.Zero));
     private readonly ScriptedBackend _backend = new();
     private readonly ConcurrentQueue<string> _pulled = [];
     private readonly BridgeRig _rig;
@@ -256,4 +256,17 @@ public sealed class DeliveryTests : IAsyncDisposable
             _clock.Advance(TimeSpan.FromSeconds(condition() ? 0 : seconds));
             return condition();
         });
+
+    /// <summary>
+    /// A fake clock on which no request times out. Tests advance it while a request is under way,
+    /// and a slow machine would otherwise send an object again that the backend already has.
+    /// </summary>
+    private sealed class InstantRequests(DateTimeOffset start) : FakeTimeProvider(start)
+    {
+        public override ITimer CreateTimer(
+            TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(
+                callback, state,
+                state is CancellationTokenSource ? Timeout.InfiniteTimeSpan : dueTime, period);
+    }
 }
