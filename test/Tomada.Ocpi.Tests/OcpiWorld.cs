@@ -69,7 +69,7 @@ internal sealed class OcpiWorld : IAsyncDisposable
             Role: roles == BackendRoles.Both ? null : roles.ToString(),
             Url: backend.VersionsUrl.AbsoluteUri, Token: backend.TokenA);
         request = change?.Invoke(request) ?? request;
-        if (node.Status.Ocpi!.Bridge?.Listener.Listen is null)
+        if (node.Ocpi.Bridge?.Listener.Listen is null)
         {
             await node.Control.ListenOcpiAsync(new($"{Ports.ReserveAddress()}"), Stop);
         }

@@ -2,10 +2,15 @@ using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests;
@@ -26,16 +31,26 @@ internal sealed class WorldNode(CompanyId company, InProcessNode node, OcpiWorld
 
     public NodeEndpoints Endpoints => node.Addresses!;
 
-    /// <summary>The node's features, such as <c>DeviceFeature</c>.</summary>
+    /// <summary>The node's services, such as <c>DeviceHandlers</c>.</summary>
     public IServiceProvider Services => node.Services;
 
-    public NodeStatus Status => Services.GetRequiredService<NodeStatus>();
+    public NodeStore Store => Services.GetRequiredService<NodeStore>();
 
-    public HandlerLedger Ledger => HandlerLedger.Of(Status.RequireLedger());
+    public CardService Cards => Services.GetRequiredService<CardService>();
 
-    public LedgerState State => Status.RequireLedger().State;
+    public CpoService Cpo => Services.GetRequiredService<CpoService>();
 
-    public OcpiBridge Bridge => Status.Ocpi!.Bridge!;
+    public EmspService Emsp => Services.GetRequiredService<EmspService>();
+
+    public OcpiService Ocpi => Services.GetRequiredService<OcpiService>();
+
+    public EventShipper Shipper => Services.GetRequiredService<EventShipper>();
+
+    public HandlerLedger Ledger => HandlerLedger.Of(node.Ledger);
+
+    public LedgerState State => node.Ledger.State;
+
+    public OcpiBridge Bridge => Ocpi.Bridge!;
 
     public OcpiContext Context => Bridge.Context;
 

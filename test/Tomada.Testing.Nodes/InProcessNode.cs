@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Node.Chain;
 using Tomada.Node.Hosting;
-using Tomada.Node.Hosting.Features;
 
 namespace Tomada.Testing.Nodes;
 
@@ -12,7 +11,7 @@ internal class InProcessNode(string data) : TestNode(data)
     private Task _running = Task.CompletedTask;
     private volatile IServiceProvider? _services;
 
-    /// <summary>The features of the latest start, such as <c>DeviceFeature</c>.</summary>
+    /// <summary>The services of the latest start, such as <c>DeviceHandlers</c>.</summary>
     public IServiceProvider Services =>
         _services ?? throw new InvalidOperationException($"The node in {Data} has not started.");
 
@@ -51,7 +50,7 @@ internal class InProcessNode(string data) : TestNode(data)
 
     private void OnStarted(IServiceProvider services)
     {
-        Ledger = services.GetRequiredService<LedgerFeature>().Client;
+        Ledger = services.GetRequiredService<LedgerClient>();
         _services = services;
     }
 }

@@ -23,19 +23,19 @@ internal static class CardEndpoints
     private static readonly ControlParameter s_dateOrder = new(
         "dateOrder", typeof(string), "`dmy` or `mdy`, for dates that end with the year.");
 
-    public static void MapCards(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<CardService> service)
     {
         routes.Get(
             new("/cards/status", "getCardStatus", StaffRole.Look,
                 "Get the state of the card lists that are exchanged with each member."),
-            _ => RunAsync(status, cards => cards.Status()));
+            _ => RunAsync(service, cards => cards.Status()));
         routes.Post(
             new("/cards/search", "listCards", StaffRole.Look, "List the company's cards."),
             (ListCardsRequest request, HttpContext context) =>
-                ListAsync(status, request, context));
+                ListAsync(service, request, context));
         routes.Post(
             new("/cards", "addCard", StaffRole.Operate, "Add a card."),
-            (AddCardRequest request, HttpContext context) => RunAsync(status, cards =>
+            (AddCardRequest request, HttpContext context) => RunAsync(service, cards =>
             {
                 OwnCardAnswer card = cards.Add(request);
                 StaffGuard.SetLogSubject(context, $"card {card.Number}");
@@ -46,12 +46,12 @@ internal static class CardEndpoints
             new("/cards/import", "importCards", StaffRole.Operate,
                 "Add all cards of a CSV file, or none.", s_replace, s_ignore, s_dateOrder),
             new ControlBodies(typeof(string), typeof(ImportCardsAnswer), "application/json"),
-            context => ImportAsync(status, context));
+            context => ImportAsync(service, context));
         routes.Post(
             new("/cards/sharing", "shareCards", StaffRole.Operate,
                 "Choose the members that get the company's card list."),
             (ShareCardsRequest request, HttpContext _) =>
-                RunAsync(status, cards => Share(cards, request)));
+                RunAsync(service, cards => Share(cards, request)));
         Change("/cards/blocked", "blockCards", "Block cards.", own => own.Block);
         Change("/cards/unblocked", "unblockCards", "Unblock cards.", own => own.Unblock);
         Change("/cards/removed", "removeCards", "Remove cards.", own => own.Remove);
@@ -60,7 +60,7 @@ internal static class CardEndpoints
             string path, string name, string summary,
             Func<OwnCards, Func<CardFilter, List<long>>> change) => routes.Post(
             new(path, name, StaffRole.Operate, summary),
-            (CardsRequest selection, HttpContext context) => RunAsync(status, cards =>
+            (CardsRequest selection, HttpContext context) => RunAsync(service, cards =>
             {
                 if (change(cards.Own)(FilterOf(selection)) is not [var first, ..] numbers)
                 {
@@ -74,9 +74,9 @@ internal static class CardEndpoints
             }));
     }
 
-    private static async Task<T> RunAsync<T>(NodeStatus status, Func<CardService, T> work)
+    private static async Task<T> RunAsync<T>(Func<CardService> service, Func<CardService, T> work)
     {
-        CardService cards = status.Cards ?? throw ControlProblem.NotReady();
+        CardService cards = service();
         try
         {
             return await CardDatabase.RunLongAsync(() => work(cards));
@@ -101,7 +101,7 @@ internal static class CardEndpoints
     }
 
     private static async Task<CardPageAnswer> ListAsync(
-        NodeStatus status, ListCardsRequest request, HttpContext context)
+        Func<CardService> service, ListCardsRequest request, HttpContext context)
     {
         // Searching by ID tests a guess, which would reveal a masked ID.
         if (request.ShowIds || request.Cards?.Id is not null)
@@ -109,7 +109,7 @@ internal static class CardEndpoints
             StaffGuard.RequireRole(context, StaffRole.Operate);
         }
 
-        List<OwnCardAnswer> found = await RunAsync(status, cards => cards.Own.List(
+        List<OwnCardAnswer> found = await RunAsync(service, cards => cards.Own.List(
             request.Cards is { } selection ? FilterOf(selection) : CardFilter.All,
             request.After, CardLimits.ShownMax + 1, request.ShowIds));
         return new CardPageAnswer(
@@ -144,7 +144,7 @@ internal static class CardEndpoints
         return cards.Status();
     }
 
-    private static async Task ImportAsync(NodeStatus status, HttpContext context)
+    private static async Task ImportAsync(Func<CardService> service, HttpContext context)
     {
         CardImportOptions options =
             new(s_replace.Flag(context), s_ignore.Flag(context), s_dateOrder.Text(context));
@@ -160,7 +160,7 @@ internal static class CardEndpoints
         try
         {
             ImportCardsAnswer result =
-                await RunAsync(status, cards => cards.Import(context.Request.Body, options));
+                await RunAsync(service, cards => cards.Import(context.Request.Body, options));
             await context.Response.WriteAsJsonAsync(result, ControlJson.Default.ImportCardsAnswer);
         }
         catch (BadHttpRequestException unreadable)

@@ -14,7 +14,7 @@ namespace Tomada.Node.Control;
 /// stamped in its record and described in the audit log.
 /// </summary>
 internal sealed class CompanyDetailsEndpoints(
-    string directory, NodeStatus status, TimeProvider wall)
+    string directory, CompanyId company, TimeProvider wall)
 {
     private readonly Lock _writing = new();
 
@@ -125,7 +125,7 @@ internal sealed class CompanyDetailsEndpoints(
             each.Company == account.Company && each.Currency == account.Currency
             && ((each.HasAccount && account.HasAccount)
                 || (each.PixKey is not null && account.PixKey is not null)));
-        if (hasRival && account.Company != status.Company)
+        if (hasRival && account.Company != company)
         {
             throw ControlProblem.Unprocessable(
                 $"{account.Company} already has an account for this currency. Edit that one.",

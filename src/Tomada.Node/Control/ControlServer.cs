@@ -1,14 +1,20 @@
 using System.Net;
 using Tomada.Api.Control;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Bank;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Sessions;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.DriverApp;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Control;
 
@@ -17,12 +23,29 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal static class ControlServer
 {
+    /// <summary>Adds the services that several groups of routes share.</summary>
+    public static IServiceCollection AddControlServices(
+        this IServiceCollection services, string dataDirectory) => services
+        .AddSingleton<NodePhase>()
+        .AddSingleton<HealthReport>()
+        .AddSingleton<StatusReport>()
+        .AddSingleton<HistoryReader>()
+        .AddSingleton<Overview>()
+        .AddSingleton<CpoSessionEndpoints>()
+        .AddSingleton<StatementEndpoints>()
+        .AddSingleton(all => new MoneyProofs(
+            all.GetRequiredService<ReplicationLoop>().Log,
+            all.GetRequiredService<NodeStore>().Chain))
+        .AddSingleton(all => new StaffServices(
+            dataDirectory,
+            all.GetRequiredService<NodeConfig>(),
+            all.GetRequiredService<TimeProvider>(),
+            all.GetRequiredService<ILoggerFactory>().CreateLogger("Tomada.Node.Staff")));
+
     public static async Task<WebApplication> StartAsync(
-        IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
-        NodeConfig? config, CancellationToken stop)
+        string dataDirectory, IServiceProvider node, CancellationToken stop)
     {
-        WebApplication app =
-            Build(listen, dataDirectory, status, logger, TimeProvider.System, config);
+        WebApplication app = Build(dataDirectory, node);
         try
         {
             await app.ListenAsync("control.listen", stop);
@@ -36,64 +59,88 @@ internal static class ControlServer
     }
 
     /// <summary>Builds the server without starting it.</summary>
-    public static WebApplication Build(
-        IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
-        TimeProvider wall, NodeConfig? config = null)
+    public static WebApplication Build(string dataDirectory, IServiceProvider node)
     {
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
+        NodeConfig config = node.GetRequiredService<NodeConfig>();
+        StaffServices staff = node.GetRequiredService<StaffServices>();
+        Started<PublicSite> site = node.GetRequiredService<Started<PublicSite>>();
+        WebApplicationBuilder builder = HttpServer.CreateBuilder(config.Control.Listen);
         builder.WebHost.ConfigureKestrel(
             kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
         builder.ExpectBusyConnections();
-        // The container disposes what its factories create.
-        builder.Services.AddSingleton(_ => new StaffServices(dataDirectory, config, wall, logger));
         WebApplication app = builder.Build();
-        StaffServices staff = app.Services.GetRequiredService<StaffServices>();
-        status.SuspendedStaffAsync = () => StaffRestore.UnconfirmedAsync(staff.Database);
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
-        new TrustedProxies(config?.TrustedProxies ?? []).ApplyTo(app);
-        app.UseHealthProbes(status);
+        new TrustedProxies(config.TrustedProxies ?? []).ApplyTo(app);
+        app.UseHealthProbes(
+            node.GetRequiredService<NodePhase>(), node.GetRequiredService<HealthReport>());
         app.Use(next => context => guard.PassAsync(context, next));
         app.Use(StaffSite.RedirectRootAsync);
-        app.UseTileServer(config?.Map?.TileOrigin());
+        app.UseTileServer(config.Map?.TileOrigin());
         // The staff app shows the public map, and may read only from its own origin.
         app.Use((context, next) =>
-            context.Request.Path.StartsWithSegments("/v1/map") && status.Map is { } map
+            context.Request.Path.StartsWithSegments("/v1/map") && site.Current?.Map is { } map
                 ? map(context)
                 : next(context));
         app.UsePages(StaffSite.Page);
-        ControlRoutes routes = new(app, status);
-        routes.MapStatus(status);
-        routes.MapTransactions();
-        routes.MapPublished(status);
-        routes.MapEvses(status, dataDirectory);
-        routes.MapOffers(status);
-        routes.MapPriceEstimate(status);
-        routes.MapNoShows(status);
-        routes.MapTrips(status);
-        routes.MapCpoSessions(status);
-        routes.MapDriverSessions(status);
-        routes.MapSessionHistory(status);
-        routes.MapMoney(status);
-        new CompanyDetailsEndpoints(dataDirectory, status, wall).Map(routes);
-        routes.MapBank(status, dataDirectory);
-        routes.MapDisputeStatements(status);
-        routes.MapStatements(status);
-        routes.MapStatementFile(status);
-        routes.MapReconciliation(status);
-        routes.MapInvoices(status, dataDirectory);
-        routes.MapDevices(status);
-        routes.MapCards(status);
-        routes.MapDriverApp(status);
-        routes.MapRestore(status);
-        routes.MapChargers(status, dataDirectory);
-        routes.MapSetup(status, dataDirectory, config, app.Lifetime.ApplicationStopping);
-        new Ocpi.OcpiEndpoints(status).Map(routes);
-        routes.MapRules(status);
-        routes.MapSignedValues(status);
-        routes.MapMembership(status);
-        routes.MapSignIns(status, staff);
+        ControlRoutes routes = new(app, node);
+        routes.Add<StatusEndpoints>(StatusEndpoints.Map);
+        MapCharging(routes);
+        MapMoney(routes, new(dataDirectory, config.Company, staff.Wall));
+        MapCompany(
+            routes, config,
+            ActivatorUtilities.CreateInstance<ChargerAdmission>(node, dataDirectory),
+            new ImportRun(dataDirectory, app.Lifetime.ApplicationStopping));
+        routes.Add<LedgerClient>(RulesEndpoint.Map);
+        routes.Add<ReaderTokenEndpoints>(ReaderTokenEndpoints.Map);
+        routes.Add<SignedValueEndpoints>(SignedValueEndpoints.Map);
+        routes.Add<MembershipEndpoints>(MembershipEndpoints.Map);
+        SignInEndpoints.Map(routes, staff, config.Company, site);
         routes.MapAccounts(staff);
-        routes.MapRecovery(status);
+        routes.Add<RecoveryEndpoints>(RecoveryEndpoints.Map);
         return app;
+    }
+
+    private static void MapCharging(ControlRoutes routes)
+    {
+        routes.MapTransactions();
+        routes.Add<LedgerClient>(PublishedEndpoints.Map);
+        routes.Add<EvseEndpoints>(EvseEndpoints.Map);
+        routes.Add<LedgerClient>(OfferEndpoints.Map);
+        routes.Add<LedgerClient>(PriceEndpoint.Map);
+        routes.Add<NoShowEndpoint>(NoShowEndpoint.Map);
+        routes.Add<TripEndpoints>(TripEndpoints.Map);
+        routes.Add<CpoSessionEndpoints>(CpoSessionEndpoints.Map);
+        routes.Add<DriverSessionEndpoints>(DriverSessionEndpoints.Map);
+        routes.Add<SessionHistoryEndpoints>(SessionHistoryEndpoints.Map);
+    }
+
+    private static void MapMoney(ControlRoutes routes, CompanyDetailsEndpoints details)
+    {
+        routes.Add<MoneyEndpoints>(MoneyEndpoints.Map);
+        details.Map(routes);
+        routes.Add<BankService>(BankEndpoints.Map);
+        routes.Add<DisputeStatementEndpoints>(DisputeStatementEndpoints.Map);
+        routes.Add<StatementEndpoints>(StatementEndpoints.Map);
+        routes.Add<StatementFileEndpoint>(StatementFileEndpoint.Map);
+        routes.Add<StatementFileEndpoint>(ReconciliationEndpoint.Map);
+        routes.Add<InvoiceEndpoints>(InvoiceEndpoints.Map);
+    }
+
+    private static void MapCompany(
+        ControlRoutes routes, NodeConfig config, ChargerAdmission chargers, ImportRun import)
+    {
+        routes.Add<DeviceEndpoints>(DeviceEndpoints.Map);
+        // These read the body first, because it decides which role the caller needs.
+        routes.Add<CardService>((_, cards) => CardEndpoints.Map(routes, cards));
+        routes.Add<DriverAppService>(DriverAppEndpoints.Map);
+        routes.Add<RestoreEndpoints>(RestoreEndpoints.Map);
+        ChargerEndpoints.Map(routes, chargers);
+        routes.Add<SetupEndpoints>(SetupEndpoints.Map);
+        GatewayEndpoints.Map(routes, chargers, config);
+        routes.Add<DriverEndpoints>(DriverEndpoints.Map);
+        routes.Add<LedgerClient>((group, ledger) => ImportEndpoints.Map(group, ledger, import));
+        routes.Add<OcpiEndpoints>(OcpiEndpoints.Map);
+        routes.Add<OcpiService>(OcpiViews.Map);
+        routes.Add<OcpiService>(OcpiCheck.Map);
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Tomada.Api.Control;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Cpo;
@@ -8,7 +9,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes with which staff see and decide the sessions at their EVSEs.</summary>
-internal static class CpoSessionEndpoints
+internal sealed class CpoSessionEndpoints(CpoService cpo, LedgerClient ledger)
 {
     private const int PageDefault = 100;
     private const int PrefixMin = 4;
@@ -39,23 +40,23 @@ internal static class CpoSessionEndpoints
 
     private delegate Task<ReviewResult> Decide(SessionReview review, Digest id, string? note);
 
-    public static void MapCpoSessions(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<CpoSessionEndpoints> self)
     {
         routes.Get(
             new("/cpo-sessions", "listCpoSessions", StaffRole.Look,
                 "List the ad hoc sessions at this company's EVSEs, newest first.",
                 s_state, s_review, s_home, s_evse, s_from, s_until, s_limit,
                 ControlParameter.Before),
-            context => List(status, context));
+            context => self().List(context));
         routes.Get(
             new("/cpo-sessions/{id}", "getCpoSession", StaffRole.Look,
                 "Get a session at one of this company's EVSEs.", s_id),
-            context => AnswerOf(status, Find(status, context)));
+            context => self().AnswerOf(self().Find(context)));
         routes.Post(
             Route("bill", "billSession", StaffRole.Money,
                 "Bill a session. If it has a CDR, that is revoked and replaced."),
-            (BillSessionRequest request, HttpContext context) => DecideAsync(
-                status, context, "bill", request.Note,
+            (BillSessionRequest request, HttpContext context) => self().DecideAsync(
+                context, "bill", request.Note,
                 (review, id, note) => review.BillAsync(id, request.EnergyWh, request.End, note)));
         Map("write off", (review, id, note) => review.WriteOffAsync(id, note), Route(
             "write-off", "writeOffSession", StaffRole.Money,
@@ -69,19 +70,13 @@ internal static class CpoSessionEndpoints
         void Map(string verb, Decide decide, ControlRoute route) => routes.Post(
             route,
             (SessionNoteRequest request, HttpContext context) =>
-                DecideAsync(status, context, verb, request.Note, decide));
+                self().DecideAsync(context, verb, request.Note, decide));
     }
 
     private static ControlRoute Route(string action, string name, StaffRole role, string summary) =>
-        new($"/cpo-sessions/{{id}}/{action}", name, role, summary, s_id)
-        {
-            Needs = node => node.Cpo,
-        };
+        new($"/cpo-sessions/{{id}}/{action}", name, role, summary, s_id);
 
-    private static CpoService CpoOf(NodeStatus status) =>
-        status.Cpo ?? throw ControlProblem.NotReady();
-
-    private static CpoSessionPageAnswer List(NodeStatus status, HttpContext context)
+    private CpoSessionPageAnswer List(HttpContext context)
     {
         const string Time = "a time such as 2026-11-23T14:00:00.000Z";
         CpoState[] states = Enum.GetValues<CpoState>();
@@ -93,7 +88,7 @@ internal static class CpoSessionEndpoints
             Read(s_review, "true or false", bool.Parse) ?? false,
             Read(s_home, "a company such as br-bbb", CompanyId.Parse),
             Read(s_evse, "an EVSE ID from 'tomada company list'", text => EvseId.Parse(
-                text.Contains('/', StringComparison.Ordinal) ? text : $"{status.Company}/{text}")),
+                text.Contains('/', StringComparison.Ordinal) ? text : $"{ledger.Self}/{text}")),
             Read(s_from, Time, Timestamp.Parse),
             Read(s_until, Time, Timestamp.Parse));
         long limit = s_limit.Number(context) ?? PageDefault;
@@ -103,17 +98,17 @@ internal static class CpoSessionEndpoints
                 "limit", limit.ToString(CultureInfo.InvariantCulture), $"1 to {CpoLimits.PageMax}");
         }
 
-        List<(long Sequence, CpoSession Session)> rows = CpoOf(status).Store.List(
+        List<(long Sequence, CpoSession Session)> rows = cpo.Store.List(
             filter, ControlParameter.Before.Number(context) ?? long.MaxValue, (int)limit + 1);
         return new CpoSessionPageAnswer(
-            [.. rows.Take((int)limit).Select(each => AnswerOf(status, each.Session))],
+            [.. rows.Take((int)limit).Select(each => AnswerOf(each.Session))],
             rows.Count > limit ? rows[^2].Sequence : null);
 
         T? Read<T>(ControlParameter parameter, string allowed, Func<string, T> parse)
             where T : struct => parameter.Parse(context, parse, allowed);
     }
 
-    private static CpoSession Find(NodeStatus status, HttpContext context)
+    private CpoSession Find(HttpContext context)
     {
         string id = s_id.Text(context)!;
         if (id.Length is < PrefixMin or > 2 * Digest.Size || !id.All(char.IsAsciiHexDigitLower))
@@ -122,7 +117,7 @@ internal static class CpoSessionEndpoints
                 "session ID", id, $"{PrefixMin} to 64 lower-case hexadecimal digits");
         }
 
-        return CpoOf(status).Store.FindByPrefix(id) switch
+        return cpo.Store.FindByPrefix(id) switch
         {
             [var one] => one,
             [] => throw ControlProblem.NotFound(
@@ -133,8 +128,8 @@ internal static class CpoSessionEndpoints
         };
     }
 
-    private static async Task<CpoSessionAnswer> DecideAsync(
-        NodeStatus status, HttpContext context, string verb, string? note, Decide decide)
+    private async Task<CpoSessionAnswer> DecideAsync(
+        HttpContext context, string verb, string? note, Decide decide)
     {
         if (note is not null && (note.Length > CpoLimits.NoteMax || note.Any(char.IsControl)))
         {
@@ -142,17 +137,17 @@ internal static class CpoSessionEndpoints
                 "note", note, $"one line of at most {CpoLimits.NoteMax} characters");
         }
 
-        Digest id = Find(status, context).Id;
+        Digest id = Find(context).Id;
         StaffGuard.SetLogSubject(context, $"session {id.ToShortString()}");
-        ReviewResult result = await decide(CpoOf(status).Review, id, note);
+        ReviewResult result = await decide(cpo.Review, id, note);
         return result.Why is { } why
             ? throw ControlProblem.Unprocessable(
                 $"Cannot {verb} session {id.ToShortString()}: {why}.",
                 result.Portuguese)
-            : AnswerOf(status, result.Session);
+            : AnswerOf(result.Session);
     }
 
-    internal static CpoSessionAnswer AnswerOf(NodeStatus status, CpoSession session) => new(
+    internal CpoSessionAnswer AnswerOf(CpoSession session) => new(
         session.Id.ToString(),
         CpoSession.NameOf(session.State),
         session.Report.Evse.ToString(),
@@ -166,7 +161,7 @@ internal static class CpoSessionEndpoints
         session.Report.Doubt?.ClaimedWh,
         session.Cost,
         session.Voucher?.Cap,
-        CpoOf(status).Review.DeadlineOf(session),
+        cpo.Review.DeadlineOf(session),
         session.Grant?.Id.ToString(),
         (session.Cdr ?? session.Reservation)?.ToString(),
         session.Stop,

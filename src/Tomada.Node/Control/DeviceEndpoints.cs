@@ -2,26 +2,33 @@ using System.Diagnostics;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.DriverApp;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes behind <c>tomada device</c>.</summary>
-internal static class DeviceEndpoints
+internal sealed class DeviceEndpoints(
+    CompanyDevices devices, LedgerClient ledger, CardService cards, EmspService emsp,
+    DriverAppService driverApp)
 {
-    public static void MapDevices(this ControlRoutes routes, NodeStatus status)
+    private DeviceRegistry Registry => devices.Registry;
+
+    public static void Map(ControlRoutes routes, Func<DeviceEndpoints> self)
     {
         routes.Get(
             new("/devices", "listDevices", StaffRole.Look, "List the credentials of all devices."),
-            _ => status.RequireDevices().Registry.Credentials.Select(Describe).ToArray());
+            _ => self().Registry.Credentials.Select(Describe).ToArray());
         routes.Get(
             new("/devices/authority", "getDeviceAuthority", StaffRole.Look,
                 "Get the CA certificate that devices trust, in PEM format."),
-            _ => new TextAnswer(status.RequireDevices().Registry.Authority.Pem));
+            _ => new TextAnswer(self().Registry.Authority.Pem));
         Post(
             "/devices", "enrollDevice", "Create or replace a device's MQTT password.",
             (registry, kind, id) =>
@@ -33,13 +40,13 @@ internal static class DeviceEndpoints
                 new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.IssueToken(kind, id)));
         Post(
             "/devices/revoked", "revokeDevice", "Revoke all credentials of a device.",
-            (registry, kind, id) => Revoke(registry, kind, id, status));
+            (_, kind, id) => self().Revoke(kind, id));
         routes.Post(
             Route("/devices/erased", "eraseDevice", "Erase this node's data about a revoked car."),
             async (DeviceRequest device, HttpContext context) =>
             {
-                TextAnswer erased = await EraseAsync(
-                    Note(device, context), device.Id, status, context.RequestAborted);
+                TextAnswer erased = await self().EraseAsync(
+                    Note(device, context), device.Id, context.RequestAborted);
                 await StaffGuard.EraseLogSubjectAsync(context);
                 return erased;
             });
@@ -49,11 +56,11 @@ internal static class DeviceEndpoints
             Func<DeviceRegistry, DeviceKind, string, T> handle) => routes.Post(
             Route(path, name, summary),
             (DeviceRequest device, HttpContext context) =>
-                handle(status.RequireDevices().Registry, Note(device, context), device.Id));
+                handle(self().Registry, Note(device, context), device.Id));
     }
 
     private static ControlRoute Route(string path, string name, string summary) =>
-        new(path, name, StaffRole.Operate, summary) { Needs = node => node.Devices };
+        new(path, name, StaffRole.Operate, summary);
 
     /// <summary>Validates a device and names it in the audit log.</summary>
     private static DeviceKind Note(DeviceRequest device, HttpContext context)
@@ -75,21 +82,19 @@ internal static class DeviceEndpoints
             : throw ControlProblem.Invalid("id", device.Id, IdRules.NameAllowed);
     }
 
-    private static TextAnswer Revoke(
-        DeviceRegistry registry, DeviceKind kind, string id, NodeStatus status)
+    private TextAnswer Revoke(DeviceKind kind, string id)
     {
         // A driver may have cards and no credential.
         bool hasCards = kind == DeviceKind.Car
-            && status.Cards?.Own.Block(CardFilter.OfDriver(id)) is [_, ..];
-        return registry.Revoke(kind, id) || hasCards
+            && cards.Own.Block(CardFilter.OfDriver(id)) is [_, ..];
+        return Registry.Revoke(kind, id) || hasCards
             ? new TextAnswer("revoked")
             : throw ControlProblem.NotFound(
                 $"Cannot revoke {DeviceAddress.KindName(kind)}/{id}, because it has no "
                 + "credential. Check the ID with 'tomada device list'.");
     }
 
-    private static async Task<TextAnswer> EraseAsync(
-        DeviceKind kind, string id, NodeStatus status, CancellationToken stop)
+    private async Task<TextAnswer> EraseAsync(DeviceKind kind, string id, CancellationToken stop)
     {
         if (kind != DeviceKind.Car)
         {
@@ -98,16 +103,16 @@ internal static class DeviceEndpoints
                 + "Only kind 'car' can be erased. Revoke the charging station instead.");
         }
 
-        DeviceRegistry registry = status.RequireDevices().Registry;
-        Erasure result = status.Emsp?.IsCharging(id) is true
+        DeviceRegistry registry = Registry;
+        Erasure result = emsp.IsCharging(id)
             ? Erasure.UnderWay
-            : registry.Erase(id, trip => IsActive(status.RequireLedger().State, trip));
+            : registry.Erase(id, trip => IsActive(ledger.State, trip));
         if (result is Erasure.Done or Erasure.Unknown)
         {
-            result = status.DriverApp?.Erase(id) is true ? Erasure.Done : result;
+            result = driverApp.Erase(id) ? Erasure.Done : result;
             registry.Names.Forget(id);
-            bool hadCards = status.Cards?.Own.Erase(id) is true;
-            bool hadSessions = status.Emsp is { } emsp && await emsp.ForgetAsync(id, stop);
+            bool hadCards = cards.Own.Erase(id);
+            bool hadSessions = await emsp.ForgetAsync(id, stop);
             result = hadCards || hadSessions ? Erasure.Done : result;
         }
 

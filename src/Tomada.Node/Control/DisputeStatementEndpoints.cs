@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Disputes;
@@ -7,7 +8,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes for the statements that companies write in disputes.</summary>
-internal static class DisputeStatementEndpoints
+internal sealed class DisputeStatementEndpoints(DisputeStatements statements, LedgerClient ledger)
 {
     private static readonly ControlParameter s_hash = new(
         "hash", typeof(string), "A dispute's `evidence` or `answer`, or a payment's `denial`.");
@@ -15,29 +16,25 @@ internal static class DisputeStatementEndpoints
     private static readonly ControlParameter s_company =
         new("company", typeof(string), "The statement's author. Default: this company.");
 
-    public static void MapDisputeStatements(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<DisputeStatementEndpoints> self)
     {
         routes.Post(
             new("/dispute-statements", "addDisputeStatement", StaffRole.Money,
-                "Store a statement for a dispute, and get its hash for the transaction.")
-            {
-                Needs = node => node.Statements,
-            },
+                "Store a statement for a dispute, and get its hash for the transaction."),
             (DisputeStatementRequest request, HttpContext context) =>
             {
-                DisputeStatement added =
-                    status.Statements!.Add(RequireText(request.Text), request.FileHash);
+                DisputeStatement added = self().Add(request);
                 StaffGuard.SetLogSubject(context, added.Hash.ToString());
                 return Describe(added);
             });
         routes.Get(
             new("/dispute-statements/{hash}", "getDisputeStatement", StaffRole.Look,
-                "Get a company's statement in a dispute.", s_hash, s_company)
-            {
-                Needs = node => node.Statements,
-            },
-            context => FetchAsync(status, context));
+                "Get a company's statement in a dispute.", s_hash, s_company),
+            context => self().FetchAsync(context));
     }
+
+    private DisputeStatement Add(DisputeStatementRequest request) =>
+        statements.Add(RequireText(request.Text), request.FileHash);
 
     private static string RequireText(string written)
     {
@@ -50,8 +47,7 @@ internal static class DisputeStatementEndpoints
                 $"A justificativa tem {text.Length} caracteres. Escreva de 1 a {Max}.");
     }
 
-    private static async Task<DisputeStatementAnswer> FetchAsync(
-        NodeStatus status, HttpContext context)
+    private async Task<DisputeStatementAnswer> FetchAsync(HttpContext context)
     {
         if (!Digest.TryParse(s_hash.Text(context), out Digest hash))
         {
@@ -59,14 +55,14 @@ internal static class DisputeStatementEndpoints
                 s_hash.Name, s_hash.Text(context)!, "64 lower-case hexadecimal digits");
         }
 
-        CompanyId author = status.Company;
+        CompanyId author = ledger.Self;
         if (s_company.Text(context) is { } named && !CompanyId.TryParse(named, out author))
         {
             throw ControlProblem.Invalid(s_company.Name, named, CompanyId.Allowed);
         }
 
-        (DisputeStatement? found, bool isUnreachable) = await status.Statements!.FetchAsync(
-            hash, author, status.RequireLedger().State.Members.Keys, context.RequestAborted);
+        (DisputeStatement? found, bool isUnreachable) = await statements.FetchAsync(
+            hash, author, ledger.State.Members.Keys, context.RequestAborted);
         return found is null
             ? new DisputeStatementAnswer(hash, isUnreachable ? "UNREACHABLE" : "NONE", null, null)
             : Describe(found);

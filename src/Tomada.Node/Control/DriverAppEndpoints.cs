@@ -17,20 +17,20 @@ internal static class DriverAppEndpoints
     private static readonly ControlParameter s_open =
         new("open", typeof(bool), "Whether to leave out resolved reports.");
 
-    public static void MapDriverApp(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<DriverAppService> app)
     {
         routes.Get(
             new("/fault-reports", "listFaultReports", StaffRole.Look,
                 "List drivers' fault reports, newest first.",
                 s_evse, s_open, ControlParameter.Before),
-            context => List(App(), context));
+            context => List(app(), context));
         routes.Post(
             new("/fault-reports/resolved", "resolveFaultReport", StaffRole.Operate,
                 "Mark a fault report as resolved."),
             (ResolveFaultRequest report, HttpContext context) =>
             {
                 StaffGuard.SetLogSubject(context, $"fault report {report.Number}");
-                return App().Reports.Resolve(report.Number)
+                return app().Reports.Resolve(report.Number)
                     ? new TextAnswer("resolved")
                     : throw ControlProblem.NotFound(
                         $"There is no fault report {report.Number}. Reload the list.",
@@ -38,7 +38,7 @@ internal static class DriverAppEndpoints
             });
         routes.Get(
             new("/driver-app", "getDriverApp", StaffRole.Look, "Get the driver app's settings."),
-            _ => App().Settings.Current);
+            _ => app().Settings.Current);
         routes.Post(
             new("/driver-app/support", "setSupportContact", StaffRole.Operate,
                 "Replace the support contact that drivers see."),
@@ -55,10 +55,8 @@ internal static class DriverAppEndpoints
             (SetPushServicesRequest request, HttpContext _) => Change(
                 old => old with { Push = old.Push with { Services = Validate(request) } }));
 
-        DriverAppService App() => status.DriverApp ?? throw ControlProblem.NotReady();
-
         DriverAppSettings Change(Func<DriverAppSettings, DriverAppSettings> change) =>
-            App().Settings.Change(old => RequireContact(change(old)));
+            app().Settings.Change(old => RequireContact(change(old)));
     }
 
     private static DriverAppSettings RequireContact(DriverAppSettings settings) =>

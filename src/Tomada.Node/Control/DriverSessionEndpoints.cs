@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Emsp;
@@ -8,7 +9,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The route from which a company bills its drivers for ad hoc sessions.</summary>
-internal static class DriverSessionEndpoints
+internal sealed class DriverSessionEndpoints(EmspService emsp, LedgerClient ledger)
 {
     private static readonly ControlParameter s_driver =
         new("driver", typeof(string), "Only sessions of the car with this ID.");
@@ -22,12 +23,12 @@ internal static class DriverSessionEndpoints
     private static readonly ControlParameter s_until =
         new("until", typeof(string), "Only sessions that started before this RFC 3339 time.");
 
-    public static void MapDriverSessions(this ControlRoutes routes, NodeStatus status) =>
+    public static void Map(ControlRoutes routes, Func<DriverSessionEndpoints> self) =>
         routes.Get(
             new("/driver-sessions", "listDriverSessions", StaffRole.Look,
                 "List the ad hoc sessions of this company's drivers at all CPOs, newest first.",
                 s_driver, s_card, s_from, s_until, ControlParameter.Before),
-            context => List(context, status));
+            context => self().List(context));
 
     internal static DriverSessionAnswer Describe(DriverSession session, CompanyId self)
     {
@@ -45,15 +46,15 @@ internal static class DriverSessionEndpoints
             session.Cdr is null ? null : session.WhyReview(state.Evse, state.EnergyWh));
     }
 
-    private static DriverSessionPageAnswer List(HttpContext context, NodeStatus status)
+    private DriverSessionPageAnswer List(HttpContext context)
     {
         SessionFilter filter = new(
             s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
             s_card.Number(context), Time(s_from, context), Time(s_until, context),
             ControlParameter.Before.Number(context), EmspLimits.ListedMax);
-        List<DriverSession> found = (status.Emsp ?? throw ControlProblem.NotReady()).List(filter);
+        List<DriverSession> found = emsp.List(filter);
         return new DriverSessionPageAnswer(
-            [.. found.Select(each => Describe(each, status.Company))],
+            [.. found.Select(each => Describe(each, ledger.Self))],
             found.Count < filter.Limit ? null : found[^1].Number);
     }
 

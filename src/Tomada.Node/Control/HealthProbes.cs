@@ -8,14 +8,14 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal static class HealthProbes
 {
-    public static void UseHealthProbes(this WebApplication app, NodeStatus status) =>
+    public static void UseHealthProbes(
+        this WebApplication app, NodePhase phase, HealthReport health) =>
         app.Use(next => context => context.Request switch
         {
-            { Path.Value: not "/livez" } when status.IsHandingOver => RejectAsync(context),
+            { Path.Value: not "/livez" } when phase.IsHandingOver => RejectAsync(context),
             { Method: not ("GET" or "HEAD") } => next(context),
             { Path.Value: "/livez" } => WriteAsync(context.Response, []),
-            { Path.Value: "/readyz" } =>
-                WriteAsync(context.Response, status.Health.ListNotReady(status)),
+            { Path.Value: "/readyz" } => WriteAsync(context.Response, health.ListNotReady()),
             _ => next(context),
         });
 

@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
+using Tomada.Node.Backup;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
 
 /// <summary>Turns the list of problems into the control API's responses.</summary>
-/// <param name="monitor">Null in a server that has no node behind it.</param>
-internal sealed class HealthReport(HealthMonitor? monitor)
+internal sealed class HealthReport(
+    NodeConfig config, HealthMonitor monitor, NodePhase phase, Started<LastBackup> backup)
 {
     private static readonly string[] s_troubles =
     [
@@ -16,7 +18,7 @@ internal sealed class HealthReport(HealthMonitor? monitor)
         HealthCodes.PeerMismatch, HealthCodes.NoPeers,
     ];
 
-    private ImmutableArray<HealthProblem> Problems => monitor?.Problems ?? [];
+    private ImmutableArray<HealthProblem> Problems => monitor.Problems;
 
     public HealthProblemAnswer[] ListProblems() => [.. Problems.Select(Describe)];
 
@@ -25,26 +27,25 @@ internal sealed class HealthReport(HealthMonitor? monitor)
         [.. Problems.Where(each => s_troubles.Contains(each.Code)).Select(each => each.Message)];
 
     /// <summary>Returns why the node is not ready; empty if it is.</summary>
-    public string[] ListNotReady(NodeStatus status) =>
-        status.Devices is null ? ["starting"] : monitor?.ListOutages() ?? [];
+    public string[] ListNotReady() => phase.HasStarted ? monitor.ListOutages() : ["starting"];
 
-    public HealthAnswer Describe(NodeStatus status)
+    public HealthAnswer Describe()
     {
         ImmutableArray<HealthProblem> problems = Problems;
         return new HealthAnswer(
-            status.Company.Value,
-            Started: status.Devices is not null,
-            Ready: ListNotReady(status).Length == 0,
+            config.Company.Value,
+            Started: phase.HasStarted,
+            Ready: ListNotReady().Length == 0,
             [.. problems.Select(Describe)],
             [
                 .. HealthCodes.All.Where(IsOfMember).Select(check => new HealthCheckAnswer(
                     check.Code,
                     NameOf(check.Severity),
                     problems.All(each => each.Code != check.Code),
-                    IsSetUp(check.Code, status))),
+                    IsSetUp(check.Code))),
             ],
             [
-                .. (monitor?.Changes ?? []).Select(each => new HealthChangeAnswer(
+                .. monitor.Changes.Select(each => new HealthChangeAnswer(
                     Format(each.At), each.HasEnded, Describe(each.Problem))),
             ]);
     }
@@ -52,11 +53,11 @@ internal sealed class HealthReport(HealthMonitor? monitor)
     private static bool IsOfMember(HealthCheck check) =>
         check.Code is not (HealthCodes.FollowerBehind or HealthCodes.SourceUnusable);
 
-    private static bool IsSetUp(string code, NodeStatus status) => code switch
+    private bool IsSetUp(string code) => code switch
     {
-        HealthCodes.BackupOld => status.HasBackup(),
-        HealthCodes.ShippingBehind => status.Shipper is not null,
-        HealthCodes.StandbyNotReady => status.HasStandby,
+        HealthCodes.BackupOld => backup.Current is { Exists: true },
+        HealthCodes.ShippingBehind => config.Backup?.ShipTo is not null,
+        HealthCodes.StandbyNotReady => config.Standby is not null,
         _ => true,
     };
 

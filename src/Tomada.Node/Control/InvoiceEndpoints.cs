@@ -1,8 +1,10 @@
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Invoices;
@@ -11,7 +13,8 @@ using Tomada.Settlement.Statements;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes that list, issue and download the company's invoices.</summary>
-internal static class InvoiceEndpoints
+internal sealed class InvoiceEndpoints(
+    LedgerClient ledger, StatementEndpoints statements, NodeStore store)
 {
     private const string ZipType = "application/zip";
 
@@ -32,13 +35,14 @@ internal static class InvoiceEndpoints
         [".csv"] = "text/csv",
     };
 
-    public static void MapInvoices(this ControlRoutes routes, NodeStatus status, string directory)
+    public static void Map(ControlRoutes routes, Func<InvoiceEndpoints> self)
     {
         SemaphoreSlim issuing = new(1);
         routes.Get(
             new("/invoices/{period:int}", "listInvoices", StaffRole.Look,
                 "List this company's invoices and drafts for a closed period.", s_period),
-            context => UseAsync(context, null, each => each.ListAsync(context.RequestAborted)));
+            context => self().UseAsync(
+                context, null, each => each.ListAsync(context.RequestAborted)));
         routes.Post<IssueInvoicesRequest, InvoiceListAnswer>(
             new("/invoices/{period:int}/issued", "issueInvoices", StaffRole.Money,
                 "Issue the drafts that have no problems. This cannot be undone.", s_period),
@@ -49,8 +53,7 @@ internal static class InvoiceEndpoints
                 await issuing.WaitAsync(context.RequestAborted);
                 try
                 {
-                    return await UseAsync(context, request.Language, each => each.IssueAsync(
-                        buyer, status.RequireLedger().Now(), context.RequestAborted));
+                    return await self().IssueAsync(context, request.Language, buyer);
                 }
                 finally
                 {
@@ -63,33 +66,36 @@ internal static class InvoiceEndpoints
                 "Download one or all files of a period's invoices and drafts.",
                 s_period, s_name, s_language),
             new ControlBodies(null, typeof(string), [.. s_types.Values]),
-            DownloadAsync);
+            context => self().DownloadAsync(context));
+    }
 
-        async Task DownloadAsync(HttpContext context)
+    private Task<InvoiceListAnswer> IssueAsync(
+        HttpContext context, string? language, CompanyId? buyer) => UseAsync(
+        context, language, each => each.IssueAsync(buyer, ledger.Now(), context.RequestAborted));
+
+    private async Task DownloadAsync(HttpContext context)
+    {
+        IResult file = await UseAsync(
+            context, s_language.Text(context), each => FileAsync(context, ledger.Self, each));
+        await file.ExecuteAsync(context);
+    }
+
+    private async Task<T> UseAsync<T>(
+        HttpContext context, string? language, Func<PeriodInvoices, Task<T>> use)
+    {
+        PeriodInvoices invoices = new(
+            SourceOf((int)s_period.Number(context)!),
+            new InvoiceArchive(store.DataDirectory),
+            LanguageOf(RequestLanguage.IsPortuguese(context) ? "pt" : "en")!,
+            LanguageOf(language));
+        try
         {
-            IResult file = await UseAsync(
-                context, s_language.Text(context),
-                each => FileAsync(context, status.Company, each));
-            await file.ExecuteAsync(context);
+            return await use(invoices);
         }
-
-        async Task<T> UseAsync<T>(
-            HttpContext context, string? language, Func<PeriodInvoices, Task<T>> use)
+        catch (Exception failure) when (failure is UserException || Files.IsFailure(failure))
         {
-            PeriodInvoices invoices = new(
-                SourceOf(status, directory, (int)s_period.Number(context)!),
-                new InvoiceArchive(directory),
-                LanguageOf(RequestLanguage.IsPortuguese(context) ? "pt" : "en")!,
-                LanguageOf(language));
-            try
-            {
-                return await use(invoices);
-            }
-            catch (Exception failure) when (failure is UserException || Files.IsFailure(failure))
-            {
-                throw ControlProblem.Unprocessable(
-                    failure.Message, $"Não foi possível preparar as faturas. {failure.Message}");
-            }
+            throw ControlProblem.Unprocessable(
+                failure.Message, $"Não foi possível preparar as faturas. {failure.Message}");
         }
     }
 
@@ -108,26 +114,25 @@ internal static class InvoiceEndpoints
         _ => throw ControlProblem.Invalid("language", code, "en or pt", "en ou pt"),
     };
 
-    private static InvoiceSource SourceOf(NodeStatus status, string directory, int period)
+    private InvoiceSource SourceOf(int period)
     {
-        LedgerState state = status.RequireLedger().State;
+        LedgerState state = ledger.State;
         return new(
             state.Network,
             period,
             stop => Statement.OpenAsync(ReadPageAsync, stop),
-            () => PaymentAccounts.LoadFrom(directory),
+            () => PaymentAccounts.LoadFrom(store.DataDirectory),
             evse => state.Evses.GetValueOrDefault(evse) is { } found
                 ? state.Locations.GetValueOrDefault(found.Published.Location)
                 : null,
             state.Rules.PeriodTimeZone ?? state.Locations.Values
-                .FirstOrDefault(each => each.Location.Company == status.Company)?.TimeZone);
+                .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone);
 
         async Task<StatementPageAnswer> ReadPageAsync(long? before, CancellationToken stop)
         {
             try
             {
-                return await StatementEndpoints.ReadPageAsync(
-                    status, status.Company, period, before, stop);
+                return await statements.ReadPageAsync(period, since: null, before, stop);
             }
             catch (ControlProblemException problem)
                 when (problem.Status == StatusCodes.Status404NotFound)

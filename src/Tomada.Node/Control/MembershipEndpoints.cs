@@ -2,6 +2,7 @@ using System.Text;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
@@ -11,38 +12,37 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes behind <c>tomada network</c>.</summary>
-internal static class MembershipEndpoints
+internal sealed class MembershipEndpoints(
+    NetworkActions network, HealthReport health, Started<LedgerClient> client)
 {
     private const int RuneBytesMax = 4;
 
-    public static void MapMembership(this ControlRoutes routes, NodeStatus status)
+    private NetworkActions Network => network;
+
+    private LedgerClient Ledger => client.Require();
+
+    public static void Map(ControlRoutes routes, Func<MembershipEndpoints> self)
     {
         routes.Get(
             new("/network", "getNetwork", StaffRole.Look,
                 "Get the members, candidates, open proposals and edition."),
-            _ => status.Network!.Snapshot() with { Troubles = status.Health.ListTroubles() });
+            _ => self().Describe());
         routes.Get(
             new("/network/invitation", "getInvitation", StaffRole.Govern,
                 "Get an invitation for a new member."),
-            _ => new TextAnswer(status.Network!.Invite(status.RequireLedger()).ToText()));
+            _ => new TextAnswer(self().Network.Invite(self().Ledger).ToText()));
         routes.Post(
             new("/network/join", "joinNetwork", StaffRole.Token,
-                "Start joining the network of an invitation.")
-            {
-                Needs = node => node.Network,
-            },
+                "Start joining the network of an invitation."),
             (JoinRequest request, HttpContext _) =>
                 JoinInvitation.TryParse(request.Invitation, out var invitation, out string? why)
-                    ? Confirm("joining", status.Network!.Join(invitation, request.AcceptBreaks))
+                    ? Confirm("joining", self().Network.Join(invitation, request.AcceptBreaks))
                     : throw ControlProblem.BadRequest(why));
         routes.Post(
             new("/network/abandon", "abandonGenesis", StaffRole.Token,
-                "Abandon a genesis that this company signed but that was never completed.")
-            {
-                Needs = node => node.Network,
-            },
-            (EmptyRequest _, HttpContext _) => Confirm("abandoned", status.Network!.Abandon()));
-        routes.MapVotes(status);
+                "Abandon a genesis that this company signed but that was never completed."),
+            (EmptyRequest _, HttpContext _) => Confirm("abandoned", self().Network.Abandon()));
+        MapVotes(routes, self);
         routes.Submit(
             new("/network/leave", "leaveNetwork", StaffRole.Token, "Leave the network."),
             (EmptyRequest _, HttpContext _) => new Leave());
@@ -51,7 +51,7 @@ internal static class MembershipEndpoints
                 "Replace one of this company's keys."),
             (RotateKeyRequest request, HttpContext _) =>
                 Enum.TryParse(request.Key, ignoreCase: true, out KeyKind key) && Enum.IsDefined(key)
-                    ? status.Network!.Rotation(status.RequireLedger(), key)
+                    ? self().Network.Rotation(self().Ledger, key)
                     : throw ControlProblem.Invalid("key", request.Key, "identity, voting or tls"));
     }
 
@@ -68,12 +68,12 @@ internal static class MembershipEndpoints
         return reason.Length > 0 ? reason.ToString() : "no reason given";
     }
 
-    private static void MapVotes(this ControlRoutes routes, NodeStatus status)
+    private static void MapVotes(ControlRoutes routes, Func<MembershipEndpoints> self)
     {
         routes.Submit(
             new("/network/approve", "approveChange", StaffRole.Govern,
                 "Vote for an open proposal, or to admit a candidate."),
-            (ApproveRequest request, HttpContext _) => Approve(request, status));
+            (ApproveRequest request, HttpContext _) => self().Approve(request));
         routes.Submit(
             new("/network/suspend", "suspendMember", StaffRole.Govern,
                 "Vote to suspend a member."),
@@ -88,15 +88,18 @@ internal static class MembershipEndpoints
                 "Vote to replace a member with a candidate."),
             (ReplaceMemberRequest request, HttpContext _) => new ProposeMember(
                 new MemberChange.Replace(
-                    Company(request.Company), Candidate(request.With, status),
+                    Company(request.Company), self().Candidate(request.With),
                     Reason(request.Reason))));
         routes.Submit(
             new("/network/upgrade", "upgradeEdition", StaffRole.Govern,
                 "Vote for the next edition of the ledger rules."),
-            (UpgradeRequest request, HttpContext _) => Upgrade(request, status));
+            (UpgradeRequest request, HttpContext _) => self().Upgrade(request));
     }
 
-    private static Body Approve(ApproveRequest request, NodeStatus status)
+    private NetworkAnswer Describe() =>
+        network.Snapshot() with { Troubles = health.ListTroubles() };
+
+    private Body Approve(ApproveRequest request)
     {
         if (Digest.TryParse(request.Proposal, out Digest proposal))
         {
@@ -107,7 +110,7 @@ internal static class MembershipEndpoints
         // another member proposed under that ID. Equal keys count as a vote for the same change.
         if (request.Company is { } company)
         {
-            return new ProposeMember(new MemberChange.Admit(Candidate(company, status)));
+            return new ProposeMember(new MemberChange.Admit(Candidate(company)));
         }
 
         throw ControlProblem.Invalid(
@@ -115,10 +118,10 @@ internal static class MembershipEndpoints
             "the full ID of a proposal from 'tomada network status', or send 'company' instead");
     }
 
-    private static SetRules Upgrade(UpgradeRequest request, NodeStatus status)
+    private SetRules Upgrade(UpgradeRequest request)
     {
-        LedgerClient ledger = status.RequireLedger();
-        UpgradeAnswer upgrade = status.Network!.Upgrade(ledger);
+        LedgerClient ledger = Ledger;
+        UpgradeAnswer upgrade = network.Upgrade(ledger);
         Rules next = UpgradeStatus.NextRules(ledger.State) ?? throw ControlProblem.Unprocessable(
             $"The network uses edition {upgrade.Edition}, and this version of Tomada has no later "
             + "one. Install a newer version first.",
@@ -136,8 +139,8 @@ internal static class MembershipEndpoints
         return new SetRules(next);
     }
 
-    private static SignedMember Candidate(string company, NodeStatus status) =>
-        status.Network!.FindCandidate(status.RequireLedger().State, Company(company))
+    private SignedMember Candidate(string company) =>
+        network.FindCandidate(Ledger.State, Company(company))
         ?? throw ControlProblem.BadRequest(
             $"{company} is not a candidate: it is not connected to this node, or it is a member "
             + "already. It must run 'tomada network join' with an invitation and keep its node "

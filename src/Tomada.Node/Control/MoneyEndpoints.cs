@@ -11,55 +11,31 @@ using Tomada.Settlement.Banks;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes for the open settlement period, payments, disputes and CDRs.</summary>
-internal static class MoneyEndpoints
+internal sealed class MoneyEndpoints(LedgerClient ledger, HistoryReader histories)
 {
     /// <summary>The number of trips and ad hoc sessions that a page of CDRs or claims covers.
     /// </summary>
     public const int TripsPerPage = 500;
 
-    private static readonly TimeSpan s_indexTimeout = TimeSpan.FromSeconds(5);
-
-    public static void MapMoney(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<MoneyEndpoints> self)
     {
         routes.Get(
             new("/money", "getMoney", StaffRole.Look,
                 "Get the open period's forecast, unpaid payments, disputes and credit limits."),
-            _ =>
-            {
-                LedgerClient ledger = status.RequireLedger();
-                return Overview(ledger.State, ledger.Now());
-            });
+            _ => self().Describe());
         routes.Get(
             new("/cdrs", "listCdrs", StaffRole.Look, "List a page of the network's CDRs.",
                 ControlParameter.Before),
-            context =>
-            {
-                long before = ControlParameter.Before.Number(context) ?? long.MaxValue;
-                return ReadHistoryAsync(
-                    status, history => Cdrs(history, status.Company, before),
-                    context.RequestAborted);
-            });
+            context => self().ListCdrsAsync(context));
     }
 
-    /// <summary>Reads from the history index once it has caught up with the ledger.</summary>
-    internal static async Task<T> ReadHistoryAsync<T>(
-        NodeStatus status, Func<HistoryView, T> read, CancellationToken stop)
-    {
-        HistoryView history = status.History?.Invoke() ?? throw ControlProblem.NotReady();
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_indexTimeout);
-        try
-        {
-            await history.Index.ReachAsync(history.State.Height, limit.Token);
-        }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
-        {
-            throw ControlProblem.NotReady(
-                $"The node has not indexed its blocks up to {history.State.Height} yet. Try again "
-                + "in a moment.");
-        }
+    private MoneyOverviewAnswer Describe() => Overview(ledger.State, ledger.Now());
 
-        return await Task.Run(() => read(history), stop);
+    private Task<CdrPageAnswer> ListCdrsAsync(HttpContext context)
+    {
+        long before = ControlParameter.Before.Number(context) ?? long.MaxValue;
+        return histories.ReadAsync(
+            history => Cdrs(history, ledger.Self, before), context.RequestAborted);
     }
 
     /// <summary>Lists the charges that the company can still dispute.</summary>

@@ -11,24 +11,22 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>Lets the CPO free an EVSE whose driver has not arrived.</summary>
-internal static class NoShowEndpoint
+internal sealed class NoShowEndpoint(CompanyDevices devices, LedgerClient ledger)
 {
-    public static void MapNoShows(this ControlRoutes routes, NodeStatus status) => routes.Submit(
+    public static void Map(ControlRoutes routes, Func<NoShowEndpoint> self) => routes.Submit(
         new("/no-shows", "freeEvse", StaffRole.Operate,
-            "End the current reservation of an EVSE as a no-show.")
-        {
-            Needs = node => node.Devices,
-        },
-        async Task<Body> (NoShowRequest request, HttpContext context) =>
-        {
-            IReadOnlyList<StationShown> stations =
-                await status.RequireDevices().StationsAsync(context.RequestAborted);
-            LedgerClient ledger = status.RequireLedger();
-            return TryMake(
-                ledger.State, ledger.Now(), request.Evse, stations, out var free, out var why)
-                ? free
-                : throw ControlProblem.BadRequest(why);
-        });
+            "End the current reservation of an EVSE as a no-show."),
+        (NoShowRequest request, HttpContext context) =>
+            self().CreateAsync(request, context.RequestAborted));
+
+    private async Task<Body> CreateAsync(NoShowRequest request, CancellationToken stop)
+    {
+        IReadOnlyList<StationShown> stations = await devices.StationsAsync(stop);
+        return TryMake(
+            ledger.State, ledger.Now(), request.Evse, stations, out var free, out var why)
+            ? free
+            : throw ControlProblem.BadRequest(why);
+    }
 
     /// <summary>Makes the transaction that ends the current reservation of an EVSE.</summary>
     /// <param name="state">The ledger.</param>

@@ -27,16 +27,13 @@ internal static class PriceEndpoint
     private static readonly ControlParameter s_zone = new(
         "zone", typeof(string), "The IANA time zone of the location. Default: UTC.");
 
-    public static void MapPriceEstimate(this ControlRoutes routes, NodeStatus status) =>
+    public static void Map(ControlRoutes routes, Func<LedgerClient> ledger) =>
         routes.Post(
             new("/prices/estimate", "estimatePrices", StaffRole.Look,
                 "Price three typical sessions under a `PutTariff` or `PutOcpiTariff` without "
-                + "publishing it.", s_at, s_zone)
-            {
-                Needs = node => node.Desk,
-            },
+                + "publishing it.", s_at, s_zone),
             (Body tariff, HttpContext context) => Estimate(
-                tariff, s_at.Text(context), s_zone.Text(context) ?? "UTC", status.RequireLedger()));
+                tariff, s_at.Text(context), s_zone.Text(context) ?? "UTC", ledger()));
 
     private static EstimateAnswer Estimate(Body body, string? at, string zone, LedgerClient ledger)
     {

@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Primitives;
@@ -17,17 +18,17 @@ internal static class PublishedEndpoints
     private static readonly ControlParameter s_location = new(
         "location", typeof(string), "Only this location and its EVSEs, as COMPANY/LOCATION.");
 
-    public static void MapPublished(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<LedgerClient> ledger)
     {
         routes.Get(
             new("/published", "listPublished", StaffRole.Look,
                 "List this company's tariffs, locations and EVSEs as transactions.", s_kind,
                 s_location),
-            context => Filter(BodiesOf(status.RequireLedger().State, status.Company), context));
+            context => Filter(BodiesOf(ledger().State, ledger().Self), context));
         routes.Get(
             new("/prices", "listTariffs", StaffRole.Look,
                 "List every company's tariffs as transactions."),
-            _ => PricesOf(status.RequireLedger().State).ToArray());
+            _ => PricesOf(ledger().State).ToArray());
     }
 
     /// <summary>Lists every company's tariffs.</summary>

@@ -28,7 +28,7 @@ internal static class ReconciliationEndpoint
             each, typeof(string), $"The name of the {each} column, if it is not a usual one.")),
     ];
 
-    public static void MapReconciliation(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<StatementFileEndpoint> statements)
     {
         // Large books need much memory, so the node compares one file at a time.
         int readers = 0;
@@ -51,7 +51,7 @@ internal static class ReconciliationEndpoint
                     }
 
                     await context.Response.WriteAsJsonAsync(
-                        await CompareAsync(context, status),
+                        await CompareAsync(context, statements()),
                         ControlJson.Default.ReconciliationAnswer,
                         cancellationToken: context.RequestAborted);
                 }
@@ -63,7 +63,7 @@ internal static class ReconciliationEndpoint
     }
 
     private static async Task<ReconciliationAnswer> CompareAsync(
-        HttpContext context, NodeStatus status)
+        HttpContext context, StatementFileEndpoint statements)
     {
         CancellationToken stop = context.RequestAborted;
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
@@ -76,10 +76,10 @@ internal static class ReconciliationEndpoint
             using MemoryStream body = new();
             await context.Request.Body.CopyToAsync(body, stop);
             BookedRows rows = BooksFile.Read(body.ToArray(), columns);
-            Statement statement = await StatementFileEndpoint.OpenAsync(
-                status, (int)StatementEndpoints.PeriodNumber.Number(context)!, stop);
+            Statement statement = await statements.OpenAsync(
+                (int)StatementEndpoints.PeriodNumber.Number(context)!, stop);
             return Reconciliation
-                .Of(await statement.ReadAllAsync(stop), rows.Rows, status.Company, mark)
+                .Of(await statement.ReadAllAsync(stop), rows.Rows, statements.Company, mark)
                 .ToAnswer(rows, StatementLimits.DifferencesListedMax);
         }
         catch (BadHttpRequestException unreadable)

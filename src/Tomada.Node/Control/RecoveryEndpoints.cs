@@ -3,54 +3,57 @@ using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http.Features;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Peers;
 using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes behind <c>tomada network recover</c>.</summary>
-internal static class RecoveryEndpoints
+internal sealed class RecoveryEndpoints(
+    NetworkRecovery service, LedgerClient ledger, PeerNetwork peers)
 {
     private const string Path = "/network/recovery";
 
-    public static void MapRecovery(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<RecoveryEndpoints> self)
     {
         routes.Get(
             new(Path, "getRecovery", StaffRole.Look, "Get the progress of a recovery."),
-            _ => Describe(status));
+            _ => self().Describe());
         routes.Post(
             Route("", "startRecovery", "Start recovering from a lost quorum."),
             (StartRecoveryRequest request, HttpContext context) =>
-                StartAsync(request, status, context.RequestAborted));
+                self().StartAsync(request, context.RequestAborted));
         routes.Post(
             Route("/signed", "signRecovery", "Sign the plan of a recovery. This is binding."),
             (RecoveryBlockRequest request, HttpContext context) =>
-                SignAsync(DigestOf(request, context), status, context.RequestAborted));
+                self().SignAsync(DigestOf(request, context), context.RequestAborted));
         routes.Post(
             Route("/canceled", "cancelRecovery", "Cancel a recovery that you have not signed."),
             (EmptyRequest _, HttpContext context) =>
-                StepAsync(new ReplicatorInput.CancelRecovery(), status, context.RequestAborted));
+                self().StepAsync(new ReplicatorInput.CancelRecovery(), context.RequestAborted));
         routes.Post(
             Route("/accepted", "acceptBreak", "Follow a break that this company did not sign."),
             (RecoveryBlockRequest request, HttpContext context) =>
-                AcceptAsync(DigestOf(request, context), status, context.RequestAborted));
+                self().AcceptAsync(DigestOf(request, context), context.RequestAborted));
         routes.Map(
             HttpMethods.Post,
             Route("/blocks", "importBlocks", "Import decided blocks from an audit mirror."),
             new ControlBodies(
                 typeof(ImportBlocksRequest), typeof(RecoveryAnswer), "application/json"),
-            context => ImportAsync(status, context));
+            context => self().ImportAsync(context));
     }
 
     private static ControlRoute Route(string path, string name, string summary) =>
-        new(Path + path, name, StaffRole.Token, summary) { Needs = node => node.Recovery };
+        new(Path + path, name, StaffRole.Token, summary);
 
-    private static NetworkRecovery Require(NodeStatus status) =>
-        status.Recovery is { View: not null } recovery ? recovery : throw ControlProblem.NotReady(
+    private NetworkRecovery Require() =>
+        service.View is not null ? service : throw ControlProblem.NotReady(
             "The node is still starting, or is fetching blocks that are missing from its database. "
             + "Check 'tomada network status' and try again.");
 
@@ -65,14 +68,14 @@ internal static class RecoveryEndpoints
         return digest;
     }
 
-    private static async Task<RecoveryAnswer> StartAsync(
-        StartRecoveryRequest request, NodeStatus status, CancellationToken stop)
+    private async Task<RecoveryAnswer> StartAsync(
+        StartRecoveryRequest request, CancellationToken stop)
     {
-        NetworkRecovery recovery = Require(status);
-        LedgerState state = status.RequireLedger().State;
-        ImmutableSortedSet<CompanyId> participants = ParticipantsOf(request, state, status.Company);
+        NetworkRecovery recovery = Require();
+        LedgerState state = ledger.State;
+        ImmutableSortedSet<CompanyId> participants = ParticipantsOf(request, state, ledger.Self);
         string connected = string.Join(
-            ", ", status.Reachable().Where(state.Members.ContainsKey).Except(participants));
+            ", ", peers.Reachable.Where(state.Members.ContainsKey).Except(participants));
         bool isQuorum = participants.Count >= Governance.QuorumOf(state.Members.Count);
         if ((!isQuorum || request.AcceptLoss == true) && connected.Length > 0
             && request.Force != true)
@@ -93,7 +96,7 @@ internal static class RecoveryEndpoints
         }
 
         return await recovery.StartAsync(participants, request.AcceptLoss == true, stop)
-            ? Describe(status)
+            ? Describe()
             : throw ControlProblem.NotReady("The node is switching its voting key. Try again.");
     }
 
@@ -123,29 +126,26 @@ internal static class RecoveryEndpoints
         return participants;
     }
 
-    private static Task<RecoveryAnswer> SignAsync(
-        Digest digest, NodeStatus status, CancellationToken stop) =>
-        Require(status).View!.Status.Draft?.Digest == digest
-            ? StepAsync(new ReplicatorInput.SignRecovery(digest), status, stop)
+    private Task<RecoveryAnswer> SignAsync(Digest digest, CancellationToken stop) =>
+        Require().View!.Status.Draft?.Digest == digest
+            ? StepAsync(new ReplicatorInput.SignRecovery(digest), stop)
             : throw ControlProblem.Unprocessable(
                 $"{digest} is not the current plan, so it was not signed. Run 'tomada network "
                 + "recover' again to see the current one.");
 
-    private static Task<RecoveryAnswer> AcceptAsync(
-        Digest digest, NodeStatus status, CancellationToken stop) =>
-        Require(status).View!.Status.Conflict is { CanAccept: false } conflict
+    private Task<RecoveryAnswer> AcceptAsync(Digest digest, CancellationToken stop) =>
+        Require().View!.Status.Conflict is { CanAccept: false } conflict
         && conflict.Digest == digest
             ? throw ControlProblem.Unprocessable(conflict.Message)
-            : StepAsync(new ReplicatorInput.AcceptBlock(digest), status, stop);
+            : StepAsync(new ReplicatorInput.AcceptBlock(digest), stop);
 
-    private static async Task<RecoveryAnswer> StepAsync(
-        ReplicatorInput input, NodeStatus status, CancellationToken stop)
+    private async Task<RecoveryAnswer> StepAsync(ReplicatorInput input, CancellationToken stop)
     {
-        await Require(status).StepAsync(input, stop);
-        return Describe(status);
+        await Require().StepAsync(input, stop);
+        return Describe();
     }
 
-    private static async Task ImportAsync(NodeStatus status, HttpContext context)
+    private async Task ImportAsync(HttpContext context)
     {
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
             NodeLimits.ImportedBlocksBytesMax;
@@ -159,14 +159,14 @@ internal static class RecoveryEndpoints
                 "blocks", request.Blocks, "'tomada network recover --mirror' to import blocks");
         }
 
-        await Require(status).ImportAsync(blocks, context.RequestAborted);
+        await Require().ImportAsync(blocks, context.RequestAborted);
         await context.Response.WriteAsJsonAsync(
-            Describe(status), ControlJson.Default.RecoveryAnswer);
+            Describe(), ControlJson.Default.RecoveryAnswer);
     }
 
-    private static RecoveryAnswer Describe(NodeStatus status)
+    private RecoveryAnswer Describe()
     {
-        NetworkRecovery recovery = Require(status);
+        NetworkRecovery recovery = Require();
         (RecoveryStatus now, LedgerState state) = recovery.View!;
         return new RecoveryAnswer(
             state.Height,
@@ -174,7 +174,7 @@ internal static class RecoveryEndpoints
             recovery.Store.IsPaused(state),
             Names(now.Participants),
             Names(now.Awaited),
-            Names(now.Participants.Except([status.Company, .. status.Reachable()])),
+            Names(now.Participants.Except([ledger.Self, .. peers.Reachable])),
             now.Draft is not { } plan ? null : new RecoveryPlanAnswer(
                 plan.Height, plan.Digest, plan.Previous, plan.Kind == RecoveryKind.Break,
                 Names(plan.Participants), Names(plan.Removed), plan.KeepsLockedBlock),

@@ -1,46 +1,55 @@
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes behind <c>tomada restore status</c>, <c>confirm</c> and shipping.</summary>
-internal static class RestoreEndpoints
+internal sealed class RestoreEndpoints(
+    PeerNetwork peers,
+    NodeStore store,
+    StaffServices staff,
+    Started<EventShipper> shipping,
+    Started<ReplicationLoop> replication,
+    Started<EmspService> drivers,
+    Started<CompanyDevices> devices)
 {
     // A request that was running during the backup reaches the ledger a little later.
     private static readonly TimeSpan s_slack = TimeSpan.FromMinutes(1);
 
-    public static void MapRestore(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<RestoreEndpoints> self)
     {
         routes.Get(
             new("/shipping", "getShipping", StaffRole.Look,
                 "Get how far the local events have been shipped."),
-            _ => status.Shipper is { } shipper
-                ? new ShippingAnswer(
-                    shipper.Directory, shipper.ShippedUntil, shipper.IsBehind, shipper.Failure)
-                : new ShippingAnswer(null, null, IsBehind: false, null));
+            _ => self().DescribeShipping());
         routes.Get(
             new("/restore", "getRestore", StaffRole.Look,
                 "Get what the latest restore has suspended or lost."),
-            _ => DescribeAsync(status));
+            _ => self().DescribeAsync());
         routes.Post(
             new ControlRoute("/restore/confirmed", "confirmRestore", StaffRole.Operate,
-                "Confirm devices or cards that a restore has suspended.")
-            {
-                Needs = node => node.Holds,
-            },
+                "Confirm devices or cards that a restore has suspended."),
             (ConfirmRestoreRequest request, HttpContext context) =>
-                ConfirmAsync(request, status, context));
+                self().ConfirmAsync(request, context));
     }
 
-    private static Task<RestoreAnswer> ConfirmAsync(
-        ConfirmRestoreRequest request, NodeStatus status, HttpContext context)
+    private ShippingAnswer DescribeShipping() => shipping.Current is { } shipper
+        ? new(shipper.Directory, shipper.ShippedUntil, shipper.IsBehind, shipper.Failure)
+        : new(null, null, IsBehind: false, null);
+
+    private Task<RestoreAnswer> ConfirmAsync(ConfirmRestoreRequest request, HttpContext context)
     {
-        RestoreHolds holds = status.Holds!;
-        Dictionary<string, Hold> devices = holds.All
+        RestoreHolds holds = store.Holds;
+        Dictionary<string, Hold> held = holds.All
             .Where(each => each.Kind != HoldKind.Cards)
             .ToDictionary(NameOf);
         List<Hold> chosen =
@@ -54,7 +63,7 @@ internal static class RestoreEndpoints
         ];
         foreach (string? name in request.Devices ?? [])
         {
-            chosen.Add(devices.TryGetValue(name ?? "", out Hold hold)
+            chosen.Add(held.TryGetValue(name ?? "", out Hold hold)
                 ? hold
                 : throw ControlProblem.Invalid(
                     "devices", name ?? "", "a device that 'tomada restore status' lists"));
@@ -62,14 +71,14 @@ internal static class RestoreEndpoints
 
         int count = chosen.Distinct().Count(each => each.Kind != HoldKind.Cards);
         string cards = request.Cards ? " and the cards" : "";
-        StaffGuard.SetLogSubject(context, $"{count} of {devices.Count} devices{cards}");
+        StaffGuard.SetLogSubject(context, $"{count} of {held.Count} devices{cards}");
         holds.Release(chosen);
-        return DescribeAsync(status);
+        return DescribeAsync();
     }
 
-    private static async Task<RestoreAnswer> DescribeAsync(NodeStatus status)
+    private async Task<RestoreAnswer> DescribeAsync()
     {
-        if (status.Holds is not { Restore: { } restore } holds)
+        if (store.Holds is not { Restore: { } restore } holds)
         {
             return new RestoreAnswer(null, null, true, [], false, [], true, [], []);
         }
@@ -77,21 +86,24 @@ internal static class RestoreEndpoints
         RestoreAnswer answer = new(
             restore.At, restore.DataAt, restore.IsComplete,
             [.. holds.All.Where(each => each.Kind != HoldKind.Cards).Select(NameOf)],
-            holds.IsHeld(HoldKind.Cards), await status.SuspendedStaffAsync(), IsCaughtUp: false,
-            [], []);
-        if (status is not { Desk.State: var state, Registry: { } registry, Emsp: { } emsp })
+            holds.IsHeld(HoldKind.Cards), await StaffRestore.UnconfirmedAsync(staff.Database),
+            IsCaughtUp: false, [], []);
+        if (devices.Current?.Registry is not { } registry)
         {
             return answer;
         }
 
+        ReplicationLoop loop = replication.Require();
+        (Ledger.LedgerState state, CompanyId company) = (loop.Desk.State, loop.Desk.Self);
+        EmspService emsp = drivers.Require();
         return answer with
         {
-            IsCaughtUp = state.Height >= status.NetworkHeight()
-                && (state.Members.Count == 1 || status.Reachable().Any()),
+            IsCaughtUp = state.Height >= loop.NetworkHeight
+                && (state.Members.Count == 1 || peers.Reachable.Any()),
             LostTrips =
             [
                 .. state.Trips.Values
-                    .Where(trip => trip.Home == status.Company && IsAfter(trip.ProposedAt))
+                    .Where(trip => trip.Home == company && IsAfter(trip.ProposedAt))
                     .Where(trip => state.Clock.ToWall(trip.ProposedAt).UnixMs
                         < restore.At.ToUnixTimeMilliseconds())
                     .Where(trip => !registry.HasTrip(trip.Id))
@@ -100,7 +112,7 @@ internal static class RestoreEndpoints
             LostSessions =
             [
                 .. state.Cdrs.Values
-                    .Where(cdr => cdr.Home == status.Company && cdr.Voucher is not null)
+                    .Where(cdr => cdr.Home == company && cdr.Voucher is not null)
                     .Where(cdr => IsAfter(cdr.IssuedAt) && emsp.Find(cdr.Session.Leg) is null)
                     .Select(cdr => cdr.Session.ToString()),
             ],

@@ -1,21 +1,17 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Control;
 
-/// <summary>The routes for the network's rules, the votes on them, and reader tokens.</summary>
+/// <summary>The route for the network's rules and the votes on them.</summary>
 internal static class RulesEndpoint
 {
-    public static void MapRules(this ControlRoutes routes, NodeStatus status)
-    {
-        routes.Get(
-            new("/rules", "getRules", StaffRole.Look,
-                "Get the network's rules and proposed changes."),
-            _ => Describe(status.RequireLedger().State));
-        routes.MapReaderTokens(status);
-    }
+    public static void Map(ControlRoutes routes, Func<LedgerClient> ledger) => routes.Get(
+        new("/rules", "getRules", StaffRole.Look, "Get the network's rules and proposed changes."),
+        _ => Describe(ledger().State));
 
     private static RulesAnswer Describe(LedgerState state) => new(
         state.Rules,

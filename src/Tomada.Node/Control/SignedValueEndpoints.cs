@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.SignedValues;
@@ -9,7 +10,7 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Control;
 
 /// <summary>Shows and exports signed meter values, and stores the keys of meters.</summary>
-internal static partial class SignedValueEndpoints
+internal sealed partial class SignedValueEndpoints(SignedValueService service, LedgerClient ledger)
 {
     // A trip has far fewer sessions than this, so a search with its ID finds them all.
     private const int MatchesMax = 200;
@@ -19,24 +20,18 @@ internal static partial class SignedValueEndpoints
         "session", typeof(string),
         "The ID of the session or CDR, or at least its first 8 characters.");
 
-    public static void MapSignedValues(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<SignedValueEndpoints> self)
     {
         routes.Get(
             new("/signed-values", "getSignedValues", StaffRole.Look,
-                "Get the result of checking a session's signed meter values.", s_session)
-            {
-                Needs = node => node.SignedValues,
-            },
-            async context => AnswerOf(await FindAsync(status, context)));
+                "Get the result of checking a session's signed meter values.", s_session),
+            async context => AnswerOf(await self().FindAsync(context)));
 
         // The signed text can contain the card's ID, so it needs more than the role "look".
         routes.Get(
             new("/signed-values/export", "exportSignedValues", StaffRole.Money,
-                "Get a session's signed meter values as XML for transparency software.", s_session)
-            {
-                Needs = node => node.SignedValues,
-            },
-            async context => await FindAsync(status, context) switch
+                "Get a session's signed meter values as XML for transparency software.", s_session),
+            async context => await self().FindAsync(context) switch
             {
                 { Bundle: { } bundle } => new TextAnswer(TransparencyFile.Of(bundle)),
                 var missing => throw ControlProblem.NotFound(
@@ -44,10 +39,7 @@ internal static partial class SignedValueEndpoints
             });
 
         routes.Post(
-            new("/meter-keys", "addMeterKey", StaffRole.Operate, "Store a meter's public key.")
-            {
-                Needs = node => node.SignedValues,
-            },
+            new("/meter-keys", "addMeterKey", StaffRole.Operate, "Store a meter's public key."),
             (MeterKeyRequest request, HttpContext _) =>
             {
                 if (!MeterKey.TryParse(request.Key, out MeterKey? key))
@@ -55,12 +47,14 @@ internal static partial class SignedValueEndpoints
                     throw ControlProblem.BadRequest($"Invalid key. Use {MeterKey.Allowed}.");
                 }
 
-                status.SignedValues!.Store.AddKey(key);
+                self().AddKey(key);
                 return new MeterKeyAnswer(key.Hash, key.Curve);
             });
     }
 
-    private static async Task<SignedSession> FindAsync(NodeStatus status, HttpContext context)
+    private void AddKey(MeterKey key) => service.Store.AddKey(key);
+
+    private async Task<SignedSession> FindAsync(HttpContext context)
     {
         string text = s_session.Text(context) ?? "";
         if (!SessionForm().IsMatch(text))
@@ -69,7 +63,6 @@ internal static partial class SignedValueEndpoints
                 "session", text, "the ID of a session or CDR, or at least its first 8 characters");
         }
 
-        SignedValueService service = status.SignedValues!;
         string[] parts = text.Split('/', 2);
         SignedSession[] found = [.. service.Store.Search(parts[0], MatchesMax).Where(
             each => parts.Length == 1 || each.Session.ToString().Split('/', 2)[1] == parts[1])];
@@ -86,7 +79,7 @@ internal static partial class SignedValueEndpoints
 
         // The CPO may be reachable again by now.
         return session.Bundle is null
-            && status.RequireLedger().State.Cdrs.TryGetValue(session.Session, out Cdr? cdr)
+            && ledger.State.Cdrs.TryGetValue(session.Session, out Cdr? cdr)
             && await service.FetchAsync(cdr, context.RequestAborted)
                 ? service.Store.Find(session.Session) ?? session
                 : session;

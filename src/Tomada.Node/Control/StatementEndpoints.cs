@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage.History;
@@ -11,7 +12,8 @@ namespace Tomada.Node.Control;
 /// <summary>
 /// Serves a company's claims in a settlement period, each with the log entry that proves it.
 /// </summary>
-internal static class StatementEndpoints
+internal sealed class StatementEndpoints(
+    LedgerClient ledger, HistoryReader histories, MoneyProofs moneyProofs)
 {
     public const string TimeForm = "a time such as 2026-12-01T00:00:00-03:00";
 
@@ -30,35 +32,35 @@ internal static class StatementEndpoints
     public static ControlParameter PeriodNumber { get; } =
         new("period", typeof(int), "The number of a settlement period, closed or open.");
 
-    public static void MapStatements(this ControlRoutes routes, NodeStatus status) => routes.Get(
+    public static void Map(ControlRoutes routes, Func<StatementEndpoints> self) => routes.Get(
         new("/statements/{period:int}", "getStatement", StaffRole.Look,
             "List a page of a company's claims in a settlement period.",
             PeriodNumber, s_company, s_since, ControlParameter.Before),
-        context =>
+        context => self().ListAsync(context));
+
+    /// <summary>Reads a page of this company's claims.</summary>
+    internal Task<StatementPageAnswer> ReadPageAsync(
+        int period, Timestamp? since, long? before, CancellationToken stop) =>
+        ReadPageAsync(ledger.Self, period, since, before, stop);
+
+    private Task<StatementPageAnswer> ListAsync(HttpContext context)
+    {
+        CompanyId party = ledger.Self;
+        if (s_company.Text(context) is { } named && !CompanyId.TryParse(named, out party))
         {
-            CompanyId party = status.Company;
-            if (s_company.Text(context) is { } named && !CompanyId.TryParse(named, out party))
-            {
-                throw ControlProblem.Invalid("company", named, CompanyId.Allowed);
-            }
+            throw ControlProblem.Invalid("company", named, CompanyId.Allowed);
+        }
 
-            return ReadPageAsync(
-                status, party, (int)PeriodNumber.Number(context)!,
-                s_since.Parse(context, Timestamp.Parse, TimeForm),
-                ControlParameter.Before.Number(context), context.RequestAborted);
-        });
+        return ReadPageAsync(
+            party, (int)PeriodNumber.Number(context)!,
+            s_since.Parse(context, Timestamp.Parse, TimeForm),
+            ControlParameter.Before.Number(context), context.RequestAborted);
+    }
 
-    internal static Task<StatementPageAnswer> ReadPageAsync(
-        NodeStatus status, CompanyId party, int period, long? before, CancellationToken stop) =>
-        ReadPageAsync(status, party, period, since: null, before, stop);
-
-    internal static Task<StatementPageAnswer> ReadPageAsync(
-        NodeStatus status, CompanyId party, int period, Timestamp? since, long? before,
-        CancellationToken stop) => MoneyEndpoints.ReadHistoryAsync(
-            status,
-            history => Page(
-                history, status.Proofs ?? throw ControlProblem.NotReady(), party, period,
-                before ?? long.MaxValue, since),
+    private Task<StatementPageAnswer> ReadPageAsync(
+        CompanyId party, int period, Timestamp? since, long? before, CancellationToken stop) =>
+        histories.ReadAsync(
+            history => Page(history, moneyProofs, party, period, before ?? long.MaxValue, since),
             stop);
 
     /// <summary>Reads the claims of the trips and ad hoc sessions before a log index.</summary>

@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Primitives;
@@ -10,7 +11,7 @@ using Tomada.Settlement.Statements;
 namespace Tomada.Node.Control;
 
 /// <summary>Serves the files of <c>tomada company statement</c>, and their totals.</summary>
-internal static class StatementFileEndpoint
+internal sealed class StatementFileEndpoint(LedgerClient ledger, StatementEndpoints statements)
 {
     private const int BufferBytes = 64 * 1024;
 
@@ -40,7 +41,9 @@ internal static class StatementFileEndpoint
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     };
 
-    public static void MapStatementFile(this ControlRoutes routes, NodeStatus status)
+    public CompanyId Company => ledger.Self;
+
+    public static void Map(ControlRoutes routes, Func<StatementFileEndpoint> self)
     {
         ControlParameter period = StatementEndpoints.PeriodNumber;
         ControlBodies bodies = new(null, typeof(string), [.. s_types.Values]);
@@ -50,19 +53,19 @@ internal static class StatementFileEndpoint
                 "Download this company's statement for a settlement period.",
                 period, s_format, s_report, s_decimal, s_from, s_until),
             bodies,
-            context => SendAsync(context, status, (int)period.Number(context)!));
+            context => self().SendAsync(context, (int)period.Number(context)!));
         routes.Map(
             HttpMethods.Get,
             new("/statement-file", "getStatementFileByDate", StaffRole.Look,
                 "Download this company's statement for a date range. `from` is required.",
                 s_from, s_until, s_format, s_report, s_decimal),
             bodies,
-            context => SendAsync(context, status, period: null));
+            context => self().SendAsync(context, period: null));
         routes.Get(
             new("/statements/{period:int}/summary", "getStatementSummary", StaffRole.Look,
                 "Get this company's totals and remittance advice for a settlement period.", period),
             context =>
-                SummarizeAsync(status, (int)period.Number(context)!, context.RequestAborted));
+                self().SummarizeAsync((int)period.Number(context)!, context.RequestAborted));
     }
 
     /// <summary>Reads a parameter whose values are the lowercase names of an enum.</summary>
@@ -76,27 +79,26 @@ internal static class StatementFileEndpoint
             $"{string.Join(", ", names[..^1])} or {names[^1]}");
     }
 
-    internal static Task<Statement> OpenAsync(
-        NodeStatus status, int period, CancellationToken stop) => Statement.OpenAsync(
+    internal Task<Statement> OpenAsync(
+        int period, CancellationToken stop) => Statement.OpenAsync(
         (before, stopped) =>
-            StatementEndpoints.ReadPageAsync(status, status.Company, period, before, stopped),
+            statements.ReadPageAsync(period, since: null, before, stopped),
         stop);
 
     internal static ControlProblemException Conflict(Exception failed) => new(
         StatusCodes.Status409Conflict, failed.Message,
         (failed as ControlProblemException)?.Portuguese);
 
-    private static async Task<StatementSummaryAnswer> SummarizeAsync(
-        NodeStatus status, int period, CancellationToken stop)
+    private async Task<StatementSummaryAnswer> SummarizeAsync(int period, CancellationToken stop)
     {
         try
         {
-            Statement statement = await OpenAsync(status, period, stop);
+            Statement statement = await OpenAsync(period, stop);
             await statement.LinesAsync(stop).CountAsync(stop);
             statement.RequireWhole();
             return new StatementSummaryAnswer(
                 statement.Partners.List(),
-                RemittanceAdvice.Of(statement, status.RequireLedger().State.Network.ToString()));
+                RemittanceAdvice.Of(statement, ledger.State.Network.ToString()));
         }
         catch (UserException failed)
         {
@@ -104,9 +106,9 @@ internal static class StatementFileEndpoint
         }
     }
 
-    private static async Task SendAsync(HttpContext context, NodeStatus status, int? period)
+    private async Task SendAsync(HttpContext context, int? period)
     {
-        LedgerState state = status.RequireLedger().State;
+        LedgerState state = ledger.State;
         StatementOptions options =
             new(Choice<StatementFormat>(s_format, context) ?? default, state.Network.ToString())
             {
@@ -129,8 +131,7 @@ internal static class StatementFileEndpoint
         try
         {
             Statement statement = await Statement.OpenAsync(
-                (before, stop) => StatementEndpoints.ReadPageAsync(
-                    status, status.Company, last, since, before, stop),
+                (before, stop) => statements.ReadPageAsync(last, since, before, stop),
                 range,
                 context.RequestAborted);
             await StatementWriter.WriteAsync(statement, options, file, context.RequestAborted);
@@ -142,7 +143,7 @@ internal static class StatementFileEndpoint
 
         file.Position = 0;
         string report = options.Report == StatementReport.Lines ? "" : $"-{options.Report}";
-        string name = $"{status.Company}-{(object?)period ?? $"{since}"[..10]}{report}";
+        string name = $"{ledger.Self}-{(object?)period ?? $"{since}"[..10]}{report}";
         await TypedResults
             .Stream(file, s_types[options.Format], $"{name}.{options.Format}".ToLowerInvariant())
             .ExecuteAsync(context);

@@ -1,33 +1,44 @@
 using System.Net.Mime;
 using Tomada.Api.Control;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Storage;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The routes that report on the node itself.</summary>
-internal static class StatusEndpoints
+internal sealed class StatusEndpoints(
+    StatusReport report,
+    HealthReport health,
+    NodeStore store,
+    Started<ReplicationLoop> replication,
+    Started<CompanyDevices> companyDevices)
 {
-    public static void MapStatus(this ControlRoutes routes, NodeStatus status)
+    private long _checkedBlocks;
+
+    public static void Map(ControlRoutes routes, Func<StatusEndpoints> self)
     {
         routes.Get(
             new("/status", "getStatus", StaffRole.Look, "Get the node's state and counters."),
-            _ => status.Snapshot());
+            _ => self().DescribeStatus());
         routes.Get(
             new("/health", "getHealth", StaffRole.Look, "Get the results of the health checks."),
-            _ => status.Health.Describe(status));
+            _ => self().DescribeHealth());
         routes.Get(
             new("/stations", "listStations", StaffRole.Look,
                 "List this company's charging stations with their live status."),
-            context => status.StationsAsync(context.RequestAborted));
+            context => self().ListStationsAsync(context.RequestAborted));
         routes.Get(
             new("/chain", "verifyChain", StaffRole.Operate,
                 "Verify every stored block. This takes as long as executing them."),
-            context => VerifyChainAsync(status, context.RequestAborted));
+            context => self().VerifyChainAsync(context.RequestAborted));
         routes.Get(
             new("/chain/progress", "getChainProgress", StaffRole.Look,
                 "Get the progress of the latest verification of the stored blocks."),
-            _ => new ChainProgressAnswer(status.ChainChecked, status.Desk?.State.Height ?? 0));
+            _ => self().DescribeProgress());
         routes.Map(
             HttpMethods.Get,
             new("/openapi.json", "getOpenApi", StaffRole.Look, "Get the OpenAPI document."),
@@ -38,12 +49,32 @@ internal static class StatusEndpoints
                 MediaTypeNames.Application.Json).ExecuteAsync(context));
     }
 
-    private static async Task<ChainAnswer> VerifyChainAsync(
-        NodeStatus status, CancellationToken stop)
+    private StatusAnswer DescribeStatus() => report.Describe();
+
+    private HealthAnswer DescribeHealth() => health.Describe();
+
+    private async Task<StationAnswer[]> ListStationsAsync(CancellationToken stop) =>
+        companyDevices.Current is not { } devices ? []
+            : [.. (await devices.StationsAsync(stop)).Select(station => new StationAnswer(
+                station.Id,
+                station.IsOnline,
+                [.. station.Evses.Select(evse => new StationEvseAnswer(
+                    evse.Evse.Name,
+                    EnumNames.UpperSnake(evse.Shown.Status.ToString()),
+                    evse.Shown.Reservation?.ToString(),
+                    [.. evse.Acknowledged.Select(leg => leg.ToString())]))]))];
+
+    private ChainProgressAnswer DescribeProgress() =>
+        new(Volatile.Read(ref _checkedBlocks), replication.Current?.Desk.State.Height ?? 0);
+
+    private async Task<ChainAnswer> VerifyChainAsync(CancellationToken stop)
     {
-        long height = status.RequireLedger().State.Height;
-        var check = status.CheckChain ?? throw ControlProblem.NotReady();
-        IReadOnlyList<ChainFault> faults = await Task.Run(() => check(stop), stop);
-        return new ChainAnswer(height, [.. faults], status.KeptHeight());
+        ReplicationLoop loop = replication.Require();
+        long height = loop.Desk.State.Height;
+        IReadOnlyList<ChainFault> faults = await Task.Run(
+            () => new ChainCheck(loop.Desk, store, loop.Log)
+                .Run(count => Volatile.Write(ref _checkedBlocks, count), stop),
+            stop);
+        return new ChainAnswer(height, [.. faults], store.Chain.KeptHeight);
     }
 }

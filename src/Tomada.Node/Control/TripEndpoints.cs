@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Primitives;
@@ -7,26 +8,25 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes for active charging sessions and for the history of trips.</summary>
-internal static class TripEndpoints
+internal sealed class TripEndpoints(CompanyDevices devices, LedgerClient ledger)
 {
     private static readonly ControlParameter s_car = new("id", typeof(string), "The car's ID.");
     private static readonly ControlParameter s_trip = new("id", typeof(Digest), "The trip ID.");
 
-    public static void MapTrips(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<TripEndpoints> self)
     {
         routes.Get(
             new("/sessions", "listSessions", StaffRole.Look,
                 "List active sessions at this company's EVSEs and of its drivers, newest first."),
-            _ => ActiveSessions(status.RequireLedger().State, status.Company));
-        routes.Get<string[]>(
+            _ => self().ListActive());
+        routes.Get(
             new("/cars/{id}/trips", "listCarTrips", StaffRole.Look,
                 "List the IDs of a car's latest trips, newest first.", s_car),
-            context => status.RequireDevices().TripsOf(s_car.Text(context)!)
-                .Select(each => each.ToString()).ToArray());
+            context => self().ListTrips(s_car.Text(context)!));
         routes.Get(
             new("/trips/{id}/timeline", "getTimeline", StaffRole.Look,
                 "Get the ledger events and device messages of a trip.", s_trip),
-            context => TimelineAsync(s_trip.Text(context)!, status, context.RequestAborted));
+            context => self().TimelineAsync(s_trip.Text(context)!, context.RequestAborted));
     }
 
     internal static ActiveSessionAnswer[] ActiveSessions(LedgerState state, CompanyId company) =>
@@ -39,16 +39,19 @@ internal static class TripEndpoints
                session, session.LastAt > session.Start.At ? CdrCheck.CostOf(state, session) : null),
     ];
 
+    private ActiveSessionAnswer[] ListActive() => ActiveSessions(ledger.State, ledger.Self);
+
+    private string[] ListTrips(string car) =>
+        [.. devices.TripsOf(car).Select(each => each.ToString())];
+
     /// <summary>Reads every block since the trip was proposed, on the thread pool.</summary>
-    private static async Task<TimelineAnswer> TimelineAsync(
-        string id, NodeStatus status, CancellationToken stop)
+    private async Task<TimelineAnswer> TimelineAsync(string id, CancellationToken stop)
     {
         if (!Digest.TryParse(id, out Digest digest))
         {
             throw ControlProblem.Invalid("trip ID", id, "64 lower-case hexadecimal digits");
         }
 
-        CompanyDevices devices = status.RequireDevices();
         return await Task.Run(() => devices.Timeline(new TripId(digest), stop), stop)
             ?? throw ControlProblem.NotFound(
                 $"Trip {id} is in no block of this node. Check the ID. If this node has pruned "

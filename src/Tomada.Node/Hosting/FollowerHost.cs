@@ -29,20 +29,19 @@ public static class FollowerHost
         OtlpSignals signals = OtlpSignals.Read(Environment.GetEnvironmentVariable);
         using ILoggerFactory logs = NodeLogging.Create(options.Log);
         using OtlpExport? otlp = signals.IsAny ? new(signals, FollowerAnswer.Self, logs) : null;
-        await RunAsync(options, logs, null, null, stop);
+        await RunAsync(options, logs, null, stop);
     }
 
     /// <summary>Runs a follower until it is stopped or one of its tasks ends.</summary>
     /// <param name="options">The settings.</param>
     /// <param name="logs">Creates its loggers.</param>
-    /// <param name="addFeatures">Adds features, which start after the follower's own.</param>
     /// <param name="started">Receives the services after the start.</param>
     /// <param name="stop">Stops it.</param>
     /// <returns>The newest state, for <see cref="NodeSettings.Warm"/>; null if there is none. The
     /// databases are closed by then.</returns>
     internal static async Task<StartPoint?> RunAsync(
-        FollowerOptions options, ILoggerFactory logs, Action<IServiceCollection>? addFeatures,
-        Action<IServiceProvider>? started, CancellationToken stop)
+        FollowerOptions options, ILoggerFactory logs, Action<IServiceProvider>? started,
+        CancellationToken stop)
     {
         try
         {
@@ -68,13 +67,12 @@ public static class FollowerHost
             }
 
             using NodeTasks tasks = new(stop);
-            HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
-            builder.Services.AddSingleton(logs).AddSingleton(tasks)
-                .AddSingleton<IHostLifetime>(tasks).AddSingleton(options).AddSingleton(sources)
-                .AddSingleton(store).AddSingleton(genesis);
-            AddFeatures(builder.Services, store);
-            addFeatures?.Invoke(builder.Services);
-            return await RunFeaturesAsync(builder.Build(), options, started, stop);
+            IServiceCollection services = FeatureList.Create(tasks, TimeProvider.System, logs)
+                .AddSingleton(options).AddSingleton(sources).AddSingleton(store)
+                .AddSingleton(genesis);
+            AddFeatures(services, store);
+            await using ServiceProvider features = services.BuildServiceProvider();
+            return await RunFeaturesAsync(features, options, started, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -94,7 +92,6 @@ public static class FollowerHost
 
     /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
     private static void AddFeatures(IServiceCollection services, NodeStore store) => services
-        .AddSingleton(TimeProvider.System)
         .AddSingleton<NodeMetrics>()
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
@@ -112,18 +109,17 @@ public static class FollowerHost
         .AddFeature<FollowerApiFeature>();
 
     private static async Task<StartPoint?> RunFeaturesAsync(
-        IHost host, FollowerOptions options, Action<IServiceProvider>? started,
+        IServiceProvider services, FollowerOptions options, Action<IServiceProvider>? started,
         CancellationToken stop)
     {
-        await using IAsyncDisposable features = (IAsyncDisposable)host;
         NodeEndpoints.Remove(options.DataDirectory);
         bool isStarted = false;
         try
         {
-            await host.StartAsync(stop);
+            await services.StartFeaturesAsync(stop);
             isStarted = true;
-            started?.Invoke(host.Services);
-            await host.Services.GetRequiredService<NodeTasks>().RunAsync();
+            started?.Invoke(services);
+            await services.GetRequiredService<NodeTasks>().RunAsync();
         }
         catch (OperationCanceledException) when (isStarted && stop.IsCancellationRequested)
         {
@@ -132,11 +128,10 @@ public static class FollowerHost
         finally
         {
             NodeEndpoints.Remove(options.DataDirectory);
-            await (isStarted ? host.StopAsync(CancellationToken.None) : Task.CompletedTask);
         }
 
         // After a failed write the executed state is ahead of the stored one.
-        FollowedChain chain = host.Services.GetRequiredService<FollowFeature>().Chain;
+        FollowedChain chain = services.GetRequiredService<FollowFeature>().Chain;
         return chain.StartPoint is { } newest && newest.State.Height == chain.Client.State.Height
             ? newest
             : null;

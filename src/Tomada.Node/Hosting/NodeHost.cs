@@ -1,19 +1,31 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using Tomada.Api;
+using Tomada.Ledger;
+using Tomada.Node.Backup;
+using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Chargers;
+using Tomada.Node.Control.Evses;
 using Tomada.Node.Devices;
+using Tomada.Node.DriverApp;
+using Tomada.Node.Handlers;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Keys;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Peers;
+using Tomada.Node.PublicApi;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Disputes;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.Outages;
 using Tomada.Node.Telemetry;
 
 namespace Tomada.Node.Hosting;
@@ -25,7 +37,7 @@ public static class NodeHost
     internal static ImmutableArray<StoreExtension> Extensions =>
     [
         DeviceStore.Extension, CpoStore.Extension, SignedValueStore.Extension,
-        DriverApp.AppSettings.Extension,
+        AppSettings.Extension,
         DisputeStatements.Extension,
     ];
 
@@ -101,59 +113,81 @@ public static class NodeHost
     internal static NodeStore OpenStore(string dataDirectory) =>
         NodeStore.Open(dataDirectory, Extensions);
 
-    /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
-    private static void AddFeatures(IServiceCollection services, NodeSettings settings) => services
+    /// <summary>Creates the container of one start of the features, without starting them.
+    /// </summary>
+    internal static ServiceProvider Compose(
+        NodeSettings settings, NodeTasks tasks, TimeProvider clock, ILoggerFactory logs) =>
+        FeatureList.Create(tasks, clock, logs)
+            .AddSharedServices(settings, clock)
+            .AddControlServices(settings.DataDirectory)
+            .AddFeatures()
+            .BuildServiceProvider();
+
+    /// <summary>Adds the services that are created when something first asks for them.</summary>
+    private static IServiceCollection AddSharedServices(
+        this IServiceCollection services, NodeSettings settings, TimeProvider clock) => services
         .AddSingleton(settings)
         .AddSingleton(settings.Config)
-        .AddSingleton(TimeProvider.System)
         .AddSingleton(_ => NodeKeys.Load(settings.DataDirectory))
         .AddSingleton(_ => OpenStore(settings.DataDirectory))
-        .AddSingleton(_ => new Storage.Outages.OutageLog(settings.DataDirectory))
+        .AddSingleton(_ => new OutageLog(settings.DataDirectory))
+        .AddSingleton(_ => DeviceFeature.LoadRoads(settings.DataDirectory))
+        .AddSingleton(_ => new ChainWatch(settings.Config.Company))
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
         .AddSingleton<NodeGauges>()
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
         .AddSingleton(all => new DiskWatch(
-            settings.DataDirectory, all.GetRequiredService<NodeStore>().Syncs,
-            TimeProvider.System))
-        .AddSingleton(all => ActivatorUtilities.CreateInstance<NodeStatus>(
-            all, settings.Config.Company))
+            settings.DataDirectory, all.GetRequiredService<NodeStore>().Syncs, clock))
         .AddSingleton(all => new PostgresSource(
-            settings.Config.Postgres, () => all.GetRequiredService<LedgerFeature>().Client))
+            settings.Config.Postgres, all.GetRequiredService<LedgerClient>));
+
+    /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
+    private static IServiceCollection AddFeatures(this IServiceCollection services) => services
         .AddFeature<DataDirectoryFeature>()
         .AddFeature<PostgresCheckFeature>()
         .AddFeature<DiskWatchFeature>()
         .AddFeature<HealthFeature>()
         .AddFeature<RestoreFeature>()
-        .AddFeature<PeerFeature>()
+        .AddFeature<PeerFeature, PeerNetwork>()
+        .AddStarted(all => ActivatorUtilities.CreateInstance<NetworkActions>(all))
         .AddFeature<ControlApiFeature>()
         .AddFeature<TelemetryFeature>()
-        .AddFeature<BootstrapFeature>() // waits until the network exists
-        .AddFeature<LedgerFeature>()
+        .AddFeature<BootstrapFeature, Genesis>() // waits until the network exists
+        .AddFeature<LedgerFeature, ReplicationLoop>()
+        .AddStarted(all => all.GetRequiredService<ReplicationLoop>().Desk)
+        .AddFeature<ConsensusFeature>()
         .AddFeature<LedgerHealthFeature>()
-        .AddFeature<CardFeature>()
-        .AddFeature<SignedValueFeature>()
-        .AddFeature<DisputeFeature>()
-        .AddFeature<EmspFeature>()
-        .AddFeature<DeviceFeature>()
-        .AddFeature<OcpiFeature>()
-        .AddFeature<DriverAppFeature>()
-        .AddFeature<EvseMonitorFeature>()
-        .AddFeature<ShippingFeature>()
-        .AddFeature<UptimeFeature>()
-        .AddFeature<MembershipFeature>()
-        .AddFeature<PublicApiFeature>() // reports that the node is ready
+        .AddFeature<CardFeature, CardService>()
+        .AddFeature<SignedValueFeature, SignedValueService>()
+        .AddStarted(all => ActivatorUtilities.CreateInstance<DisputeStatements>(
+            all, all.GetRequiredService<PeerNetwork>().Calls))
+        .AddFeature<EmspFeature, EmspService>()
+        .AddFeature<DeviceFeature, DeviceHandlers>()
+        .AddStarted(all => all.GetRequiredService<DeviceHandlers>().Cpo!)
+        .AddFeature<OcpiFeature, OcpiService>()
+        .AddFeature<OcpiListenerFeature>()
+        .AddFeature<DriverAppFeature, DriverAppService>()
+        .AddFeature<EvseMonitorFeature, EvseMonitor>()
+        .AddFeature<ShippingFeature, EventShipper?>()
+        .AddFeature<UptimeFeature, UptimeReport>()
+        .AddFeature<MembershipFeature, NetworkRecovery>()
+        .AddFeature<PublicApiFeature, PublicApiHost>()
+        .AddStarted(all => SiteOf(all.GetRequiredService<PublicApiHost>()))
+        .AddStarted(all => DevicesOf(all.GetRequiredService<DeviceHandlers>()))
         .AddFeature<EvidenceFeature>()
-        .AddFeature<BackupAgeFeature>()
+        .AddFeature<BackupAgeFeature, LastBackup>()
         .AddFeature<PostgresFeature>()
-        .AddFeature<PruningFeature>();
+        .AddFeature<PruningFeature>()
+        .AddFeature<ReadyFeature>();
 
-    internal static IServiceCollection AddFeature<
-        [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T>(
-        this IServiceCollection services)
-        where T : NodeFeature =>
-        services.AddSingleton<T>().AddHostedService(all => all.GetRequiredService<T>());
+    private static PublicSite SiteOf(PublicApiHost api) =>
+        new(PageAddress.Of(api.Endpoint), api.Map);
+
+    private static CompanyDevices DevicesOf(DeviceHandlers handlers) => new(
+        handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,
+        handlers.Timeline.Find);
 
     /// <returns>The bound addresses if the features must restart; otherwise null.</returns>
     private static async Task<NodeEndpoints?> RunFeaturesAsync(
@@ -161,19 +195,15 @@ public static class NodeHost
         CancellationToken stop)
     {
         using NodeTasks tasks = new(stop);
-        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddSingleton(logs).AddSingleton(tasks).AddSingleton<IHostLifetime>(tasks);
-        AddFeatures(builder.Services, settings);
-        IHost host = builder.Build();
-        await using IAsyncDisposable features = (IAsyncDisposable)host;
+        await using ServiceProvider services = Compose(settings, tasks, TimeProvider.System, logs);
         // This takes the directory's lock. Without it, endpoints.json is another process's file.
-        DataDirectoryFeature directory = host.Services.GetRequiredService<DataDirectoryFeature>();
-        bool isStarted = false;
+        DataDirectoryFeature directory = services.GetRequiredService<DataDirectoryFeature>();
         try
         {
-            await host.StartAsync(stop);
-            isStarted = true;
-            started?.Invoke(host.Services);
+            // It counts only what happens after it is created.
+            services.GetRequiredService<CounterTotals>();
+            await services.StartFeaturesAsync(stop);
+            started?.Invoke(services);
             return await tasks.RunAsync() ? directory.Endpoints : null;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -183,8 +213,6 @@ public static class NodeHost
         finally
         {
             directory.Unpublish();
-            // The host throws if it is stopped after an early failure, which would hide the cause.
-            await (isStarted ? host.StopAsync(CancellationToken.None) : Task.CompletedTask);
         }
     }
 }

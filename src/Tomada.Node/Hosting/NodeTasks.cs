@@ -5,8 +5,8 @@ namespace Tomada.Node.Hosting;
 /// stops the others, and its exception becomes the node's. <see cref="BackgroundService"/> would
 /// only log that exception, and the exit code would be lost.
 /// </summary>
-/// <param name="stop">The caller's request to stop. It replaces the host's signal handling.</param>
-internal sealed class NodeTasks(CancellationToken stop) : IHostLifetime, IDisposable
+/// <param name="stop">The caller's request to stop.</param>
+internal sealed class NodeTasks(CancellationToken stop) : IDisposable
 {
     private readonly CancellationTokenSource _stopping =
         CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -47,10 +47,6 @@ internal sealed class NodeTasks(CancellationToken stop) : IHostLifetime, IDispos
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
-
-    Task IHostLifetime.WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    Task IHostLifetime.StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public void Dispose() => _stopping.Dispose();
 }

@@ -44,9 +44,9 @@ internal sealed class PairServices(
     public void Dispose() => _public.Dispose();
 
     private static async Task DrainAsync(
-        NodeStatus status, DeviceHandlers devices, LedgerClient ledger, CancellationToken stop)
+        NodePhase phase, DeviceHandlers devices, LedgerClient ledger, CancellationToken stop)
     {
-        status.IsHandingOver = true;
+        phase.IsHandingOver = true;
         devices.Broker.Gate.Close();
 
         // One look can fall between a handler's input and its submission.
@@ -88,23 +88,22 @@ internal sealed class PairServices(
         _next = _next with
         {
             Warm = await FollowerHost.RunAsync(
-                options, logs, null, all => opened(all.GetRequiredService<NodeStore>()), stop),
+                options, logs, all => opened(all.GetRequiredService<NodeStore>()), stop),
         };
     }
 
     private Voter VoterOf(IServiceProvider all)
     {
-        LedgerClient ledger = all.GetRequiredService<LedgerFeature>().Client;
-        DeviceHandlers devices = all.GetRequiredService<DeviceFeature>().Handlers;
-        NodeStatus status = all.GetRequiredService<NodeStatus>();
-        status.HasStandby = true;
+        LedgerClient ledger = all.GetRequiredService<LedgerClient>();
+        DeviceHandlers devices = all.GetRequiredService<DeviceHandlers>();
+        NodePhase phase = all.GetRequiredService<NodePhase>();
         NodeKeys keys = all.GetRequiredService<NodeKeys>();
         IPEndPoint http = HttpServer.LocalOf(
             IPEndPoint.Parse(all.GetRequiredService<DataDirectoryFeature>().Endpoints.Http!));
         return new Voter(
             all.GetRequiredService<NodeStore>(),
             all.GetRequiredService<HealthSources>(),
-            stop => DrainAsync(status, devices, ledger, stop),
+            stop => DrainAsync(phase, devices, ledger, stop),
             (path, stop) => GetAsync(new Uri($"http://{http}{path}"), ledger, keys, stop),
             all.GetRequiredService<NodeTasks>().Stopping);
     }

@@ -1,8 +1,12 @@
 using System.Diagnostics.Metrics;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -13,12 +17,20 @@ namespace Tomada.Node.Telemetry;
 /// memory, so they keep working while the disk hangs.
 /// </summary>
 internal sealed class NodeGauges(
-    NodeStatus status, HealthMonitor health, DiskWatch disk, TimeProvider wall) : IDisposable
+    NodeConfig config,
+    PeerNetwork peers,
+    Started<ReplicationLoop> replication,
+    Started<OcpiService> ocpi,
+    HealthMonitor health,
+    DiskWatch disk,
+    TimeProvider wall) : IDisposable
 {
     private readonly Meter _meter = new(NodeMetrics.MeterName);
 
     /// <summary>The program's version, such as 1.1.0.</summary>
     public static string Version => typeof(NodeGauges).Assembly.GetName().Version!.ToString(3);
+
+    private ReplicationLoop Loop => replication.Require();
 
     /// <summary>Creates the gauges.</summary>
     public void Publish()
@@ -27,7 +39,7 @@ internal sealed class NodeGauges(
         _meter.CreateObservableGauge(
             "tomada.node.info",
             () => new Measurement<long>(
-                1, Tag("company", status.Company.Value), Tag("version", Version)),
+                1, Tag("company", config.Company.Value), Tag("version", Version)),
             description: "Always 1. Its labels name the company and the program's version.");
         _meter.CreateObservableGauge(
             "tomada.node.start_time", () => startedAt, "s",
@@ -89,7 +101,7 @@ internal sealed class NodeGauges(
                     Tag("result", isSuccess ? "success" : "failure")),
             "{request}", "Requests between the node and an OCPI backend.");
 
-        IEnumerable<OcpiPartner> Partners() => status.Ocpi?.Bridge?.Context.Partners.All ?? [];
+        IEnumerable<OcpiPartner> Partners() => ocpi.Current?.Bridge?.Context.Partners.All ?? [];
 
         IEnumerable<Measurement<long>> Each(Func<OcpiPartner, long> read) => Partners()
             .Select(each => new Measurement<long>(read(each), Tag("connection", each.Name)));
@@ -100,38 +112,38 @@ internal sealed class NodeGauges(
         Add("tomada.ledger.height", "The newest block that this node has applied.",
             state => state.Height);
         Add("tomada.network.height", "The newest block that the other members have proven.",
-            state => Math.Max(state.Height, status.NetworkHeight()));
+            state => Math.Max(state.Height, Loop.NetworkHeight));
         Add("tomada.network.members", "Members of the network.", state => state.Members.Count);
         Add("tomada.node.voting", "1 if this node is a member and can vote.",
-            state => state.Members.ContainsKey(status.Company) && status.WhyNotVoting() == ""
+            state => state.Members.ContainsKey(config.Company) && Loop.WhyNotVoting() == ""
                 ? 1
                 : 0);
         Add("tomada.transactions.pending", "Transactions that wait for a block.",
-            _ => status.Snapshot().Pending);
+            _ => Loop.PendingCount);
     }
 
     private void PublishMembers()
     {
         AddForMembers(
             "tomada.member.reachable", "1 if this node has a connection to the member.",
-            member => member == status.Company || status.Reachable().Contains(member) ? 1 : 0);
+            member => member == config.Company || peers.Reachable.Contains(member) ? 1 : 0);
         AddForMembers(
             "tomada.member.missed_votes",
             "Blocks among the newest 100 on which this node saw no vote of the member.",
-            member => status.Desk!.Votes.Of(member) is var votes ? votes.Blocks - votes.Voted : 0);
+            member => Loop.Desk.Votes.Of(member) is var votes ? votes.Blocks - votes.Voted : 0);
     }
 
     /// <summary>Adds a gauge that has no value until the network exists.</summary>
     private void Add(string name, string description, Func<LedgerState, long> read) =>
         _meter.CreateObservableGauge(
             name,
-            () => OneOrNone(status.Desk is { } ledger ? read(ledger.State) : null),
+            () => OneOrNone(replication.Current?.Desk is { } ledger ? read(ledger.State) : null),
             description: description);
 
     private void AddForMembers(string name, string description, Func<CompanyId, long> read) =>
         _meter.CreateObservableGauge(
             name,
-            () => (status.Desk?.State.Members.Keys ?? []).Select(
+            () => (replication.Current?.Desk.State.Members.Keys ?? []).Select(
                 member => new Measurement<long>(read(member), Tag("member", member.Value))),
             description: description);
 }

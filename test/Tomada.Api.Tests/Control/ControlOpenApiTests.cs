@@ -7,6 +7,7 @@ using Tomada.Api.Control;
 using Tomada.Api.Tests.Contract;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Storage.History;
@@ -89,12 +90,13 @@ public sealed class ControlOpenApiTests(OneCompany company)
     private static async Task<RouteEndpoint[]> RoutesAsync()
     {
         using Unpacked directory = new();
-        using NodeMetrics metrics = new();
-        using CounterTotals totals = new();
-        await using WebApplication server = ControlServer.Build(
-            new IPEndPoint(IPAddress.Loopback, 0), directory.Path,
-            new NodeStatus(OneCompany.Company, metrics, totals), NullLogger.Instance,
-            TimeProvider.System);
+        IPEndPoint any = new(IPAddress.Loopback, 0);
+        NodeConfig config = new(
+            OneCompany.Company, "Aratu", new("alone", "abra-te-sesamo", null, 1, true), null,
+            new(any), new(MqttMode.Embedded, any), new(any), new(any));
+        await using ControlListener listener =
+            new(directory.Path, config, TimeProvider.System, NullLogger.Instance);
+        WebApplication server = listener.Server;
         return
         [
             .. ((IEndpointRouteBuilder)server).DataSources.SelectMany(each => each.Endpoints)

@@ -26,14 +26,12 @@ internal sealed class StaffNode : IAsyncDisposable
 
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false });
     private readonly string _directory = Directory.CreateTempSubdirectory("tomada-test-").FullName;
-    private readonly NodeMetrics _metrics = new();
-    private readonly CounterTotals _totals = new();
-    private WebApplication _application = null!;
+    private ControlListener _listener = null!;
     private StaffConfig? _staff;
 
     public FakeTimeProvider Wall { get; } = new(DateTimeOffset.UtcNow);
 
-    public Uri Address => new(_application.Urls.First());
+    public Uri Address => new(Server.Urls.First());
 
     public string DataDirectory => _directory;
 
@@ -48,8 +46,10 @@ internal sealed class StaffNode : IAsyncDisposable
     /// <summary>The latest Set-Cookie header that <see cref="CallAsync"/> received.</summary>
     public string? SetCookie { get; private set; }
 
-    public IEnumerable<RouteEndpoint> Routes => ((IEndpointRouteBuilder)_application).DataSources
+    public IEnumerable<RouteEndpoint> Routes => ((IEndpointRouteBuilder)Server).DataSources
         .SelectMany(each => each.Endpoints).OfType<RouteEndpoint>();
+
+    private WebApplication Server => _listener.Server;
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -70,7 +70,7 @@ internal sealed class StaffNode : IAsyncDisposable
     /// <summary>Restarts the listener on another port, with the same data directory.</summary>
     public async Task RestartAsync(Action? whileStopped = null)
     {
-        await _application.DisposeAsync();
+        await _listener.DisposeAsync();
         whileStopped?.Invoke();
         await ListenAsync();
     }
@@ -183,10 +183,8 @@ internal sealed class StaffNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _application.DisposeAsync();
+        await _listener.DisposeAsync();
         _http.Dispose();
-        _metrics.Dispose();
-        _totals.Dispose();
         Directory.Delete(_directory, recursive: true);
     }
 
@@ -200,10 +198,9 @@ internal sealed class StaffNode : IAsyncDisposable
         {
             TrustedProxies = [IPNetwork.Parse("127.0.0.1/32")],
         };
-        _application = ControlServer.Build(
-            any, _directory, new NodeStatus(company, _metrics, _totals), Log, Wall, config);
-        _application.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
-        await _application.StartAsync(Stop);
+        _listener = new ControlListener(_directory, config, Wall, Log);
+        Server.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
+        await Server.StartAsync(Stop);
     }
 
     /// <summary>What the node has logged.</summary>

@@ -8,11 +8,11 @@ using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Backup;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
-using Tomada.Node.Hosting.Features;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Backup;
@@ -168,8 +168,8 @@ public sealed class HandoverTests
         Assert.True(await old.PromoteAsync(force: true, review: true)
             is { IsPlanned: false, IsSuspended: true });
         Assert.True(old.Store.Holds.IsHeld(HoldKind.Car, "ana"));
-        await Eventually.UntilAsync(() => old.Services.GetRequiredService<LedgerFeature>()
-            .Loop.LostKey.IsNamed(old.Ledger));
+        await Eventually.UntilAsync(
+            () => old.Services.GetRequiredService<ReplicationLoop>().LostKey.IsNamed(old.Ledger));
 
         // The standby's old ticket completes nothing.
         await next.Start().StandsByAsync();

@@ -6,7 +6,7 @@ using Tomada.Node.Backup;
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
-using Tomada.Node.Hosting.Features;
+using Tomada.Node.Handlers;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Backup;
@@ -92,7 +92,7 @@ internal sealed class PairMachine(string data) : InProcessNode(data)
     public NodeStore Store => Services.GetRequiredService<NodeStore>();
 
     public DeviceRegistry Devices =>
-        Services.GetRequiredService<DeviceFeature>().Handlers.Registry;
+        Services.GetRequiredService<DeviceHandlers>().Registry;
 
     public PublicKey VotingKey => Ledger.State.Members[PairWorld.Company].VotingKey;
 

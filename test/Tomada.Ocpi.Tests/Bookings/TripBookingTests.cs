@@ -5,7 +5,6 @@ using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Handlers;
-using Tomada.Node.Hosting.Features;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -171,7 +170,7 @@ public sealed class TripBookingTests : IAsyncDisposable
     private async Task<Station> StartStationAsync(WorldNode node)
     {
         CompanyId cpo = node.Company;
-        DeviceHandlers handlers = node.Services.GetRequiredService<DeviceFeature>().Handlers;
+        DeviceHandlers handlers = node.Services.GetRequiredService<DeviceHandlers>();
         EvseId[] evses = [new(cpo, "dc-1"), new(cpo, "dc-2")];
         Station station = new(
             new StationOptions

@@ -56,7 +56,7 @@ public sealed class OperatorTests
         Assert.Empty(backend.Violations);
 
         await node.RestartAsync();
-        Assert.Null(node.Status.Ocpi!.Bridge);
+        Assert.Null(node.Ocpi.Bridge);
     }
 
     private static async Task<HttpStatusCode> ForceRemovalAsOperatorAsync(WorldNode node)

@@ -67,7 +67,7 @@ public sealed class RestoreTests : IDisposable
     private static async Task ShipAsync(WorldNode node)
     {
         DateTimeOffset now = TimeProvider.System.GetUtcNow();
-        EventShipper shipper = node.Status.Shipper!;
+        EventShipper shipper = node.Shipper;
         await Eventually.UntilAsync(
             () => shipper.ShippedUntil > now || shipper.Failure is not null);
         Assert.Null(shipper.Failure);

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
-using Tomada.Node.Hosting.Features;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Roaming.Cpo;
@@ -87,7 +86,7 @@ public class BackendCdrTests
             "too long ago", (await world.WaitForAsync(31_000, CpoState.Held)).Review,
             StringComparison.Ordinal);
         Assert.Contains(
-            world.A.Status.Ocpi!.CheckHealth(),
+            world.A.Ocpi.CheckHealth(),
             each => each.ToString().Contains("'tomada session list'", StringComparison.Ordinal));
     }
 
@@ -123,7 +122,7 @@ public class BackendCdrTests
         JsonObject cdr = await session.StopAsync();
 
         SessionId id = (await world.WaitForAsync(7_000)).Cdr!.Value;
-        SignedValueService emsp = world.B.Services.GetRequiredService<SignedValueFeature>().Service;
+        SignedValueService emsp = world.B.Services.GetRequiredService<SignedValueService>();
         Assert.True(await emsp.FetchAsync(world.A.State.Cdrs[id], OcpiWorld.Stop));
         Assert.Equal(Ocmf, emsp.Store.Find(id)!.Bundle!.Values.Single().Data);
         return cdr;

@@ -101,7 +101,7 @@ public class BackendCommandTests
         await tap.Session.StopAsync();
 
         Assert.Equal("br-aaa/loc1-2", $"{(await world.WaitForAsync(400)).Report.Evse}");
-        Assert.Equal(0, world.A.Status.Cpo!.Store.CountUnusedGrants(world.B.Company));
+        Assert.Equal(0, world.A.Cpo.Store.CountUnusedGrants(world.B.Company));
         world.Backend.Quirks = Quirks.None;
     }
 
@@ -126,7 +126,7 @@ public class BackendCommandTests
         TapResult other = await world.Cpo.TapAsync(ChargingWorld.Card, "LOC1", "LOC1-1");
         Assert.Equal("NOT_ALLOWED", other.Allowed);
 
-        OrderResult? started = await world.B.Status.Ocpi!.Parts.Calls.CallAsync(
+        OrderResult? started = await world.B.Ocpi.Parts.Calls.CallAsync(
             world.A.Company, RoamingCalls.Start,
             new(ChargingWorld.Evse, null, null, new(leg, ChargingWorld.Evse, secret)),
             Eventually.Timeout, OcpiWorld.Stop);

@@ -34,7 +34,7 @@ internal sealed class ChargingWorld(OcpiWorld world, SimulatedBackend backend) :
         : [];
 
     public List<CpoSession> Sessions =>
-        A.Status.Cpo!.Store.List(new SessionFilter(), long.MaxValue, 2_000)
+        A.Cpo.Store.List(new SessionFilter(), long.MaxValue, 2_000)
             .ConvertAll(each => each.Session);
 
     public static async Task<ChargingWorld> StartAsync(params (string, string)[] settings)

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Hosting.Features;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.OcpiSimulator;
@@ -52,7 +51,7 @@ public class TokenAndMeterTests
         (await world.Cpo.PutLocationAsync(location)).EnsureSuccess();
         await Eventually.UntilAsync(() => new[] { world.A, world.B }.All(
             node => node.State.Evses[ChargingWorld.Evse].Published.MeterKey == meter.Hash));
-        SignedValueService emsp = world.B.Services.GetRequiredService<SignedValueFeature>().Service;
+        SignedValueService emsp = world.B.Services.GetRequiredService<SignedValueService>();
 
         await ChargeAsync(5, text => text);
         SessionId honest = (await world.WaitForAsync(5_000)).Cdr!.Value;
@@ -64,7 +63,7 @@ public class TokenAndMeterTests
         Assert.Contains("signed meter values fail", held.Review, StringComparison.Ordinal);
         Assert.Single(world.Cdrs);
 
-        Assert.Null((await world.A.Status.Cpo!.Review.BillAsync(held.Id, null, null, null)).Why);
+        Assert.Null((await world.A.Cpo.Review.BillAsync(held.Id, null, null, null)).Why);
         SessionId changed = (await world.WaitForAsync(9_000)).Cdr!.Value;
         await Eventually.UntilAsync(() => world.B.State.Of(Tables.Disputes).ContainsKey(changed));
         Assert.Equal(0, world.B.State.Of(Tables.Disputes)[changed].Admitted.Amount);

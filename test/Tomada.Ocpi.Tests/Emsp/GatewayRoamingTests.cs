@@ -31,12 +31,12 @@ public sealed class GatewayRoamingTests
         await charger.ConnectAsync(new Uri($"ws://{gateway}/ocpp/CP"));
         await emsp.WaitForEvseAsync((_, evse) => evse.Text("status") == "AVAILABLE");
 
-        OrderResult foreign = await world.A.Status.Emsp!.UnlockAsync(new(EmspNode.Evse, 1), Stop);
+        OrderResult foreign = await world.A.Emsp.UnlockAsync(new(EmspNode.Evse, 1), Stop);
         Assert.Equal(ReplyCode.Unauthorized, foreign.Code);
 
         // The card starts a session, and the app stops it.
         string card = emsp.CardUid(1);
-        await Eventually.UntilAsync(() => world.B.Status.Cards!.Cards.Find(card) is not null);
+        await Eventually.UntilAsync(() => world.B.Cards.Cards.Find(card) is not null);
         Assert.Equal("Accepted", await charger.AuthorizeAsync(card));
         int transaction = await charger.StartAsync(card);
         JsonObject byCard = await StopByAppAsync(emsp, charger, transaction, 37);

@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Tomada.Node.Hosting.Features;
+using Tomada.Node.PublicApi;
 using Tomada.Primitives;
 using Page = Tomada.Ocpi.Tests.Restricted.RestrictedWorld.Page;
 
@@ -28,7 +28,7 @@ internal sealed class RouteWalk(RestrictedWorld world)
     public async Task<List<Visit>> WalkAsync(string? bearer, string? skips = null)
     {
         List<Visit> visits = [];
-        foreach (RouteEndpoint route in Node.Services.GetRequiredService<PublicApiFeature>()
+        foreach (RouteEndpoint route in Node.Services.GetRequiredService<PublicApiHost>()
             .Routes.OfType<RouteEndpoint>())
         {
             string pattern = route.RoutePattern.RawText!;
@@ -63,7 +63,7 @@ internal sealed class RouteWalk(RestrictedWorld world)
     {
         string trip = $"{world.Trip.Id}";
         string width = Node.State.Size.ToString(CultureInfo.InvariantCulture);
-        long height = Node.Status.Store!.Chain
+        long height = Node.Store.Chain
             .FindTransaction(new TransactionId(world.Trip.Id.Digest))!.Value.Height;
         return pattern switch
         {

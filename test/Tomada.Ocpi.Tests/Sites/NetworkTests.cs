@@ -2,7 +2,8 @@ using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Hosting.Features;
+using Tomada.Node.Chain;
+using Tomada.Node.Handlers;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
@@ -42,7 +43,7 @@ public sealed class NetworkTests
         TestContext.Current.TestOutputHelper.WriteLine($"{locations} statuses in {watch.Elapsed}");
         Assert.Equal(
             locations,
-            world.A.Services.GetRequiredService<DeviceFeature>().Handlers.Statuses.ForPlans()
+            world.A.Services.GetRequiredService<DeviceHandlers>().Statuses.ForPlans()
                 .Count(each => each.Value == DeviceApi.EvseStatus.Charging));
 
         EvseId evse = new(world.A.Company, "loc1-1");
@@ -51,7 +52,7 @@ public sealed class NetworkTests
         Assert.Equal("ocpi:backend", station.Id);
         Assert.Equal("OUTOFORDER", station.Evses.Single(each => each.Uid == evse.Name).Status);
         await Eventually.UntilAsync(
-            () => world.B.Services.GetRequiredService<LedgerFeature>().Loop.Outlooks
+            () => world.B.Services.GetRequiredService<ReplicationLoop>().Outlooks
                 .View.Of(evse).Condition == EvseCondition.Unusable);
 
         long submitted = Submitted();

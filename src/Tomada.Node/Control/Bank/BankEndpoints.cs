@@ -23,14 +23,13 @@ internal static class BankEndpoints
     private static readonly ControlParameter s_file =
         new("id", typeof(string), "The ID of a payment file, which is its `MsgId`.");
 
-    public static void MapBank(this ControlRoutes routes, NodeStatus status, string dataDirectory)
+    public static void Map(ControlRoutes routes, Func<BankService> bank)
     {
-        BankService bank = new(status, dataDirectory);
         routes.MapJournal(bank);
         routes.MapPaymentFiles(bank);
     }
 
-    private static void MapJournal(this ControlRoutes routes, BankService bank)
+    private static void MapJournal(this ControlRoutes routes, Func<BankService> bank)
     {
         routes.Map(
             HttpMethods.Post,
@@ -39,15 +38,15 @@ internal static class BankEndpoints
                 s_sizes, s_dryRun),
             new ControlBodies(
                 typeof(Stream), typeof(BankImportAnswer), MediaTypeNames.Application.Json),
-            context => ImportAsync(context, bank));
+            context => ImportAsync(context, bank()));
         routes.Get(
             new("/bank/review", "getBankReview", StaffRole.Money,
                 "Match the bank journal with the company's payments."),
-            context => bank.RunAsync(session => session.Review(), context.RequestAborted));
+            context => bank().RunAsync(session => session.Review(), context.RequestAborted));
         routes.Post(
             new("/bank/decisions", "decideBankMatch", StaffRole.Money,
                 "Accept or dismiss a bank entry, or release a payment for another transfer."),
-            (BankDecisionRequest request, HttpContext context) => bank.RunAsync(
+            (BankDecisionRequest request, HttpContext context) => bank().RunAsync(
                 session =>
                 {
                     StaffGuard.SetLogSubject(context, BankDecisions.Apply(session, request));
@@ -59,7 +58,7 @@ internal static class BankEndpoints
                 "Report or confirm the payments that the bank journal proves."),
             async (BankSubmitRequest request, HttpContext context) =>
             {
-                BankSubmitAnswer answer = await bank.SubmitAsync(
+                BankSubmitAnswer answer = await bank().SubmitAsync(
                     request, RequestLanguage.IsPortuguese(context), context.RequestAborted);
                 StaffGuard.SetLogSubject(context, string.Join(' ', answer.Submitted
                     .Where(each => each.Failure is null)
@@ -68,7 +67,7 @@ internal static class BankEndpoints
             });
     }
 
-    private static void MapPaymentFiles(this ControlRoutes routes, BankService bank)
+    private static void MapPaymentFiles(this ControlRoutes routes, Func<BankService> bank)
     {
         routes.Post(
             new("/bank/payment-files", "createPaymentFile", StaffRole.Money,
@@ -81,7 +80,7 @@ internal static class BankEndpoints
                     StaffGuard.RequireRole(context, StaffRole.Token);
                 }
 
-                NewPaymentFileAnswer answer = await bank.RunAsync(
+                NewPaymentFileAnswer answer = await bank().RunAsync(
                     session => PaymentFiles.Create(session, request), context.RequestAborted);
                 StaffGuard.SetLogSubject(context, answer.File?.Id ?? "no file");
                 return answer;
@@ -89,17 +88,17 @@ internal static class BankEndpoints
         routes.Get(
             new("/bank/payment-files", "listPaymentFiles", StaffRole.Money,
                 "List the latest payment files, newest first."),
-            context => bank.RunAsync(PaymentFiles.List, context.RequestAborted));
+            context => bank().RunAsync(PaymentFiles.List, context.RequestAborted));
         routes.Map(
             HttpMethods.Get,
             new("/bank/payment-files/{id}", "getPaymentFile", StaffRole.Money,
                 "Download a payment file exactly as it was created.", s_file),
             new ControlBodies(null, typeof(string), MediaTypeNames.Application.Xml),
-            context => DownloadAsync(context, bank));
+            context => DownloadAsync(context, bank()));
         routes.Post(
             new("/bank/pix-codes", "createPixCode", StaffRole.Money,
                 "Get a payment's Pix code, and keep the payment out of new payment files."),
-            (PixCodeRequest request, HttpContext context) => bank.RunAsync(
+            (PixCodeRequest request, HttpContext context) => bank().RunAsync(
                 session =>
                 {
                     StaffGuard.SetLogSubject(

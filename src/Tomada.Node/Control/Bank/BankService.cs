@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Matching;
@@ -16,7 +17,7 @@ namespace Tomada.Node.Control.Bank;
 /// Runs requests on the bank journal, one at a time. An import therefore cannot change the evidence
 /// between the decision to confirm a payment and the confirmation.
 /// </summary>
-internal sealed class BankService(NodeStatus status, string dataDirectory)
+internal sealed class BankService(LedgerClient client, HistoryReader histories, NodeStore store)
 {
     // Holds one item while a request runs.
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
@@ -38,7 +39,7 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
             return await Task.Run(
                 async () =>
                 {
-                    using BankJournal journal = new(dataDirectory);
+                    using BankJournal journal = new(store.DataDirectory);
                     T result = await work(new BankSession(journal, ledger, LoadAccounts()));
                     if (saves)
                     {
@@ -76,7 +77,6 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
                     .Where(each => chosen?.Contains(each.Own.Id) ?? true)
                     .Take(BankJournalLimits.SubmissionsMax),
             ];
-            LedgerClient client = status.RequireLedger();
             TransactionResult[] results =
                 await Task.WhenAll(ready.Select(each => client.SubmitAsync(each.ToBody()!, stop)));
             BankSession after = new(session.Journal, await ReadLedgerAsync(stop), session.Accounts);
@@ -98,7 +98,7 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
     {
         try
         {
-            return PaymentAccounts.LoadFrom(dataDirectory);
+            return PaymentAccounts.LoadFrom(store.DataDirectory);
         }
         catch (UserException invalid)
         {
@@ -110,15 +110,15 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
 
     private async Task<BankLedger> ReadLedgerAsync(CancellationToken stop)
     {
-        HistoryView history = await MoneyEndpoints.ReadHistoryAsync(status, view => view, stop);
+        HistoryView history = await histories.ReadAsync(view => view, stop);
         LedgerState state = history.State;
-        long? restoredMs = status.Holds?.Restore?.At.ToUnixTimeMilliseconds();
+        long? restoredMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds();
         int open = state.Periods.Keys.Last();
         return new BankLedger(
             state.Network.ToString(),
-            status.Company,
+            client.Self,
             state.Edition,
-            status.RequireLedger().WallNow(),
+            client.WallNow(),
             state.Periods.Values.Where(each => each.State == PeriodState.Closed),
             number => number < open ? history.Period(number) : null)
         {

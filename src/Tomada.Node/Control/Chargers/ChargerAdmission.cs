@@ -9,6 +9,7 @@ using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Devices;
@@ -19,11 +20,14 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control.Chargers;
 
 /// <summary>Adds and removes OCPP charging stations, one request at a time.</summary>
-internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
+internal sealed class ChargerAdmission(
+    string dataDirectory, Started<LedgerClient> client, Started<CompanyDevices> devices)
 {
     private const int WhPerKwh = 1_000;
 
     private static readonly IPEndPoint s_defaultListen = new(IPAddress.Any, 9_000);
+
+    public string DataDirectory => dataDirectory;
 
     /// <exception cref="UserException">The request is rejected. Charging stations that were added
     /// earlier are not affected.</exception>
@@ -53,7 +57,7 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
         }
 
         (LedgerClient ledger, DeviceRegistry registry) = RequireRunning();
-        PutEvse[] published = [.. evses.Select(each => RequirePublished(ledger.State, each.Id))];
+        PutEvse[] published = [.. evses.Select(each => RequirePublished(ledger, each.Id))];
         await PublishKeyAsync(ledger, station, published, stop);
         string? password = request.NoPassword || request.KeepPassword
             ? null
@@ -107,7 +111,7 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
         Gateway.FolderOf(Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station));
 
     private (LedgerClient Ledger, DeviceRegistry Registry) RequireRunning() =>
-        status is { Desk: { } ledger, Registry: { } registry }
+        client.Current is { } ledger && devices.Current?.Registry is { } registry
             ? (ledger, registry)
             : throw UserException.Failed(ControlProblem.NotReadyText);
 
@@ -135,12 +139,12 @@ internal sealed class ChargerAdmission(string dataDirectory, NodeStatus status)
             external?.Address.ToString() ?? broker, null, authority, []);
     }
 
-    private PutEvse RequirePublished(LedgerState state, EvseId id) =>
-        id.Company == status.Company
-        && state.Evses.GetValueOrDefault(id) is { IsWithdrawn: false } evse
+    private static PutEvse RequirePublished(LedgerClient ledger, EvseId id) =>
+        id.Company == ledger.Self
+        && ledger.State.Evses.GetValueOrDefault(id) is { IsWithdrawn: false } evse
             ? evse.Published
             : throw UserException.Failed(
-                $"EVSE {id} is not on the ledger as an EVSE of {status.Company}. Publish it "
+                $"EVSE {id} is not on the ledger as an EVSE of {ledger.Self}. Publish it "
                 + "first; 'tomada ocpp --help' shows how.");
 
     /// <summary>Republishes the EVSEs that do not have the charging station's key yet.</summary>

@@ -9,10 +9,9 @@ namespace Tomada.Node.Control.Chargers;
 /// <summary>The routes behind the <c>tomada ocpp</c> commands.</summary>
 internal static class ChargerEndpoints
 {
-    public static void MapChargers(
-        this ControlRoutes routes, NodeStatus status, string dataDirectory)
+    public static void Map(ControlRoutes routes, ChargerAdmission chargers)
     {
-        ChargerAdmission chargers = new(dataDirectory, status);
+        string dataDirectory = chargers.DataDirectory;
         routes.Get(
             new("/ocpp/chargers", "listChargers", StaffRole.Look,
                 "List the OCPP charging stations that may connect."),

@@ -4,17 +4,20 @@ using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Evses;
 
 /// <summary>The routes that report on this company's locations and EVSEs.</summary>
-internal static class EvseEndpoints
+internal sealed class EvseEndpoints(
+    EvseMonitor monitor, Overview overview, LedgerClient ledger, OcpiService ocpi, PublicSite site)
 {
     private static readonly ControlParameter s_location = new(
         "location", typeof(string), "Only this location, as COMPANY/LOCATION.");
@@ -29,33 +32,31 @@ internal static class EvseEndpoints
     public static ControlParameter Name { get; } = new(
         "name", typeof(string), "The EVSE's ID without the company, such as `posto-1-1`.");
 
-    public static void MapEvses(this ControlRoutes routes, NodeStatus status, string dataDirectory)
+    public static void Map(ControlRoutes routes, Func<EvseEndpoints> self)
     {
         routes.Get(
             new("/overview", "getOverview", StaffRole.Look,
                 "Get this company's energy, revenue, uptime and unusable EVSEs.", s_days),
-            async context => Overview.Of(
-                status, await ReadAsync(status, context), MonitorOf(status).History,
-                DaysOf(context)));
+            context => self().OverviewAsync(context));
         routes.Map(
             HttpMethods.Get,
             new("/evses", "listEvses", StaffRole.Look,
                 "List this company's locations and EVSEs with their live status.", s_location),
             new ControlBodies(null, typeof(EvseListAnswer), MediaTypeNames.Application.Json),
-            async context => await WriteCompressedAsync(context, await ListAsync(status, context)));
+            async context => await WriteCompressedAsync(context, await self().ListAsync(context)));
         routes.Get(
             new("/evses/{name}", "getEvse", StaffRole.Look,
                 "Get an EVSE with its charging station and status history.", Name),
-            context => DescribeAsync(status, context, dataDirectory));
+            context => self().DescribeAsync(context));
         routes.Get(
             new("/evses/{name}/log", "getEvseLog", StaffRole.Operate,
                 "List the newest messages of an EVSE's charging station.", Name),
-            context => ReadLog(status, context, dataDirectory));
+            context => self().ReadLog(context));
         routes.Get(
             new("/reservations", "listReservations", StaffRole.Look,
                 "List the reservations of this company's EVSEs, with their penalties.", s_location,
                 s_evse),
-            context => ListReservations(status, context));
+            context => self().ListReservations(context));
     }
 
     /// <summary>Returns the EVSE that the path names.</summary>
@@ -72,11 +73,8 @@ internal static class EvseEndpoints
                 + "Confira o ID.");
     }
 
-    private static EvseMonitor MonitorOf(NodeStatus status) =>
-        status.Evses ?? throw ControlProblem.NotReady();
-
-    private static Task<EvseSnapshot> ReadAsync(NodeStatus status, HttpContext context) =>
-        MonitorOf(status).ReadAsync(context.RequestAborted);
+    private async Task<OverviewAnswer> OverviewAsync(HttpContext context) => overview.Of(
+        await monitor.ReadAsync(context.RequestAborted), monitor.History, DaysOf(context));
 
     private static int DaysOf(HttpContext context) => s_days.Number(context) switch
     {
@@ -85,31 +83,31 @@ internal static class EvseEndpoints
         var days => throw ControlProblem.Invalid("days", $"{days}", $"1 to {EvseLimits.DaysMax}"),
     };
 
-    private static Func<Evse, EvseSummaryAnswer> Describer(NodeStatus status, EvseSnapshot seen)
+    private Func<Evse, EvseSummaryAnswer> Describer(EvseSnapshot seen)
     {
         IReadOnlyDictionary<EvseId, EvseUptime> uptime =
-            Overview.UptimeOf(status, EvseLimits.DaysDefault);
-        StatusHistory history = MonitorOf(status).History;
+            overview.UptimeOf(EvseLimits.DaysDefault);
+        StatusHistory history = monitor.History;
         return evse => seen.Describe(
             evse, history, Overview.Permille(uptime.GetValueOrDefault(evse.Published.Evse)));
     }
 
-    private static async Task<EvseListAnswer> ListAsync(NodeStatus status, HttpContext context)
+    private async Task<EvseListAnswer> ListAsync(HttpContext context)
     {
-        EvseSnapshot seen = await ReadAsync(status, context);
+        EvseSnapshot seen = await monitor.ReadAsync(context.RequestAborted);
         string? only = s_location.Text(context);
         return new EvseListAnswer(
             [
                 .. seen.Locations.Where(each => IsListed(each.Location))
-                    .Select(each => EvseSnapshot.Describe(each, OcpiViews.SitesOf(status))),
+                    .Select(each => EvseSnapshot.Describe(each, OcpiViews.SitesOf(ocpi))),
             ],
             [
                 .. seen.Evses.Where(each => IsListed(each.Published.Location))
-                    .Select(Describer(status, seen)),
+                    .Select(Describer(seen)),
             ],
-            seen.State.Of(Tables.Pages).TryGetValue(status.Company, out var page)
+            seen.State.Of(Tables.Pages).TryGetValue(ledger.Self, out var page)
                 ? page.ToString()
-                : status.Explorer?.ToString());
+                : site.Explorer.ToString());
 
         bool IsListed(LocationId location) => only is null || location.ToString() == only;
     }
@@ -134,50 +132,48 @@ internal static class EvseEndpoints
             body, list, ControlJson.Default.EvseListAnswer, context.RequestAborted);
     }
 
-    private static async Task<EvseDetailAnswer> DescribeAsync(
-        NodeStatus status, HttpContext context, string dataDirectory)
+    private async Task<EvseDetailAnswer> DescribeAsync(HttpContext context)
     {
-        EvseSnapshot seen = await ReadAsync(status, context);
-        Evse evse = Require(seen.State, status.Company, context);
+        EvseSnapshot seen = await monitor.ReadAsync(context.RequestAborted);
+        Evse evse = Require(seen.State, ledger.Self, context);
         EvseId id = evse.Published.Evse;
         return new EvseDetailAnswer(
-            Describer(status, seen)(evse),
+            Describer(seen)(evse),
             EvseSnapshot.Describe(
-                seen.State.Locations[evse.Published.Location], OcpiViews.SitesOf(status)),
+                seen.State.Locations[evse.Published.Location], OcpiViews.SitesOf(ocpi)),
             evse.Published,
             seen.StationOf(id),
-            FindCharger(dataDirectory, id)?.Charger,
-            MonitorOf(status).History.Read(id));
+            FindCharger(monitor.Store.DataDirectory, id)?.Charger,
+            monitor.History.Read(id));
     }
 
-    private static EvseLogEntryAnswer[] ReadLog(
-        NodeStatus status, HttpContext context, string dataDirectory)
+    private EvseLogEntryAnswer[] ReadLog(HttpContext context)
     {
-        LedgerState state = status.RequireLedger().State;
-        EvseId id = Require(state, status.Company, context).Published.Evse;
-        EvseLogEntryAnswer[] ocpp = FindCharger(dataDirectory, id) is { } found
+        LedgerState state = ledger.State;
+        EvseId id = Require(state, ledger.Self, context).Published.Evse;
+        EvseLogEntryAnswer[] ocpp = FindCharger(monitor.Store.DataDirectory, id) is { } found
             ? EvseLog.ReadOcpp(found.Folder, state.Clock)
             : [];
         return
         [
-            .. ocpp.Concat(EvseLog.ReadReports(MonitorOf(status).Store, id))
+            .. ocpp.Concat(EvseLog.ReadReports(monitor.Store, id))
                 .OrderByDescending(each => each.At.UnixMs),
         ];
     }
 
-    private static EvseReservationAnswer[] ListReservations(NodeStatus status, HttpContext context)
+    private EvseReservationAnswer[] ListReservations(HttpContext context)
     {
-        LedgerState state = status.RequireLedger().State;
+        LedgerState state = ledger.State;
         (string? location, string? evse) = (s_location.Text(context), s_evse.Text(context));
         IEnumerable<EvseId> evses =
             from id in state.Calendar.Keys
-            where id.Company == status.Company
+            where id.Company == ledger.Self
             where evse is null || id.ToString() == evse
             where location is null || state.Evses[id].Published.Location.ToString() == location
             select id;
         return
         [
-            .. Reservations.List(state, evses, status.RequireLedger().Now())
+            .. Reservations.List(state, evses, ledger.Now())
                 .Take(EvseLimits.ReservationsMax),
         ];
     }

@@ -10,24 +10,24 @@ namespace Tomada.Node.Control.Evses;
 /// <summary>The routes that decide whether EVSEs are in service and take reservations.</summary>
 internal static class OfferEndpoints
 {
-    public static void MapOffers(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<LedgerClient> client)
     {
         routes.Submit(
             new("/evses/{name}/mode", "setEvseMode", StaffRole.Operate,
                 "Open or pause reservations, or take an EVSE out of service.", EvseEndpoints.Name),
             Body (EvseModeRequest request, HttpContext context) =>
             {
-                LedgerClient ledger = status.RequireLedger();
+                LedgerClient ledger = client();
                 LedgerState state = ledger.State;
                 return Change(
-                    state, ledger.Now(), EvseEndpoints.Require(state, status.Company, context),
+                    state, ledger.Now(), EvseEndpoints.Require(state, ledger.Self, context),
                     request);
             });
         routes.Post(
             new("/offer-renewals", "renewOffers", StaffRole.Operate,
                 "Renew the offers of the EVSEs that are in service."),
             (RenewOffersRequest request, HttpContext context) =>
-                RenewAsync(status, request, context.RequestAborted));
+                RenewAsync(client(), request, context.RequestAborted));
     }
 
     /// <summary>Creates the transaction that sets the mode of an EVSE.</summary>
@@ -74,13 +74,12 @@ internal static class OfferEndpoints
     }
 
     private static async Task<RenewOffersAnswer> RenewAsync(
-        NodeStatus status, RenewOffersRequest request, CancellationToken stop)
+        LedgerClient ledger, RenewOffersRequest request, CancellationToken stop)
     {
-        LedgerClient ledger = status.RequireLedger();
         Timestamp now = ledger.Now();
         Evse[] due =
         [
-            .. from evse in EvseSnapshot.EvsesOf(ledger.State, status.Company)
+            .. from evse in EvseSnapshot.EvsesOf(ledger.State, ledger.Self)
                where evse.Availability != Availability.Inoperative
                where evse.AvailableUntil < now.Plus(EvseLimits.RenewalSkip)
                where request.Expired || now < evse.AvailableUntil

@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;
@@ -8,7 +9,8 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control.Evses;
 
 /// <summary>Computes the figures of the dashboard.</summary>
-internal static class Overview
+internal sealed class Overview(
+    UptimeReport report, HistoryReader history, CpoService cpo, LedgerClient ledger)
 {
     /// <summary>The statuses in which drivers cannot use an EVSE, most urgent first.</summary>
     private static readonly string[] s_problems =
@@ -17,10 +19,9 @@ internal static class Overview
         EvseSnapshot.OutOfService,
     ];
 
-    public static OverviewAnswer Of(
-        NodeStatus status, EvseSnapshot seen, StatusHistory statuses, int days)
+    public OverviewAnswer Of(EvseSnapshot seen, StatusHistory statuses, int days)
     {
-        IReadOnlyDictionary<EvseId, EvseUptime> uptime = UptimeOf(status, days);
+        IReadOnlyDictionary<EvseId, EvseUptime> uptime = UptimeOf(days);
         (Evse Evse, string Status, int Reservations)[] all =
         [
             .. seen.Evses.Select(each => (
@@ -34,9 +35,9 @@ internal static class Overview
         ];
         Timestamp soon = seen.Now.Plus(EvseLimits.OfferWarning);
         EvseUptime[] own =
-            [.. uptime.Where(each => each.Key.Company == status.Company).Select(x => x.Value)];
+            [.. uptime.Where(each => each.Key.Company == ledger.Self).Select(x => x.Value)];
         return new OverviewAnswer(
-            ReadDays(status, DayRows.DayOf(seen.Now), 2 * days),
+            ReadDays(DayRows.DayOf(seen.Now), 2 * days),
             Permille(new(own.Sum(each => each.OfferedMs), own.Sum(each => each.OutageMs))),
             seen.Locations.Count(),
             [.. all.CountBy(each => each.Status).Select(x => new EvseCountAnswer(x.Key, x.Value))],
@@ -56,10 +57,8 @@ internal static class Overview
             all.Count(each => !seen.HasStation(each.Evse) && each.Reservations == 0));
     }
 
-    public static IReadOnlyDictionary<EvseId, EvseUptime> UptimeOf(NodeStatus status, int days) =>
-        status is { Uptime: { } report, History: { } history }
-            ? report.ByEvse(history(), days)
-            : new Dictionary<EvseId, EvseUptime>();
+    public IReadOnlyDictionary<EvseId, EvseUptime> UptimeOf(int days) =>
+        report.ByEvse(history.Current, days);
 
     /// <summary>Rounds down, so that any outage shows.</summary>
     public static int? Permille(EvseUptime time) => time.OfferedMs == 0
@@ -94,13 +93,13 @@ internal static class Overview
             sums[(day, measure)].Select(each => new Money(each.Value, Currency.Parse(each.Unit)));
     }
 
-    private static OverviewDayAnswer[] ReadDays(NodeStatus status, int today, int count)
+    private OverviewDayAnswer[] ReadDays(int today, int count)
     {
         int first = today - count + 1;
         return Days(
             first, count,
-            status.History!().Read(connection => DayRows.ReadSums(connection, first, today))
-                .Where(each => each.Company == status.Company),
-            status.Cpo?.Store.SumRecorded(first, today) ?? []);
+            history.Current.Read(connection => DayRows.ReadSums(connection, first, today))
+                .Where(each => each.Company == ledger.Self),
+            cpo.Store.SumRecorded(first, today));
     }
 }

@@ -10,14 +10,7 @@ namespace Tomada.Node.Control.Http;
 /// <param name="Parameters">Its path and query parameters.</param>
 internal sealed record ControlRoute(
     string Path, string Name, StaffRole Roles, string Summary,
-    params ControlParameter[] Parameters)
-{
-    /// <summary>
-    /// Gets the part of the node that the route needs. While that is null, the response is 503
-    /// whatever the body is.
-    /// </summary>
-    public Func<NodeStatus, object?>? Needs { get; init; }
-}
+    params ControlParameter[] Parameters);
 
 /// <summary>The body types of a route, taken from its handler's signature.</summary>
 /// <param name="Request">The type of the request body; null if there is none,

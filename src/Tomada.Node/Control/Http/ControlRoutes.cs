@@ -1,9 +1,12 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net.Mime;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Staff;
+using static System.Diagnostics.CodeAnalysis.DynamicallyAccessedMemberTypes;
 
 namespace Tomada.Node.Control.Http;
 
@@ -11,11 +14,32 @@ namespace Tomada.Node.Control.Http;
 /// Maps the routes of the control API. Each route carries its roles and its handler's types as
 /// metadata, from which the OpenAPI document is generated.
 /// </summary>
-internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus status)
+/// <param name="routes">The listener.</param>
+/// <param name="services">The node's services.</param>
+/// <param name="requireStarted">Throws while a service of these routes has not started.</param>
+internal sealed class ControlRoutes(
+    IEndpointRouteBuilder routes, IServiceProvider services, Action? requireStarted = null)
 {
     public const string Prefix = "/control/v1";
 
     private const string Json = MediaTypeNames.Application.Json;
+
+    private readonly NodeMetrics _metrics = services.GetRequiredService<NodeMetrics>();
+
+    /// <summary>
+    /// Maps routes that a <typeparamref name="T"/> handles. The listener starts before most
+    /// services, so the object is created at the first request at which all of its services exist.
+    /// Until then the routes return 503, whatever the body is.
+    /// </summary>
+    public void Add<[DynamicallyAccessedMembers(PublicConstructors)] T>(
+        Action<ControlRoutes, Func<T>> map)
+        where T : class
+    {
+        (T? handler, object? gate) = (null, null);
+        map(new ControlRoutes(routes, services, () => Handler()), Handler);
+
+        T Handler() => LazyInitializer.EnsureInitialized(ref handler, ref gate, Resolve<T>);
+    }
 
     public void Get<T>(ControlRoute route, Func<HttpContext, T> handle) =>
         Get(route, context => Task.FromResult(handle(context)));
@@ -52,7 +76,7 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
             new ControlBodies(typeof(TRequest), typeof(SubmitAnswer), Json),
             async context =>
             {
-                LedgerClient ledger = status.RequireLedger();
+                LedgerClient ledger = Resolve<LedgerClient>();
                 Body body = await create(await ReadAsync<TRequest>(context), context);
                 StaffGuard.SetLogSubject(context, body.Kind);
                 TransactionResult result = await ledger.SubmitAsync(body, context.RequestAborted);
@@ -75,18 +99,17 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
         {
             try
             {
-                if (route.Needs is { } needs && needs(status) is null)
-                {
-                    throw ControlProblem.NotReady();
-                }
-
                 await handle(context);
+            }
+            catch (NotStartedException) when (!context.Response.HasStarted)
+            {
+                await ControlProblem.NotReady().WriteAsync(context);
             }
             catch (ControlProblemException problem) when (!context.Response.HasStarted)
             {
                 if (problem.Status == StatusCodes.Status400BadRequest)
                 {
-                    status.CountBadInput();
+                    _metrics.Refused("control", "malformed");
                 }
 
                 await problem.WriteAsync(context);
@@ -94,8 +117,25 @@ internal sealed class ControlRoutes(IEndpointRouteBuilder routes, NodeStatus sta
         }
     }
 
-    private static Task<T> ReadAsync<T>(HttpContext context)
-        where T : class => RequestBody.ReadAsync(context, TypeInfoOf<T>());
+    private T Resolve<[DynamicallyAccessedMembers(PublicConstructors)] T>()
+    {
+        try
+        {
+            return ActivatorUtilities.GetServiceOrCreateInstance<T>(services);
+        }
+        catch (Exception missing) when (missing is NotStartedException or ObjectDisposedException)
+        {
+            // The container is disposed when the node stops or restarts its features.
+            throw ControlProblem.NotReady();
+        }
+    }
+
+    private Task<T> ReadAsync<T>(HttpContext context)
+        where T : class
+    {
+        requireStarted?.Invoke();
+        return RequestBody.ReadAsync(context, TypeInfoOf<T>());
+    }
 
     private static Task WriteAsync<T>(HttpContext context, T response) =>
         context.Response.WriteAsJsonAsync(response, TypeInfoOf<T>());

@@ -39,13 +39,12 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
     private OcpiContext Context => bridge.Context;
 
-    public static void Map(ControlRoutes routes, NodeStatus status) => routes.Post(
-        OcpiEndpoints.Route(
-            "/ocpi/connections/{name}/check", "checkOcpiConnection", StaffRole.Operate,
+    public static void Map(ControlRoutes routes, Func<OcpiService> ocpi) => routes.Post(
+        new("/ocpi/connections/{name}/check", "checkOcpiConnection", StaffRole.Operate,
             "Check a backend, and price its past CDRs by the ledger's rules.", OcpiEndpoints.Name),
         (CheckOcpiRequest request, HttpContext context) =>
         {
-            (OcpiBridge bridge, OcpiPartner partner) = OcpiEndpoints.Require(status, context);
+            (OcpiBridge bridge, OcpiPartner partner) = OcpiEndpoints.Require(ocpi(), context);
             return request.Days is >= 0 and <= DaysMax
                 ? new OcpiCheck(bridge, partner).RunAsync(request.Days, context.RequestAborted)
                 : throw ControlProblem.Invalid(

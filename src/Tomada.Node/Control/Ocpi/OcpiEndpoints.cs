@@ -1,5 +1,6 @@
 using System.Net;
 using Tomada.Api.Control;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;
@@ -9,7 +10,7 @@ using Tomada.Node.Ocpi.Protocol;
 namespace Tomada.Node.Control.Ocpi;
 
 /// <summary>The routes that manage the connections to the company's OCPI backends.</summary>
-internal sealed class OcpiEndpoints(NodeStatus status)
+internal sealed class OcpiEndpoints(OcpiService ocpi, LedgerClient ledger)
 {
     private const string Connection = "/ocpi/connections/{name}";
 
@@ -20,51 +21,47 @@ internal sealed class OcpiEndpoints(NodeStatus status)
 
     /// <summary>Finds the connection that a route's <c>name</c> parameter names.</summary>
     public static (OcpiBridge Bridge, OcpiPartner Partner) Require(
-        NodeStatus status, HttpContext context)
+        OcpiService ocpi, HttpContext context)
     {
         string name = ControlProblem.Shorten(Name.Text(context) ?? "");
         StaffGuard.SetLogSubject(context, name);
-        return status.Ocpi?.Bridge is { } bridge && bridge.Context.Partners.Find(name) is { } found
+        return ocpi.Bridge is { } bridge && bridge.Context.Partners.Find(name) is { } found
             ? (bridge, found)
             : throw ControlProblem.NotFound(
                 $"There is no OCPI connection '{name}'. 'tomada ocpi list' shows the names.",
                 $"A conexão OCPI '{name}' não existe.");
     }
 
-    /// <summary>Creates a route that responds with 503 until the network exists.</summary>
-    public static ControlRoute Route(
-        string path, string name, StaffRole roles, string summary,
-        params ControlParameter[] parameters) =>
-        new(path, name, roles, summary, parameters) { Needs = node => node.Ocpi };
-
-    public void Map(ControlRoutes routes)
+    public static void Map(ControlRoutes routes, Func<OcpiEndpoints> self)
     {
         routes.Get(
-            Route("/ocpi", "getOcpi", StaffRole.Look, "List the OCPI connections."),
-            _ => OcpiViews.Of(status.Ocpi!.Bridge));
+            new("/ocpi", "getOcpi", StaffRole.Look, "List the OCPI connections."),
+            _ => self().Describe());
         routes.Post(
-            Route("/ocpi/listener", "setOcpiListener", StaffRole.Operate,
+            new("/ocpi/listener", "setOcpiListener", StaffRole.Operate,
                 "Set the address and the public URL of the OCPI listener."),
-            (OcpiListenRequest request, HttpContext context) => ListenAsync(request, context));
+            (OcpiListenRequest request, HttpContext context) =>
+                self().ListenAsync(request, context));
         routes.Post(
-            Route("/ocpi/connections", "addOcpiConnection", StaffRole.Operate,
+            new("/ocpi/connections", "addOcpiConnection", StaffRole.Operate,
                 "Add a connection to one of the company's backends."),
-            (AddOcpiRequest request, HttpContext context) => AddAsync(request, context));
+            (AddOcpiRequest request, HttpContext context) => self().AddAsync(request, context));
         routes.Post(
-            Route($"{Connection}/settings", "setOcpiConnection", StaffRole.Operate,
+            new($"{Connection}/settings", "setOcpiConnection", StaffRole.Operate,
                 "Change a connection's parties, origins or settings.", Name),
-            (SetOcpiRequest request, HttpContext context) => SetAsync(request, context));
+            (SetOcpiRequest request, HttpContext context) => self().SetAsync(request, context));
         routes.Post(
-            Route($"{Connection}/renewal", "renewOcpiConnection", StaffRole.Operate,
+            new($"{Connection}/renewal", "renewOcpiConnection", StaffRole.Operate,
                 "Renew a connection's tokens, or register it again.", Name),
-            (RenewOcpiRequest request, HttpContext context) => RenewAsync(request, context));
+            (RenewOcpiRequest request, HttpContext context) => self().RenewAsync(request, context));
         routes.Post(
-            Route($"{Connection}/removal", "removeOcpiConnection", StaffRole.Operate,
+            new($"{Connection}/removal", "removeOcpiConnection", StaffRole.Operate,
                 "Start to remove a connection, and withdraw what its backend published.", Name),
-            (RemoveOcpiRequest request, HttpContext context) => RemoveAsync(request, context));
-        routes.MapOcpiViews(status);
-        OcpiCheck.Map(routes, status);
+            (RemoveOcpiRequest request, HttpContext context) =>
+                self().RemoveAsync(request, context));
     }
+
+    private OcpiAnswer Describe() => OcpiViews.Of(ocpi.Bridge);
 
     private static ControlProblemException Conflict(string detail, string? portuguese = null) =>
         new(StatusCodes.Status409Conflict, detail, portuguese);
@@ -93,7 +90,7 @@ internal sealed class OcpiEndpoints(NodeStatus status)
         IPEndPoint? listen = OcpiInput.Listen(request.Listen);
         string? url = OcpiInput.PublicUrl(request.PublicUrl);
         StaffGuard.SetLogSubject(context, $"{listen} {url}".Trim());
-        OcpiBridge bridge = status.Ocpi!.Open();
+        OcpiBridge bridge = ocpi.Open();
         IPEndPoint? address = listen ?? bridge.Listener.Listen;
         string? chosen = (url ?? bridge.Listener.ChosenUrl) is { Length: > 0 } set ? set : null;
         if (chosen is null && address?.Address.GetAddressBytes().All(each => each == 0) == true)
@@ -114,10 +111,10 @@ internal sealed class OcpiEndpoints(NodeStatus status)
 
     private async Task<OcpiHandshakeAnswer> AddAsync(AddOcpiRequest request, HttpContext context)
     {
-        OcpiConnection connection = OcpiInput.Create(request, status.Company);
+        OcpiConnection connection = OcpiInput.Create(request, ledger.Self);
         (string, string)? start = OcpiInput.Start(connection, request.Url, request.Token);
         StaffGuard.SetLogSubject(context, connection.Name);
-        OcpiBridge bridge = status.Ocpi!.Open();
+        OcpiBridge bridge = ocpi.Open();
         OcpiPartners partners = bridge.Context.Partners;
         await RequireListenerAsync(bridge, null, null, context.RequestAborted);
         OcpiInput.RequireSafe(connection, partners.PublicUrl, "The node's");
@@ -199,7 +196,7 @@ internal sealed class OcpiEndpoints(NodeStatus status)
 
     private async Task<OcpiAnswer> RemoveAsync(RemoveOcpiRequest request, HttpContext context)
     {
-        (OcpiBridge bridge, OcpiPartner partner) = Require(status, context);
+        (OcpiBridge bridge, OcpiPartner partner) = Require(ocpi, context);
         if (request.Force != true && partner.Connection.State != ConnectionState.Removing
             && bridge.WhyNotRemove(partner) is [_, ..] reasons)
         {
@@ -224,7 +221,7 @@ internal sealed class OcpiEndpoints(NodeStatus status)
 
     private (OcpiBridge Bridge, OcpiPartner Partner) RequireActive(HttpContext context)
     {
-        (OcpiBridge bridge, OcpiPartner partner) = Require(status, context);
+        (OcpiBridge bridge, OcpiPartner partner) = Require(ocpi, context);
         return partner.Connection.State != ConnectionState.Removing
             ? (bridge, partner)
             : throw Conflict(

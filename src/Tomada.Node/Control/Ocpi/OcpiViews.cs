@@ -27,29 +27,26 @@ internal static class OcpiViews
     private static readonly ControlParameter s_number =
         new("number", typeof(long), "The problem's number.");
 
-    public static void MapOcpiViews(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<OcpiService> ocpi)
     {
         routes.Get(
-            OcpiEndpoints.Route(
-                "/ocpi/connections/{name}/trace", "getOcpiTrace", StaffRole.Operate,
+            new("/ocpi/connections/{name}/trace", "getOcpiTrace", StaffRole.Operate,
                 "List the latest requests between the node and a backend.",
                 OcpiEndpoints.Name, s_after, s_bodies),
-            context => ReadTrace(OcpiEndpoints.Require(status, context).Partner.Trace, context));
+            context => ReadTrace(OcpiEndpoints.Require(ocpi(), context).Partner.Trace, context));
         routes.Get(
-            OcpiEndpoints.Route(
-                "/ocpi/problems", "listOcpiProblems", StaffRole.Look,
+            new("/ocpi/problems", "listOcpiProblems", StaffRole.Look,
                 "List up to 1,000 problems of the OCPI connections, oldest first.",
                 s_connection, s_kind, s_after),
-            context => (status.Ocpi!.Bridge?.Context.Problems.List(
+            context => (ocpi().Bridge?.Context.Problems.List(
                     s_connection.Text(context), s_kind.Text(context), s_after.Number(context) ?? 0)
                 ?? []).Select(Of).ToArray());
         routes.Post(
-            OcpiEndpoints.Route(
-                "/ocpi/problems/{number}", "resolveOcpiProblem",
+            new("/ocpi/problems/{number}", "resolveOcpiProblem",
                 StaffRole.Operate | StaffRole.Money, "Resolve a problem with one of its actions.",
                 s_number),
             (ResolveOcpiRequest request, HttpContext context) =>
-                ResolveAsync(status.Ocpi!.Bridge?.Context.Problems, request.Action, context));
+                ResolveAsync(ocpi().Bridge?.Context.Problems, request.Action, context));
     }
 
     public static OcpiAnswer Of(OcpiBridge? bridge) => new(
@@ -88,8 +85,8 @@ internal static class OcpiViews
     }
 
     /// <summary>Returns the objects of the company's backends; null while OCPI is off.</summary>
-    public static BackendEvses? SitesOf(NodeStatus status) =>
-        status.Ocpi?.Bridge?.Module<SitesModule>().Evses;
+    public static BackendEvses? SitesOf(OcpiService ocpi) =>
+        ocpi.Bridge?.Module<SitesModule>().Evses;
 
     private static string Upper(Enum value) => value.ToString().ToUpperInvariant();
 

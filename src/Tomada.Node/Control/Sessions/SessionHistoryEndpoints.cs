@@ -2,9 +2,14 @@ using System.Net.Mime;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -12,7 +17,15 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Control.Sessions;
 
 /// <summary>The routes from which staff bill and support their drivers.</summary>
-internal static class SessionHistoryEndpoints
+internal sealed class SessionHistoryEndpoints(
+    CompanyDevices devices,
+    LedgerClient ledger,
+    NodeStore store,
+    HistoryReader histories,
+    EmspService emsp,
+    CpoService cpo,
+    CpoSessionEndpoints cpoSessions,
+    SignedValueService signedValues)
 {
     private const long DayMs = 24 * 60 * 60 * 1_000;
 
@@ -40,34 +53,37 @@ internal static class SessionHistoryEndpoints
     private static readonly ControlParameter s_id =
         new("id", typeof(string), "The ID of a session, a CDR or a reservation with a fee.");
 
-    public static void MapSessionHistory(this ControlRoutes routes, NodeStatus status)
+    public static void Map(ControlRoutes routes, Func<SessionHistoryEndpoints> self)
     {
         routes.Get(
             new("/session-history", "listSessionHistory", StaffRole.Look,
                 "List the sessions and no-show fees of this company's drivers and EVSEs.",
                 s_from, s_until, s_evse, s_driver, s_fees, s_page),
-            context => ReadPageAsync(
-                status, context,
-                s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
-                    ?? SessionCursor.First,
-                Math.Max(status.RequireLedger().State.Rules.HorizonMs, Rules.Default.HorizonMs)));
+            context => self().ListAsync(context));
         routes.Map(
             HttpMethods.Get,
             new("/session-history/file", "getSessionFile", StaffRole.Look,
                 "Download the same sessions as CSV, with the company's own drivers named.",
                 s_from, s_until, s_evse, s_driver, s_fees),
             new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
-            context => SendFileAsync(status, context));
+            context => self().SendFileAsync(context));
         routes.Get(
             new("/session-history/detail", "getSessionDetail", StaffRole.Look,
                 "Get a session or fee with its meter readings, price and dispute.", s_id),
-            context => MoneyEndpoints.ReadHistoryAsync(
-                status, history => Find(status, history, s_id.Text(context) ?? ""),
-                context.RequestAborted));
+            context => self().FindAsync(context));
     }
 
-    private static Task<SessionHistoryAnswer> ReadPageAsync(
-        NodeStatus status, HttpContext context, SessionCursor page, long horizonMs)
+    private Task<SessionHistoryAnswer> ListAsync(HttpContext context) => ReadPageAsync(
+        context,
+        s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
+            ?? SessionCursor.First,
+        Math.Max(ledger.State.Rules.HorizonMs, Rules.Default.HorizonMs));
+
+    private Task<SessionDetailAnswer> FindAsync(HttpContext context) => histories.ReadAsync(
+        history => Find(history, s_id.Text(context) ?? ""), context.RequestAborted);
+
+    private Task<SessionHistoryAnswer> ReadPageAsync(
+        HttpContext context, SessionCursor page, long horizonMs)
     {
         SessionQuery query = new(
             s_from.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
@@ -75,19 +91,18 @@ internal static class SessionHistoryEndpoints
             s_evse.Parse(context, EvseId.Parse, "an EVSE ID from 'tomada company list'"),
             s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
             s_fees.Parse(context, bool.Parse, "true or false") ?? false);
-        return MoneyEndpoints.ReadHistoryAsync(
-            status,
-            history => new SessionHistory(SourcesOf(status, history), query).Read(page, horizonMs),
+        return histories.ReadAsync(
+            history => new SessionHistory(SourcesOf(history), query).Read(page, horizonMs),
             context.RequestAborted);
     }
 
     /// <summary>Searches further back than the list, because bills are made from the file.
     /// </summary>
-    private static async Task SendFileAsync(NodeStatus status, HttpContext context)
+    private async Task SendFileAsync(HttpContext context)
     {
         SessionHistoryAnswer page =
-            await ReadPageAsync(status, context, SessionCursor.First, LongestHorizonMs);
-        string name = $"{status.Company}-sessions{(page.Complete ? "" : "-incomplete")}.csv";
+            await ReadPageAsync(context, SessionCursor.First, LongestHorizonMs);
+        string name = $"{ledger.Self}-sessions{(page.Complete ? "" : "-incomplete")}.csv";
         context.Response.ContentType = "text/csv; charset=utf-8";
         context.Response.Headers.ContentDisposition = $"attachment; filename={name}";
         await context.Response.WriteAsync(SessionCsv.Header, context.RequestAborted);
@@ -101,15 +116,13 @@ internal static class SessionHistoryEndpoints
             }
 
             page = await ReadPageAsync(
-                status, context, SessionCursor.Parse(page.Next), LongestHorizonMs);
+                context, SessionCursor.Parse(page.Next), LongestHorizonMs);
         }
     }
 
-    private static SessionDetailAnswer Find(NodeStatus status, HistoryView history, string id)
+    private SessionDetailAnswer Find(HistoryView history, string id)
     {
-        SessionDetails details = new(
-            SourcesOf(status, history), status.Store?.Chain,
-            session => CpoSessionEndpoints.AnswerOf(status, session));
+        SessionDetails details = new(SourcesOf(history), store.Chain, cpoSessions.AnswerOf);
         SessionDetailAnswer? found;
         try
         {
@@ -128,23 +141,22 @@ internal static class SessionHistoryEndpoints
                 $"Este nó não tem a sessão {id}. Confira o ID na lista de sessões.");
         }
 
-        return found.Cdr is { } cdr && status.SignedValues?.Store.Find(cdr.Session) is { } signed
+        return found.Cdr is { } cdr && signedValues.Store.Find(cdr.Session) is { } signed
             ? found with { SignedStatus = EnumNames.UpperSnake(signed.Verdict.Status.ToString()) }
             : found;
     }
 
-    private static SessionSources SourcesOf(NodeStatus status, HistoryView history)
+    private SessionSources SourcesOf(HistoryView history)
     {
-        CompanyDevices devices = status.RequireDevices();
-        DeviceStore reservations = new(status.Store!);
-        return new SessionSources(history, status.Company)
+        DeviceStore reservations = new(store);
+        return new SessionSources(history, ledger.Self)
         {
-            Emsp = status.Emsp,
-            Cpo = status.Cpo?.Store,
+            Emsp = emsp,
+            Cpo = cpo.Store,
             TripsOf = devices.TripsOf,
             NameOf = devices.Registry.Names.Of,
             CarOf = trip => reservations.FindReservation(trip) is { } kept
-                && DeviceAddress.TryParseUser(status.Company, kept.Device, out DeviceAddress? car)
+                && DeviceAddress.TryParseUser(ledger.Self, kept.Device, out DeviceAddress? car)
                     ? car!.Id
                     : null,
         };

@@ -6,6 +6,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Setup;
@@ -14,7 +15,8 @@ namespace Tomada.Node.Control.Setup;
 /// The routes for drivers. A driver is a car ID that has a name, a credential or a card. Names
 /// travel only in bodies, because URLs are often logged.
 /// </summary>
-internal static class DriverEndpoints
+internal sealed class DriverEndpoints(
+    CompanyDevices devices, CardService cardService, NodeConfig config, PublicSite site)
 {
     private const int SuffixLength = 6;
     private const int StemMax = IdRules.NameMax - SuffixLength - 1;
@@ -23,44 +25,42 @@ internal static class DriverEndpoints
     private const string Accented = "áàâãäåçéèêëíìîïñóòôõöúùûüýÿ";
     private const string Plain = "aaaaaaceeeeiiiinooooouuuuyy";
 
-    public static void MapDrivers(this ControlRoutes routes, NodeStatus status, NodeConfig? config)
+    public static void Map(ControlRoutes routes, Func<DriverEndpoints> self)
     {
         Lock adding = new();
         routes.Post(
-            Route("/drivers/search", "listDrivers", StaffRole.Look, "List the company's drivers."),
-            (ListDriversRequest request, HttpContext _) => List(status, request));
+            new("/drivers/search", "listDrivers", StaffRole.Look, "List the company's drivers."),
+            (ListDriversRequest request, HttpContext _) => self().List(request));
         routes.Post(
-            Route("/drivers", "saveDriver", StaffRole.Operate, "Add or rename a driver."),
+            new("/drivers", "saveDriver", StaffRole.Operate, "Add or rename a driver."),
             (SaveDriverRequest request, HttpContext context) =>
             {
                 lock (adding)
                 {
-                    return Save(status, request, context);
+                    return self().Save(request, context);
                 }
             });
         routes.Post(
-            Route("/drivers/links", "createDriverLink", StaffRole.Operate,
+            new("/drivers/links", "createDriverLink", StaffRole.Operate,
                 "Create a link that signs a driver in to the driver app."),
-            (DriverLinkRequest request, HttpContext context) =>
-            {
-                string id = Require(ReadAll(status), request.Id).Id;
-                Uri page = (config?.Page is { } own ? new Uri(own.ToString()) : status.Explorer)
-                    ?? throw ControlProblem.NotReady();
-                StaffGuard.SetLogSubject(context, $"car/{id}");
-                string token = status.RequireDevices().Registry.IssueToken(DeviceKind.Car, id);
-                return new TextAnswer($"{page}drive#/link/{status.Company}/{id}/{token}");
-            });
+            (DriverLinkRequest request, HttpContext context) => self().Link(request, context));
     }
 
-    private static ControlRoute Route(string path, string name, StaffRole role, string summary) =>
-        new(path, name, role, summary) { Needs = node => node.Devices };
+    private TextAnswer Link(DriverLinkRequest request, HttpContext context)
+    {
+        string id = Require(ReadAll(), request.Id).Id;
+        Uri page = config.Page is { } own ? new Uri(own.ToString()) : site.Explorer;
+        StaffGuard.SetLogSubject(context, $"car/{id}");
+        string token = devices.Registry.IssueToken(DeviceKind.Car, id);
+        return new TextAnswer($"{page}drive#/link/{config.Company}/{id}/{token}");
+    }
 
-    private static DriverListAnswer List(NodeStatus status, ListDriversRequest request)
+    private DriverListAnswer List(ListDriversRequest request)
     {
         string text = Fold(request.Text?.Trim() ?? "");
         DriverAnswer[] found =
         [
-            .. ReadAll(status).Values
+            .. ReadAll().Values
                 .Where(each => request.Id is null || each.Id == request.Id)
                 .Where(each => text.Length == 0
                     || Fold($"{each.Name} {each.Id}").Contains(text, StringComparison.Ordinal))
@@ -69,8 +69,7 @@ internal static class DriverEndpoints
         return new DriverListAnswer([.. found.Take(SetupLimits.DriversShownMax)], found.Length);
     }
 
-    private static DriverAnswer Save(
-        NodeStatus status, SaveDriverRequest request, HttpContext context)
+    private DriverAnswer Save(SaveDriverRequest request, HttpContext context)
     {
         string name = request.Name.Trim();
         if (name.Length is 0 or > SetupLimits.DriverNameMax || name.Any(char.IsControl))
@@ -82,12 +81,12 @@ internal static class DriverEndpoints
                 + "caracteres em uma linha.");
         }
 
-        Dictionary<string, DriverAnswer> all = ReadAll(status);
+        Dictionary<string, DriverAnswer> all = ReadAll();
         DriverAnswer driver = request.Id is { } id
             ? Require(all, id)
             : new DriverAnswer(NewId(name, all), null, "NONE", 0);
         StaffGuard.SetLogSubject(context, $"car/{driver.Id}");
-        status.RequireDevices().Registry.Names.Set(driver.Id, name);
+        devices.Registry.Names.Set(driver.Id, name);
         return driver with { Name = name };
     }
 
@@ -127,10 +126,10 @@ internal static class DriverEndpoints
             $"There is no driver '{ControlProblem.Shorten(id)}'. Check the list of drivers.",
             $"O motorista '{ControlProblem.Shorten(id)}' não existe. Confira a lista.");
 
-    private static Dictionary<string, DriverAnswer> ReadAll(NodeStatus status)
+    private Dictionary<string, DriverAnswer> ReadAll()
     {
-        DeviceRegistry registry = status.RequireDevices().Registry;
-        Dictionary<string, int> cards = status.Cards?.Own.CountByDriver() ?? [];
+        DeviceRegistry registry = devices.Registry;
+        Dictionary<string, int> cards = cardService.Own.CountByDriver();
         ILookup<string, CredentialKind> credentials = registry.Credentials
             .Where(each => each.Device.Kind == DeviceKind.Car)
             .ToLookup(each => each.Device.Id, each => each.Kind, StringComparer.Ordinal);

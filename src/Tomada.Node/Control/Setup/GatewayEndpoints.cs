@@ -14,10 +14,9 @@ namespace Tomada.Node.Control.Setup;
 /// <summary>The routes that prepare the OCPP gateway for a company's first station.</summary>
 internal static class GatewayEndpoints
 {
-    public static void MapGateway(
-        this ControlRoutes routes, NodeStatus status, string dataDirectory, NodeConfig? config)
+    public static void Map(ControlRoutes routes, ChargerAdmission chargers, NodeConfig config)
     {
-        ChargerAdmission chargers = new(dataDirectory, status);
+        string dataDirectory = chargers.DataDirectory;
         routes.Get(
             new("/ocpp/gateway", "getGateway", StaffRole.Look,
                 "Get where the OCPP gateway runs and listens."),
@@ -45,9 +44,9 @@ internal static class GatewayEndpoints
             }));
     }
 
-    private static GatewayAnswer Read(string dataDirectory, NodeConfig? config)
+    private static GatewayAnswer Read(string dataDirectory, NodeConfig config)
     {
-        if (config?.Ocpp is { } configured)
+        if (config.Ocpp is { } configured)
         {
             return Describe("CONFIGURED", configured.Listen);
         }
@@ -81,9 +80,9 @@ internal static class GatewayEndpoints
                 $"um endereço IPv4 e uma porta a partir de {SetupLimits.GatewayPortMin}, como "
                 + "0.0.0.0:9000");
 
-    private static void RequireUsable(IPEndPoint? listen, string dataDirectory, NodeConfig? config)
+    private static void RequireUsable(IPEndPoint? listen, string dataDirectory, NodeConfig config)
     {
-        if (config?.Ocpp is { } configured)
+        if (config.Ocpp is { } configured)
         {
             throw new ControlProblemException(
                 StatusCodes.Status409Conflict,

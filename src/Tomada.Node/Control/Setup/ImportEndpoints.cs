@@ -30,11 +30,8 @@ internal static class ImportEndpoints
     private static readonly ControlRoute s_progress = new(
         "/import", "getImport", StaffRole.Look, "Get the progress or result of the latest import.");
 
-    public static void MapImport(
-        this ControlRoutes routes, NodeStatus status, string dataDirectory,
-        CancellationToken stopping)
+    public static void Map(ControlRoutes routes, Func<LedgerClient> client, ImportRun run)
     {
-        ImportRun run = new(dataDirectory, stopping);
         // A large feed needs much memory, so the node reads and keeps only one at a time.
         ImportPreview? latest = null;
         int readers = 0;
@@ -51,7 +48,7 @@ internal static class ImportEndpoints
                 "Publish the latest preview in the background."),
             (StartImportRequest request, HttpContext context) =>
             {
-                LedgerClient ledger = status.RequireLedger();
+                LedgerClient ledger = client();
                 if (Volatile.Read(ref latest) is not { } preview || preview.Id != request.Preview)
                 {
                     throw OutdatedPreview();
@@ -69,7 +66,7 @@ internal static class ImportEndpoints
         {
             context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
                 .MaxRequestBodySize = SetupLimits.ImportBytesMax;
-            LedgerClient ledger = status.RequireLedger();
+            LedgerClient ledger = client();
             try
             {
                 if (Interlocked.Increment(ref readers) > 1)

@@ -1,57 +1,55 @@
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Setup;
 
 /// <summary>The routes with which staff set up a company without a terminal.</summary>
-internal static class SetupEndpoints
+internal sealed class SetupEndpoints(
+    CompanyDevices devices, LedgerClient ledger, OcpiService ocpi, CpoService cpo)
 {
-    public static void MapSetup(
-        this ControlRoutes routes, NodeStatus status, string dataDirectory, NodeConfig? config,
-        CancellationToken stopping)
+    public static void Map(ControlRoutes routes, Func<SetupEndpoints> self)
     {
         routes.Get(
             new("/setup", "getSetup", StaffRole.Look,
                 "Get the steps that the company has completed toward its first charge."),
-            context => ReadAsync(status, context.RequestAborted));
+            context => self().ReadAsync(context.RequestAborted));
         routes.Get(
             new("/tariffs", "listOwnTariffs", StaffRole.Look,
                 "List this company's tariffs, with the number of EVSEs that use each."),
-            _ => ReadTariffs(status));
-        routes.MapGateway(status, dataDirectory, config);
-        routes.MapDrivers(status, config);
-        routes.MapImport(status, dataDirectory, stopping);
+            _ => self().ReadTariffs());
     }
 
-    private static async Task<SetupAnswer> ReadAsync(NodeStatus status, CancellationToken stop)
+    private async Task<SetupAnswer> ReadAsync(CancellationToken stop)
     {
-        LedgerState state = status.RequireLedger().State;
-        CompanyDevices devices = status.RequireDevices();
+        LedgerState state = ledger.State;
         IReadOnlyList<KnownCredential> credentials = devices.Registry.Credentials;
-        bool hasLocation = state.Locations.Any(each => each.Key.Company == status.Company);
+        bool hasLocation = state.Locations.Any(each => each.Key.Company == ledger.Self);
         return new SetupAnswer(
             hasLocation,
-            state.TariffHashes.Any(each => each.Key.Company == status.Company),
+            state.TariffHashes.Any(each => each.Key.Company == ledger.Self),
             credentials.Any(each => each.Device.Kind == DeviceKind.Station)
-            || OcpiViews.SitesOf(status)?.Count > 0,
+            || OcpiViews.SitesOf(ocpi)?.Count > 0,
             (await devices.StationsAsync(stop)).Any(each => each.IsOnline),
             devices.Registry.Names.Ids.Count > 0
             || credentials.Any(each => each.Device.Kind == DeviceKind.Car),
             state.Cdrs.Values.Any(each => (hasLocation ? each.Evse.Company : each.Home)
-                == status.Company)
-            || status.Cpo?.Store.HasOwnSession() == true);
+                == ledger.Self)
+            || cpo.Store.HasOwnSession());
     }
 
-    private static OwnTariffsAnswer ReadTariffs(NodeStatus status)
+    private OwnTariffsAnswer ReadTariffs()
     {
-        (LedgerState state, CompanyId company) = (status.RequireLedger().State, status.Company);
+        (LedgerState state, CompanyId company) = (ledger.State, ledger.Self);
         ILookup<TariffId, LocationId> uses = (
             from evse in state.Evses.Values
             where evse.Published.Evse.Company == company && !evse.IsWithdrawn
@@ -68,7 +66,7 @@ internal static class SetupEndpoints
                    select new OwnTariffAnswer(
                        tariff, uses[id].Count(),
                        uses[id].Select(each => state.Locations[each].TimeZone).FirstOrDefault(),
-                       OcpiViews.SitesOf(status)?.ConnectionOf(id)),
+                       OcpiViews.SitesOf(ocpi)?.ConnectionOf(id)),
             ]);
     }
 }

@@ -1,5 +1,7 @@
 using Tomada.Api.Control;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Staff;
 
@@ -9,7 +11,8 @@ internal static partial class SignInEndpoints
     /// <summary>The cookie that ties an OpenID Connect sign-in to its browser.</summary>
     private const string StateCookie = "oidc";
 
-    public static void MapSignIns(this ControlRoutes routes, NodeStatus status, StaffServices staff)
+    public static void Map(
+        ControlRoutes routes, StaffServices staff, CompanyId company, Started<PublicSite> site)
     {
         routes.Post(
             new("/links", "createLink", StaffRole.Token,
@@ -22,7 +25,7 @@ internal static partial class SignInEndpoints
             context => SignInAsync(context, staff, RedeemLinkAsync(context, staff)));
         routes.Get(
             new("/sign-in", "getSignIn", StaffRole.Look, "Get your roles and when they expire."),
-            context => Describe(context, status, staff));
+            context => Describe(context, staff, company, site.Current?.Explorer));
         routes.Map(
             HttpMethods.Delete,
             new("/sign-in", "signOut", StaffRole.Look, "Sign out."),
@@ -170,14 +173,14 @@ internal static partial class SignInEndpoints
     }
 
     private static SignInAnswer Describe(
-        HttpContext context, NodeStatus status, StaffServices staff)
+        HttpContext context, StaffServices staff, CompanyId company, Uri? explorer)
     {
         Caller caller = StaffGuard.CallerOf(context);
         return new SignInAnswer(
-            status.Company.Value,
+            company.Value,
             (caller == Caller.Operator ? StaffRoles.LinkDefault : caller.Roles).Names(),
             caller.Until,
-            (staff.Site.IsAtUrl(context.Request) ? staff.PublicPage : null) ?? status.Explorer,
+            (staff.Site.IsAtUrl(context.Request) ? staff.PublicPage : null) ?? explorer,
             caller.Account);
     }
 

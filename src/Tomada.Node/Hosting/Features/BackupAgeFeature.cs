@@ -6,18 +6,17 @@ namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Reports <c>backup-old</c> when the newest backup is older than allowed.</summary>
 internal sealed class BackupAgeFeature(
-    NodeSettings settings, NodeStatus status, HealthSources health, NodeTasks tasks,
-    TimeProvider clock) : NodeFeature
+    NodeSettings settings, HealthSources health, NodeTasks tasks,
+    TimeProvider clock) : NodeFeature<LastBackup>
 {
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<LastBackup> StartAsync(CancellationToken cancellationToken)
     {
         LastBackup last = new(
             settings.DataDirectory,
             settings.Config.Backup?.MaxAge ?? BackupLimits.UsualMaxAge,
             clock);
         health.Add(() => last.Findings);
-        status.HasBackup = () => last.Exists;
         tasks.Add(last.RunAsync);
-        return Task.CompletedTask;
+        return Task.FromResult(last);
     }
 }

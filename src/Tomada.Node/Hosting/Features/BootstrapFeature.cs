@@ -2,6 +2,7 @@ using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Replication;
@@ -13,26 +14,24 @@ internal sealed class BootstrapFeature(
     NodeConfig config,
     NodeKeys keys,
     NodeStore store,
-    NodeStatus status,
-    PeerFeature peers,
+    PeerNetwork peers,
+    NetworkActions actions,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<FoundingService> logger) : NodeFeature
+    ILogger<FoundingService> logger) : NodeFeature<Genesis>
 {
-    public Genesis Genesis { get; private set; } = null!;
-
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task<Genesis> StartAsync(CancellationToken cancellationToken)
     {
         NetworkConfig network = config.Network;
         FoundingPlan plan = new(
             network.Name, network.Founders, Rules.Default, network.Simulated, network.FounderKeys);
         FoundingService founding =
-            Own(FoundingService.Start(plan, peers.Network, keys, store, clock, logger));
-        status.Network?.Opens(founding);
+            Own(FoundingService.Start(plan, peers, keys, store, clock, logger));
+        actions.Opens(founding);
         // A stale copy has no peers, so it would wait forever.
-        await await Task.WhenAny(founding.Founded, peers.Network.Fence.Stale)
+        await await Task.WhenAny(founding.Founded, peers.Fence.Stale)
             .WaitAsync(cancellationToken);
-        Genesis = await founding.Founded;
         tasks.Watch(founding.Completion);
+        return await founding.Founded;
     }
 }

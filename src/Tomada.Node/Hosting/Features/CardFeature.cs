@@ -1,4 +1,6 @@
+using Tomada.Node.Chain;
 using Tomada.Node.Control;
+using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
 
@@ -8,26 +10,21 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class CardFeature(
     NodeSettings settings,
     NodeStore store,
-    NodeStatus status,
-    PeerFeature peers,
-    LedgerFeature ledger,
+    PeerNetwork peers,
+    LedgerClient ledger,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<CardService> logger) : NodeFeature
+    ILogger<CardService> logger) : NodeFeature<CardService>
 {
-    public ICards Cards { get; private set; } = null!;
-
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<CardService> StartAsync(CancellationToken cancellationToken)
     {
-        CardService service = Own(new CardService(
-            settings.Config.Company, settings.DataDirectory, peers.Network.Calls,
+        CardService service = new(
+            settings.Config.Company, settings.DataDirectory, peers.Calls,
             () => new CardNetwork(
-                [.. ledger.Client.State.Members.Keys], ledger.Client.State.Edition.HasVouchers,
+                [.. ledger.State.Members.Keys], ledger.State.Edition.HasVouchers,
                 store.Holds.IsHeld(HoldKind.Cards)),
-            clock, logger));
-        Cards = service.Cards;
-        status.Cards = service;
+            clock, logger);
         tasks.Add(service.RunAsync);
-        return Task.CompletedTask;
+        return Task.FromResult(service);
     }
 }

@@ -6,7 +6,11 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Handlers;
+using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
 using Tomada.Routing;
@@ -17,31 +21,24 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class DeviceFeature(
     NodeSettings settings,
     NodeStore store,
-    NodeStatus status,
     HealthSources health,
-    PeerFeature peers,
-    LedgerFeature ledger,
-    CardFeature cards,
-    SignedValueFeature signed,
-    EmspFeature emsp,
+    PeerNetwork peers,
+    ReplicationLoop loop,
+    CardService cards,
+    SignedValueService signed,
+    EmspService emsp,
+    RoadGraph roads,
     NodeTasks tasks,
     ILoggerFactory logs,
-    ILogger<DeviceHandlers> logger) : NodeFeature
+    ILogger<DeviceHandlers> logger) : NodeFeature<DeviceHandlers>
 {
-    /// <summary>The road graph for trip planning.</summary>
-    public RoadGraph Roads { get; private set; } = null!;
-
-    public DeviceHandlers Handlers { get; private set; } = null!;
-
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task<DeviceHandlers> StartAsync(CancellationToken cancellationToken)
     {
         MqttConfig mqtt = settings.Config.Mqtt;
-        ReplicationLoop loop = ledger.Loop;
-        Roads = LoadRoads(settings.DataDirectory);
-        Handlers = Own(await DeviceHandlers.StartAsync(
+        DeviceHandlers handlers = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {
-                Ledger = HandlerLedger.Of(ledger.Client),
+                Ledger = HandlerLedger.Of(loop.Desk),
                 Store = store,
                 DataDirectory = settings.DataDirectory,
                 Listen = mqtt.Listen ?? new(IPAddress.Loopback, 0),
@@ -51,28 +48,28 @@ internal sealed class DeviceFeature(
                 Names = settings.Config.DeviceNames,
                 Logger = logger,
                 OnBlock = new LedgerLog(settings.Config.Company, logs).Write,
-                Receipts = new TripReceipts(ledger.Client, loop.Log, store).FindAsync,
+                Receipts = new TripReceipts(loop.Desk, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
-                Roads = Roads,
+                Roads = roads,
                 Cpo = CreateCpo,
-                Emsp = emsp.Service,
-                SignedValues = signed.Service,
+                Emsp = emsp,
+                SignedValues = signed,
             },
-            tasks.Stopping));
-        health.Add(Handlers.Broker.CheckHealth);
-        health.Add(Handlers.Plans.CheckHealth);
-        status.Cpo = Handlers.Cpo;
-        tasks.Add(Handlers.RunAsync);
-        tasks.Add(stop => loop.Outlooks.RunAsync(Handlers.StationsAsync, stop));
+            tasks.Stopping);
+        health.Add(handlers.Broker.CheckHealth);
+        health.Add(handlers.Plans.CheckHealth);
+        tasks.Add(handlers.RunAsync);
+        tasks.Add(stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop));
+        return handlers;
     }
 
     private CpoService CreateCpo(ICpoStations stations) => new(
         new CpoParts(
-            HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards, stations,
+            HandlerLedger.Of(loop.Desk), peers.Calls, cards.Cards, stations,
             TimeProvider.System, logger)
         {
-            CheckSigned = (evse, wh, values) => signed.Service.Check(evse, wh, values).Failure,
-            KeepSigned = signed.Service.Keep,
+            CheckSigned = (evse, wh, values) => signed.Check(evse, wh, values).Failure,
+            KeepSigned = signed.Keep,
         },
         store);
 

@@ -5,6 +5,10 @@ using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
 using Tomada.Node.DriverApp.Push;
 using Tomada.Node.DriverApp.Reports;
+using Tomada.Node.Handlers;
+using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -13,35 +17,32 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Keeps drivers' accounts, delivers their fault reports and notifies them.</summary>
 internal sealed class DriverAppFeature(
     NodeStore store,
-    NodeStatus status,
-    PeerFeature peers,
-    LedgerFeature ledger,
-    EmspFeature emsp,
-    DeviceFeature devices,
+    PeerNetwork peers,
+    LedgerClient ledger,
+    CardService cards,
+    EmspService emsp,
+    DeviceHandlers devices,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<DriverAppService> logger) : NodeFeature
+    ILogger<DriverAppService> logger) : NodeFeature<DriverAppService>
 {
-    public DriverAppService Service { get; private set; } = null!;
-
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<DriverAppService> StartAsync(CancellationToken cancellationToken)
     {
-        HandlerLedger chain = HandlerLedger.Of(ledger.Client);
-        DeviceRegistry registry = devices.Handlers.Registry;
+        HandlerLedger chain = HandlerLedger.Of(ledger);
+        DeviceRegistry registry = devices.Registry;
         DeviceStore trips = new(store);
         AppSettings settings = new(store);
-        FaultReports reports = new(store, chain, peers.Network.Calls);
+        FaultReports reports = new(store, chain, peers.Calls);
         Subscriptions subscriptions = new(store, registry, settings);
         PushSender push = new(settings, subscriptions, clock, logger);
         NoticeSource notices = new(chain, DriverOf, push.Enqueue);
-        emsp.Service.Progressed += notices.Take;
-        status.DriverApp = Service = new DriverAppService(
-            chain, registry, emsp.Service, status.Cards!.Own, settings, reports, subscriptions,
-            push, clock);
+        emsp.Progressed += notices.Take;
+        DriverAppService service = new(
+            chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock);
         tasks.Add(stop => reports.RunAsync(clock, stop));
         tasks.Add(notices.RunAsync);
         tasks.Add(push.RunAsync);
-        return Task.CompletedTask;
+        return Task.FromResult(service);
 
         string? DriverOf(TripId trip) => DeviceAddress.TryParseUser(
             chain.Self, trips.FindReservation(trip)?.Device, out DeviceAddress? car)

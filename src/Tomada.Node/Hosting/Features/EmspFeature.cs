@@ -4,6 +4,8 @@ using Tomada.Node.Control;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
 
@@ -15,29 +17,25 @@ internal sealed class EmspFeature(
     NodeSettings settings,
     NodeKeys keys,
     NodeStore store,
-    NodeStatus status,
-    PeerFeature peers,
-    LedgerFeature ledger,
-    CardFeature cards,
+    PeerNetwork peers,
+    LedgerClient ledger,
+    CardService cards,
     NodeTasks tasks,
-    ILogger<EmspService> logger) : NodeFeature
+    ILogger<EmspService> logger) : NodeFeature<EmspService>
 {
-    public EmspService Service { get; private set; } = null!;
-
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<EmspService> StartAsync(CancellationToken cancellationToken)
     {
         DeviceStore devices = new(store);
-        Service = Own(new EmspService(
+        EmspService service = new(
             new EmspParts(
-                HandlerLedger.Of(ledger.Client), peers.Network.Calls, cards.Cards,
+                HandlerLedger.Of(ledger), peers.Calls, cards.Cards,
                 keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
                 settings.Config.Sessions ?? new SessionsConfig(), logger)
             {
                 AreCardsHeld = () => store.Holds.IsHeld(HoldKind.Cards),
             },
-            settings.DataDirectory));
-        status.Emsp = Service;
-        tasks.Add(Service.RunAsync);
-        return Task.CompletedTask;
+            settings.DataDirectory);
+        tasks.Add(service.RunAsync);
+        return Task.FromResult(service);
     }
 }

@@ -4,13 +4,13 @@ namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Reports members that signed conflicting messages.</summary>
 internal sealed class EvidenceFeature(
-    LedgerFeature ledger, NodeTasks tasks, TimeProvider clock, ILogger<EvidenceReporter> logger)
+    ReplicationLoop loop, NodeTasks tasks, TimeProvider clock, ILogger<EvidenceReporter> logger)
     : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         tasks.Add(new EvidenceReporter(
-            ledger.Client, ledger.Loop.Evidence, ledger.Loop.Log.Store, clock, logger).RunAsync);
+            loop.Desk, loop.Evidence, loop.Log.Store, clock, logger).RunAsync);
         return Task.CompletedTask;
     }
 }

@@ -1,5 +1,7 @@
+using Tomada.Node.Chain;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Evses;
+using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -7,18 +9,16 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Records the status history of the company's EVSEs for the staff app.</summary>
 internal sealed class EvseMonitorFeature(
     NodeStore store,
-    NodeStatus status,
-    LedgerFeature ledger,
-    DeviceFeature devices,
+    LedgerClient ledger,
+    DeviceHandlers devices,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<EvseMonitor> logger) : NodeFeature
+    ILogger<EvseMonitor> logger) : NodeFeature<EvseMonitor>
 {
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<EvseMonitor> StartAsync(CancellationToken cancellationToken)
     {
-        status.Evses = Own(new EvseMonitor(
-            status.Company, ledger.Client, store, devices.Handlers.StationsAsync, clock, logger));
-        tasks.Add(status.Evses.RunAsync);
-        return Task.CompletedTask;
+        EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync, clock, logger);
+        tasks.Add(monitor.RunAsync);
+        return Task.FromResult(monitor);
     }
 }

@@ -4,13 +4,11 @@ using Tomada.Node.Control;
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Runs the health checks, also before the network exists.</summary>
-internal sealed class HealthFeature(HealthMonitor monitor, NodeStatus status, NodeTasks tasks)
-    : NodeFeature
+internal sealed class HealthFeature(HealthMonitor monitor, NodeTasks tasks) : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         CancellationToken stopping = tasks.Stopping;
-        status.Health = new HealthReport(monitor);
         Own(new PeriodicThread(HealthLimits.Period, () =>
         {
             // A node that is stopping closes its connections, which is not a problem to report.

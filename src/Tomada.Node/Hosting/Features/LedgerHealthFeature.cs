@@ -2,6 +2,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
+using Tomada.Node.Peers;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Storage;
 
@@ -12,35 +13,33 @@ internal sealed class LedgerHealthFeature(
     HealthSources health,
     HealthMonitor monitor,
     DiskWatch disk,
-    NodeStatus status,
-    PeerFeature peers,
-    LedgerFeature ledger) : NodeFeature
+    ChainWatch chain,
+    PeerNetwork peers,
+    ReplicationLoop loop) : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        LedgerClient client = ledger.Client;
-        ChainWatch chain = new(client.Self);
+        LedgerClient client = loop.Desk;
         LedgerWatch records = new(client.Self);
-        health.Add(() => CheckChain(chain));
+        health.Add(CheckChain);
         health.Add(() => records.Check(client.State, client.Now()));
-        health.Add(status.CheckRules);
-        status.ReportedHeight = () => chain.NetworkHeight;
+        health.Add(loop.CheckRules);
         client.ListOutages = monitor.ListOutages;
         return Task.CompletedTask;
     }
 
-    private List<HealthFinding> CheckChain(ChainWatch chain)
+    private List<HealthFinding> CheckChain()
     {
-        LedgerClient client = ledger.Client;
+        LedgerClient client = loop.Desk;
         LedgerState state = client.State;
-        PeerWatch links = peers.Network.Watch;
+        PeerWatch links = peers.Watch;
         List<HealthFinding> found = chain.Check(new ChainView(state.Height, [.. state.Members.Keys])
         {
-            NetworkHeight = ledger.Loop.NetworkHeight,
-            HasWork = ledger.Loop.HasWork,
+            NetworkHeight = loop.NetworkHeight,
+            HasWork = loop.HasWork,
             IsHalted = client.IsHalted() || !state.Edition.IsKnown,
             IsDiskHung = disk.IsHung,
-            WhyNotVoting = status.WhyNotVoting(),
+            WhyNotVoting = loop.WhyNotVoting(),
             Votes = client.Votes.Activity,
             Unreachable = [.. links.Unreachable.Select(each => each.Company)],
             Connected = links.Reports,

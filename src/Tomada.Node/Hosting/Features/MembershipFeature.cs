@@ -1,8 +1,10 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -10,25 +12,22 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class MembershipFeature(
     NodeConfig config,
     NodeKeys keys,
-    PeerFeature peers,
-    LedgerFeature ledger,
-    NodeStatus status,
+    PeerNetwork peers,
+    ReplicationLoop loop,
     HealthSources health,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<MembershipService> logger) : NodeFeature
+    ILogger<MembershipService> logger) : NodeFeature<NetworkRecovery>
 {
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<NetworkRecovery> StartAsync(CancellationToken cancellationToken)
     {
-        ReplicationLoop loop = ledger.Loop;
-        status.Recovery = loop.Recovery;
         health.Add(loop.Recovery.Check);
         MembershipService membership =
-            new(ledger.Client, config, keys, loop.LostKey, peers.Network, clock, logger);
+            new(loop.Desk, config, keys, loop.LostKey, peers, clock, logger);
         health.Add(() => membership.Check(loop.NetworkHeight));
         tasks.Add(membership.RunAsync, restarts: true);
         tasks.Add(
-            stop => loop.LostKey.RunAsync(ledger.Client, () => loop.NetworkHeight, clock, stop));
-        return Task.CompletedTask;
+            stop => loop.LostKey.RunAsync(loop.Desk, () => loop.NetworkHeight, clock, stop));
+        return Task.FromResult(loop.Recovery);
     }
 }

@@ -1,24 +1,31 @@
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>
-/// One part of a node. It may use the features in its constructor once it starts. It gives its
-/// background work to <see cref="NodeTasks"/>, and releases its resources when it is disposed.
+/// One part of a node. It is created when all earlier features have started, so its constructor can
+/// ask for their services. It gives its background work to <see cref="NodeTasks"/>.
 /// </summary>
-internal abstract class NodeFeature : IHostedService, IAsyncDisposable
+internal abstract class NodeFeature : ResourceOwner
+{
+    public abstract Task StartAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>A feature that provides a service to later features and to routes.</summary>
+internal abstract class NodeFeature<T> : ResourceOwner
+    where T : class?
+{
+    /// <summary>Returns the service, which the container disposes.</summary>
+    public abstract Task<T> StartAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>Holds the one resource that is disposed with a feature.</summary>
+internal abstract class ResourceOwner : IAsyncDisposable
 {
     private IAsyncDisposable? _resource;
 
-    public abstract Task StartAsync(CancellationToken cancellationToken);
+    public ValueTask DisposeAsync() => _resource?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    /// <summary>The container calls this twice: for the feature and for the service.</summary>
-    public ValueTask DisposeAsync() =>
-        Interlocked.Exchange(ref _resource, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
-
-    /// <summary>Keeps the feature's one resource, to dispose it with the feature.</summary>
-    protected T Own<T>(T resource)
-        where T : IAsyncDisposable
+    protected TResource Own<TResource>(TResource resource)
+        where TResource : IAsyncDisposable
     {
         _resource = resource;
         return resource;

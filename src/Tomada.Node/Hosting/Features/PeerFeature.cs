@@ -13,24 +13,18 @@ internal sealed class PeerFeature(
     NodeConfig config,
     NodeKeys keys,
     NodeStore store,
-    NodeStatus status,
     HealthSources health,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<PeerNetwork> logger) : NodeFeature
+    ILogger<PeerNetwork> logger) : NodeFeature<PeerNetwork>
 {
-    public PeerNetwork Network { get; private set; } = null!;
-
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task<PeerNetwork> StartAsync(CancellationToken cancellationToken)
     {
-        Network = Own(await PeerNetwork.StartAsync(
-            config, keys, store, clock, logger, cancellationToken, settings.TakesOver));
-        tasks.Watch(Network.Fence.Stale);
-        health.Add(Network.Fence.Findings);
-        status.Reachable = () => status.Desk is null
-            ? Network.Connected.Select(each => each.Member.Company)
-            : Network.Reachable;
-        health.Add(Network.Watch.Check);
-        status.Network = new NetworkActions(config, keys, store, Network, clock);
+        PeerNetwork network = await PeerNetwork.StartAsync(
+            config, keys, store, clock, logger, cancellationToken, settings.TakesOver);
+        tasks.Watch(network.Fence.Stale);
+        health.Add(network.Fence.Findings);
+        health.Add(network.Watch.Check);
+        return network;
     }
 }

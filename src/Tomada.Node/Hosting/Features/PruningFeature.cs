@@ -8,7 +8,7 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class PruningFeature(
     NodeConfig config,
     NodeStore store,
-    LedgerFeature ledger,
+    ReplicationLoop loop,
     PostgresFeature postgres,
     NodeTasks tasks,
     TimeProvider clock,
@@ -18,7 +18,7 @@ internal sealed class PruningFeature(
     {
         if (config.KeepBlocksFor is { } retention)
         {
-            OldBlocks old = new(ledger.Client, store, ledger.Loop.Log, retention, clock, logger)
+            OldBlocks old = new(loop.Desk, store, loop.Log, retention, clock, logger)
             {
                 FirstNeeded = () => postgres.FirstNeeded,
             };

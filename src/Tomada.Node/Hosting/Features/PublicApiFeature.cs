@@ -3,15 +3,20 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.DriverApp;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Keys;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Peers;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.Outages;
+using Tomada.Routing;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -19,41 +24,36 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed partial class PublicApiFeature(
     NodeSettings settings,
     NodeConfig config,
-    NodeKeys keys,
     NodeStore store,
-    NodeStatus status,
     NodeMetrics metrics,
     HealthSources health,
-    DataDirectoryFeature directory,
-    PeerFeature peers,
-    LedgerFeature ledger,
-    DeviceFeature devices,
-    DriverAppFeature driverApp,
+    PeerNetwork peers,
+    ReplicationLoop loop,
+    DeviceHandlers devices,
+    DriverAppService driverApp,
+    RoadGraph roads,
+    UptimeReport uptime,
+    OcpiService ocpi,
     NodeTasks tasks,
     TimeProvider clock,
-    ILoggerFactory logs) : NodeFeature
+    ILoggerFactory logs) : NodeFeature<PublicApiHost>
 {
-    /// <summary>Everything that the listener maps, once it has started.</summary>
-    public IEnumerable<Endpoint> Routes { get; private set; } = [];
-
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task<PublicApiHost> StartAsync(CancellationToken cancellationToken)
     {
-        ReplicationLoop loop = ledger.Loop;
-        DeviceHandlers handlers = devices.Handlers;
         PublicPlanner planner =
-            new(ledger.Client, loop.Outlooks, devices.Roads, TripPlanLimits.MemberDrivesMax);
+            new(loop.Desk, loop.Outlooks, roads, TripPlanLimits.MemberDrivesMax);
         health.Add(planner.CheckHealth);
-        PublicApiHost api = Own(await PublicApiHost.StartAsync(
-            config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,
-            live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock)
+        PublicApiHost api = await PublicApiHost.StartAsync(
+            config.Http.Listen, loop.Desk, store, loop.Log, metrics, clock,
+            live: new LiveSources(devices.StationsAsync, () => loop.Outlooks.View, clock)
             {
-                Uptime = status.Uptime,
+                Uptime = uptime,
             },
-            drivers: new DriverSide(devices.Roads, MapBroker, ResolveMap())
+            drivers: new DriverSide(roads, MapBroker, ResolveMap())
             {
-                IsDriverOf = driverApp.Service.IsDriverOf,
+                IsDriverOf = driverApp.IsDriverOf,
             },
-            heardOf: peers.Network.ProgramOf,
+            heardOf: peers.ProgramOf,
             isDeciding: () => loop.PendingCount > 0,
             proxies: new TrustedProxies(config.TrustedProxies ?? []),
             follow: new FollowSide
@@ -62,29 +62,17 @@ internal sealed partial class PublicApiFeature(
                 NetworkHeight = () => loop.NetworkHeight,
                 Plan = planner.Plan,
             },
-            stop: cancellationToken));
-        Routes = api.Routes;
-        status.Map = api.Map;
-        status.Keys = keys;
-        status.Explorer = PageAddress.Of(api.Endpoint);
-
-        // From here on /readyz passes, so everything that the control API needs must be set above.
-        status.DevicesRun(new CompanyDevices(
-            handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,
-            handlers.Timeline.Find));
-        directory.Publish(directory.Endpoints with
-        {
-            Http = api.Endpoint.ToString(),
-            Mqtt = handlers.Broker.Address,
-        });
+            stop: cancellationToken);
         ILogger logger = logs.CreateLogger<PublicApiHost>();
-        LogExplorer(logger, status.Explorer);
+        Uri explorer = PageAddress.Of(api.Endpoint);
+        LogExplorer(logger, explorer);
         tasks.Add(new PagePublisher(
-            ledger.Client,
-            PageAddress.Published(config, api.Endpoint, peers.Network.EndPoint),
+            loop.Desk,
+            PageAddress.Published(config, api.Endpoint, peers.EndPoint),
             () => loop.NetworkHeight,
             clock,
             logs.CreateLogger<PagePublisher>()).RunAsync);
+        return api;
     }
 
     /// <summary>An unusable map file does not stop the node, which has its own map.</summary>
@@ -107,14 +95,14 @@ internal sealed partial class PublicApiFeature(
 
     private void MapBroker(IEndpointRouteBuilder routes)
     {
-        driverApp.Service.Map(routes);
+        driverApp.Map(routes);
         if (config.PublicOcpiFeed == true)
         {
-            RequestDelegate feed = new PublicFeed(status.Ocpi!.Open().Context).ServeAsync;
+            RequestDelegate feed = new PublicFeed(ocpi.Open().Context).ServeAsync;
             routes.MapGet(PublicFeed.Template, feed);
         }
 
-        (devices.Handlers.Broker as EmbeddedBroker)?.ServeOn(routes);
+        (devices.Broker as EmbeddedBroker)?.ServeOn(routes);
         if (DeviceListener.Find(settings.DataDirectory, config.Mqtt) is { } external)
         {
             routes.MapRelay(external, clock);

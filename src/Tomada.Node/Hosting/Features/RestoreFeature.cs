@@ -1,13 +1,14 @@
 using Tomada.Node.Common;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Reports the devices, cards and staff that a restore has suspended.</summary>
 internal sealed class RestoreFeature(
-    NodeStore store, NodeStatus status, HealthSources health, NodeTasks tasks) : NodeFeature
+    NodeStore store, StaffServices staff, HealthSources health, NodeTasks tasks) : NodeFeature
 {
     private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
 
@@ -15,7 +16,6 @@ internal sealed class RestoreFeature(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        status.Holds = store.Holds;
         health.Add(Check);
         tasks.Add(CountStaffAsync);
         return Task.CompletedTask;
@@ -28,7 +28,7 @@ internal sealed class RestoreFeature(
         {
             try
             {
-                _staff = (await status.SuspendedStaffAsync()).Length;
+                _staff = (await StaffRestore.UnconfirmedAsync(staff.Database)).Length;
                 isDone = _staff == 0;
             }
             catch (ControlProblemException)

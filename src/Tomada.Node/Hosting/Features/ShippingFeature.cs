@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
 
@@ -8,14 +9,13 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Ships local events to the directory of <c>backup.shipTo</c>.</summary>
 internal sealed class ShippingFeature(
     NodeSettings settings,
-    NodeStatus status,
-    LedgerFeature ledger,
+    LedgerClient ledger,
     HealthSources health,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<EventShipper> logger) : NodeFeature
+    ILogger<EventShipper> logger) : NodeFeature<EventShipper?>
 {
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<EventShipper?> StartAsync(CancellationToken cancellationToken)
     {
         string data = Path.GetFullPath(settings.DataDirectory);
         if (settings.Config.Backup?.ShipTo is not { } shipTo)
@@ -25,19 +25,18 @@ internal sealed class ShippingFeature(
                 StopRecording(data);
             }
 
-            return Task.CompletedTask;
+            return Task.FromResult<EventShipper?>(null);
         }
 
         string target = Path.GetFullPath(shipTo, data);
         EventShipper shipper = new(
             target, () => new Shipment(data, target, IsSoleMember, clock), clock, logger);
-        status.Shipper = shipper;
         health.Add(shipper.Check);
         tasks.Add(shipper.RunAsync);
-        return Task.CompletedTask;
+        return Task.FromResult<EventShipper?>(shipper);
     }
 
-    private bool IsSoleMember() => ledger.Client.State.Members.Count == 1;
+    private bool IsSoleMember() => ledger.State.Members.Count == 1;
 
     private static void StopRecording(string data)
     {

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
+using Tomada.Node.Peers;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 
@@ -8,22 +9,18 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Keeps, exchanges and verifies signed meter values.</summary>
 internal sealed class SignedValueFeature(
     NodeStore store,
-    NodeStatus status,
-    PeerFeature peers,
-    LedgerFeature ledger,
+    PeerNetwork peers,
+    LedgerClient ledger,
     NodeTasks tasks,
     TimeProvider clock,
-    ILogger<SignedValueService> logger) : NodeFeature
+    ILogger<SignedValueService> logger) : NodeFeature<SignedValueService>
 {
-    public SignedValueService Service { get; private set; } = null!;
-
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<SignedValueService> StartAsync(CancellationToken cancellationToken)
     {
-        Service = new SignedValueService(
-            new SignedValueStore(store), HandlerLedger.Of(ledger.Client), peers.Network.Calls,
+        SignedValueService service = new(
+           new SignedValueStore(store), HandlerLedger.Of(ledger), peers.Calls,
             clock, logger);
-        status.SignedValues = Service;
-        tasks.Add(Service.RunAsync);
-        return Task.CompletedTask;
+        tasks.Add(service.RunAsync);
+        return Task.FromResult(service);
     }
 }

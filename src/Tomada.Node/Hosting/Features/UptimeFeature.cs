@@ -1,5 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Control;
+using Tomada.Node.Handlers;
+using Tomada.Node.Peers;
 using Tomada.Node.Storage.Outages;
 
 namespace Tomada.Node.Hosting.Features;
@@ -7,23 +9,20 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Records the outages of all EVSEs, and provides their uptime to both APIs.</summary>
 internal sealed class UptimeFeature(
     OutageLog outages,
-    NodeStatus status,
-    LedgerFeature ledger,
-    DeviceFeature devices,
+    PeerNetwork peers,
+    ReplicationLoop loop,
+    DeviceHandlers devices,
     NodeTasks tasks,
-    TimeProvider clock) : NodeFeature
+    TimeProvider clock) : NodeFeature<UptimeReport>
 {
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task<UptimeReport> StartAsync(CancellationToken cancellationToken)
     {
-        status.Uptime = new UptimeReport(outages, clock);
         tasks.Add(new OutageWatch(
-            ledger.Client,
+            loop.Desk,
             outages,
-            devices.Handlers.StationsAsync,
-            () => status.Reachable().Any(each => each != status.Company)
-                ? ledger.Loop.Outlooks.View
-                : null,
+            devices.StationsAsync,
+            () => peers.Reachable.Any(each => each != loop.Desk.Self) ? loop.Outlooks.View : null,
             clock).RunAsync);
-        return Task.CompletedTask;
+        return Task.FromResult(new UptimeReport(outages, clock));
     }
 }

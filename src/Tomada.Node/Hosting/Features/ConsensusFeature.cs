@@ -1,0 +1,30 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Control;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Catches up from a snapshot if necessary, and takes part in consensus.</summary>
+internal sealed class ConsensusFeature(
+    NodeSettings settings,
+    NodeStore store,
+    ReplicationLoop loop,
+    NetworkActions actions,
+    NodeTasks tasks) : NodeFeature
+{
+    public override async Task StartAsync(CancellationToken cancellationToken)
+    {
+        if (settings.Warm is null)
+        {
+            // A promoted standby is current, so it does not wait for peers to offer a snapshot.
+            await loop.SyncAsync(cancellationToken);
+        }
+
+        // Otherwise that state would stay in memory for as long as the node runs.
+        settings.Warm = null;
+        actions.Runs(loop.Desk);
+        tasks.Add(loop.RunAsync);
+        tasks.Watch(store.Failed);
+        tasks.Watch(loop.FarAhead, restarts: true);
+    }
+}
