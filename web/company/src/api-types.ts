@@ -2997,7 +2997,7 @@ export interface components {
              * @description Whether these values replace those of a known card.
              * @default false
              */
-            replace: boolean;
+            replace?: boolean;
         };
         /** @description An OCPP charging station to add. Adding a known one replaces its settings. */
         AddChargerRequest: {
@@ -3009,22 +3009,22 @@ export interface components {
              * @description Whether it connects without a password.
              * @default false
              */
-            noPassword: boolean;
+            noPassword?: boolean;
             /**
              * @description Whether its meter reports kWh but labels the values as Wh. False keeps the current setting.
              * @default false
              */
-            meterKwh: boolean;
+            meterKwh?: boolean;
             /**
              * @description Whether it keeps its current password.
              * @default false
              */
-            keepPassword: boolean;
+            keepPassword?: boolean;
             /**
              * @description Whether to switch off again.
              * @default false
              */
-            noMeterKwh: boolean;
+            noMeterKwh?: boolean;
             /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
             freeCharging?: boolean;
         };
@@ -3550,7 +3550,7 @@ export interface components {
              * @description Whether to start now even if a car is charging.
              * @default false
              */
-            force: boolean;
+            force?: boolean;
         };
         /** @description Whether unknown cards charge for free at an OCPP charging station. */
         ChargerFreeChargingRequest: {
@@ -3579,7 +3579,7 @@ export interface components {
              * @description Whether to restart it at once, even if a car is charging.
              * @default false
              */
-            force: boolean;
+            force?: boolean;
         };
         /** @description The result of a request to an OCPP charging station. */
         ChargerResult: {
@@ -3619,14 +3619,14 @@ export interface components {
              * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1.
              * @default 1
              */
-            connector: number;
+            connector?: number;
             /** @description The ID of the card whose holder pays. */
             card?: string;
             /**
              * @description Whether the session is free of charge.
              * @default false
              */
-            free: boolean;
+            free?: boolean;
         };
         /** @description A session to stop. */
         ChargerStopRequest: {
@@ -3637,7 +3637,7 @@ export interface components {
              * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1.
              * @default 1
              */
-            connector: number;
+            connector?: number;
         };
         /** @description The progress of a firmware update or diagnostics upload. */
         ChargerTransfer: {
@@ -3662,12 +3662,12 @@ export interface components {
              * @description The connector number in OCPP 1.6, or the EVSE number in 2.0.1.
              * @default 1
              */
-            connector: number;
+            connector?: number;
             /**
              * @description Whether to unlock it even if a car is charging.
              * @default false
              */
-            force: boolean;
+            force?: boolean;
         };
         /** @description Asks the node to check an OCPI connection. */
         CheckOcpiRequest: {
@@ -3676,7 +3676,7 @@ export interface components {
              * @description How many days of the backend's past CDRs to price. 0 prices none.
              * @default 30
              */
-            days: number;
+            days?: number;
         };
         /** @description The details and bank accounts of the company and its partners. */
         CompanyDetails: {
@@ -3745,17 +3745,17 @@ export interface components {
              * @description Whether to confirm all charging stations.
              * @default false
              */
-            stations: boolean;
+            stations?: boolean;
             /**
              * @description Whether to confirm all cars.
              * @default false
              */
-            cars: boolean;
+            cars?: boolean;
             /**
              * @description Whether to confirm the company's cards.
              * @default false
              */
-            cards: boolean;
+            cards?: boolean;
         };
         /** @description An error, as RFC 9457 problem details. */
         ControlProblem: {
@@ -5801,12 +5801,12 @@ export interface components {
              * @description The `after` field of the previous page. Omit it for the first.
              * @default 0
              */
-            after: number;
+            after?: number;
             /**
              * @description Whether IDs are returned in full. It needs the role operate.
              * @default false
              */
-            showIds: boolean;
+            showIds?: boolean;
         };
         /** @description A search for drivers. */
         ListDriversRequest: {
@@ -6395,7 +6395,7 @@ export interface components {
              * @description Whether to list the payments without creating a file.
              * @default false
              */
-            dryRun: boolean;
+            dryRun?: boolean;
         };
         /** @description A Pix code that pays one payment. */
         PixCode: {
@@ -6449,7 +6449,7 @@ export interface components {
              * @description The grid voltage from phase to neutral, in V. It converts the limit for stations that need amperes.
              * @default 230
              */
-            voltageV: number;
+            voltageV?: number;
         };
         /** @description A charging station's share of its location's power. */
         PowerShare: {
@@ -6737,7 +6737,7 @@ export interface components {
              * @description Whether to include offers that have already expired.
              * @default false
              */
-            expired: boolean;
+            expired?: boolean;
         };
         /** @description A member to replace with a candidate. */
         ReplaceMemberRequest: {
@@ -7001,7 +7001,7 @@ export interface components {
              * @description True for all present and future members.
              * @default false
              */
-            all: boolean;
+            all?: boolean;
             /** @description Otherwise, the members' IDs. An empty list ends all sharing. */
             companies?: string[];
         };

@@ -1,55 +1,61 @@
-// The client of the control API.
+// The client of the control API. The compiler checks each path, body and result against its routes.
 import { HttpError, request, type Fetch } from '../../shared/http';
-import type { Accounts, Facts, Network, RulesAnswer, SignIn, Status } from './answers';
+import type { Facts, SignIn } from './answers';
+import {
+  prefix, urlOf, type Body, type Result, type Route, type TransactionKind, type Values,
+} from './routes';
 
 export class Control {
-  constructor(private readonly fetch: Fetch = (input, init) => globalThis.fetch(input, init)) {}
+  constructor(
+    private readonly fetch: Fetch = (input, init) => globalThis.fetch(input, init),
+    private readonly limit: { timeoutMs?: number } = {},
+  ) {}
+
+  /** Returns a client that waits longer, for a route that does much work. */
+  within(timeoutMs: number): Control { return new Control(this.fetch, { timeoutMs }); }
 
   /** Reads a route, such as '/status'. Throws HttpError. */
-  get<T>(path: string, signal?: AbortSignal): Promise<T> {
-    return request(`/control/v1${path}`, { signal, fetch: this.fetch });
+  get<R extends Route<'get'>>(
+    route: R, signal: AbortSignal | undefined, ...[values]: Values<R, 'get'>
+  ): Promise<Result<R, 'get'>> {
+    return request(urlOf(route, values), { signal, fetch: this.fetch, ...this.limit });
   }
 
-  post<T = unknown>(path: string, body: object): Promise<T> {
-    return this.send('POST', path, body);
+  post<R extends Route<'post'>>(
+    route: R, body: Body<R>, ...[values]: Values<R, 'post'>
+  ): Promise<Result<R, 'post'>> {
+    return request(urlOf(route, values), { body, fetch: this.fetch, ...this.limit });
   }
 
-  send<T = unknown>(method: string, path: string, body?: object): Promise<T> {
-    return request(`/control/v1${path}`, { method, body, fetch: this.fetch });
+  signOut(): Promise<unknown> {
+    return request(`${prefix}/sign-in`, { method: 'DELETE', fetch: this.fetch });
   }
-
-  signOut(): Promise<unknown> { return this.send('DELETE', '/sign-in'); }
 
   /** Reads the small records that every page needs. Long lists are loaded by their pages. */
-  async facts(): Promise<Facts> {
+  async facts(signal?: AbortSignal): Promise<Facts> {
     // Without a sign-in, only this request fails.
-    const signIn = await this.get<SignIn>('/sign-in');
+    const signIn = await this.get('/sign-in', signal) as SignIn;
     const [status, accounts, network, rules, ocpi] =
       await Promise.all([
-        this.get<Status>('/status'),
-        this.formed<Accounts>('/money'),
-        this.get<Network>('/network'),
-        this.formed<RulesAnswer>('/rules'),
+        this.get('/status', signal),
+        this.get('/money', signal).catch(nullBeforeNetwork),
+        this.get('/network', signal),
+        this.get('/rules', signal).catch(nullBeforeNetwork),
         // A fault of the OCPI bridge must not hide the other pages.
-        this.get<Facts['ocpi']>('/ocpi').catch(() => null),
+        this.get('/ocpi', signal).catch(() => null),
       ]);
     return { signIn, status, accounts, network, rules, ocpi, atMs: Date.now() };
   }
 
   /** Signs a transaction in the company's name and waits until it is decided. */
-  submit(kind: string, body: object): Promise<unknown> {
-    return this.send('POST', '/transactions', { kind, body });
+  submit(kind: TransactionKind, body: object): Promise<unknown> {
+    return this.post('/transactions', { kind, body } as Body<'/transactions'>);
   }
+}
 
-  /** Null while there is no network. */
-  private async formed<T>(path: string): Promise<T | null> {
-    try {
-      return await this.get<T>(path);
-    } catch (cause) {
-      if (cause instanceof HttpError && cause.status === 503) {
-        return null;
-      }
-      throw cause;
-    }
+function nullBeforeNetwork(cause: unknown): null {
+  if (cause instanceof HttpError && cause.status === 503) {
+    return null;
   }
+  throw cause;
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HttpError } from '../../shared/http';
 import { Control } from '../src/control';
+import { urlOf } from '../src/routes';
 
 const answering = (status: number, body: string) =>
   new Control(() => Promise.resolve(new Response(body, { status })));
@@ -24,4 +25,12 @@ test('before there is a network the rest is shown', async () => {
   const control = new Control((input) => Promise.resolve(
     input.endsWith('/money') ? new Response('{}', { status: 503 }) : new Response('[]')));
   expect((await control.facts()).accounts).toBeNull();
+});
+
+test('values go into the path or the query, and stay text', () => {
+  expect(urlOf('/ocpi/connections/{name}/trace', { name: 'a/b?$&', bodies: true, after: undefined }))
+    .toBe('/control/v1/ocpi/connections/a%2Fb%3F%24%26/trace?bodies=true');
+  expect(urlOf('/evses', { location: 'br-aaa/x&y=1' }))
+    .toBe('/control/v1/evses?location=br-aaa%2Fx%26y%3D1');
+  expect(urlOf('/status', undefined)).toBe('/control/v1/status');
 });

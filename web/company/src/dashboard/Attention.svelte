@@ -23,7 +23,7 @@
   const icons = { bad: CircleAlert, wait: TriangleAlert, calm: Info };
 
   const reports = resource(
-    (signal) => control.get<{ openCount: number }>('/fault-reports?open=true', signal), 15_000);
+    (signal) => control.get('/fault-reports', signal, { open: true }), 15_000);
 
   function ofMatter({ tone, text, values, money, until, at }: Matter): Item {
     const shown = Object.entries(values).map(([name, value]) => [

@@ -4,7 +4,7 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
-  import { refreshMs, type Overview } from '../locations/api';
+  import { refreshMs } from '../locations/api';
   import Checklist from '../setup/Checklist.svelte';
   import { control } from '../world';
   import Attention from './Attention.svelte';
@@ -19,7 +19,7 @@
   const days = $derived(ranges.find((n) => String(n) === $address.query.get('days')) ?? 30);
   const isRunning = $derived(facts.status.phase === 'RUNNING');
   const overview = resource(
-    async (signal) => (isRunning ? control.get<Overview>(`/overview?days=${days}`, signal) : null),
+    async (signal) => (isRunning ? control.get('/overview', signal, { days }) : null),
     refreshMs,
   );
 </script>

@@ -30,7 +30,7 @@
   let pages = $state([0]);
 
   const list = (cards: object | undefined, after = 0) =>
-    control.post<Schemas['CardPage']>('/cards/search', { cards, after });
+    control.post('/cards/search', { cards, after });
 
   const canSearchIds = $derived($may('operate'));
   const page = resource(async () => {
@@ -55,7 +55,7 @@
     refresh();
   }
 
-  const change = (path: string, { number }: Card) => () =>
+  const change = (path: 'blocked' | 'unblocked' | 'removed', { number }: Card) => () =>
     control.post(`/cards/${path}`, { number }).then(refresh);
 
   function find(event: SubmitEvent) {

@@ -19,8 +19,8 @@
   type Device = Schemas['Device'];
   const devices = resource(async (signal) => {
     const [all, chargers] = await Promise.all([
-      control.get<Device[]>('/devices', signal),
-      control.get<Schemas['Charger'][]>('/ocpp/chargers', signal),
+      control.get('/devices', signal),
+      control.get('/ocpp/chargers', signal),
     ]);
     // The gateway manages the credentials of OCPP stations.
     const managed = new Set(chargers.map((each) => deviceIdOf(each.charger)));
@@ -31,7 +31,7 @@
   let token = $state.raw<Schemas['Enrol'] | null>(null);
 
   async function enroll() {
-    token = await control.post<Schemas['Enrol']>('/devices/tokens', form);
+    token = await control.post('/devices/tokens', form);
     form.id = '';
     devices.refresh();
   }

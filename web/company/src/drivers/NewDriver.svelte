@@ -4,7 +4,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Form from '../setup/Form.svelte';
   import { control } from '../world';
-  import { createLink, type Driver } from './api';
+  import { createLink } from './api';
   import CardFields from './CardFields.svelte';
   import { t } from './drivers.texts';
   import SignInLink from './SignInLink.svelte';
@@ -16,7 +16,7 @@
   let url = $state<string>();
 
   async function save() {
-    ({ id } = await control.post<Driver>('/drivers', { name, id }));
+    ({ id } = await control.post('/drivers', { name, id }));
     if (card.id.trim() !== '') {
       await control.post('/cards', { id: card.id, label: card.label.trim() || null, driver: id });
     }

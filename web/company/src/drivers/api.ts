@@ -5,10 +5,10 @@ import { control } from '../world';
 export type Driver = Schemas['Driver'];
 
 export const findDrivers = (search: { text?: string; id?: string }) =>
-  control.post<Schemas['DriverList']>('/drivers/search', search);
+  control.post('/drivers/search', search);
 
 export const createLink = async (id: string): Promise<string> =>
-  (await control.post<{ text: string }>('/drivers/links', { id })).text;
+  (await control.post('/drivers/links', { id })).text;
 
 export const accessOf = ({ access }: Driver) => access as 'SIGNED_IN' | 'INVITED' | 'NONE';
 

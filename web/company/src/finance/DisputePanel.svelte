@@ -4,6 +4,7 @@
   import type { Dispute, Facts } from '../answers';
   import Action from '../parts/Action.svelte';
   import type { Detail } from '../sessions/history';
+  import type { TransactionKind } from '../routes';
   import { cash, control, named, when } from '../world';
   import { label, t } from './disputes.texts';
   import Statement from './Statement.svelte';
@@ -32,7 +33,7 @@
   });
   let draft = $state(emptyDraft());
 
-  async function submit(kind: string, fields: object = {}) {
+  async function submit(kind: TransactionKind, fields: object = {}) {
     await control.submit(kind, { session: dispute.session, ...fields });
     done();
   }

@@ -5,6 +5,7 @@
   import { isConfirmable, isJudged, isReported } from '../matters';
   import Action from '../parts/Action.svelte';
   import When from '../parts/When.svelte';
+  import type { TransactionKind } from '../routes';
   import { cash, control, facts, ledgerMs, named } from '../world';
   import { t } from './finance.texts';
   import Statement from './Statement.svelte';
@@ -37,7 +38,7 @@
   const isReportedAgain = $derived(contest?.reportedAgainAt !== undefined);
   let draft = $state(emptyDraft());
 
-  const submit = (kind: string, fields: object) =>
+  const submit = (kind: TransactionKind, fields: object) =>
     control.submit(kind, { period, number: payment.number, ...fields });
 </script>
 

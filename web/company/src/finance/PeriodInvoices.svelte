@@ -8,14 +8,13 @@
   import { cash, control, language, named } from '../world';
   import { t } from './invoices.texts';
 
-  type List = components['schemas']['InvoiceList'];
   type Amounts = components['schemas']['InvoiceAmounts'];
 
   const { period }: { period: number } = $props();
 
   const kinds = ['pdf', 'ubl', 'annex', 'notaFiscal'] as const;
   const file = $derived(`/control/v1/invoices/${period}/file`);
-  const list = resource((signal) => control.get<List>(`/invoices/${period}`, signal));
+  const list = resource((signal) => control.get('/invoices/{period}', signal, { period }));
   const ready = $derived(
     list.data?.items.filter((each) => each.issuedOn === null && each.problems.length === 0) ?? []);
   const buyers = $derived([...new Set(ready.map((each) => each.buyer))]);
@@ -27,7 +26,8 @@
     new Date(day).toLocaleDateString($language === 'en' ? 'en-GB' : $language, { dateStyle: 'medium', timeZone: 'UTC' });
 
   async function issue() {
-    await control.post(`/invoices/${period}/issued`, { buyer: buyer || null, language: chosenLanguage || null });
+    await control.post(
+      '/invoices/{period}/issued', { buyer: buyer || null, language: chosenLanguage || null }, { period });
     buyer = '';
     list.refresh();
   }

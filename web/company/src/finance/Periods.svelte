@@ -6,7 +6,6 @@
   import Badge from '../../../shared/ui/Badge.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import type { Accounts } from '../answers';
-  import type { components } from '../api-types';
   import { cash, control, during, when } from '../world';
   import { t as books } from './books/books.texts';
   import StatementDownload from './books/StatementDownload.svelte';
@@ -22,8 +21,8 @@
   /** A page before the first log entry has the period without its claims. */
   async function read(number: number, signal: AbortSignal) {
     try {
-      const { period } = await control.get<components['schemas']['StatementPage']>(
-        `/statements/${number}?before=0`, signal);
+      const { period } = await control.get(
+        '/statements/{period}', signal, { period: number, before: 0 });
       return { number, period };
     } catch (cause) {
       if (cause instanceof HttpError && cause.status === 404) {

@@ -5,12 +5,11 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import { control, named } from '../world';
   import { t } from './disputes.texts';
-  import type { Statement } from './statements';
 
   const { company, hash }: { company: string; hash: string } = $props();
 
-  const path = $derived(`/dispute-statements/${hash}?company=${company}`);
-  const statement = resource((signal) => control.get<Statement>(path, signal));
+  const statement =
+    resource((signal) => control.get('/dispute-statements/{hash}', signal, { hash, company }));
 </script>
 
 <Loaded from={statement}>

@@ -12,4 +12,4 @@ export const isWritten = (draft: Draft): boolean => draft.text.trim() !== '';
 
 /** Stores a statement on the node, and returns its hash for the transaction. */
 export const store = async (draft: Draft): Promise<string> =>
-  (await control.post<Statement>('/dispute-statements', draft)).hash;
+  (await control.post('/dispute-statements', draft)).hash;

@@ -37,8 +37,8 @@
   const { id, view }: { id: string; view: string } = $props();
 
   const page = resource((signal) => readEvse(id, signal), refreshMs);
-  const reports = resource((signal) => control.get<{ items: unknown[] }>(
-    `/fault-reports?open=true&evse=${encodeURIComponent(id)}`, signal), 3 * refreshMs);
+  const reports = resource((signal) => control.get(
+    '/fault-reports', signal, { open: true, evse: id }), 3 * refreshMs);
   const backend = $derived(page.data ? backendOf(page.data) : null);
   const views = $derived([
     'overview', 'sessions', 'reports',

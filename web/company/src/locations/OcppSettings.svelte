@@ -14,7 +14,7 @@
 
   // The page refreshes its props. The station is asked again only if its identity changes.
   const identity = $derived(charger);
-  const read = resource(() => control.post<{ settings: ChargerSetting[] }>(
+  const read = resource(() => control.post(
     '/ocpp/configuration/read', { charger: identity }));
   const columns = $derived([
     { key: 'key', label: $t('key'), sortBy: (row: ChargerSetting) => row.key },
@@ -59,10 +59,11 @@
   {/snippet}
 </Loaded>
 {#if edited}
+  {@const setting = edited}
   <Dialog
     title={$t('change')}
     confirm={$t('change')}
-    act={() => order('configuration', { charger, ...edited })}
+    act={() => order(control.post('/ocpp/configuration', { charger, ...setting }))}
     {close}
   >
     <p>{$t('change.meaning', { key: visible(edited.key) })}</p>

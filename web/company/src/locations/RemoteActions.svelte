@@ -7,6 +7,7 @@
   import Square from '@lucide/svelte/icons/square';
   import { visible } from '../../../shared/format';
   import Action from '../parts/Action.svelte';
+  import { control } from '../world';
   import type { Charger, Evse } from './api';
   import { t } from './charger.texts';
   import { order } from './ocpp';
@@ -20,8 +21,10 @@
   let force = $state(false);
   let url = $state('');
 
-  async function send(path: string, body: object) {
-    await order(path, { charger: charger.charger, ...body });
+  const to = $derived({ charger: charger.charger });
+
+  async function send(sent: Parameters<typeof order>[0]) {
+    await order(sent);
     force = false;
     changed();
   }
@@ -49,28 +52,28 @@
     {#if own.some((each) => each.isSwitchedOff)}
       <Action
         label={$t('switchOn')} meaning={$t('switchOn.meaning')} needs="operate" icon={Power} primary
-        act={() => send('availability', { connector, operative: true })}
+        act={() => send(control.post('/ocpp/availability', { ...to, connector, operative: true }))}
       >{@render connectorField()}</Action>
     {/if}
     <Action
       label={$t('reset')} meaning={$t('reset.meaning', { name: visible(charger.charger) })}
-      needs="operate" icon={RotateCw} act={() => send('reset', { force })}
+      needs="operate" icon={RotateCw} act={() => send(control.post('/ocpp/reset', { ...to, force }))}
     >{@render forceField()}</Action>
     <Action
       label={$t('unlock')} meaning={$t('unlock.meaning')} needs="operate" icon={LockOpen}
-      act={() => send('unlock', { connector, force })}
+      act={() => send(control.post('/ocpp/unlock', { ...to, connector, force }))}
     >{@render connectorField()}{@render forceField()}</Action>
     <Action
       label={$t('start')} meaning={$t('start.meaning')} needs="operate" icon={Play}
-      act={() => send('start', { connector, free: true })}
+      act={() => send(control.post('/ocpp/start', { ...to, connector, free: true }))}
     >{@render connectorField()}</Action>
     <Action
       label={$t('stop')} meaning={$t('stop.meaning')} needs="operate" icon={Square}
-      act={() => send('stop', { connector })}
+      act={() => send(control.post('/ocpp/stop', { ...to, connector }))}
     >{@render connectorField()}</Action>
     <Action
       label={$t('update')} meaning={$t('update.meaning')} needs="operate" icon={Download}
-      act={() => send('firmware', { url, force })}
+      act={() => send(control.post('/ocpp/firmware', { ...to, url, force }))}
     >
       <label class="field">
         <span>{$t('update.url')}</span><input type="url" required bind:value={url} />

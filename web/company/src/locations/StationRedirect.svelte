@@ -4,13 +4,12 @@
   import { go } from '../../../shared/router';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import { control } from '../world';
-  import type { Charger } from './api';
   import NotFound from './NotFound.svelte';
   import { evseLink } from './status';
 
   const { id }: { id: string } = $props();
 
-  const all = resource((signal) => control.get<Charger[]>('/ocpp/chargers', signal));
+  const all = resource((signal) => control.get('/ocpp/chargers', signal));
   const evse = $derived(
     all.data?.find((each) => each.charger.toLowerCase() === id.toLowerCase())?.evses[0]);
 

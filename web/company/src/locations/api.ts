@@ -22,30 +22,29 @@ export type Scope = { location: string } | { evse: string };
 /** How often a page with live status is refreshed. */
 export const refreshMs = 5_000;
 
-const pathOf = (evse: string) => `/evses/${encodeURIComponent(evse.slice(evse.indexOf('/') + 1))}`;
-const queryOf = (values: Record<string, string>) => new URLSearchParams(values).toString();
+const named = (evse: string) => ({ name: evse.slice(evse.indexOf('/') + 1) });
 
 export const readList = (signal: AbortSignal, location?: string): Promise<EvseList> =>
-  control.get(location === undefined ? '/evses' : `/evses?${queryOf({ location })}`, signal);
+  control.get('/evses', signal, { location });
 
 export const readEvse = (evse: string, signal: AbortSignal): Promise<EvseDetail> =>
-  control.get(pathOf(evse), signal);
+  control.get('/evses/{name}', signal, named(evse));
 
 export const readLog = (evse: string, signal: AbortSignal): Promise<LogEntry[]> =>
-  control.get(`${pathOf(evse)}/log`, signal);
+  control.get('/evses/{name}/log', signal, named(evse));
 
 export const readReservations = (scope: Scope, signal: AbortSignal): Promise<Reservation[]> =>
-  control.get(`/reservations?${queryOf(scope)}`, signal);
+  control.get('/reservations', signal, scope);
 
 /** @param reservations Those that the user has seen and accepts to lose. */
 export const setMode = (evse: string, mode: Mode, reservations: string[] = []): Promise<unknown> =>
-  control.post(`${pathOf(evse)}/mode`, { mode, reservations });
+  control.post('/evses/{name}/mode', { mode, reservations }, named(evse));
 
 /** Renews the offers in batches, and reports how many remain after each. */
 export async function renewOffers(expired: boolean, progress: (n: number) => void): Promise<void> {
   let remaining: number;
   do {
-    ({ remaining } = await control.post<Schemas['RenewOffers']>('/offer-renewals', { expired }));
+    ({ remaining } = await control.post('/offer-renewals', { expired }));
     progress(remaining);
   } while (remaining > 0);
 }

@@ -1,11 +1,10 @@
 import { get } from 'svelte/store';
-import { control } from '../world';
+import type { Result } from '../routes';
 import { t } from './charger.texts';
 
-/** Sends a request to an OCPP charging station. Throws if the station does not accept it. */
-export async function order(path: string, body: { charger: string } & Record<string, unknown>) {
-  const { accepted, result } =
-    await control.post<{ accepted: boolean; result: string }>(`/ocpp/${path}`, body);
+/** Waits for a request to an OCPP charging station. Throws if the station does not accept it. */
+export async function order(sent: Promise<Result<'/ocpp/reset', 'post'>>) {
+  const { accepted, result } = await sent;
   if (!accepted) {
     throw new Error(get(t)('rejected', { result }));
   }

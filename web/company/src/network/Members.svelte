@@ -15,10 +15,10 @@
   let reason = $state('');
 
   async function invite() {
-    invitation = (await control.get<{ text: string }>('/network/invitation')).text;
+    invitation = (await control.get('/network/invitation', undefined)).text;
   }
 
-  async function propose(change: string, company: string) {
+  async function propose(change: 'suspend' | 'remove', company: string) {
     await control.post(`/network/${change}`, { company, reason });
     go('#/network/votes');
   }

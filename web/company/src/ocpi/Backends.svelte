@@ -12,7 +12,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
   import { control, may } from '../world';
-  import { connectionLink, refreshMs, type Handshake, type Ocpi } from './api';
+  import { connectionLink, refreshMs, type Handshake } from './api';
   import ConnectionList from './ConnectionList.svelte';
   import ConnectionPage from './ConnectionPage.svelte';
   import Listener from './Listener.svelte';
@@ -31,7 +31,7 @@
 
   const ocpi = resource(async (signal) => {
     const [loadedFor, shown] = [name, untrack(() => issued)];
-    const all = await control.get<Ocpi>('/ocpi', signal);
+    const all = await control.get('/ocpi', signal);
     const { state } = all.connections.find((each) => each.name === shown?.connection.name) ?? {};
     if (issued === shown && state !== 'WAITING') {
       issued = null;

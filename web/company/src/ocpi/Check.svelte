@@ -1,11 +1,11 @@
 <script lang="ts">
   // Checks whether a backend is ready for roaming.
   import { visible } from '../../../shared/format';
-  import { request } from '../../../shared/http';
   import Badge from '../../../shared/ui/Badge.svelte';
   import { errorText } from '../../../shared/ui/errors';
   import type { Tone } from '../../../shared/ui/types';
-  import { pathOf, type CheckResult } from './api';
+  import { control } from '../world';
+  import type { CheckResult } from './api';
   import { label as labelOf, t } from './ocpi.texts';
 
   const { name, changed }: { name: string; changed: () => void } = $props();
@@ -20,7 +20,7 @@
   function run(event: SubmitEvent) {
     event.preventDefault();
     isWorking = true;
-    running = request<CheckResult>(`/control/v1${pathOf(name, 'check')}`, { body: { days }, timeoutMs })
+    running = control.within(timeoutMs).post('/ocpi/connections/{name}/check', { days }, { name })
       .finally(() => {
         isWorking = false;
         changed();

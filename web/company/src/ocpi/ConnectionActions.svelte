@@ -6,7 +6,7 @@
   import { go } from '../../../shared/router';
   import Dialog from '../../../shared/ui/Dialog.svelte';
   import { control, refresh } from '../world';
-  import { pathOf, type Connection, type Handshake } from './api';
+  import type { Connection, Handshake } from './api';
   import Choice from './Choice.svelte';
   import { t } from './forms.texts';
   import StartFields from './StartFields.svelte';
@@ -27,18 +27,20 @@
   }
 
   async function renew() {
-    const handshake = await control.post<Handshake>(
-      pathOf(connection.name, 'renewal'),
+    const handshake = await control.post(
+      '/ocpi/connections/{name}/renewal',
       renewal?.way === 'given'
         ? { url: renewal.url, token: renewal.token.trim() }
-        : { newToken: renewal?.way === 'new' });
+        : { newToken: renewal?.way === 'new' },
+      { name: connection.name });
     isRenewed = handshake.token === null;
     renewed(handshake);
   }
 
   async function remove() {
     try {
-      await control.post(pathOf(connection.name, 'removal'), { force: removal?.force });
+      await control.post(
+        '/ocpi/connections/{name}/removal', { force: removal?.force }, { name: connection.name });
     } catch (cause) {
       if (removal && cause instanceof HttpError && cause.status === 409) {
         removal.isRejected = true;

@@ -7,7 +7,7 @@
   import Stat from '../../../shared/ui/Stat.svelte';
   import Action from '../parts/Action.svelte';
   import { control, language, may, when } from '../world';
-  import { connectionLink, pathOf, type Connection, type Handshake } from './api';
+  import { connectionLink, type Connection, type Handshake } from './api';
   import Check from './Check.svelte';
   import ConnectionActions from './ConnectionActions.svelte';
   import ConnectionSettings from './ConnectionSettings.svelte';
@@ -46,7 +46,8 @@
   ] as const).filter(([, value]) => value !== ''));
 
   async function publish() {
-    await control.post(pathOf(name, 'settings'), { settings: [{ name: 'publish', value: 'true' }] });
+    await control.post(
+      '/ocpi/connections/{name}/settings', { settings: [{ name: 'publish', value: 'true' }] }, { name });
     changed();
   }
 </script>

@@ -3,7 +3,7 @@
   import { go } from '../../../shared/router';
   import Form from '../setup/Form.svelte';
   import { control, facts, named } from '../world';
-  import { connectionLink, pathOf, type Connection } from './api';
+  import { connectionLink, type Connection } from './api';
   import { t } from './forms.texts';
   import { changesOf, listOf, settingsOf } from './model';
   import SettingField from './SettingField.svelte';
@@ -29,14 +29,14 @@
     form.settings.filter(({ name }) => !ofRoaming.includes(name) && name !== 'leave-out'));
 
   async function save() {
-    await control.post(pathOf(before.name, 'settings'), {
+    await control.post('/ocpi/connections/{name}/settings', {
       parties: listOf(form.parties),
       origins: listOf(form.origins),
       settings: changesOf(settingsOf(before), {
         ...settingsOf({ ...before, settings: form.settings }),
         'leave-out': form.leftOut.join(',') || 'none',
       }),
-    });
+    }, { name: before.name });
     changed();
     go(connectionLink(before.name));
   }

@@ -28,7 +28,7 @@
 
   async function add() {
     const { name, role, version, hub, url, token } = form;
-    added(await control.post<Handshake>('/ocpi/connections', {
+    added(await control.post('/ocpi/connections', {
       name, version, hub,
       parties: listOf(form.parties),
       origins: listOf(form.origins),

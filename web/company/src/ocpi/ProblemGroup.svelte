@@ -31,7 +31,7 @@
   async function resolve(chosen: Problem[], action: string) {
     try {
       for (const { number } of chosen) {
-        await control.post(`/ocpi/problems/${number}`, { action }).catch((cause: unknown) => {
+        await control.post('/ocpi/problems/{number}', { action }, { number }).catch((cause: unknown) => {
           // A problem disappears by itself when its cause does.
           if (!(cause instanceof HttpError && cause.status === 404)) {
             throw cause;

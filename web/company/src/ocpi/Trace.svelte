@@ -6,7 +6,7 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import { control, language, when } from '../world';
-  import { pathOf, refreshMs, type TraceEntry } from './api';
+  import { refreshMs } from './api';
   import { hasFailed } from './model';
   import { t } from './ocpi.texts';
 
@@ -15,7 +15,7 @@
   let onlyFailed = $state(false);
   let bodies = $state(false);
   const trace = resource(
-    (signal) => control.get<TraceEntry[]>(pathOf(name, `trace?bodies=${String(bodies)}`), signal),
+    (signal) => control.get('/ocpi/connections/{name}/trace', signal, { name, bodies }),
     refreshMs);
   const columns = $derived((['time', 'direction', 'response', 'request'] as const)
     .map((key) => ({ key, label: $t(`trace.${key}`) })));

@@ -22,15 +22,11 @@ export const problemsMax = 30_000;
 export const connectionLink = (name: string, ...rest: string[]): string =>
   link(['ocpi', 'connections', name, ...rest]);
 
-export const pathOf = (name: string, route: string): string =>
-  `/ocpi/connections/${encodeURIComponent(name)}/${route}`;
-
 export async function readProblems(connection: string, signal: AbortSignal): Promise<Problem[]> {
   const all: Problem[] = [];
   let page: Problem[];
   do {
-    const query = new URLSearchParams({ connection, after: String(all.at(-1)?.number ?? 0) });
-    page = await control.get<Problem[]>(`/ocpi/problems?${query.toString()}`, signal);
+    page = await control.get('/ocpi/problems', signal, { connection, after: all.at(-1)?.number ?? 0 });
     all.push(...page);
   } while (page.length === problemsPerPage && all.length < problemsMax);
   return all;

@@ -8,7 +8,7 @@
     if ($facts?.rules?.rules.restrictedAudit) {
       event.preventDefault();
       // Without a token, the explorer shows its own sign-in page.
-      const made = await control.post<{ token: string }>('/reader-tokens/explorer', {})
+      const made = await control.post('/reader-tokens/explorer', {})
         .catch(() => null);
       location.assign(`${explorer}#${made?.token ?? ''}${path.slice(1)}`);
     }

@@ -8,24 +8,15 @@
   import Badge from '../../../shared/ui/Badge.svelte';
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
+  import type { components } from '../api-types';
   import Action from '../parts/Action.svelte';
   import { control, named } from '../world';
   import { t } from './reports.texts';
 
-  interface Report {
-    number: number;
-    evse: string;
-    location: string | null;
-    label: string | null;
-    problem: string;
-    comment: string | null;
-    at: string;
-    emsp: string;
-    driver: string | null;
-    driverName: string | null;
-    delivery: 'RECEIVED' | 'SENDING' | 'DELIVERED' | 'FAILED';
-    resolvedAt: string | null;
-  }
+  type Report = components['schemas']['FaultReport'];
+
+  const deliveryOf = ({ delivery }: Report) =>
+    delivery as 'RECEIVED' | 'SENDING' | 'DELIVERED' | 'FAILED';
 
   const { evse = '' }: { evse?: string } = $props();
 
@@ -33,8 +24,8 @@
   let before = $state<number | null>(null);
 
   const page = resource((signal) => {
-    const query = new URLSearchParams({ evse, open: String(!showsResolved), before: `${before ?? ''}` });
-    return control.get<{ items: Report[]; before: number | null }>(`/fault-reports?${query}`, signal);
+    const values = { evse, open: !showsResolved, before: before ?? undefined };
+    return control.get('/fault-reports', signal, values);
   }, 10_000);
 
   async function resolve(number: number) {
@@ -62,7 +53,8 @@
         <div class="card">
           <ul class="rows">
             {#each items as report (report.number)}
-              {@const { delivery, resolvedAt } = report}
+              {@const { resolvedAt } = report}
+              {@const delivery = deliveryOf(report)}
               <li class="actions spread">
                 <div class="report">
                   <p>

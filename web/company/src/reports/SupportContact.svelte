@@ -15,16 +15,11 @@
   ] as const;
   type Support = Record<(typeof fields)[number]['name'], string | null>;
 
-  interface Settings {
-    support: Support;
-    push: { enabled: boolean; services: string[] | null };
-  }
-
-  const settings = resource((signal) => control.get<Settings>('/driver-app', signal));
+  const settings = resource((signal) => control.get('/driver-app', signal));
   let edits = $state<Partial<Support>>({});
 
-  async function save(path: string, body: object) {
-    await control.post(`/driver-app/${path}`, body);
+  async function save(sent: Promise<unknown>) {
+    await sent;
     edits = {};
     settings.refresh();
   }
@@ -47,7 +42,7 @@
             label={$t('support.edit')}
             meaning={$t('support.how')}
             needs="operate"
-            act={() => save('support', { ...support, ...edits })}
+            act={() => save(control.post('/driver-app/support', { ...support, ...edits }))}
           >
             {#each fields as { name, type, example } (name)}
               <label class="field">
@@ -78,7 +73,7 @@
                 services: visible(push.services?.join(', ') ?? ''),
               })}
             needs="operate"
-            act={() => save('push', { enabled: !push.enabled })}
+            act={() => save(control.post('/driver-app/push', { enabled: !push.enabled }))}
           />
         </div>
       </section>

@@ -3,6 +3,7 @@
   import { visible } from '../../../shared/format';
   import { parseDecimal } from '../finance/amounts';
   import Action from '../parts/Action.svelte';
+  import type { Body } from '../routes';
   import { cash, control, may, when } from '../world';
   import type { CpoSession } from './history';
   import { t } from './sessions.texts';
@@ -17,8 +18,11 @@
   const hasActions = $derived(
     (session.state === 'charging' && $may('operate')) || (isChangeable && $may('money')));
 
-  async function decide(action: string, fields: object = {}) {
-    await control.post(`/cpo-sessions/${session.id}/${action}`, { note: note || null, ...fields });
+  async function decide(
+    action: 'stop' | 'bill' | 'write-off' | 'dismiss', fields: Body<'/cpo-sessions/{id}/bill'> = {},
+  ) {
+    await control.post(
+      `/cpo-sessions/{id}/${action}`, { note: note || null, ...fields }, { id: session.id });
     [note, kwh] = ['', ''];
     done();
   }

@@ -3,12 +3,11 @@
   import { exactEnergy, visible } from '../../../shared/format';
   import { resource } from '../../../shared/resource.svelte';
   import { control, language, when } from '../world';
-  import { sessionLink, type CpoSession } from './history';
+  import { sessionLink } from './history';
   import { t } from './sessions.texts';
 
   const held = resource(
-    (signal) => control.get<{ items: CpoSession[]; before: number | null }>(
-      '/cpo-sessions?review=true&limit=10', signal),
+    (signal) => control.get('/cpo-sessions', signal, { review: true, limit: 10 }),
     30_000,
   );
 </script>

@@ -16,7 +16,7 @@
   import Driver from './Driver.svelte';
   import {
     asOwed, boundsOf, directionOf, isEstimate, loadPages, pagesPerLoad, recentMonths, sessionLink,
-    toneOf, totalOf, type Page, type Row,
+    toneOf, totalOf, type Row,
   } from './history';
   import { label as nameOf, t } from './sessions.texts';
 
@@ -41,8 +41,8 @@
   let pagesMax = $state(pagesPerLoad);
   const loaded = resource(async (signal) => {
     const asked = query;
-    const read = (page: string) =>
-      control.get<Page>(`/session-history?${asked}&page=${page}`, signal);
+    const values = Object.fromEntries(new URLSearchParams(asked));
+    const read = (page: string) => control.get('/session-history', signal, { ...values, page });
     return { asked, ...await loadPages(read, pagesMax) };
   }, 20_000);
   // The totals of one range must never appear under the name of another.

@@ -13,7 +13,7 @@
   import ExplorerLink from '../parts/ExplorerLink.svelte';
   import { cash, control, during, language, named, when } from '../world';
   import Driver from './Driver.svelte';
-  import { asOwed, isEstimate, toneOf, type Detail } from './history';
+  import { asOwed, isEstimate, toneOf } from './history';
   import PriceLines from './PriceLines.svelte';
   import Readings from './Readings.svelte';
   import Review from './Review.svelte';
@@ -22,7 +22,7 @@
   const { id, facts }: { id: string; facts: Facts } = $props();
 
   const detail = resource(
-    (signal) => control.get<Detail>(`/session-history/detail?id=${encodeURIComponent(id)}`, signal),
+    (signal) => control.get('/session-history/detail', signal, { id }),
     10_000,
   );
   const row = $derived(detail.data?.session);

@@ -2,7 +2,6 @@
   import { resource } from '../../../shared/resource.svelte';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
-  import type { components } from '../api-types';
   import { control, when } from '../world';
   import { actorName } from './actors';
   import { describe } from './audit';
@@ -10,8 +9,7 @@
 
   let before = $state<number | null>(null);
   const log = resource(
-    (signal) => control.get<components['schemas']['AuditPage']>(
-      `/audit-log?before=${before ?? ''}`, signal),
+    (signal) => control.get('/audit-log', signal, { before: before ?? undefined }),
     15_000,
   );
 </script>

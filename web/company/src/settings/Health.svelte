@@ -8,7 +8,6 @@
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import type { Facts } from '../answers';
-  import type { components } from '../api-types';
   import { control, language, named, when } from '../world';
   import { label, t } from './health.texts';
 
@@ -16,7 +15,7 @@
 
   const changesMax = 10;
   const health =
-    resource((signal) => control.get<components['schemas']['Health']>('/health', signal), 5_000);
+    resource((signal) => control.get('/health', signal), 5_000);
   const title = $derived(({ code, subject }: { code: string; subject: string }) =>
     $label(`check.${code}`) + (subject === '' ? '' : ` (${$named(subject)})`));
 </script>

@@ -4,13 +4,12 @@
   import { errorText } from '../../../shared/ui/errors';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
-  import type { components } from '../api-types';
   import { control } from '../world';
   import { failure, invitation, signInAtProvider, signInWithPasskey } from './signIn';
   import { t } from './signIn.texts';
 
   const methods = resource(
-    (signal) => control.get<components['schemas']['SignInMethods']>('/sign-in/methods', signal));
+    (signal) => control.get('/sign-in/methods', signal));
   const isInvited = $derived($invitation !== null);
   let isWorking = $state(false);
 

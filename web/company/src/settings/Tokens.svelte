@@ -1,7 +1,6 @@
 <script lang="ts">
   import { resource } from '../../../shared/resource.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
-  import type { components } from '../api-types';
   import Action from '../parts/Action.svelte';
   import { control, when } from '../world';
   import { actorName } from './actors';
@@ -11,11 +10,11 @@
   import { t } from './settings.texts';
 
   const tokens =
-    resource((signal) => control.get<components['schemas']['ApiToken'][]>('/tokens', signal));
+    resource((signal) => control.get('/tokens', signal));
   let created = $state<{ name: string; secret: string } | null>(null);
 
   async function create(name: string, roles: string[]) {
-    const { secret } = await control.post<{ secret: string }>('/tokens', { name, roles });
+    const { secret } = await control.post('/tokens', { name, roles });
     created = { name, secret };
     tokens.refresh();
   }

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { components } from '../api-types';
   import Action from '../parts/Action.svelte';
-  import { when } from '../world';
+  import { control, when } from '../world';
   import RolePicker from './RolePicker.svelte';
   import Roles from './Roles.svelte';
   import { t } from './settings.texts';
 
   interface Props {
     account: components['schemas']['StaffAccount'];
-    change: (path: string, body: object) => Promise<void>;
+    change: (sent: Promise<unknown>) => Promise<void>;
     invite: (name: string, roles: string[], reset: boolean) => Promise<void>;
   }
   const { account, change, invite }: Props = $props();
@@ -44,7 +44,7 @@
       meaning={$t('setRoles.means', { name })}
       needs="admin"
       quiet
-      act={() => change('/staff/roles', { name, roles })}
+      act={() => change(control.post('/staff/roles', { name, roles }))}
     >
       <RolePicker bind:roles />
     </Action>
@@ -57,7 +57,7 @@
       needs="admin"
       quiet
       danger
-      act={() => change('/staff/removed', { name })}
+      act={() => change(control.post('/staff/removed', { name }))}
     />
   </div>
 </li>

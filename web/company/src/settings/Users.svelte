@@ -1,7 +1,6 @@
 <script lang="ts">
   import { resource } from '../../../shared/resource.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
-  import type { components } from '../api-types';
   import Action from '../parts/Action.svelte';
   import { control, when } from '../world';
   import { actorName } from './actors';
@@ -10,22 +9,21 @@
   import { label, t } from './settings.texts';
   import User from './User.svelte';
 
-  type Schemas = components['schemas'];
   const staff = resource((signal) => Promise.all([
-    control.get<Schemas['StaffAccount'][]>('/staff', signal),
-    control.get<Schemas['StaffSignIn'][]>('/staff/sign-ins', signal),
+    control.get('/staff', signal),
+    control.get('/staff/sign-ins', signal),
   ]), 15_000);
   let invited = $state<{ name: string; address: string } | null>(null);
 
-  async function change(path: string, body: object) {
-    await control.post(path, body);
+  async function change(sent: Promise<unknown>) {
+    await sent;
     staff.refresh();
   }
 
   /** Without roles, an existing account keeps its own. */
   async function invite(name: string, roles: string[], reset: boolean) {
     const { address } =
-      await control.post<{ address: string }>('/staff/invitations', { name, roles, reset });
+      await control.post('/staff/invitations', { name, roles, reset });
     invited = { name, address };
     staff.refresh();
   }
@@ -67,7 +65,7 @@
               meaning={$t('endSignIn.means', { name: $actorName(actor) })}
               needs="admin"
               quiet
-              act={() => change('/staff/sign-ins/revoked', { name: id })}
+              act={() => change(control.post('/staff/sign-ins/revoked', { name: id }))}
             />
           </li>
         {/each}

@@ -2,7 +2,6 @@
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
 import { get, writable } from 'svelte/store';
 import { HttpError } from '../../../shared/http';
-import type { components } from '../api-types';
 import { control, refresh } from '../world';
 
 type FailureKey = 'failed' | 'cancelled' | 'linkSpent';
@@ -53,7 +52,7 @@ export async function open(): Promise<void> {
 /** Signs in with a passkey. With an invitation, it creates the passkey first. */
 export const signInWithPasskey = (): Promise<void> => attempt(async () => {
   const code = get(invitation);
-  const { ticket, options } = await control.post<components['schemas']['PasskeyChallenge']>(
+  const { ticket, options } = await control.post(
     '/sign-in/passkey/start', { invitation: code });
   const optionsJSON = options as never;
   const credential = code === null
@@ -70,6 +69,6 @@ export const signInWithPasskey = (): Promise<void> => attempt(async () => {
 /** Leaves for the provider, which redirects back to this page. */
 export const signInAtProvider = (): Promise<void> => attempt(async () => {
   const { text } =
-    await control.post<{ text: string }>('/sign-in/oidc/start', { invitation: get(invitation) });
+    await control.post('/sign-in/oidc/start', { invitation: get(invitation) });
   location.assign(text);
 });

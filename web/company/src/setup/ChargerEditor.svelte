@@ -55,7 +55,7 @@
   const isDuplicated = $derived(hasDuplicates(form.points));
 
   async function startGateway() {
-    gateway = await control.post<Schemas['Gateway']>('/ocpp/gateway', { listen: form.listen });
+    gateway = await control.post('/ocpp/gateway', { listen: form.listen });
   }
 
   async function save() {
@@ -63,18 +63,18 @@
     if (gateway.mode === 'OFF') {
       await startGateway();
     }
-    const { text: key } = await control.post<{ text: string }>('/ocpp/keys', { charger: identity });
+    const { text: key } = await control.post('/ocpp/keys', { charger: identity });
     const all = toEvses(form.points, { identity, key, location: form.location }, evses);
     await Promise.all(all.filter((each) => !evses.includes(each))
       .map((each) => control.submit('PutEvse', each)));
-    const access = await control.post<Schemas['ChargerAccess']>('/ocpp/chargers', {
+    const access = await control.post('/ocpp/chargers', {
       charger: identity,
       evses: all.map(({ evse }, i) =>
           `${evse}=${form.points[i]?.numbers.replaceAll(' ', '') ?? ''}`),
     });
     // The password is returned only once, so it is shown even if this step fails.
     await Promise.all((form.opens ? all : []).map(({ evse }) =>
-      control.post(`/evses/${nameOf(evse)}/mode`, { mode: 'RESERVABLE' })))
+      control.post('/evses/{name}/mode', { mode: 'RESERVABLE' }, { name: nameOf(evse) })))
       .catch((cause: unknown) => (offerFailure = cause));
     added = { access, evse: all[0]?.evse ?? '' };
     scrollTo(0, 0);

@@ -10,7 +10,6 @@
   import type { Facts } from '../answers';
   import { isAtBackend } from '../ocpi/model';
   import { control } from '../world';
-  import type { Schemas } from './api';
   import ChargerEditor from './ChargerEditor.svelte';
   import { readLocations, readTariffIds } from './published';
   import { t } from './setup.texts';
@@ -23,8 +22,8 @@
     const [published, tariffs, chargers, gateway] = await Promise.all([
       readLocations(id, signal),
       readTariffIds(signal),
-      control.get<Schemas['Charger'][]>('/ocpp/chargers', signal),
-      control.get<Schemas['Gateway']>('/ocpp/gateway', signal),
+      control.get('/ocpp/chargers', signal),
+      control.get('/ocpp/gateway', signal),
     ]);
     const atBackends =
       new Set(published.evses.filter(isAtBackend).map((each) => each.location));

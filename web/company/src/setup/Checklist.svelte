@@ -4,7 +4,6 @@
   import { resource } from '../../../shared/resource.svelte';
   import type { Facts } from '../answers';
   import { control, may } from '../world';
-  import type { Schemas } from './api';
   import { t } from './setup.texts';
 
   const { facts }: { facts: Facts } = $props();
@@ -32,7 +31,7 @@
 
   const progress = resource(
     async (signal) =>
-      (isNeeded ? control.get<Schemas['Setup']>('/setup', signal) : null), periodMs);
+      (isNeeded ? control.get('/setup', signal) : null), periodMs);
   $effect(() => {
     if (progress.data?.hasCdr) {
       hide();

@@ -1,6 +1,5 @@
 <script lang="ts">
   // The page that imports OCPI files: choose them, check the preview, publish.
-  import { request } from '../../../shared/http';
   import { resource } from '../../../shared/resource.svelte';
   import { errorText } from '../../../shared/ui/errors';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
@@ -16,7 +15,7 @@
   const mebibytesMax = 64;
   const periodMs = 1_000;
 
-  const run = resource((signal) => control.get<Schemas['ImportRun']>('/import', signal), periodMs);
+  const run = resource((signal) => control.get('/import', signal), periodMs);
   const tariffs = resource(readTariffIds);
 
   let files = $state.raw<File[]>([]);
@@ -38,12 +37,10 @@
       if (body.size > mebibytesMax * 2 ** 20) {
         throw new Error($t('tooLarge', { size: mebibytesMax }));
       }
-      const query = new URLSearchParams({
-        sizes: files.map((each) => each.size).join(), adopt: String(options.adopt),
-        tariff: options.tariff,
-      });
+      const { adopt, tariff } = options;
+      const sizes = files.map((each) => each.size).join();
       preview = files.length === 0 ? null
-        : await request(`/control/v1/import/preview?${query.toString()}`, { body });
+        : await control.post('/import/preview', body, { sizes, adopt, tariff });
     } catch (cause) {
       [preview, failure] = [null, cause];
     } finally {
@@ -57,7 +54,7 @@
   }
 
   async function start() {
-    await control.post('/import', { preview: preview?.id });
+    await control.post('/import', { preview: preview?.id ?? '' });
     [preview, files, isOwn] = [null, [], true];
     run.refresh();
   }

@@ -16,7 +16,7 @@
     const numbersOf = (evse: string) =>
       new Set(charger.connectors.filter((each) => each.evse === evse)
         .map((each) => each.connector));
-    access = await control.post<Schemas['ChargerAccess']>('/ocpp/chargers', {
+    access = await control.post('/ocpp/chargers', {
       charger: charger.charger,
       evses: charger.evses.map((evse) => `${evse}=${[...numbersOf(evse)].join()}`),
     });

@@ -1,9 +1,8 @@
-import type { Published, PutEvse, PutLocation } from '../answers';
+import type { PutEvse, PutLocation } from '../answers';
 import { control } from '../world';
-import type { Schemas } from './api';
 
 export const readTariffs = (signal?: AbortSignal) =>
-  control.get<Schemas['OwnTariffs']>('/tariffs', signal);
+  control.get('/tariffs', signal);
 
 /** Returns the IDs of the company's tariffs, except those that a backend can withdraw. */
 export const readTariffIds = async (signal?: AbortSignal): Promise<string[]> =>
@@ -15,8 +14,7 @@ export const readTariffIds = async (signal?: AbortSignal): Promise<string[]> =>
 export async function readLocations(
   id: string | null, signal?: AbortSignal,
 ): Promise<{ locations: PutLocation[]; evses: PutEvse[] }> {
-  const query = id === null ? '' : `?location=${encodeURIComponent(id)}`;
-  const all = await control.get<Published[]>(`/published${query}`, signal);
+  const all = await control.get('/published', signal, { location: id ?? undefined });
   const isWanted = ({ location }: { location: string }) => id === null || location === id;
   return {
     locations: all.flatMap((each) => (each.kind === 'PutLocation' ? [each.body] : []))

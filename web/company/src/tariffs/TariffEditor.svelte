@@ -8,7 +8,7 @@
   import { go } from '../../../shared/router';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Action from '../parts/Action.svelte';
-  import { slug, type Schemas } from '../setup/api';
+  import { slug } from '../setup/api';
   import Form from '../setup/Form.svelte';
   import { control } from '../world';
   import { emptyPart, lacksCondition, toParts, toTariff, type Part, type Tariff } from './draft';
@@ -43,10 +43,9 @@
 
   const estimates = resource(async (signal) => {
     const [wanted, sent] = [next, JSON.stringify(next)];
-    const query =
-      new URLSearchParams({ zone: clock, ...(form.start !== '' && { at: form.start }) });
+    const values = { zone: clock, at: form.start || undefined };
     const estimate = (tariff: Tariff | null | undefined) => tariff
-      && control.post<Schemas['Estimate']>(`/prices/estimate?${query.toString()}`, tariff);
+      && control.post('/prices/estimate', tariff, values);
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     signal.throwIfAborted();
     return { sent, now: await estimate(before), then: await estimate(wanted) };

@@ -18,7 +18,7 @@
   const self = $derived(facts.signIn.company);
   const isAllowed = $derived($may('money'));
   const details = resource((signal) =>
-    isAllowed ? control.get<Details>('/company-details', signal) : Promise.resolve(null));
+    isAllowed ? control.get('/company-details', signal) : Promise.resolve(null));
   let editing = $state.raw<Omit<ComponentProps<typeof RecordForm>, 'close' | 'isOwn'> | null>(null);
 
   /** A former member stays listed while it has a record. */

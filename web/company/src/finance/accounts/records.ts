@@ -21,12 +21,12 @@ export function draftOf(record: Partial<CompanyRecord>): Draft {
 }
 
 /** Builds the record to save, without the empty fields. */
-export function recordOf(company: string, draft: Draft): object {
+export function recordOf(company: string, draft: Draft): CompanyRecord {
   const filled = fields
     .map((field) => [field, draft[field].trim()] as const)
     .filter(([, value]) => value !== '')
     .map(([field, value]) => [field, field === 'currency' ? value.toUpperCase() : value] as const);
-  return { company, ...Object.fromEntries(filled) };
+  return { company, ...Object.fromEntries(filled) } as CompanyRecord;
 }
 
 /** Lists the account fields that differ, apart from spaces and case. */

@@ -3,7 +3,7 @@
   import { resource } from '../../../../shared/resource.svelte';
   import Loaded from '../../../../shared/ui/Loaded.svelte';
   import { control } from '../../world';
-  import type { Decide, Review, Schemas } from './api';
+  import type { Decide } from './api';
   import { t } from './bank.texts';
   import EntryItem from './EntryItem.svelte';
   import MatchItem from './MatchItem.svelte';
@@ -13,8 +13,8 @@
   import Upload from './Upload.svelte';
 
   const bank = resource((signal) => Promise.all([
-    control.get<Review>('/bank/review', signal),
-    control.get<Schemas['PaymentFile'][]>('/bank/payment-files', signal),
+    control.get('/bank/review', signal),
+    control.get('/bank/payment-files', signal),
   ]));
 
   const doubts = $derived(bank.data?.[0].payments.filter((each) => each.needsReview) ?? []);

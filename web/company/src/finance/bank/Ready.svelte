@@ -17,7 +17,7 @@
 
   async function submit() {
     const references = ready.map((each) => each.reference);
-    ({ submitted } = await control.post<Schemas['BankSubmit']>('/bank/submissions', { references }));
+    ({ submitted } = await control.post('/bank/submissions', { references }));
     changed();
   }
 </script>

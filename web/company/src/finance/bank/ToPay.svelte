@@ -28,13 +28,13 @@
   let pix = $state.raw<Schemas['PixCode']>();
 
   async function createFile() {
-    created = await control.post<Schemas['NewPaymentFile']>(
+    created = await control.post(
       '/bank/payment-files', { version, executionDate: date || null });
     changed();
   }
 
   async function showPix(reference: string) {
-    pix = await control.post<Schemas['PixCode']>('/bank/pix-codes', { reference });
+    pix = await control.post('/bank/pix-codes', { reference });
     changed();
   }
 </script>

@@ -18,7 +18,7 @@ export const fileMebibytesMax = 256;
 
 export function importFiles(files: File[]): Promise<Schemas['BankImport']> {
   const sizes = files.map((each) => each.size).join(',');
-  return control.post(`/bank/imports?sizes=${sizes}`, new Blob(files));
+  return control.post('/bank/imports', new Blob(files), { sizes });
 }
 
 export const fileUrl = (id: string): string =>

@@ -1,23 +1,19 @@
 <script lang="ts">
   // One period for the company's books: totals, remittance advice, files and reconciliation.
   import { exactEnergy } from '../../../../shared/format';
-  import { request } from '../../../../shared/http';
   import { resource } from '../../../../shared/resource.svelte';
   import Badge from '../../../../shared/ui/Badge.svelte';
   import Loaded from '../../../../shared/ui/Loaded.svelte';
-  import type { components } from '../../api-types';
-  import { cash, language, may, named } from '../../world';
+  import { cash, control, language, may, named } from '../../world';
   import { label, t } from './books.texts';
   import Reconciliation from './Reconciliation.svelte';
   import StatementDownload from './StatementDownload.svelte';
-
-  type Summary = components['schemas']['StatementSummary'];
 
   const { period }: { period: number } = $props();
 
   // The node reads every line of the period.
   const summary = resource((signal) =>
-    request<Summary>(`/control/v1/statements/${period}/summary`, { signal, timeoutMs: 600_000 }));
+    control.within(600_000).get('/statements/{period}/summary', signal, { period }));
   const percent = $derived(
     new Intl.NumberFormat($language, { style: 'percent', maximumFractionDigits: 4 }));
   const amounts = ['net', 'tax', 'total'] as const;

@@ -37,8 +37,7 @@
       if (file.size > mebibytesMax * 2 ** 20) {
         throw new Error($t('books.tooLarge', { max: mebibytesMax }));
       }
-      const query = new URLSearchParams(options).toString();
-      result = await control.post<Result>(`/statements/${period}/reconciliation?${query}`, file);
+      result = await control.post('/statements/{period}/reconciliation', file, { period, ...options });
     } catch (cause) {
       failure = cause;
     } finally {
