@@ -15,7 +15,7 @@ mapfile -t projects < <(printf '%s\n' "$@" | sort -u \
 
 # The assemblies that a process needs to start and serve requests, the largest first.
 names=(Tomada.{Node,Api,Ledger,Audit,Common,Consensus,Demo,DeviceApi,Devices,Import,OcpiSimulator,Ocpp}
-  Tomada.{Primitives,Replication,Routing,Settlement,Transparency} tomada
+  Tomada.{Charging,Primitives,Replication,Routing,Settlement,Transparency} tomada
   MQTTnet MQTTnet.{AspNetCore,Server} Microsoft.Data.Sqlite
   NSec.Cryptography SQLitePCLRaw.{core,provider.e_sqlite3} Spectre.Console{,.Ansi}
   System.CommandLine Google.Protobuf Grpc.{AspNetCore.Server,Core.Api,Net.Client} NodaTime)

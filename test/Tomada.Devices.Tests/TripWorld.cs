@@ -1,10 +1,10 @@
 using System.Net;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Devices.Tests.Emsp;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Drivers;

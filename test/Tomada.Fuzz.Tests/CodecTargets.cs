@@ -15,7 +15,7 @@ internal static class CodecTargets
     [
         ("Primitives", "Primitives"), ("Transparency", "Log"), ("Ledger", "Ledger"),
         ("Consensus", "Consensus"), ("Replication", "Replication"), ("DeviceApi", "Devices"),
-        ("Node", "Node"),
+        ("Charging", "Node"), ("Node", "Node"),
     ];
 
     /// <summary>The published vectors, by the name of their type.</summary>

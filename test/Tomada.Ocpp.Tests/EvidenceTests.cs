@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.DeviceApi;
-using Tomada.Node.Roaming.Cpo;
 
 namespace Tomada.Ocpp.Tests;
 

@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;

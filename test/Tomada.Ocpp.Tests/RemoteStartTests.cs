@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Roaming;
-using Tomada.Node.Roaming.Cpo;
 
 namespace Tomada.Ocpp.Tests;
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Calls;

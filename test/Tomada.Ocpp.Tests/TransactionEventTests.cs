@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpp.Tests;

@@ -11,7 +11,7 @@ public partial class ArchitectureTests
     private static readonly string[] s_core = ["Primitives", "Consensus", "Ledger", "Transparency"];
 
     private static readonly string[] s_pure =
-        [.. s_core, "Replication", "Routing", "DeviceApi"];
+        [.. s_core, "Replication", "Routing", "DeviceApi", "Charging"];
 
     // Time zones are data of the rules, which the ledger carries; NodaTime reads them.
     private static readonly (string Project, string Package) s_timeZones = ("Ledger", "NodaTime");
@@ -26,6 +26,7 @@ public partial class ArchitectureTests
             ["Ledger"] = ["Primitives", "Transparency"],
             ["Routing"] = ["Primitives", "Transparency", "Ledger"],
             ["DeviceApi"] = ["Primitives", "Transparency"],
+            ["Charging"] = ["Primitives", "Transparency", "Ledger", "DeviceApi"],
             ["Replication"] = s_core,
             ["Common"] = ["Primitives"],
             ["Api"] = [.. s_pure, "Common"],

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Text.Json;
 using Tomada.Api;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Peers.Calls;
@@ -37,15 +38,6 @@ internal static class RoamingCalls
     internal static Codec<string> Text => Codecs.Text(1, DeviceLimits.TextMax);
 }
 
-/// <summary>The means to start a reserved session.</summary>
-internal sealed record LegSecret(LegId Leg, EvseId Evse, byte[] Secret)
-{
-    public static Codec<LegSecret> Codec { get; } = RecordCodec<LegSecret>.Part()
-        .Field(1, "leg", x => x.Leg, LegId.Codec)
-        .Field(2, "evse", x => x.Evse, EvseId.Codec)
-        .Field(3, "secret", x => x.Secret, Codecs.Bytes(32, 32));
-}
-
 /// <summary>Asks an eMSP to pay for one of its cards.</summary>
 /// <param name="Authorization">A random id from the CPO. It becomes the voucher's id.</param>
 /// <param name="Alias">The card, as the eMSP's list names it.</param>
@@ -81,39 +73,6 @@ internal sealed record AuthorizeResult(
         .Optional(2, "leg", x => x.Leg, LegSecret.Codec)
         .Optional(3, "why", x => x.Why, RoamingCalls.Text)
         .OptionalValue(4, "isTemporary", x => x.IsTemporary, Codecs.Bool);
-}
-
-/// <summary>
-/// The live state of a session. The CPO repeats the final one until the eMSP has replied.
-/// </summary>
-/// <param name="Authorization">The voucher's id, for an ad hoc session.</param>
-/// <param name="Leg">The leg, for a reserved session.</param>
-/// <param name="Evse">The EVSE.</param>
-/// <param name="StartedAt">The start, in ledger time.</param>
-/// <param name="At">The time of the latest reading.</param>
-/// <param name="EnergyWh">The energy so far.</param>
-/// <param name="Cost">The price so far, before any cap.</param>
-/// <param name="IsEnded">Whether the session is over.</param>
-/// <param name="PowerW">The present power.</param>
-/// <param name="SocPermille">The car's state of charge.</param>
-/// <param name="Needed">The cost that the CPO expects two meter readings later. The cap should
-/// cover it, or the session is stopped.</param>
-internal sealed record ProgressCall(
-    Digest? Authorization, LegId? Leg, EvseId Evse, Timestamp StartedAt, Timestamp At,
-    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille, Money? Needed = null)
-{
-    public static Codec<ProgressCall> Codec { get; } = RecordCodec<ProgressCall>.Versioned(1)
-        .OptionalValue(1, "authorization", x => x.Authorization, Digest.Codec)
-        .OptionalValue(2, "leg", x => x.Leg, LegId.Codec)
-        .Field(3, "evse", x => x.Evse, EvseId.Codec)
-        .Field(4, "startedAt", x => x.StartedAt, Timestamp.Codec)
-        .Field(5, "at", x => x.At, Timestamp.Codec)
-        .Field(6, "energyWh", x => x.EnergyWh, Codecs.Long(0, DeviceLimits.EnergyWhMax))
-        .Field(7, "cost", x => x.Cost, Money.Codec)
-        .Field(8, "isEnded", x => x.IsEnded, Codecs.Bool)
-        .OptionalValue(9, "powerW", x => x.PowerW, Codecs.Int(0, DeviceLimits.PowerWMax))
-        .OptionalValue(10, "socPermille", x => x.SocPermille, Codecs.Int(0, 1_000))
-        .OptionalValue(11, "needed", x => x.Needed, Money.Codec);
 }
 
 /// <summary>The eMSP's response to a session's progress.</summary>

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
@@ -28,7 +29,7 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);
         await SendAsync(report, BackendStage.Ended);
         await _world.UntilAsync(report, each => each is { AwaitsCdr: true, IsEndSent: true });
-        _world.Pass(CpoLimits.BackendCdrWait - TimeSpan.FromHours(1));
+        _world.Pass(ChargingLimits.BackendCdrWait - TimeSpan.FromHours(1));
         await _world.RestartAsync();
         Assert.Empty(_world.Reports);
 
@@ -209,7 +210,7 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         CpoSession session = await SendAsync(WithEnergy(report, 9_000), BackendStage.Ended);
         Assert.Equal(10_000, session.Last.EnergyWh);
         await _world.UntilAsync(report, each => each is { AwaitsCdr: true, IsEndSent: true });
-        _world.Pass(CpoLimits.BackendCdrWait);
+        _world.Pass(ChargingLimits.BackendCdrWait);
         await _world.RestartAsync();
 
         await _world.UntilAsync(report, each => each.State == CpoState.Billed);

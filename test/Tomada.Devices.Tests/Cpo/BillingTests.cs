@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Control.Evses;
@@ -148,7 +149,7 @@ public sealed class BillingTests : IAsyncDisposable
         Emsp.IsReachable = false;
         await _world.SendAsync(CpoWorld.Ended(report));
 
-        _world.Pass(CpoLimits.FinalProgressWait);
+        _world.Pass(ChargingLimits.FinalProgressWait);
         await _world.RestartAsync();
 
         CpoSession billed = await _world.UntilAsync(report, x => x.State == CpoState.Billed);

@@ -1,5 +1,5 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 

@@ -3,12 +3,12 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Cli.Sessions;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
-using Tomada.Node.Roaming.Cpo;
 
 namespace Tomada.Devices.Tests.Cpo;
 

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;

@@ -1,6 +1,6 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Primitives;
 

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;

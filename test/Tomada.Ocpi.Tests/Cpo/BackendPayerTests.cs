@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Cpo;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Roaming.Cpo;

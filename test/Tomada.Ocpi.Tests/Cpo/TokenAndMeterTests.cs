@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Hosting.Features;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;

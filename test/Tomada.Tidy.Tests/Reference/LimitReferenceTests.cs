@@ -24,6 +24,7 @@ public partial class LimitReferenceTests
         ("Bank journal", "Settlement", "BankJournalLimits"),
         ("Keys", "Ledger", "KeyLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
+        ("Admission, reservations, faults and billing", "Charging", "ChargingLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("OCPI: charging at a CPO backend", "Node", "BackendChargingLimits"),

@@ -1,6 +1,6 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;

@@ -1,6 +1,6 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

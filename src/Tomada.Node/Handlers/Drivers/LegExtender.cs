@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Configuration;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
@@ -78,13 +78,13 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
         Timestamp until = window.Until;
 
         // With a fast clock, half of the slack still leaves time for a block.
-        if (until.Since(now) <= EmspLimits.Scaled(EmspLimits.ExtendBefore, (factor + 1) / 2)
+        if (until.Since(now) <= ChargingLimits.Scaled(EmspLimits.ExtendBefore, (factor + 1) / 2)
             && isCharging())
         {
             long gridMs = state.Rules.GridMs;
             long[] bounds =
             [
-                until.Plus(EmspLimits.Scaled(EmspLimits.ExtendBy, factor)).UnixMs + gridMs - 1,
+                until.Plus(ChargingLimits.Scaled(EmspLimits.ExtendBy, factor)).UnixMs + gridMs - 1,
                 window.From.UnixMs + state.Rules.WindowMaxMs,
                 window.From.Plus(config.StopAfter).UnixMs,
                 ChargingNow.FreeUntil(state, evse, now, until).UnixMs,
@@ -136,7 +136,7 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
             }
 
             return watched.HasPower && now.Since(watched.At)
-                <= EmspLimits.Scaled(EmspLimits.ChargingFor, state.Clock.Factor);
+                <= ChargingLimits.Scaled(EmspLimits.ChargingFor, state.Clock.Factor);
         }
     }
 

@@ -1,5 +1,5 @@
+using Tomada.Charging;
 using Tomada.Node.Chain;
-using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Drivers;

@@ -1,9 +1,9 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
 using Tomada.Primitives;

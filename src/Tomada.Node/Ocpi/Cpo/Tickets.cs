@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Roaming;
+using Tomada.Charging;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
 using Tomada.Primitives;

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
-using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;

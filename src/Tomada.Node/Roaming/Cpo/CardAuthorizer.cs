@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;

@@ -42,12 +42,6 @@ internal static class CpoLimits
     /// <summary>Remote starts and stops that one eMSP may request in a burst.</summary>
     public const int OrdersBurst = 1_000;
 
-    /// <summary>
-    /// A session without a voucher is stopped before it costs more than this energy would, in Wh,
-    /// charged over two hours.
-    /// </summary>
-    public const long OfflineLimitWh = 40_000;
-
     /// <summary>Most times that the CPO asks for a higher cap after a session has ended.</summary>
     public const int FinalRaisesMax = 8;
 
@@ -62,9 +56,6 @@ internal static class CpoLimits
 
     /// <summary>The longest note of staff on a session, in characters.</summary>
     public const int NoteMax = 500;
-
-    /// <summary>The duration of the session whose price is the offline limit.</summary>
-    public static TimeSpan OfflineLimitTime { get; } = TimeSpan.FromHours(2);
 
     /// <summary>How long the CPO waits for an eMSP before it decides offline.</summary>
     public static TimeSpan CallTimeout { get; } = TimeSpan.FromMilliseconds(2_500);
@@ -81,9 +72,6 @@ internal static class CpoLimits
     /// <summary>The least time between two progress messages, unless the cap is near.</summary>
     public static TimeSpan ProgressPause { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The longest meter interval that the check against the cap allows for.</summary>
-    public static TimeSpan MeterIntervalMax { get; } = TimeSpan.FromMinutes(15);
-
     /// <summary>The first delay before a failed call or submission is retried. It doubles.
     /// </summary>
     public static TimeSpan RetryMin { get; } = TimeSpan.FromMilliseconds(500);
@@ -95,25 +83,9 @@ internal static class CpoLimits
     /// cap or its offline limit, in ledger time.</summary>
     public static TimeSpan RetryBeforeStop { get; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>How long a session within its cap waits for an unreachable eMSP before it is
-    /// reported. A session above its cap waits for half of the voucher's life.</summary>
-    public static TimeSpan FinalProgressWait { get; } = TimeSpan.FromSeconds(30);
-
-    /// <summary>How long the CPO asks for the voucher of an offline session, in ledger time.
-    /// </summary>
-    public static TimeSpan VoucherWait { get; } = TimeSpan.FromDays(30);
-
-    /// <summary>How long an ended session waits for the backend's CDR before its last values are
-    /// billed, in ledger time. It waits at most half of the time that is left to report it.
-    /// </summary>
-    public static TimeSpan BackendCdrWait { get; } = TimeSpan.FromDays(7);
-
     /// <summary>How often a backend's running session is checked against the next reservation, in
     /// ledger time.</summary>
     public static TimeSpan CalendarInterval { get; } = TimeSpan.FromSeconds(30);
-
-    /// <summary>How far the clock of an eMSP or a station may be ahead, in wall time.</summary>
-    public static TimeSpan ClockAheadMax { get; } = TimeSpan.FromMinutes(5);
 
     /// <summary>How far from now a reported time can be. Any other is moved to this bound.
     /// </summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Tomada.Charging;
 using Tomada.Node.Common;
 using Tomada.Primitives;
 

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;

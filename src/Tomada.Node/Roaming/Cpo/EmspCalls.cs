@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Peers.Calls;

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -101,7 +102,7 @@ internal sealed class SessionBilling(
         {
             Timestamp heardAt = state.Clock.ToLedger(session.HeardAt);
             untilMs = Math.Min(
-                heardAt.Plus(CpoLimits.BackendCdrWait).UnixMs,
+                heardAt.Plus(ChargingLimits.BackendCdrWait).UnixMs,
                 (heardAt.UnixMs + deadline.UnixMs) / 2);
         }
 
@@ -125,7 +126,7 @@ internal sealed class SessionBilling(
         Voucher voucher = session.Voucher!;
         Timestamp deadline = Vouchers.DeadlineOf(parts.Ledger.State().Rules, voucher);
         return session.Cost!.Value.Amount <= voucher.Cap.Amount
-            ? parts.WallNow.Since(session.HeardAt) >= CpoLimits.FinalProgressWait
+            ? parts.WallNow.Since(session.HeardAt) >= ChargingLimits.FinalProgressWait
             : parts.Ledger.Now().UnixMs >= (session.Start.UnixMs + deadline.UnixMs) / 2;
     }
 
@@ -193,7 +194,7 @@ internal sealed class SessionBilling(
                 + "price comes from another connector";
         }
 
-        if (session.Last.At > parts.Ledger.Now().Plus(CpoLimits.ClockAheadMax * state.Clock.Factor))
+        if (session.Last.At > parts.Ledger.Now().Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor))
         {
             return $"its end {session.Last.At} is in the future";
         }

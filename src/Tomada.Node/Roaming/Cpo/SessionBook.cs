@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -72,7 +73,7 @@ internal sealed class SessionPricing(CpoStore store)
             Math.Max(
                 session.Report.PowerW ?? 0, (last.EnergyWh - before.EnergyWh) * HourMs / gapMs));
         long aheadMs =
-            intervals * Math.Min(gapMs, (long)CpoLimits.MeterIntervalMax.TotalMilliseconds);
+            intervals * Math.Min(gapMs, (long)ChargingLimits.MeterIntervalMax.TotalMilliseconds);
         EnergyReading ahead = new(
             new(last.At.UnixMs + aheadMs), last.EnergyWh + (powerW * aheadMs / HourMs));
         return Price(session, readings.Add(ahead));
@@ -81,7 +82,7 @@ internal sealed class SessionPricing(CpoStore store)
     /// <summary>Returns the most that a session without a voucher may cost.</summary>
     public Money OfflineLimit(CpoSession session) => Price(
         session,
-        [new(session.Start.Plus(CpoLimits.OfflineLimitTime), CpoLimits.OfflineLimitWh)]);
+        [new(session.Start.Plus(ChargingLimits.OfflineLimitTime), ChargingLimits.OfflineLimitWh)]);
 
     private static ReportedPeriods PeriodsOf(Timestamp start, IEnumerable<EnergyReading> all) =>
         ReportedPeriods.Of(start, all.Select(x => new TimedReading(x.At, x.EnergyWh)));

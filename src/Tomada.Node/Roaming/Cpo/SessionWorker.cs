@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -254,7 +255,7 @@ internal sealed class SessionWorker(
     /// <summary>Sends the final cost, until the cap covers it or stops rising.</summary>
     private async Task<bool> SendEndAsync(CpoSession session, CancellationToken ct)
     {
-        Timestamp until = session.Voucher?.ReportBy ?? session.Start.Plus(CpoLimits.VoucherWait);
+        Timestamp until = session.Voucher?.ReportBy ?? session.Start.Plus(ChargingLimits.VoucherWait);
         if (parts.Ledger.Now() <= until)
         {
             if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
@@ -91,7 +92,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
 
         // The eMSP's clock may be slightly ahead.
         bool isAhead = voucher.Start.From > now
-            && voucher.Start.From <= now.Plus(CpoLimits.ClockAheadMax * state.Clock.Factor);
+            && voucher.Start.From <= now.Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor);
         Timestamp start = startedAt ?? (isAhead ? voucher.Start.From : now);
         long reportMs = state.Rules.ReportTimeMs;
         if (Vouchers.DeadlineOf(state.Rules, voucher).UnixMs < start.UnixMs + (reportMs / 2))

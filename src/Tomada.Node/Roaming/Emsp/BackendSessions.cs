@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -76,7 +77,7 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
         // The backend's present opinion does not apply to a session that began offline.
         Timestamp now = parts.Ledger.Now();
         bool isSettled = parts.AreCardsHeld() || parts.HasPassed(card.InvalidFrom, now)
-            || now.Since(call.StartedAt ?? now) > EmspLimits.ClockSlack * state.Clock.Factor;
+            || now.Since(call.StartedAt ?? now) > ChargingLimits.ClockSlack * state.Clock.Factor;
         return await ask(token, isSettled ? null : call.Evses, ct).ConfigureAwait(false);
     }
 

@@ -29,14 +29,8 @@ internal static class EmspLimits
     /// <summary>The most sessions on one page of the list for staff.</summary>
     public const int ListedMax = 1_000;
 
-    /// <summary>How many times the usual margin of a cap a CPO may ask for in advance.</summary>
-    public const int NeededAheadMax = 4;
-
     /// <summary>A session must start within this time after its authorization.</summary>
     public static TimeSpan StartWithin { get; } = TimeSpan.FromMinutes(15);
-
-    /// <summary>A cap covers this much more time at the EVSE's full power.</summary>
-    public static TimeSpan CapAhead { get; } = TimeSpan.FromMinutes(15);
 
     /// <summary>A quote's maximum covers this much more time at full power than its energy takes,
     /// because charging stops only after a meter reading.</summary>
@@ -45,10 +39,6 @@ internal static class EmspLimits
     /// <summary>A quote's maximum covers at least this much time at full power, so that the energy
     /// until a station's first reading is paid.</summary>
     public static TimeSpan QuoteAtLeast { get; } = TimeSpan.FromMinutes(5);
-
-    /// <summary>The allowance for the clocks of a CPO and its stations, in wall time. With a fast
-    /// ledger clock, it is also the least wall time that a start window or a cap covers.</summary>
-    public static TimeSpan ClockSlack { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>A running session without progress counts as open for this long.</summary>
     public static TimeSpan SilentOpen { get; } = TimeSpan.FromHours(24);
@@ -78,9 +68,4 @@ internal static class EmspLimits
 
     /// <summary>The first pause after a rejected extension. It doubles each time.</summary>
     public static TimeSpan ExtendRetry { get; } = TimeSpan.FromSeconds(5);
-
-    /// <summary>Returns a span of ledger time, widened to the clock slack of a fast clock.
-    /// </summary>
-    internal static TimeSpan Scaled(TimeSpan span, int clockFactor) =>
-        span > ClockSlack * clockFactor ? span : ClockSlack * clockFactor;
 }

@@ -1,6 +1,6 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Configuration;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Threading.Channels;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cards;
@@ -123,8 +124,9 @@ internal sealed class VoucherIssuer(EmspParts parts)
             hashes,
             new TimeWindow(
                 new Timestamp(Math.Max(
-                    0, start.UnixMs - ((long)EmspLimits.ClockSlack.TotalMilliseconds * factor))),
-                start.Plus(EmspLimits.Scaled(EmspLimits.StartWithin, factor))),
+                    0,
+                    start.UnixMs - ((long)ChargingLimits.ClockSlack.TotalMilliseconds * factor))),
+                start.Plus(ChargingLimits.Scaled(EmspLimits.StartWithin, factor))),
             new CapPolicy(tariffs, powerW, parts.Config, factor, request.Quote).First(now),
             now,
             // All vouchers with one id expire together, so that the ledger bills only one of them.
@@ -289,7 +291,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
             return isInvalid ? CardInvalid : null;
         }
 
-        TimeSpan slack = EmspLimits.ClockSlack * state.Clock.Factor;
+        TimeSpan slack = ChargingLimits.ClockSlack * state.Clock.Factor;
         if (start.Since(now) > slack || Vouchers.ReportBy(state.Rules, start) < now)
         {
             return $"the session's start, {start}, is in the future or too long ago";

@@ -4,7 +4,7 @@ using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
-namespace Tomada.Node.Roaming.Cpo;
+namespace Tomada.Charging;
 
 /// <summary>A connector with the tariff that it had when a driver was authorized.</summary>
 /// <param name="Evse">The EVSE.</param>
@@ -12,7 +12,7 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Tariff">The hash of the tariff.</param>
 /// <param name="IsDefault">Whether it is the EVSE's tariff, not the connector's own.</param>
 /// <param name="PowerW">The EVSE's highest power.</param>
-internal sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDefault, int PowerW)
+public sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDefault, int PowerW)
 {
     public static Codec<Offer> Codec { get; } = RecordCodec<Offer>.Part()
         .Field(1, "evse", x => x.Evse, EvseId.Codec)
@@ -57,7 +57,7 @@ internal sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsD
 /// <param name="Alias">The eMSP's name for the card, while a voucher must still be requested.
 /// </param>
 /// <param name="Stop">If present, the session may not continue. This is the reason.</param>
-internal sealed record Grant(
+public sealed record Grant(
     Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
     SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null)
 {
@@ -76,5 +76,6 @@ internal sealed record Grant(
         .Optional(8, "stop", x => x.Stop, s_text);
 
     /// <summary>The ledger time after which no session can be billed with it.</summary>
-    public Timestamp ReportBy => Voucher?.Voucher.ReportBy ?? StartBy.Plus(CpoLimits.VoucherWait);
+    public Timestamp ReportBy =>
+        Voucher?.Voucher.ReportBy ?? StartBy.Plus(ChargingLimits.VoucherWait);
 }

@@ -3,7 +3,7 @@ using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
-namespace Tomada.Node.Configuration;
+namespace Tomada.Charging;
 
 /// <summary>The most that the company pays for one session of one of its drivers.</summary>
 /// <param name="EnergyMaxWh">The energy at which a session is stopped, in Wh. Default: 500,000.
@@ -24,12 +24,12 @@ public sealed record SessionsConfig(
             Codecs.List(Money.Codec, 1, LedgerLimits.LimitCurrenciesMax))
         .Convert(RequirePositive, x => x);
 
-    internal long StopAtWh => EnergyMaxWh ?? 500_000;
+    public long StopAtWh => EnergyMaxWh ?? 500_000;
 
-    internal TimeSpan StopAfter => TimeSpan.FromHours(HoursMax ?? 72);
+    public TimeSpan StopAfter => TimeSpan.FromHours(HoursMax ?? 72);
 
     /// <summary>Returns the highest price in a currency, in minor units.</summary>
-    internal long CostMaxIn(Currency currency) => (CostMax ?? [])
+    public long CostMaxIn(Currency currency) => (CostMax ?? [])
         .Where(each => each.Currency == currency)
         .Select(each => each.Amount)
         .Append(VoucherLimits.CapMax)

@@ -1,9 +1,42 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Configuration;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
-namespace Tomada.Node.Roaming.Emsp;
+namespace Tomada.Charging;
+
+/// <summary>
+/// The live state of a session. The CPO repeats the final one until the eMSP has replied.
+/// </summary>
+/// <param name="Authorization">The voucher's id, for an ad hoc session.</param>
+/// <param name="Leg">The leg, for a reserved session.</param>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="StartedAt">The start, in ledger time.</param>
+/// <param name="At">The time of the latest reading.</param>
+/// <param name="EnergyWh">The energy so far.</param>
+/// <param name="Cost">The price so far, before any cap.</param>
+/// <param name="IsEnded">Whether the session is over.</param>
+/// <param name="PowerW">The present power.</param>
+/// <param name="SocPermille">The car's state of charge.</param>
+/// <param name="Needed">The cost that the CPO expects two meter readings later. The cap should
+/// cover it, or the session is stopped.</param>
+public sealed record ProgressCall(
+    Digest? Authorization, LegId? Leg, EvseId Evse, Timestamp StartedAt, Timestamp At,
+    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille, Money? Needed = null)
+{
+    public static Codec<ProgressCall> Codec { get; } = RecordCodec<ProgressCall>.Versioned(1)
+        .OptionalValue(1, "authorization", x => x.Authorization, Digest.Codec)
+        .OptionalValue(2, "leg", x => x.Leg, LegId.Codec)
+        .Field(3, "evse", x => x.Evse, EvseId.Codec)
+        .Field(4, "startedAt", x => x.StartedAt, Timestamp.Codec)
+        .Field(5, "at", x => x.At, Timestamp.Codec)
+        .Field(6, "energyWh", x => x.EnergyWh, Codecs.Long(0, DeviceLimits.EnergyWhMax))
+        .Field(7, "cost", x => x.Cost, Money.Codec)
+        .Field(8, "isEnded", x => x.IsEnded, Codecs.Bool)
+        .OptionalValue(9, "powerW", x => x.PowerW, Codecs.Int(0, DeviceLimits.PowerWMax))
+        .OptionalValue(10, "socPermille", x => x.SocPermille, Codecs.Int(0, 1_000))
+        .OptionalValue(11, "needed", x => x.Needed, Money.Codec);
+}
 
 /// <summary>
 /// Computes the cap of a voucher. A CPO could invent a session or its cost, so a cap never runs far
@@ -14,11 +47,11 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Config">The company's limits for one session.</param>
 /// <param name="ClockFactor">The speed of the ledger clock.</param>
 /// <param name="Quote">The terms that the driver accepted, if any.</param>
-internal sealed record CapPolicy(
+public sealed record CapPolicy(
     IReadOnlyList<TariffContent> Tariffs, int PowerW, SessionsConfig Config, int ClockFactor,
     Quote? Quote = null)
 {
-    public TimeSpan Ahead => EmspLimits.Scaled(EmspLimits.CapAhead, ClockFactor);
+    public TimeSpan Ahead => ChargingLimits.Scaled(ChargingLimits.CapAhead, ClockFactor);
 
     private Currency Currency => Tariffs[0].Currency;
 
@@ -45,7 +78,7 @@ internal sealed record CapPolicy(
             // A station that reports rarely needs more, to last until its next readings.
             long ahead = Most(now, Ahead, AheadWh);
             cost = Math.Clamp(
-                progress.Needed?.Amount ?? 0, cost, cost + (EmspLimits.NeededAheadMax * ahead));
+                progress.Needed?.Amount ?? 0, cost, cost + (ChargingLimits.NeededAheadMax * ahead));
 
             // A quarter of the cost keeps the raise ahead of a CPO that asks at 90 % of the cap.
             margin = Math.Max(ahead, cost / 4);
@@ -94,7 +127,7 @@ internal sealed record CapPolicy(
         Timestamp from = new(Math.Clamp(
             progress.StartedAt.UnixMs, voucher.Start.From.UnixMs, voucher.Start.Until.UnixMs));
         long untilMs = Math.Min(
-            Math.Min(progress.At.UnixMs, now.Plus(EmspLimits.ClockSlack * ClockFactor).UnixMs),
+            Math.Min(progress.At.UnixMs, now.Plus(ChargingLimits.ClockSlack * ClockFactor).UnixMs),
             from.Plus(Config.StopAfter + Ahead).UnixMs);
         long flowedUntilMs = Math.Min(untilMs, energyPaidUntil?.UnixMs ?? untilMs);
         long energyWh = Math.Min(

@@ -7,10 +7,10 @@ using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
-namespace Tomada.Node.Roaming.Cpo;
+namespace Tomada.Charging;
 
 /// <summary>The state of a session at one of this company's EVSEs.</summary>
-internal enum CpoState
+public enum CpoState
 {
     /// <summary>The final report has not been processed.</summary>
     Charging = 1,
@@ -58,7 +58,7 @@ internal enum CpoState
 /// <param name="Home">The eMSP, if one is known.</param>
 /// <param name="Backend">Present if the company's backend reports it.</param>
 /// <param name="Next">A report of the backend that waits for a transaction to finish.</param>
-internal sealed record CpoSession(
+public sealed record CpoSession(
     Digest Id,
     ReportRequest Report,
     CpoState State,

@@ -1,0 +1,63 @@
+using Tomada.DeviceApi;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Charging;
+
+/// <summary>The means to start a reserved session.</summary>
+public sealed record LegSecret(LegId Leg, EvseId Evse, byte[] Secret)
+{
+    public static Codec<LegSecret> Codec { get; } = RecordCodec<LegSecret>.Part()
+        .Field(1, "leg", x => x.Leg, LegId.Codec)
+        .Field(2, "evse", x => x.Evse, EvseId.Codec)
+        .Field(3, "secret", x => x.Secret, Codecs.Bytes(32, 32));
+}
+
+/// <summary>How much the company's backend has reported about a session.</summary>
+public enum BackendStage
+{
+    /// <summary>The session is running.</summary>
+    Running = 1,
+
+    /// <summary>It has ended, and the backend has not sent its CDR.</summary>
+    Ended = 2,
+
+    /// <summary>The CDR did not come in time, so the session's last values are billed.</summary>
+    Overdue = 3,
+
+    /// <summary>The backend has sent its CDR.</summary>
+    Final = 4,
+
+    /// <summary>The backend has credited its CDR, or declared the session invalid.</summary>
+    Void = 5,
+}
+
+/// <summary>The reservation that pays for a session at a backend's EVSE.</summary>
+/// <param name="Key">The leg and its secret.</param>
+/// <param name="At">The start on the ledger. It also shows which session used the leg.</param>
+/// <param name="Fallback">Pays for the session if the ledger no longer accepts the leg.</param>
+public sealed record LegClaim(LegSecret Key, Timestamp At, Grant? Fallback)
+{
+    public static Codec<LegClaim> Codec { get; } = RecordCodec<LegClaim>.Part()
+        .Field(1, "key", x => x.Key, LegSecret.Codec)
+        .Field(2, "at", x => x.At, Timestamp.Codec)
+        .Optional(3, "fallback", x => x.Fallback, Grant.Codec);
+}
+
+/// <summary>What is stored only for a session that a backend reports.</summary>
+/// <param name="Stage">The stage of the session's current report.</param>
+/// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
+/// <param name="Claim">Present if a reservation pays.</param>
+public sealed record BackendFacts(BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null)
+{
+    public static Codec<BackendFacts> Codec { get; } = RecordCodec<BackendFacts>.Part()
+        .Field(1, "stage", x => x.Stage, Codecs.Enum<BackendStage>())
+        .OptionalValue(2, "cdr", x => x.Cdr, Digest.Codec)
+        .Optional(3, "claim", x => x.Claim, LegClaim.Codec);
+}
+
+/// <summary>A backend's newest statement about a session.</summary>
+/// <param name="Report">The session's times and energy.</param>
+/// <param name="Stage">Any but <see cref="BackendStage.Overdue"/>.</param>
+/// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
+public sealed record BackendReport(ReportRequest Report, BackendStage Stage, Digest? Cdr = null);
