@@ -3,6 +3,59 @@ namespace Tomada.Charging;
 /// <summary>Limits of admission, reservations, faults, caps and billing.</summary>
 public static class ChargingLimits
 {
+    /// <summary>The least time for an ad hoc session before a reservation's lead time, in ledger
+    /// time.</summary>
+    public static TimeSpan AdHocMin { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long an MQTT or OCPP station must report a fault before it is published, and a
+    /// fault or another car before a reservation is broken, in wall time.</summary>
+    public static TimeSpan StationTroubleDelay { get; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a backend must report a fault before it is published.</summary>
+    public static TimeSpan BackendFaultDelay { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long an EVSE must work after a fault before it is offered again.</summary>
+    public static TimeSpan RecoveryDelay { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>The shortest time between two such changes of one EVSE.</summary>
+    public static TimeSpan FaultPause { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>How long a backend must report a fault before a reservation is moved or broken, in
+    /// ledger time.</summary>
+    public static TimeSpan BackendFaultedFor { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long a backend's EVSE must be taken or offline before a reservation is moved,
+    /// in ledger time. The driver may have plugged in and not started yet.</summary>
+    public static TimeSpan BackendTakenFor { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long a driver can be expected to wait for an EVSE during the window, in ledger
+    /// time. At a backend's EVSE, it is at most half of the window.</summary>
+    public static TimeSpan DriverWait { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>The most moves of a leg for rejected locks. Its other moves are kept for an EVSE
+    /// that is taken or faulted.</summary>
+    public const int LockMovesMax = 2;
+
+    /// <summary>The shortest pause between two checks of a reservation that can count as an
+    /// outage of the node, in wall time. It matters only on a fast ledger clock.</summary>
+    public static TimeSpan OutageMin { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>How often the node stores that an EVSE is still usable during a window, in ledger
+    /// time.</summary>
+    public static TimeSpan SaveEvery { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long the node waits for the sessions of a charging station that was offline,
+    /// in ledger time.</summary>
+    public static TimeSpan LateSessionWait { get; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>How long before the end of the grace period the node stops waiting for an offline
+    /// backend, in ledger time.</summary>
+    public static TimeSpan GraceMargin { get; } = TimeSpan.FromHours(1);
+
+    /// <summary>How long failed calls to an eMSP are retried before a session is stopped at its
+    /// cap or its offline limit, in ledger time.</summary>
+    public static TimeSpan RetryBeforeStop { get; } = TimeSpan.FromSeconds(15);
+
     /// <summary>
     /// A session without a voucher is stopped before it costs more than this energy would, in Wh,
     /// charged over two hours.

@@ -99,11 +99,6 @@ public static class ClientLimits
     public static TimeSpan EndWait { get; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Minimum free time that a station needs to authorize ad hoc charging, in ledger time.
-    /// </summary>
-    public static TimeSpan WalkInMin { get; } = TimeSpan.FromMinutes(10);
-
-    /// <summary>
     /// How long a node's authorization for ad hoc charging stays valid at the station, in ledger
     /// time.
     /// </summary>

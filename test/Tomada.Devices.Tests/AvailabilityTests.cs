@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers;
@@ -47,10 +48,10 @@ public sealed class AvailabilityTests : IDisposable
     [Fact]
     public void A_lasting_fault_is_told_and_a_lasting_repair_as_well()
     {
-        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
+        Pass(EvseStatus.OUTOFORDER, ChargingLimits.StationTroubleDelay);
         Assert.Equal(Availability.OutOfOrder, OnLedger);
         Assert.Equal(_until, _ledger.State.Evses[s_evse].AvailableUntil);
-        Pass(EvseStatus.Available, HandlerLimits.AvailabilityPause);
+        Pass(EvseStatus.Available, ChargingLimits.FaultPause);
         Assert.Equal(Availability.Available, OnLedger);
         Assert.Equal(2, _submitted);
     }
@@ -59,9 +60,9 @@ public sealed class AvailabilityTests : IDisposable
     public void Paused_reservations_stay_paused_after_a_fault_and_its_repair()
     {
         _ledger.Submit(new SetEvseAvailability(s_evse, Availability.Available, _until, false));
-        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
+        Pass(EvseStatus.OUTOFORDER, ChargingLimits.StationTroubleDelay);
         Assert.Equal(Availability.OutOfOrder, OnLedger);
-        Pass(EvseStatus.Available, HandlerLimits.AvailabilityPause);
+        Pass(EvseStatus.Available, ChargingLimits.FaultPause);
         Assert.Equal(Availability.Available, OnLedger);
         Assert.False(_ledger.State.Evses[s_evse].IsOffered(_ledger.Now()));
     }
@@ -71,7 +72,7 @@ public sealed class AvailabilityTests : IDisposable
     {
         for (int i = 0; i < 20; i++)
         {
-            Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor / 2);
+            Pass(EvseStatus.OUTOFORDER, ChargingLimits.StationTroubleDelay / 2);
             Pass(EvseStatus.Available, TimeSpan.FromSeconds(1));
         }
 
@@ -81,8 +82,8 @@ public sealed class AvailabilityTests : IDisposable
     [Fact]
     public void Between_two_changes_there_is_a_pause()
     {
-        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
-        Pass(EvseStatus.Available, HandlerLimits.AvailabilityPause - TimeSpan.FromSeconds(1));
+        Pass(EvseStatus.OUTOFORDER, ChargingLimits.StationTroubleDelay);
+        Pass(EvseStatus.Available, ChargingLimits.FaultPause - TimeSpan.FromSeconds(1));
         Assert.Equal(Availability.OutOfOrder, OnLedger);
         Pass(EvseStatus.Available, TimeSpan.FromSeconds(1));
         Assert.Equal(Availability.Available, OnLedger);
@@ -93,7 +94,7 @@ public sealed class AvailabilityTests : IDisposable
     {
         Pass(EvseStatus.Unknown, TimeSpan.FromHours(1));
         Assert.Equal(Availability.Available, OnLedger);
-        Pass(EvseStatus.OUTOFORDER, HandlerLimits.BrokenFor);
+        Pass(EvseStatus.OUTOFORDER, ChargingLimits.StationTroubleDelay);
         Pass(EvseStatus.Unknown, TimeSpan.FromHours(1));
         Assert.Equal(Availability.OutOfOrder, OnLedger);
     }

@@ -33,7 +33,10 @@ public partial class ArchitectureTests
             ["Settlement"] = [.. s_core, "Common", "Api"],
             ["Import"] = ["Primitives", "Ledger", "Routing", "Common", "Api"],
             ["Devices"] =
-                ["Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Common"],
+            [
+                "Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Charging",
+                "Common",
+            ],
             ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
             ["OcpiSimulator"] = ["Common"],
             ["Audit"] = [.. s_pure, "Common"],

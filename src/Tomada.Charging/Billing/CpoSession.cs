@@ -162,6 +162,9 @@ public sealed record CpoSession(
     /// <summary>The end and the energy that are billed.</summary>
     public EnergyReading Total => Decided ?? Last;
 
+    /// <summary>Returns whether it is an ad hoc session of the CPO's own driver.</summary>
+    public bool IsOffLedger(CompanyId self) => Home == self && Leg is null;
+
     /// <summary>Returns the name that staff see.</summary>
     public static string NameOf(CpoState state) =>
         state == CpoState.WrittenOff ? "written-off" : state.ToString().ToLowerInvariant();

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.DeviceApi.States;
@@ -196,7 +197,7 @@ internal sealed class EvseMachine
 
     /// <summary>Why nobody without a reservation can charge now; null when they can.</summary>
     public string? WhyNoWalkIn(Timestamp now) => WhyNotNow
-        ?? (LeaveBy(now) is { } leave && now.Plus(ClientLimits.WalkInMin) > leave
+        ?? (LeaveBy(now) is { } leave && AdHocPolicy.IsTooLate(leave, now)
             ? $"the EVSE is reserved from {Display.Time(leave)}"
             : null);
 

@@ -95,22 +95,6 @@ public static class HandlerLimits
     public static TimeSpan StationsReturn { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How long an EVSE must report a fault before it is marked unavailable on the ledger.
-    /// </summary>
-    public static TimeSpan BrokenFor { get; } = TimeSpan.FromSeconds(10);
-
-    /// <summary>
-    /// How long another car can occupy an EVSE during a confirmed window before the reservation
-    /// counts as not honored, in ledger time.
-    /// </summary>
-    public static TimeSpan OccupiedFor { get; } = TimeSpan.FromMinutes(5);
-
-    /// <summary>
-    /// Minimum free time that the node needs to authorize ad hoc charging, in ledger time.
-    /// </summary>
-    public static TimeSpan WalkInMin { get; } = TimeSpan.FromMinutes(10);
-
-    /// <summary>
     /// How long the node waits for a session's next message before it requests it from the station.
     /// The request repeats at this interval.
     /// </summary>
@@ -136,14 +120,6 @@ public static class HandlerLimits
     /// further one only from its history.
     /// </summary>
     public const int UntoldMax = 1_000;
-
-    /// <summary>
-    /// How long an EVSE must work after a fault before it is marked available again.
-    /// </summary>
-    public static TimeSpan WorksFor { get; } = TimeSpan.FromMinutes(1);
-
-    /// <summary>Minimum interval between two changes of an EVSE's availability.</summary>
-    public static TimeSpan AvailabilityPause { get; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
     /// Maximum number of legs in all choices of a waiting trip. This many fit into one transaction

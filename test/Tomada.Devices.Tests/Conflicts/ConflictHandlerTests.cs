@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -65,7 +66,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         Show(EvseStatus.OUTOFORDER, leg, signed: true);
         Work();
         Assert.Equal(LegState.Confirmed, StateOf(leg));
-        _wall.Advance(HandlerLimits.BrokenFor);
+        _wall.Advance(ChargingLimits.StationTroubleDelay);
         Work();
 
         BrokenLeg broken = _ledger.State.Of(Tables.BrokenLegs)[leg];
@@ -117,17 +118,17 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         LegId soon = Confirm(minutesAhead: 10);
         Show(EvseStatus.OUTOFORDER, null);
         Work();
-        _wall.Advance(HandlerLimits.BrokenFor / 2);
+        _wall.Advance(ChargingLimits.StationTroubleDelay / 2);
         Show(EvseStatus.Reserved, soon);
         Work();
         Show(EvseStatus.OUTOFORDER, null);
         Work();
-        _wall.Advance(HandlerLimits.BrokenFor / 2);
+        _wall.Advance(ChargingLimits.StationTroubleDelay / 2);
         Work();
         Assert.Equal(LegState.Confirmed, StateOf(soon));
 
         LegId late = Confirm(minutesAhead: 120);
-        _wall.Advance(HandlerLimits.BrokenFor);
+        _wall.Advance(ChargingLimits.StationTroubleDelay);
         Work();
         Assert.Equal((LegState.Broken, LegState.Confirmed), (StateOf(soon), StateOf(late)));
     }
@@ -150,7 +151,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
             "command/stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
 
         Work();
-        _wall.Advance(HandlerLimits.BrokenFor);
+        _wall.Advance(ChargingLimits.StationTroubleDelay);
         Work();
         Assert.Equal(BreakReason.Faulted, _ledger.State.Of(Tables.BrokenLegs)[leg].Reason);
     }
@@ -162,7 +163,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         using Ed25519Key other = new(Digest.Of([3]).ToArray());
         Show(EvseStatus.OUTOFORDER, leg, signed: true, key: other);
         Work();
-        _wall.Advance(HandlerLimits.BrokenFor);
+        _wall.Advance(ChargingLimits.StationTroubleDelay);
         Work();
         Assert.False(_ledger.State.Of(Tables.BrokenLegs)[leg].IsSigned);
     }
@@ -174,7 +175,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         _wall.Advance(TimeSpan.FromMinutes(12));
         Show(EvseStatus.Charging, null);
         Work();
-        _wall.Advance(HandlerLimits.BrokenFor);
+        _wall.Advance(ChargingLimits.StationTroubleDelay);
         Work();
         Assert.Equal(LegState.Confirmed, StateOf(leg));
 

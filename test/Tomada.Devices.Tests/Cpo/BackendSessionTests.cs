@@ -120,7 +120,8 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 1, 100);
         (_, Timestamp from) = _world.Ledger.Reserve(CpoWorld.Home, CpoWorld.Evse, s_secret);
         CpoSession running = await SendAsync(report, BackendStage.Running);
-        Assert.Null(LegUse.WhyStop(_world.Ledger.State, running, _world.Ledger.Now()));
+        Assert.Null(new SessionPricing(_world.Cpo.Store)
+            .WhyStop(_world.Ledger.State, running, null, _world.Ledger.Now()));
 
         _world.Pass(from.Since(_world.Ledger.Now()) - TimeSpan.FromMinutes(15));
         await SendAsync(_world.Charge(report, 0, 200), BackendStage.Running);

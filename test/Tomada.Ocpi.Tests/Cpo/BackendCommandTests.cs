@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Cpo;
@@ -121,7 +122,7 @@ public class BackendCommandTests
             ]));
         LegId leg = new(world.B.State.Trips.Keys.Single(), 1);
         await Eventually.UntilAsync(
-            () => LegUse.Find(world.A.State, leg)?.State == LegState.Confirmed);
+            () => world.A.State.FindLeg(leg)?.State == LegState.Confirmed);
 
         TapResult other = await world.Cpo.TapAsync(ChargingWorld.Card, "LOC1", "LOC1-1");
         Assert.Equal("NOT_ALLOWED", other.Allowed);

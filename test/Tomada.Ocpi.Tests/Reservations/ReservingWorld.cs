@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
@@ -47,7 +47,7 @@ internal sealed class ReservingWorld(OcpiWorld world, SimulatedBackend backend) 
 
     public static EvseId IdOf(string uid) => EvseId.Parse($"br-aaa/{uid.ToLowerInvariant()}");
 
-    public Leg LegOf(LegId id) => LegUse.Find(world.B.State, id)!;
+    public Leg LegOf(LegId id) => world.B.State.FindLeg(id)!;
 
     public BrokenLeg? FindBreak(LegId id) =>
         world.B.State.Of(Tables.BrokenLegs).GetValueOrDefault(id);

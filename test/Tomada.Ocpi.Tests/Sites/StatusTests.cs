@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
@@ -86,13 +87,13 @@ public sealed class StatusTests
         await rig.SetStatusAsync("L1/E1", "AVAILABLE");
         await rig.SetStatusAsync("L1/E1", "INOPERATIVE");
 
-        await rig.PassAsync(SiteLimits.FaultDelay - s_second);
+        await rig.PassAsync(ChargingLimits.BackendFaultDelay - s_second);
         Assert.Equal(Availability.Available, rig.Published("e1")!.Availability);
         await rig.PassAsync(s_second);
         Assert.Equal(Availability.OutOfOrder, rig.Published("e1")!.Availability);
 
         await rig.SetStatusAsync("L1/E1", "AVAILABLE");
-        await rig.PassAsync(SiteLimits.FaultPause - s_second);
+        await rig.PassAsync(ChargingLimits.FaultPause - s_second);
         Assert.Equal(Availability.OutOfOrder, rig.Published("e1")!.Availability);
         await rig.PassAsync(s_second);
         Assert.Equal(Availability.Available, rig.Published("e1")!.Availability);

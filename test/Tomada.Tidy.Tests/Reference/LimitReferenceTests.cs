@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Tomada.Charging;
 using Xunit;
 
 namespace Tomada.Tidy.Tests.Reference;

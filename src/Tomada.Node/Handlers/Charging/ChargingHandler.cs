@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -189,7 +190,7 @@ internal sealed class ChargingHandler(
     private static bool IsOver(LedgerState state, SessionId id) =>
         state.Sessions.TryGetValue(id, out Session? known)
             ? known.State == SessionState.Completed
-            : LegOf(state, id) is { } leg && !MayStart(state, leg, id.Attempt);
+            : state.FindLeg(id.Leg) is { } leg && !MayStart(state, leg, id.Attempt);
 
     private static bool MayStart(LedgerState state, Leg leg, int attempt)
     {
@@ -201,10 +202,7 @@ internal sealed class ChargingHandler(
 
     /// <summary>Whether an earlier attempt of the same leg has yet to reach the ledger.</summary>
     private static bool IsAhead(LedgerState state, SessionId id) =>
-        id.Attempt > LegOf(state, id)?.Attempt + 1;
-
-    private static Leg? LegOf(LedgerState state, SessionId id) =>
-        state.Trips.GetValueOrDefault(id.Leg.Trip)?.Legs.ElementAtOrDefault(id.Leg.Number - 1);
+        id.Attempt > state.FindLeg(id.Leg)?.Attempt + 1;
 
     /// <summary>
     /// Whether the trip of what a station said at that ledger time has ended and left the state. A

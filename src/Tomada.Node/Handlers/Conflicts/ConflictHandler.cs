@@ -1,4 +1,4 @@
-using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -12,8 +12,8 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Handlers.Conflicts;
 
 /// <summary>
-/// Where local truth meets the ledger: decides by the tables and does what they say. As owner it
-/// breaks legs that cannot be kept; as home it tells the car, and what it could reserve instead.
+/// Carries out what the policies decide about MQTT and OCPP stations. As CPO it breaks legs that
+/// cannot be kept. As eMSP it notifies the car, and lists what it could reserve instead.
 /// </summary>
 internal sealed class ConflictHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
@@ -43,6 +43,8 @@ internal sealed class ConflictHandler(
         }
     }
 
+    public static bool IsWrong(TimeSpan ahead) => ahead.Duration() > HandlerLimits.StationAhead;
+
     /// <summary>A station whose clock is wrong is told the time.</summary>
     public void On(Received message)
     {
@@ -52,7 +54,7 @@ internal sealed class ConflictHandler(
         // What was queued is old by nature; only a heartbeat never is.
         if (message.From.Kind != DeviceKind.Station
             || (ahead < TimeSpan.Zero && message.Topic is not UpTopic.Heartbeat)
-            || !ClockTable.Decide(ahead).TellsTime
+            || !IsWrong(ahead)
             || (_timeTold.TryGetValue(message.From.User, out long told)
                 && wall.GetElapsedTime(told) < HandlerLimits.TimeToldPause))
         {
@@ -79,16 +81,11 @@ internal sealed class ConflictHandler(
     /// <summary>The same of an EVSE of this company, whoever asks.</summary>
     public Reply Decide(MessageId id, EvseId evse)
     {
-        LedgerState state = ledger.State();
-        Timestamp now = ledger.Now();
-        Booking? next = RowOf(state, evse).FirstOrDefault(each => each.Window.Until > now);
-        WalkIn walkIn = new(
-            stations.Shown(evse).Status, next, state.Rules.LeadMs, now);
-        WalkInRow row = WalkInTable.Decide(walkIn);
-        return row.Code == ReplyCode.Ok
-            ? Reply.Done(id, new StartReply(walkIn.LeaveBy, next?.Leg))
-            : Reply.Refused(
-                id, row.Code, next is null ? row.Name : $"{row.Name}: {next.Window}");
+        AdmissionResult result = AdHocPolicy.Decide(
+            ledger.State(), evse, stations.Shown(evse).Status, Capabilities.Station, ledger.Now());
+        return result.Why is { } why
+            ? Reply.Refused(id, result.Code, why)
+            : Reply.Done(id, new StartReply(result.LeaveBy, result.Next));
     }
 
     /// <summary>Looks at every leg that is near; called once in a while.</summary>
@@ -100,7 +97,7 @@ internal sealed class ConflictHandler(
         {
             EvseShown shown = stations.Shown(evse);
             Watch watch = Look(evse, shown);
-            foreach (Booking booking in RowOf(state, evse))
+            foreach (Booking booking in state.Calendar.GetValueOrDefault(evse, []))
             {
                 if (booking.Window.From.UnixMs - state.Rules.LeadMs > now.UnixMs)
                 {
@@ -124,19 +121,16 @@ internal sealed class ConflictHandler(
         LedgerState state, Booking booking, EvseId evse, EvseShown shown, TimeSpan since,
         CancellationToken ct)
     {
-        Trip trip = state.Trips[booking.Leg.Trip];
-        Leg leg = trip.Legs[booking.Leg.Number - 1];
-        if (leg.State is not (LegState.Confirmed or LegState.Charging)
-            || (leg.GivenUpAt is not null && !shown.IsOut))
+        // A station reserves its EVSE only for the ledger's legs, so RESERVED is no trouble.
+        EvseObservation seen = new(
+            shown.Status == EvseStatus.Reserved ? EvseStatus.Available : shown.Status,
+            HasSession: shown.Reservation == booking.Leg
+                && shown.Status is EvseStatus.Charging or EvseStatus.Blocked);
+        Body? remedy = ReservationPolicy.Decide(
+            state, booking.Leg, seen, since, spares: [], Capabilities.Station, ledger.Now());
+        if (remedy is BreakLeg { Break.Reason: var reason })
         {
-            return;
-        }
-
-        ConflictRow row = ConflictTable.Decide(new Situation(
-            leg.State, booking.Window, state.Rules.LeadMs, shown.Status,
-            shown.Reservation == booking.Leg, since, ledger.Now()));
-        if (row is { Act: LegAct.Break, Reason: { } reason })
-        {
+            Trip trip = state.Trips[booking.Leg.Trip];
             submitter.Submit(
                 $"break {booking.Leg}", Break(state, trip, booking.Leg, evse, shown, reason), ct);
         }
@@ -213,9 +207,6 @@ internal sealed class ConflictHandler(
 
     private static LegRequest RequestOf(LedgerState state, LegId leg) =>
         state.Trips[leg.Trip].Legs[leg.Number - 1].Request;
-
-    private static ImmutableArray<Booking> RowOf(LedgerState state, EvseId evse) =>
-        state.Calendar.TryGetValue(evse, out ImmutableArray<Booking> row) ? row : [];
 
     private sealed record Watch(EvseStatus Status, LegId? Reservation, long Since);
 }

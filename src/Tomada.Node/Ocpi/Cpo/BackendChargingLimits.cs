@@ -50,10 +50,6 @@ internal static class BackendChargingLimits
     /// <summary>How long after its session an eMSP may unlock the connector.</summary>
     public static TimeSpan UnlockWithin { get; } = TimeSpan.FromMinutes(30);
 
-    /// <summary>The least time for an ad hoc session before a reservation's lead time, in ledger
-    /// time.</summary>
-    public static TimeSpan AdHocMin { get; } = TimeSpan.FromMinutes(10);
-
     /// <summary>How far the backend's clock may be behind the node's when a session is matched
     /// with an authorization or a CDR.</summary>
     public static TimeSpan ClockSlack { get; } = TimeSpan.FromMinutes(2);

@@ -25,6 +25,14 @@ internal sealed class BackendStations(
     // The eMSP's command and the session's worker ask for the same stop at the same time.
     private readonly ConcurrentDictionary<MessageId, Lazy<Task<OrderResult>>> _stops = [];
 
+    /// <summary>The backend knows best whether an EVSE is free, so no status is used.</summary>
+    public static OrderResult Admit(LedgerState state, EvseId evse, Timestamp now)
+    {
+        (ReplyCode code, string? why, Timestamp? leaveBy, LegId? next) =
+            AdHocPolicy.Decide(state, evse, EvseStatus.Unknown, Capabilities.Backend, now);
+        return why is null ? new(code, null, leaveBy, next) : CpoParts.Rejected(code, why);
+    }
+
     public bool Operates(EvseId evse) => evses.Find(evse) is not null
         && context.Ledger.State().Evses.GetValueOrDefault(evse)?.Published
             is not { IsAtBackend: false };
@@ -46,8 +54,8 @@ internal sealed class BackendStations(
             Digest hash = LegRequest.HashSecret(secret);
             LegId? id = state.Calendar.GetValueOrDefault(evse.Id, [])
                 .Select(each => (LegId?)each.Leg)
-                .FirstOrDefault(each => LegUse.Find(state, each)?.Request.SecretHash == hash);
-            if (LegUse.Find(state, id) is not { State: LegState.Confirmed } leg)
+                .FirstOrDefault(each => state.FindLeg(each)?.Request.SecretHash == hash);
+            if (state.FindLeg(id) is not { State: LegState.Confirmed } leg)
             {
                 return CpoParts.Rejected(ReplyCode.Conflict, "the reservation is already used");
             }
@@ -65,7 +73,7 @@ internal sealed class BackendStations(
             return await StartAsync(evse, command.Connector ?? leg.Request.Connector, reserved, ct);
         }
 
-        OrderResult allowed = AdHocRule.Decide(state, evse.Id, now);
+        OrderResult allowed = Admit(state, evse.Id, now);
         if (allowed.Code != ReplyCode.Ok
             || context.Parts.Cpo.Store.FindGrant(command.Authorization!.Value) is not { } grant)
         {

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
@@ -122,7 +123,7 @@ internal sealed class PayerFinder(
             from evse in evses.At(charge.Location)
             from booking in state.Calendar.GetValueOrDefault(evse.Id, [])
             where state.Trips[booking.Leg.Trip].Home == home
-            let leg = LegUse.Find(state, booking.Leg)!
+            let leg = state.FindLeg(booking.Leg)!
             where leg.State == LegState.Confirmed
                 && LegReports.StartWindow(state.Rules, leg).Contains(start)
             select evse.Id;

@@ -101,7 +101,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
         // Some backends always name the first EVSE, so the voucher covers the whole location.
         List<BackendEvse> all =
         [
-            .. evses.At(location).Where(each => AdHocRule.IsInService(state, each.Id, now))
+            .. evses.At(location).Where(each => state.IsInService(each.Id, now))
                 .OrderByDescending(each => named.Contains(each.Uid)),
         ];
         List<BackendEvse> wanted = [.. all.Where(x => named.Count == 0 || named.Contains(x.Uid))];
@@ -114,7 +114,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
         List<EvseId> covered = Coverable(state, all.Select(each => each.Id));
         CardVerdict verdict =
             await cards.AuthorizeAsync($"{location}", covered, new(card.Id), ct);
-        Leg? leg = LegUse.Find(state, verdict.Leg?.Leg);
+        Leg? leg = state.FindLeg(verdict.Leg?.Leg);
         if (leg is { State: not LegState.Confirmed })
         {
             leg = null;
@@ -129,18 +129,18 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
         List<BackendEvse> free =
         [
             .. all.Where(each => each.Id == verdict.Leg?.Evse || (wanted.Contains(each)
-                && AdHocRule.Decide(state, each.Id, now).Code == ReplyCode.Ok)),
+                && BackendStations.Admit(state, each.Id, now).Code == ReplyCode.Ok)),
         ];
         if (free.Count == 0)
         {
             return Reject(
-                request, card, NotAllowed, AdHocRule.Decide(state, wanted[0].Id, now).Why);
+                request, card, NotAllowed, BackendStations.Admit(state, wanted[0].Id, now).Why);
         }
 
         Ticket ticket = new(
             Ticket.NewReference(), card.Id, true, card.Home, location,
             verdict.Leg?.Leg.ToString() ?? $"{reply.Authorization}", verdict.Leg, now,
-            leg?.Request.Window.Until ?? reply.StartBy ?? now.Plus(BackendChargingLimits.AdHocMin));
+            leg?.Request.Window.Until ?? reply.StartBy ?? now.Plus(ChargingLimits.AdHocMin));
         await tickets.SaveAsync(ticket);
         return Allow(request, card, ticket.Reference, verdict.Leg, free);
     }

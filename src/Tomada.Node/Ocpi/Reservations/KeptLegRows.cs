@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;

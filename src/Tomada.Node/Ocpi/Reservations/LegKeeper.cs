@@ -1,9 +1,10 @@
+using Tomada.Charging;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Reservations;
@@ -39,10 +40,6 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         leg.State is LegState.Held or LegState.Accepted or LegState.Confirmed or LegState.Charging
         && state.Evses.GetValueOrDefault(leg.Request.Evse)?.Published.IsAtBackend == true;
 
-    /// <summary>Creates the transaction that breaks or frees a leg.</summary>
-    public static BreakLeg Break(LedgerState state, LegId id, BreakReason reason) => new(
-        new LegBreak(id, LegUse.Find(state, id)!.Request.Evse, reason, state.Time), null);
-
     public void Wake() => _wakeup.Set();
 
     /// <summary>Runs until the leg has ended and its locks are released.</summary>
@@ -58,7 +55,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     private async Task<TimeSpan?> StepAsync(CancellationToken ct)
     {
         LedgerState state = State;
-        Leg? leg = LegUse.Find(state, id);
+        Leg? leg = state.FindLeg(id);
         await _lock.LoadAsync(leg?.Request.Evse);
         EvseId? usedAt =
             leg?.State is LegState.Charging or LegState.Fulfilled ? leg.Request.Evse : null;
@@ -115,7 +112,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
             return BackendReservationLimits.CheckEveryMin;
         }
 
-        if (LegUse.Find(State, id)?.State == LegState.Held)
+        if (State.FindLeg(id)?.State == LegState.Held)
         {
             await SubmitAsync(new AnswerLeg(id, refusal), ct);
         }
@@ -132,11 +129,9 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         }
 
         List<EvseId> location = [.. parts.Evses.At(evse.Location).Select(each => each.Id)];
-        BackendStatus status = parts.Evses.StatusOf(evse.Id);
-        RefusalReason? refusal = HoldRule.Decide(
-            state, id,
-            status == BackendStatus.Reserved && _lock.MayHold ? BackendStatus.Available : status,
-            location, SiteSettings.PromisedMax(partner.Connection, location.Count), Now);
+        RefusalReason? refusal = HoldPolicy.Decide(
+            state, id, StatusOf(evse.Id), location,
+            SiteSettings.PromisedMax(partner.Connection, location.Count), Now);
         if (refusal is not null || !IsLocked(state, leg))
         {
             return refusal;
@@ -160,7 +155,8 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     private async Task WatchAsync(LedgerState state, Trip trip, Leg leg, Timestamp now)
     {
         _stored ??= _context.Database.Read(db => KeptLegRows.FindWatch(db, id));
-        BreakReason? trouble = FindTrouble(state, leg, now);
+        BreakReason? trouble = ReservationPolicy.FindTrouble(
+            state, leg, Observe(leg.Request.Evse), Capabilities.Backend, now);
         LegWatch watch = (_watch ?? _stored).See(
             trip, leg, trouble, trouble is not null && parts.Charging.HasTried(id), now,
             state.Clock.Factor);
@@ -172,26 +168,22 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         }
     }
 
-    /// <summary>Returns why the driver cannot use the EVSE now, or null.</summary>
-    private BreakReason? FindTrouble(LedgerState state, Leg leg, Timestamp now)
+    /// <summary>An EVSE that this leg has locked is available to its driver.</summary>
+    private EvseStatus StatusOf(EvseId evse) => parts.Evses.StatusOf(evse) switch
     {
-        EvseId evse = leg.Request.Evse;
-        string? rejection = _lock.Reservation?.Rejection;
-        BreakReason? trouble = parts.Evses.StatusOf(evse) switch
+        BackendStatus.Reserved when _lock.MayHold => EvseStatus.Available,
+        var status => status.ToStation(),
+    };
+
+    private EvseObservation Observe(EvseId evse) => new(
+        StatusOf(evse), parts.Charging.IsCharging(id),
+        _lock.Reservation?.Rejection switch
         {
-            BackendStatus.Unknown => BreakReason.StationUnreachable,
-            BackendStatus.OutOfOrder => BreakReason.Faulted,
-            BackendStatus.Inoperative or BackendStatus.Planned or BackendStatus.Removed =>
-                BreakReason.Inoperative,
-            _ when rejection == EvseLocks.Inoperative || !AdHocRule.IsInService(state, evse, now) =>
-                BreakReason.Inoperative,
-            _ when !HoldRule.IsDue(state, leg, now) => null,
-            BackendStatus.Charging or BackendStatus.Blocked => BreakReason.Occupied,
-            BackendStatus.Reserved when !_lock.MayHold => BreakReason.Occupied,
-            _ => rejection == EvseLocks.Occupied ? BreakReason.Occupied : null,
-        };
-        return trouble is null || parts.Charging.IsCharging(id) ? null : trouble;
-    }
+            EvseLocks.Inoperative => BreakReason.Inoperative,
+            EvseLocks.Occupied => BreakReason.Occupied,
+            _ => null,
+        },
+        _lock.IsRejected);
 
     private async Task KeepAsync(
         LedgerState state, Trip trip, Leg leg, BackendEvse evse, bool isNear, CancellationToken ct)
@@ -207,7 +199,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
             return;
         }
 
-        if (isLocked && HoldRule.IsDue(state, leg, Now)
+        if (isLocked && HoldPolicy.IsDue(state, leg, Now)
             && !parts.Locks.Bookings.IsLoading(evse.Connection))
         {
             await _lock.ReserveAsync(trip, leg, evse, parts.Evses.StatusOf(evse.Id), ct);
@@ -225,7 +217,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
 
         // The car at the EVSE may be the driver's, in a session that the backend has not pushed.
         await parts.Sessions.PullAsync(evse.Connection, ct);
-        if (!MayBeCharging(evse) && FindRemedy(evse, isNear) is { } remedy)
+        if (FindRemedy(evse, isNear) is { } remedy)
         {
             await SubmitAsync(remedy, ct);
         }
@@ -235,44 +227,23 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     private Body? FindRemedy(BackendEvse evse, bool isNear)
     {
         (LedgerState state, Timestamp now) = (State, Now);
-        if (LegUse.Find(state, id) is not { State: LegState.Confirmed, GivenUpAt: null } leg
-            || leg.Request.Evse != evse.Id || now >= leg.Request.Window.Until)
+        if (state.FindLeg(id) is not { } leg || leg.Request.Evse != evse.Id)
         {
             return null;
         }
 
-        bool isUnusable = isNear && _watch!.ShouldMove(now)
-            && FindTrouble(state, leg, now) == _watch.Trouble;
-        bool isRejected = _lock.IsRejected
-            && (leg.Moves ?? 0) < BackendReservationLimits.LockMovesMax
-            && (!isNear || parts.Evses.StatusOf(evse.Id) != BackendStatus.Charging);
-        if ((!isUnusable && !isRejected) || MayBeCharging(evse))
-        {
-            return null;
-        }
-
-        ILookup<BackendStatus, EvseId> others = parts.Evses.At(evse.Location)
-            .Select(each => each.Id).Where(each => each != evse.Id)
-            .ToLookup(parts.Evses.StatusOf);
-        List<EvseId> busy =
-        [
-            .. others[BackendStatus.Charging], .. others[BackendStatus.Reserved],
-            .. others[BackendStatus.Blocked],
-        ];
-
-        // An EVSE that cannot be locked is still better than none.
-        IEnumerable<EvseId> candidates = others[BackendStatus.Available].Concat(isNear ? [] : busy)
-            .Where(each => isUnusable || !_rejecting.Contains(each))
-            .OrderBy(_rejecting.Contains);
-        if (LegMoves.Find(state, id, candidates, now) is { } move)
-        {
-            return move;
-        }
-
-        bool hasBusyEvse = LegMoves.Find(state, id, busy, now) is not null;
-        return isUnusable && _watch!.ShouldBreak(leg, hasBusyEvse, now)
-            ? Break(state, id, _watch.Trouble!.Value)
-            : null;
+        EvseObservation seen = Observe(evse.Id);
+        bool isWatched = isNear && _watch!.Trouble
+            == ReservationPolicy.FindTrouble(state, leg, seen, Capabilities.Backend, now);
+        IEnumerable<SpareEvse> spares =
+            from each in parts.Evses.At(evse.Location)
+            where each.Id != evse.Id
+            let status = parts.Evses.StatusOf(each.Id).ToStation()
+            select new SpareEvse(each.Id, status, _rejecting.Contains(each.Id));
+        Body? remedy = ReservationPolicy.Decide(
+            state, id, seen, isWatched ? now.Since(_watch!.Since) : TimeSpan.Zero, spares,
+            Capabilities.Backend, now);
+        return remedy is null || MayBeCharging(evse) ? null : remedy;
     }
 
     /// <summary>A backend without the Sessions module reports a session only with its CDR.
@@ -283,76 +254,47 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
                 == false
             && parts.Charging.HasTried(id));
 
-    /// <summary>
-    /// Ends a leg that was canceled late, or whose window passed while the driver could not use it.
-    /// Any other unused leg stays open for a late session, until the ledger ends it as a no-show.
-    /// </summary>
+    /// <summary>Ends a leg that was canceled late, or whose window has passed.</summary>
     private async Task<TimeSpan> CloseAsync(
         LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
     {
-        Timestamp now = Now;
-        Timestamp until = leg.Request.Window.Until;
-        bool hasFee = NoShowRules.CostOf(state, trip, leg, null).Amount > 0;
-        bool isOwed = _watch!.Denied is not null && leg.Faulted != true
-            && (hasFee || parts.Charging.HasTried(id));
-
-        // The driver came and charged at another EVSE, so the leg must not end as a no-show.
+        LegEnding ending = _watch!.FindEnding(state, trip, leg, parts.Charging.HasTried(id), Now);
         if (FindUse() is { } use)
         {
             await SubmitAsync(use, ct);
             return CheckEvery;
         }
 
-        if (!isOwed && now >= until)
+        if (ending.Reason is not { } reason)
         {
             return ToWall(null);
         }
 
-        TimeSpan grace = TimeSpan.FromMilliseconds(state.Rules.SessionGraceMs);
-        bool isLastChance = now.Since(until)
-            >= new[] { grace - BackendReservationLimits.GraceMargin, grace / 2 }.Max();
-
         // The pull can bring the CDR of a session at another EVSE.
-        if ((isLastChance || await IsUnusedAsync(evse, now, ct)) && !parts.Charging.IsCharging(id)
-            && FindUse() is null && LegUse.Find(State, id) == leg)
+        bool isUnused = ending.IsLastChance || (ending.MayVerify && evse is not null
+            && !MayBeCharging(evse) && await parts.Sessions.PullAsync(evse.Connection, ct));
+        if (isUnused && !parts.Charging.IsCharging(id) && FindUse() is null
+            && State.FindLeg(id) == leg)
         {
-            await SubmitAsync(
-                Break(State, id, isOwed ? _watch.Denied!.Value : BreakReason.NotUsed), ct);
+            await SubmitAsync(ReservationPolicy.Break(State, id, reason), ct);
         }
 
         return CheckEvery;
 
         UseLeg? FindUse() =>
-            hasFee && !isOwed && parts.Charging.FindUseElsewhere(id, leg) is { } found
+            ending.CountsOtherEvse && parts.Charging.FindUseElsewhere(id, leg) is { } found
             && LegReports.Check(State, found, Now) is null
                 ? found
                 : null;
-    }
-
-    /// <summary>Returns whether the backend confirms that the driver has no session.</summary>
-    private async Task<bool> IsUnusedAsync(BackendEvse? evse, Timestamp now, CancellationToken ct)
-    {
-        if (evse is null || _watch!.Trouble == BreakReason.StationUnreachable)
-        {
-            return false;
-        }
-
-        if (_watch.Denied == BreakReason.StationUnreachable
-            && now.Since(_watch.Since) < BackendReservationLimits.LateSessionWait)
-        {
-            return false;
-        }
-
-        return !MayBeCharging(evse) && await parts.Sessions.PullAsync(evse.Connection, ct);
     }
 
     /// <summary>Every rejected transaction is public, so the pause after one keeps growing.
     /// </summary>
     private async Task SubmitAsync(Body body, CancellationToken ct)
     {
-        Leg? before = LegUse.Find(State, id);
+        Leg? before = State.FindLeg(id);
         if ((await _context.Ledger.Submit(body, ct)).Outcome?.IsApplied == true
-            || LegUse.Find(State, id) != before)
+            || State.FindLeg(id) != before)
         {
             _pause = BackendReservationLimits.SubmitPause;
             return;

@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Sites;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Reservations;
@@ -61,7 +61,8 @@ internal sealed class ReservationsModule : OcpiModule
         {
             LedgerState state = _context.Ledger.State();
             Submission[] ends = await Task.WhenAll(legs.Select(leg =>
-                _context.Ledger.Submit(LegKeeper.Break(state, leg, BreakReason.Inoperative), ct)));
+                _context.Ledger.Submit(
+                    ReservationPolicy.Break(state, leg, BreakReason.Inoperative), ct)));
             if (ends.Any(each => each.Why is not null))
             {
                 await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
@@ -86,7 +87,7 @@ internal sealed class ReservationsModule : OcpiModule
                    : evse.IsWithdrawn)
                from booking in row.Value
                where booking.Window.Until > now
-               where LegUse.Find(state, booking.Leg)?.State == LegState.Confirmed
+               where state.FindLeg(booking.Leg)?.State == LegState.Confirmed
                select booking.Leg,
         ];
     }

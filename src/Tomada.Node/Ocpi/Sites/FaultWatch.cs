@@ -1,17 +1,17 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Sites;
 
-/// <summary>
-/// Decides when a fault, or its end, has lasted long enough for the ledger. An unknown status is
-/// neither. Thread-safe.
-/// </summary>
+/// <summary>Runs a <see cref="FaultTimer"/> for each EVSE of the backends. Thread-safe.</summary>
 internal sealed class FaultWatch(BackendEvses evses, TimeProvider clock)
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<EvseId, (bool IsFaulted, DateTimeOffset ChangedAt)> _states = [];
-    private readonly Dictionary<EvseId, DateTimeOffset> _changesAt = [];
+    private readonly Dictionary<EvseId, (bool IsFaulted, FaultTimer Timer)> _states = [];
+    private readonly Dictionary<EvseId, TimeSpan> _changesAt = [];
+
+    private TimeSpan Now => clock.GetUtcNow() - DateTimeOffset.UnixEpoch;
 
     /// <summary>Returns whether the ledger should show an EVSE as out of order.</summary>
     /// <param name="row">The stored EVSE.</param>
@@ -23,7 +23,7 @@ internal sealed class FaultWatch(BackendEvses evses, TimeProvider clock)
             EvseId id = row.Evse.Id;
             bool isFaulted = published != Availability.Available
                 && (IsFault(row.Status) ?? (published == Availability.OutOfOrder));
-            if (_states.TryAdd(id, (isFaulted, DateTimeOffset.UnixEpoch)))
+            if (_states.TryAdd(id, (isFaulted, default)))
             {
                 Note(id);
             }
@@ -37,17 +37,17 @@ internal sealed class FaultWatch(BackendEvses evses, TimeProvider clock)
     {
         lock (_lock)
         {
-            if (!_states.TryGetValue(evse, out (bool IsFaulted, DateTimeOffset ChangedAt) state)
-                || IsFault(evses.StatusOf(evse)) != !state.IsFaulted)
+            _changesAt.Remove(evse);
+            if (_states.TryGetValue(evse, out (bool IsFaulted, FaultTimer Timer) state))
             {
-                _changesAt.Remove(evse);
-                return;
+                FaultTimer timer =
+                    state.Timer.See(IsFault(evses.StatusOf(evse)), Capabilities.Backend, Now);
+                _states[evse] = (state.IsFaulted, timer);
+                if (timer.FindDueTime(state.IsFaulted, Capabilities.Backend) is { } due)
+                {
+                    _changesAt[evse] = due;
+                }
             }
-
-            DateTimeOffset lasted = clock.GetUtcNow()
-                + (state.IsFaulted ? SiteLimits.RecoveryDelay : SiteLimits.FaultDelay);
-            DateTimeOffset paused = state.ChangedAt + SiteLimits.FaultPause;
-            _changesAt.TryAdd(evse, lasted > paused ? lasted : paused);
         }
     }
 
@@ -56,12 +56,13 @@ internal sealed class FaultWatch(BackendEvses evses, TimeProvider clock)
     {
         lock (_lock)
         {
-            DateTimeOffset now = clock.GetUtcNow();
+            TimeSpan now = Now;
             List<EvseId> due = [.. _changesAt.Where(x => x.Value <= now).Select(x => x.Key)];
             foreach (EvseId evse in due)
             {
                 _changesAt.Remove(evse);
-                _states[evse] = (!_states[evse].IsFaulted, now);
+                (bool wasFaulted, FaultTimer timer) = _states[evse];
+                _states[evse] = (!wasFaulted, timer with { PublishedAt = now });
             }
 
             return due;
@@ -77,10 +78,6 @@ internal sealed class FaultWatch(BackendEvses evses, TimeProvider clock)
         }
     }
 
-    private static bool? IsFault(BackendStatus status) => status switch
-    {
-        BackendStatus.OutOfOrder or BackendStatus.Inoperative => true,
-        BackendStatus.Unknown or BackendStatus.Planned or BackendStatus.Removed => null,
-        _ => false,
-    };
+    private static bool? IsFault(BackendStatus status) =>
+        status.Exists() ? FaultTimer.Classify(status.ToStation(), Capabilities.Backend) : null;
 }

@@ -40,15 +40,6 @@ public static class SiteLimits
     /// <summary>The share of vanished EVSEs above which staff must confirm, in percent.</summary>
     public const int VanishedPercentMax = 10;
 
-    /// <summary>How long an EVSE must be out of service before the ledger shows that.</summary>
-    public static readonly TimeSpan FaultDelay = TimeSpan.FromMinutes(2);
-
-    /// <summary>How long it must work before it is offered again.</summary>
-    public static readonly TimeSpan RecoveryDelay = TimeSpan.FromMinutes(1);
-
-    /// <summary>The shortest time between two such changes of one EVSE.</summary>
-    public static readonly TimeSpan FaultPause = TimeSpan.FromMinutes(5);
-
     /// <summary>How long an offer is valid, in ledger time. It is renewed halfway.</summary>
     public static readonly TimeSpan OfferLife = TimeSpan.FromDays(28);
 

@@ -53,7 +53,7 @@ internal sealed class BackendIntake(
             Backend = known.Backend! with { Stage = next.Stage, Cdr = next.Cdr },
             Next = null,
         };
-        (Cdr? cdr, bool isLive) = SessionBilling.FindCdr(parts.Ledger.State(), known);
+        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(parts.Ledger.State(), known);
         if (next.Stage == BackendStage.Void && known.State == CpoState.Billed && cdr is null)
         {
             return session with

@@ -79,10 +79,6 @@ internal static class CpoLimits
     /// <summary>The longest delay before a failed call or submission is retried.</summary>
     public static TimeSpan RetryMax { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long failed calls to an eMSP are retried before a session is stopped at its
-    /// cap or its offline limit, in ledger time.</summary>
-    public static TimeSpan RetryBeforeStop { get; } = TimeSpan.FromSeconds(15);
-
     /// <summary>How often a backend's running session is checked against the next reservation, in
     /// ledger time.</summary>
     public static TimeSpan CalendarInterval { get; } = TimeSpan.FromSeconds(30);

@@ -10,40 +10,11 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pricing)
 {
-    public static Leg? Find(LedgerState state, LegId? id) =>
-        id is { } leg
-            ? state.Trips.GetValueOrDefault(leg.Trip)?.Legs.ElementAtOrDefault(leg.Number - 1)
-            : null;
-
-    /// <summary>Finds the next reservation of an EVSE whose car has not come yet.</summary>
-    public static Booking? FindNext(
-        LedgerState state, EvseId evse, Timestamp now, LegId? except = null) =>
-        state.Calendar.GetValueOrDefault(evse, []).FirstOrDefault(each =>
-            each.Window.Until > now && each.Leg != except
-            && Find(state, each.Leg) is { GivenUpAt: null, State: not LegState.Charging });
-
-    /// <summary>Returns why a backend's session must make room or has reached its cap.</summary>
-    public static string? WhyStop(LedgerState state, CpoSession session, Timestamp now)
-    {
-        LegRequest? own = Find(state, session.Leg)?.Request;
-        if (session.Cost?.Amount > 0 && session.Cost?.Amount >= own?.PriceCap.Amount)
-        {
-            return $"the reservation's price cap of {own!.PriceCap} is reached";
-        }
-
-        return !(now < own?.Window.Until)
-            && FindNext(state, session.Report.Evse, now, session.Leg) is { } next
-            && next.Window.From.UnixMs - state.Rules.LeadMs <= now.UnixMs
-            && Find(state, next.Leg)!.State == LegState.Confirmed
-                ? $"the EVSE is reserved from {next.Window.From}"
-                : null;
-    }
-
     /// <summary>Returns the session with the reservation as its payer.</summary>
     public CpoSession Claim(CpoSession session, LegSecret key, Grant? fallback)
     {
         LedgerState state = parts.Ledger.State();
-        if (Find(state, key.Leg) is not { } leg || session.Offer is not { } offer
+        if (state.FindLeg(key.Leg) is not { } leg || session.Offer is not { } offer
             || !pricing.TryPin(state, leg.Request.Tariff))
         {
             return WithoutLeg(session, fallback, "its reservation is no longer on the ledger");
@@ -66,7 +37,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
     {
         LegClaim claim = session.Backend!.Claim!;
         LedgerState state = parts.Ledger.State();
-        Leg? before = Find(state, claim.Key.Leg);
+        Leg? before = state.FindLeg(claim.Key.Leg);
 
         // Attempts may have failed at a charging station before the leg came to the backend.
         SessionId newest = new(claim.Key.Leg, Math.Max(1, before?.Attempt ?? 0));
@@ -91,7 +62,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
             return outcome?.IsApplied == true;
         }
 
-        if (outcome is not null && SessionBilling.IsTemporary(outcome))
+        if (outcome is not null && BillingPolicy.IsTemporary(outcome))
         {
             return false;
         }

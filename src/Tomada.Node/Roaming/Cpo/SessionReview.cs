@@ -17,8 +17,9 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
     private const string Closed = "the operator ended the session";
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
-    public Timestamp? DeadlineOf(CpoSession session) =>
-        IsOffLedger(session) ? null : SessionBilling.DeadlineOf(parts.Ledger.State(), session);
+    public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(parts.Ledger.Self)
+        ? null
+        : BillingPolicy.DeadlineOf(parts.Ledger.State(), session);
 
     /// <summary>Bills a session. If it has a CDR, that is revoked and replaced.</summary>
     /// <param name="id">The session.</param>
@@ -30,15 +31,15 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         {
             EnergyReading total = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh);
             LedgerState state = parts.Ledger.State();
-            int attempt = (SessionBilling.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
+            int attempt = (BillingPolicy.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
             if ((WhyUnchangeable(session) ?? WhyNotBilled(state, session, total, attempt))
                 is { } rejected)
             {
                 return rejected;
             }
 
-            CpoSession billed =
-                Close(session, IsOffLedger(session) ? CpoState.Recorded : CpoState.Reporting);
+            bool isOwn = session.IsOffLedger(parts.Ledger.Self);
+            CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting);
             return new(pricing.Priced(billed with { Decided = total, Attempt = attempt }), null);
         });
 
@@ -47,7 +48,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         DecideAsync(id, note, session =>
         {
             LedgerState state = parts.Ledger.State();
-            bool isLive = SessionBilling.FindCdr(state, session).IsLive;
+            bool isLive = BillingPolicy.FindCdr(state, session).IsLive;
             ReviewResult? rejected = WhyUnchangeable(session);
             if (rejected is null && (isLive || session.State == CpoState.Billed))
             {
@@ -68,7 +69,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
             }
 
             if (session.State == CpoState.Held
-                && SessionBilling.FindCdr(parts.Ledger.State(), session) is ({ } cdr, true))
+                && BillingPolicy.FindCdr(parts.Ledger.State(), session) is ({ } cdr, true))
             {
                 // A correction failed, so the earlier CDR stands.
                 CpoSession billed = session with
@@ -123,9 +124,6 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         _ => null,
     };
 
-    private bool IsOffLedger(CpoSession session) =>
-        session.Home == parts.Ledger.Self && session.Leg is null;
-
     private ReviewResult? WhyExpired(CpoSession session) =>
         DeadlineOf(session) is { } deadline && parts.Ledger.Now() > deadline
             ? new(
@@ -161,7 +159,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         }
 
         long mostWh = Math.Min(
-            SessionBilling.MostWh(state, session, total.At), LedgerLimits.EnergyWhMax);
+            EndPolicy.MostWh(state, session, total.At), LedgerLimits.EnergyWhMax);
         if (total.EnergyWh > mostWh)
         {
             return new(
@@ -172,7 +170,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
                 + $"{total.EnergyWh} Wh. Informe menos energia.");
         }
 
-        if (SessionBilling.FindCdr(state, session) is ({ } cdr, true)
+        if (BillingPolicy.FindCdr(state, session) is ({ } cdr, true)
             && session.State == CpoState.Billed && total == session.Total
             && cdr.DriverTotal == session.Cost)
         {

@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -33,16 +34,14 @@ internal sealed class SessionWorker(
                 return;
             }
 
-            TimeSpan wait = session switch
+            TimeSpan wait = BillingPolicy.NextTask(session) switch
             {
-                { IsOpen: false } => TimeSpan.Zero,
-                { Next: not null, IsSubmitting: false } => await AdvanceAsync(),
-                { IsHeldWithUnusedLeg: true } => await SubmitAsync(session, ct),
-                { State: not CpoState.Charging } => await SettleAsync(session, ct),
-                { Leg: not null, Reservation: null, Last.EnergyWh: > 0 } =>
-                    await SubmitAsync(session, ct),
-                { Report.Reason: null } => await FollowAsync(session, ct),
-                _ => await EndAsync(session),
+                SessionTask.Advance => await AdvanceAsync(),
+                SessionTask.UseLeg => await SubmitAsync(session, ct),
+                SessionTask.Settle => await SettleAsync(session, ct),
+                SessionTask.Follow => await FollowAsync(session, ct),
+                SessionTask.End => await EndAsync(session),
+                _ => TimeSpan.Zero,
             };
             await changed.WaitAsync(wait, parts.Wall, ct)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -67,10 +66,8 @@ internal sealed class SessionWorker(
             session = await SendProgressAsync(session, ct);
         }
 
-        // After a restart, a station's reports can arrive before the link to the eMSP is up.
-        bool isRetrying = _failingSince is { } since
-            && parts.Ledger.Now().Since(since) < CpoLimits.RetryBeforeStop;
-        if (session.Stop is null && !isRetrying && WhyStop(session) is { } why)
+        if (session.Stop is null && pricing.WhyStop(
+            parts.Ledger.State(), session, _failingSince, parts.Ledger.Now()) is { } why)
         {
             await book.UpdateAsync(id, now => now! with { Stop = now.Stop ?? why });
             return TimeSpan.Zero;
@@ -121,31 +118,6 @@ internal sealed class SessionWorker(
     {
         _calls.Note(succeeded);
         _failingSince = succeeded ? null : _failingSince ?? parts.Ledger.Now();
-    }
-
-    private string? WhyStop(CpoSession session)
-    {
-        // A station keeps its own calendar, but a backend does not know the reservations.
-        if (session.Backend is not null
-            && LegUse.WhyStop(parts.Ledger.State(), session, parts.Ledger.Now()) is { } why)
-        {
-            return why;
-        }
-
-        if (session.Grant is not { } grant)
-        {
-            return null;
-        }
-
-        Money limit = session.Voucher?.Cap ?? pricing.OfflineLimit(session);
-        if (pricing.CostAhead(session, intervals: 1).Amount <= limit.Amount)
-        {
-            return null;
-        }
-
-        return session.Voucher is null
-            ? $"{grant.Home} is unreachable, and the offline limit of {limit} is reached"
-            : $"the limit of {limit} that {grant.Home} set is reached";
     }
 
     private async Task<TimeSpan> StopAsync(CpoSession session, CancellationToken ct)
@@ -226,7 +198,8 @@ internal sealed class SessionWorker(
             }
         }
 
-        if (billing.WaitOf(session) is var wait && wait > TimeSpan.Zero)
+        (LedgerState state, Timestamp time) = (parts.Ledger.State(), parts.Ledger.Now());
+        if (BillingPolicy.WaitOf(state, session, time) is var wait && wait > TimeSpan.Zero)
         {
             return Min(wait, session.IsEndSent ? CpoLimits.SilenceMax : _calls.Left);
         }
@@ -239,7 +212,9 @@ internal sealed class SessionWorker(
             return TimeSpan.Zero;
         }
 
-        return billing.MaySubmit(session) ? await SubmitAsync(session, ct) : _calls.Left;
+        return BillingPolicy.MaySubmit(state, session, parts.WallNow, time)
+            ? await SubmitAsync(session, ct)
+            : _calls.Left;
     }
 
     private async Task<TimeSpan> SubmitAsync(CpoSession session, CancellationToken ct)
@@ -255,7 +230,8 @@ internal sealed class SessionWorker(
     /// <summary>Sends the final cost, until the cap covers it or stops rising.</summary>
     private async Task<bool> SendEndAsync(CpoSession session, CancellationToken ct)
     {
-        Timestamp until = session.Voucher?.ReportBy ?? session.Start.Plus(ChargingLimits.VoucherWait);
+        Timestamp until =
+            session.Voucher?.ReportBy ?? session.Start.Plus(ChargingLimits.VoucherWait);
         if (parts.Ledger.Now() <= until)
         {
             if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)

@@ -17,9 +17,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
 
     /// <summary>Finds a leg of one of an eMSP's trips.</summary>
     public static Leg? FindLeg(LedgerState state, CompanyId home, LegId id) =>
-        state.Trips.TryGetValue(id.Trip, out Trip? trip) && trip.Home == home
-            ? trip.Legs.ElementAtOrDefault(id.Number - 1)
-            : null;
+        state.Trips.GetValueOrDefault(id.Trip)?.Home == home ? state.FindLeg(id) : null;
 
     /// <summary>Checks that a secret opens one of the eMSP's reservations at these EVSEs.</summary>
     public static string? WhyNot(

@@ -69,8 +69,7 @@ internal sealed class ProgressTracker(EmspParts parts)
         }
 
         if (call.Leg is not { } leg
-            || !parts.Ledger.State().Trips.TryGetValue(leg.Trip, out Trip? trip)
-            || trip.Legs.ElementAtOrDefault(leg.Number - 1)?.Request.Evse != call.Evse
+            || parts.Ledger.State().FindLeg(leg)?.Request.Evse != call.Evse
             || call.Evse.Company != owner
             || parts.FindLeg(leg) is not { } own)
         {

@@ -1,7 +1,17 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Ocpi.Reservations;
+namespace Tomada.Charging;
+
+/// <summary>How a leg ends that was canceled late, or whose window has passed.</summary>
+/// <param name="Reason">The reason with which to break or free it. If null, it stays open for a
+/// late session, until the ledger ends it as a no-show.</param>
+/// <param name="CountsOtherEvse">Whether a session at another EVSE would use the leg instead, and
+/// so save the driver a no-show fee.</param>
+/// <param name="MayVerify">Whether the EVSE can confirm by now that it had no session.</param>
+/// <param name="IsLastChance">Whether the leg must end even without that confirmation.</param>
+public sealed record LegEnding(
+    BreakReason? Reason, bool CountsOtherEvse, bool MayVerify, bool IsLastChance);
 
 /// <summary>
 /// What the node has seen of a confirmed leg's EVSE. All times are ledger times. Time in which the
@@ -10,7 +20,7 @@ namespace Tomada.Node.Ocpi.Reservations;
 /// <param name="UsableAt">When the driver last could have used the EVSE. It is stored.</param>
 /// <param name="Denied">Why the driver could not use the reservation at some point. It is stored.
 /// </param>
-internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
+public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
 {
     /// <summary>Why the EVSE cannot be used now; null if it can.</summary>
     public BreakReason? Trouble { get; private init; }
@@ -40,42 +50,31 @@ internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
             Evse = leg.Request.Evse,
         };
 
-    /// <summary>Returns whether the trouble has lasted long enough to move the leg.</summary>
-    public bool ShouldMove(Timestamp now) => Trouble is not null && now.Since(Since)
-        >= (IsFault(Trouble)
-            ? BackendReservationLimits.FaultedFor
-            : BackendReservationLimits.TakenFor);
-
-    /// <summary>
-    /// Returns whether a leg that cannot be moved is broken now. An offline EVSE breaks no leg
-    /// during its window, because a card may still work there.
-    /// </summary>
-    /// <param name="leg">The leg.</param>
-    /// <param name="hasBusyEvse">Whether it could move to an EVSE that another car may leave.
-    /// </param>
-    /// <param name="now">The ledger time.</param>
-    public bool ShouldBreak(Leg leg, bool hasBusyEvse, Timestamp now) =>
-        ShouldMove(now) && Trouble != BreakReason.StationUnreachable
-        && ((IsFault(Trouble) && !hasBusyEvse)
-            || now.Since(leg.Request.Window.From) >= WaitOf(leg));
+    /// <summary>Decides who pays for a leg that no session has used.</summary>
+    public LegEnding FindEnding(LedgerState state, Trip trip, Leg leg, bool hasTried, Timestamp now)
+    {
+        bool hasFee = NoShowRules.CostOf(state, trip, leg, null).Amount > 0;
+        bool isOwed = Denied is not null && leg.Faulted != true && (hasFee || hasTried);
+        BreakReason? unused = now < leg.Request.Window.Until ? BreakReason.NotUsed : null;
+        bool awaitsSessions = Denied == BreakReason.StationUnreachable
+            && now.Since(Since) < ChargingLimits.LateSessionWait;
+        TimeSpan grace = TimeSpan.FromMilliseconds(state.Rules.SessionGraceMs);
+        TimeSpan wait =
+            new[] { grace - ChargingLimits.GraceMargin, TimeSpan.FromTicks(grace.Ticks / 2) }.Max();
+        return new LegEnding(
+            isOwed ? Denied : unused, CountsOtherEvse: hasFee && !isOwed,
+            MayVerify: Trouble != BreakReason.StationUnreachable && !awaitsSessions,
+            IsLastChance: now.Since(leg.Request.Window.Until) >= wait);
+    }
 
     /// <summary>Returns whether a restart would lose something that decides about a fee.</summary>
     public bool DiffersFrom(LegWatch stored, Leg leg) => Denied != stored.Denied
         || (stored.UsableAt < EndOf(leg) && UsableAt >= EndOf(leg))
         || (UsableAt > leg.Request.Window.From && stored.UsableAt < EndOf(leg)
-            && UsableAt.Since(stored.UsableAt) >= BackendReservationLimits.SaveEvery);
-
-    private static bool IsFault(BreakReason? trouble) =>
-        trouble is BreakReason.Faulted or BreakReason.Inoperative;
+            && UsableAt.Since(stored.UsableAt) >= ChargingLimits.SaveEvery);
 
     private static Timestamp EndOf(Leg leg) =>
         leg.GivenUpAt < leg.Request.Window.Until ? leg.GivenUpAt.Value : leg.Request.Window.Until;
-
-    private static TimeSpan WaitOf(Leg leg) => new[]
-    {
-        BackendReservationLimits.DriverWait,
-        leg.Request.Window.Until.Since(leg.Request.Window.From) / 2,
-    }.Min();
 
     private BreakReason? Deny(
         Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now, long clockFactor)
@@ -91,8 +90,8 @@ internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
 
         // On a fast clock, the usual pause between two checks can exceed the driver's wait.
         bool isOutage = Trouble is not null
-            || now.Since(from) >= BackendReservationLimits.OutageMin * clockFactor;
-        if (isOutage && end.Since(from) >= WaitOf(leg))
+            || now.Since(from).Ticks >= ChargingLimits.OutageMin.Ticks * clockFactor;
+        if (isOutage && end.Since(from) >= ReservationPolicy.WaitOf(leg, Capabilities.Backend))
         {
             return Trouble ?? BreakReason.StationUnreachable;
         }
@@ -100,7 +99,7 @@ internal sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
         // A driver who tries to start or cancels at this moment has probably seen the trouble.
         bool hasSeen = leg.GivenUpAt is null
             ? hasTried && window.Contains(now)
-            : end >= window.From || IsFault(trouble);
+            : end >= window.From || ReservationPolicy.IsFault(trouble);
         return hasSeen ? trouble : null;
     }
 }

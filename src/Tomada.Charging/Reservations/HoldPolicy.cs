@@ -1,12 +1,11 @@
+using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Ocpi.Sites;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
-namespace Tomada.Node.Ocpi.Reservations;
+namespace Tomada.Charging;
 
 /// <summary>Decides about a held leg from the calendar and the EVSE's last status.</summary>
-internal static class HoldRule
+public static class HoldPolicy
 {
     /// <summary>Returns why the leg is rejected, or null to accept it.</summary>
     /// <param name="state">The ledger.</param>
@@ -16,17 +15,16 @@ internal static class HoldRule
     /// <param name="promisedMax">How many of them may be promised at the same time.</param>
     /// <param name="now">The ledger time.</param>
     public static RefusalReason? Decide(
-        LedgerState state, LegId id, BackendStatus status, IEnumerable<EvseId> location,
+        LedgerState state, LegId id, EvseStatus status, IEnumerable<EvseId> location,
         int promisedMax, Timestamp now)
     {
-        Leg leg = LegUse.Find(state, id)!;
+        Leg leg = state.FindLeg(id)!;
         return status switch
         {
-            BackendStatus.Unknown => RefusalReason.StationUnreachable,
-            BackendStatus.OutOfOrder => RefusalReason.Faulted,
-            BackendStatus.Inoperative or BackendStatus.Planned or BackendStatus.Removed =>
-                RefusalReason.Inoperative,
-            not BackendStatus.Available when IsDue(state, leg, now) => RefusalReason.Occupied,
+            EvseStatus.Unknown => RefusalReason.StationUnreachable,
+            EvseStatus.OUTOFORDER => RefusalReason.Faulted,
+            EvseStatus.Inoperative => RefusalReason.Inoperative,
+            not EvseStatus.Available when IsDue(state, leg, now) => RefusalReason.Occupied,
             _ when IsPromised(state, leg.Request.Evse)
                 && CountPromised(state, id, location) >= promisedMax => RefusalReason.Occupied,
             _ => null,
@@ -48,7 +46,7 @@ internal static class HoldRule
     /// <summary>Counts the most promises that overlap each other during a leg's window.</summary>
     private static int CountPromised(LedgerState state, LegId id, IEnumerable<EvseId> location)
     {
-        TimeWindow window = LegUse.Find(state, id)!.Request.Window;
+        TimeWindow window = state.FindLeg(id)!.Request.Window;
         List<TimeWindow> others =
         [
             .. from evse in location
@@ -72,7 +70,7 @@ internal static class HoldRule
             return false;
         }
 
-        return LegUse.Find(state, other) is { GivenUpAt: null } leg
+        return state.FindLeg(other) is { GivenUpAt: null } leg
             && (leg.State != LegState.Held
                 || (state.Trips[other.Trip].ProposedAt, other).CompareTo((trip.ProposedAt, id))
                 < 0);

@@ -1,8 +1,7 @@
 using Tomada.Ledger;
-using Tomada.Node.Ocpi.Reservations;
 using Tomada.Primitives;
 
-namespace Tomada.Ocpi.Tests.Reservations;
+namespace Tomada.Charging.Tests;
 
 /// <summary>Times are minutes after the start of a window of one hour.</summary>
 public class LegWatchTests
@@ -20,25 +19,6 @@ public class LegWatchTests
     private static readonly Trip s_trip = new(
         new TripId(Digest.Of([3])), CompanyId.Parse("br-bbb"), Digest.Of([4]), TripState.Confirmed,
         At(-120), At(-119), [s_leg]);
-
-    [Theory]
-    [InlineData(Taken, -15, -14, false, false, false)]
-    [InlineData(Taken, -15, -13, false, true, false)]
-    [InlineData(Taken, -15, 4, false, true, false)]
-    [InlineData(Taken, -15, 5, false, true, true)]
-    [InlineData(Taken, 20, 21, false, false, false)]
-    [InlineData(BreakReason.Faulted, -15, -14, false, true, true)]
-    [InlineData(BreakReason.Faulted, -15, -14, true, true, false)]
-    [InlineData(BreakReason.Faulted, -15, 5, true, true, true)]
-    [InlineData(Offline, -15, 30, false, true, false)]
-    public void Trouble_must_last_before_a_move_or_a_break(
-        BreakReason trouble, int from, int now, bool hasBusyEvse, bool moves, bool breaks)
-    {
-        LegWatch watch = Watch(now, minute => minute >= from ? trouble : null);
-
-        Assert.Equal(moves, watch.ShouldMove(At(now)));
-        Assert.Equal(breaks, watch.ShouldBreak(s_leg, hasBusyEvse, At(now)));
-    }
 
     [Theory]
     [InlineData(-15, 2, null)]
@@ -81,6 +61,40 @@ public class LegWatchTests
         LegWatch freed = usable.See(s_trip, givenUp, null, false, At(11));
         Assert.True(freed.DiffersFrom(usable, givenUp));
         Assert.Null(freed.See(s_trip, givenUp, Taken, false, At(30)).Denied);
+    }
+
+    [Theory]
+    [InlineData(null, 30, BreakReason.NotUsed, true)]
+    [InlineData(null, 60, null, true)]
+    [InlineData(Taken, 30, Taken, false)]
+    [InlineData(Offline, 60, Offline, false)]
+    public void A_driver_who_was_denied_the_evse_owes_no_fee(
+        BreakReason? denied, int minute, BreakReason? reason, bool countsOtherEvse)
+    {
+        LegEnding ending = End(new LegWatch(default, denied), minute);
+
+        Assert.Equal((reason, countsOtherEvse), (ending.Reason, ending.CountsOtherEvse));
+    }
+
+    [Fact]
+    public void A_station_that_was_offline_gets_time_to_send_its_sessions()
+    {
+        Site site = new();
+        LegWatch offline = new LegWatch(Site.At(0), null)
+            .See(site.Trip, site.Leg, Offline, false, Site.At(30));
+        LegWatch back = offline.See(site.Trip, site.Leg, null, false, Site.At(70));
+
+        Assert.False(End(offline, 70).MayVerify);
+        Assert.False(End(back, 74).MayVerify);
+        Assert.True(End(back, 75).MayVerify);
+        Assert.False(End(offline, (24 * 60) - 1).IsLastChance);
+        Assert.True(End(offline, 24 * 60).IsLastChance);
+    }
+
+    private static LegEnding End(LegWatch watch, int minute)
+    {
+        Site site = new();
+        return watch.FindEnding(site.State, site.Trip, site.Leg, false, Site.At(minute));
     }
 
     private static Timestamp At(int minute) => new(1_800_000_000_000 + (minute * 60_000L));

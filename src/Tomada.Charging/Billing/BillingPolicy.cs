@@ -1,0 +1,184 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>What a session needs next.</summary>
+public enum SessionTask
+{
+    None = 0,
+
+    /// <summary>Apply the backend's report that is waiting.</summary>
+    Advance,
+
+    /// <summary>Record on the ledger that the reserved car has come.</summary>
+    UseLeg,
+
+    /// <summary>Send the progress of a running session, and stop it at its limits.</summary>
+    Follow,
+
+    /// <summary>Pass the final report to <see cref="EndPolicy"/>.</summary>
+    End,
+
+    /// <summary>Send the final cost to the eMSP, then report or revoke the CDR.</summary>
+    Settle,
+}
+
+/// <summary>The state in which the reporting or revoking of a session ends.</summary>
+/// <param name="State">The state.</param>
+/// <param name="Review">Why it is held.</param>
+/// <param name="Cdr">The CDR that bills it.</param>
+public sealed record BillingResult(CpoState State, string? Review = null, Cdr? Cdr = null)
+{
+    public CpoSession ApplyTo(CpoSession session) => Cdr is not { } cdr
+        ? session with { State = State, Review = Review ?? session.Review }
+        : session with
+        {
+            State = State,
+            Cdr = cdr.Session,
+            Cost = session.Leg is null ? session.Cost : cdr.DriverTotal,
+            Review = session.Leg is null && cdr.DriverTotal.Amount < session.Cost?.Amount
+                ? $"it cost {session.Cost}, but {cdr.Home} capped its voucher at {cdr.DriverTotal}"
+                : session.Review,
+        };
+}
+
+/// <summary>
+/// Decides when and how a session reaches the ledger. It reads from the ledger what was already
+/// done, and the ledger accepts each attempt only once, so any step may be repeated.
+/// </summary>
+public static class BillingPolicy
+{
+    public static SessionTask NextTask(CpoSession session) => session switch
+    {
+        { IsOpen: false } => SessionTask.None,
+        { Next: not null, IsSubmitting: false } => SessionTask.Advance,
+        { IsHeldWithUnusedLeg: true } => SessionTask.UseLeg,
+        { State: not CpoState.Charging } => SessionTask.Settle,
+        { Leg: not null, Reservation: null, Last.EnergyWh: > 0 } => SessionTask.UseLeg,
+        { Report.Reason: null } => SessionTask.Follow,
+        _ => SessionTask.End,
+    };
+
+    /// <summary>Returns the session's newest CDR, and whether it still stands.</summary>
+    public static (Cdr? Cdr, bool IsLive) FindCdr(LedgerState state, CpoSession session) =>
+        session switch
+        {
+            { Voucher: { } voucher } => Vouchers.CdrOf(state, voucher.Leg),
+            { Leg: { } leg, Reservation: not null } => LegReports.CdrOf(state, leg),
+            _ => null,
+        } is { } cdr
+            ? (cdr, !LegReports.IsRevoked(state, cdr.Session))
+            : (null, false);
+
+    /// <summary>Returns the last ledger time at which the session can be reported.</summary>
+    public static Timestamp? DeadlineOf(LedgerState state, CpoSession session) => session switch
+    {
+        { Voucher: { } voucher } => Vouchers.DeadlineOf(state.Rules, voucher),
+        { Leg: { } leg } => state.FindLeg(leg)?.ReportBy
+            ?? new Timestamp(session.Start.UnixMs + state.Rules.ReportTimeMs),
+        _ => null,
+    };
+
+    public static bool IsTemporary(Outcome outcome) => outcome.Reason?.Code
+        is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded;
+
+    /// <summary>Returns how much longer a backend's session must wait, in wall time.</summary>
+    public static TimeSpan WaitOf(LedgerState state, CpoSession session, Timestamp now)
+    {
+        long untilMs = 0;
+        if (session is { State: CpoState.Reporting, Total.EnergyWh: 0, Reservation: null })
+        {
+            // Until the window ends, the driver can try again with the same reservation.
+            untilMs = state.FindLeg(session.Leg)?.Request.Window.Until.UnixMs ?? 0;
+        }
+        else if (session.AwaitsCdr && DeadlineOf(state, session) is { } deadline)
+        {
+            Timestamp heardAt = state.Clock.ToLedger(session.HeardAt);
+            untilMs = Math.Min(
+                heardAt.Plus(ChargingLimits.BackendCdrWait).UnixMs,
+                (heardAt.UnixMs + deadline.UnixMs) / 2);
+        }
+
+        long leftMs = untilMs - now.UnixMs;
+        return TimeSpan.FromMilliseconds(leftMs > 0 ? (leftMs / state.Clock.Factor) + 1 : 0);
+    }
+
+    /// <summary>Returns whether it is time to submit, or to wait for the eMSP.</summary>
+    public static bool MaySubmit(
+        LedgerState state, CpoSession session, Timestamp wallNow, Timestamp now)
+    {
+        if (session.State != CpoState.Reporting)
+        {
+            return session.State == CpoState.Revoking;
+        }
+
+        if (session.IsEndSent || session.Leg is not null)
+        {
+            return true;
+        }
+
+        Voucher voucher = session.Voucher!;
+        Timestamp deadline = Vouchers.DeadlineOf(state.Rules, voucher);
+        return session.Cost!.Value.Amount <= voucher.Cap.Amount
+            ? wallNow.Since(session.HeardAt) >= ChargingLimits.FinalProgressWait
+            : now.UnixMs >= (session.Start.UnixMs + deadline.UnixMs) / 2;
+    }
+
+    /// <summary>Returns the result if the session needs no further transaction, or null.</summary>
+    public static BillingResult? FindResult(LedgerState state, CpoSession session, Timestamp now)
+    {
+        (Cdr? cdr, bool isLive) = FindCdr(state, session);
+        Timestamp? deadline = DeadlineOf(state, session);
+        return session.State switch
+        {
+            CpoState.Reporting when cdr?.Session.Attempt >= session.Attempt =>
+                new(CpoState.Billed, Cdr: cdr),
+            CpoState.Revoking when cdr is not null && !isLive => new(CpoState.WrittenOff),
+            CpoState.Reporting when session.Total.EnergyWh == 0 => new(CpoState.Recorded),
+            _ when now > deadline => new(
+                CpoState.Held,
+                $"its {(session.Leg is null ? "voucher" : "reservation")} expired at {deadline}; "
+                    + "check with 'tomada company cdrs' whether it has a CDR"),
+            _ => null,
+        };
+    }
+
+    /// <summary>Creates the next transaction. A CDR that stands is revoked first.</summary>
+    public static Body CreateTransaction(LedgerState state, CpoSession session, SessionCosts costs)
+    {
+        if (FindCdr(state, session) is ({ } cdr, true))
+        {
+            return new RevokeCharge(cdr.Session);
+        }
+
+        ReportedPeriods periods = SessionCosts.PeriodsOf(session);
+        ChargeWitness witness = session switch
+        {
+            { Backend: not null } => ChargeWitness.Backend,
+            { Report.Gateway: true } => ChargeWitness.Gateway,
+            _ => ChargeWitness.Station,
+        };
+        if (session.Leg is { } leg)
+        {
+            return LegReports.Report(state, leg, periods, witness, null);
+        }
+
+        ReportCharge report = Vouchers.Report(
+            state, session.Grant!.Voucher!, session.Report.Evse, costs.TariffOf(session.Offer!),
+            periods, witness);
+        return report with { Attempt = session.Attempt };
+    }
+
+    /// <summary>Returns the result after an outcome that is not temporary, or null to go on. A
+    /// rejection counts only if no earlier submission has got into a block first.</summary>
+    public static BillingResult? FindResult(
+        LedgerState before, LedgerState after, CpoSession session, Outcome outcome)
+    {
+        (Cdr? old, bool wasLive) = FindCdr(before, session);
+        (Cdr? cdr, bool isLive) = FindCdr(after, session);
+        return outcome.IsApplied || cdr?.Session != old?.Session || isLive != wasLive
+            ? null
+            : new(CpoState.Held, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
+    }
+}

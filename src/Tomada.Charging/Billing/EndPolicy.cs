@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>The costly checks of an ended session. They run only if all others pass.</summary>
+/// <param name="FindEarlierCdr">Finds a CDR that may already bill the session.</param>
+/// <param name="CheckSigned">Returns why signed meter values do not prove an energy.</param>
+public sealed record EndChecks(
+    Func<SessionId?> FindEarlierCdr,
+    Func<EvseId, long, ImmutableArray<SignedValue>, string?> CheckSigned);
+
+/// <summary>Decides whether an ended session is billed, only recorded, or held for staff.</summary>
+public static class EndPolicy
+{
+    /// <summary>Returns the session in the state that it enters with its final report.</summary>
+    public static CpoSession Decide(
+        LedgerState state, CompanyId self, CpoSession session, EndChecks checks, Timestamp now)
+    {
+        bool isFree = session is { Grant: null, Report.Free: true };
+        if (isFree || session is { Last.EnergyWh: 0, Report.Doubt: null })
+        {
+            // A reservation is marked as used even then, so that the driver pays no no-show fee.
+            CpoState free = session switch
+            {
+                { Leg: not null, Reservation: null } => CpoState.Reporting,
+                _ when BillingPolicy.FindCdr(state, session).IsLive => CpoState.Revoking,
+                _ => CpoState.Recorded,
+            };
+            return session with { State = free, Review = null };
+        }
+
+        string? why = WhyHeld(state, session, checks, now);
+        CpoState billed = session.IsOffLedger(self) ? CpoState.Recorded : CpoState.Reporting;
+        return session with { State = why is null ? billed : CpoState.Held, Review = why };
+    }
+
+    /// <summary>Returns the most energy that the EVSE can deliver until an end, in Wh.</summary>
+    public static long MostWh(LedgerState state, CpoSession session, Timestamp end) =>
+        EnergyCheck.MostWh(
+            session.Offer!.PowerW,
+            new TimeWindow(session.Start, end > session.Start ? end : session.Start),
+            state.Clock.Factor);
+
+    /// <summary>
+    /// Returns whether a backend's session is at a connector that its authorization or the ledger
+    /// lacks. A connector whose tariff cannot be priced is not published, but it still works.
+    /// </summary>
+    private static bool HasTariffOfOtherConnector(LedgerState state, CpoSession session) =>
+        session is { Backend: not null, Report.Connector: { } used, Offer: { } offer }
+        && offer.Connector != used
+        && (session.Grant?.Offers ?? Offer.At(state, offer.Evse))
+            .All(each => each.Evse != offer.Evse || each.Connector != used);
+
+    private static string? WhyHeld(
+        LedgerState state, CpoSession session, EndChecks checks, Timestamp now)
+    {
+        long energyWh = session.Last.EnergyWh;
+        if (!session.HasPayer)
+        {
+            string? cause = session is { Last.EnergyWh: 0, Report.Doubt: { } only }
+                ? only.Why
+                : session.Stop;
+            return $"nobody pays: {cause ?? "it has no authorization"}";
+        }
+
+        if (session.Report.Doubt is { } doubt)
+        {
+            return $"the energy is in doubt: {doubt.Why}";
+        }
+
+        if (session.Report.Readings.Any(each => each.EnergyWh > energyWh))
+        {
+            return $"the energy is in doubt: the readings fall to {energyWh} Wh";
+        }
+
+        if (HasTariffOfOtherConnector(state, session))
+        {
+            return $"connector {session.Report.Connector} had no tariff for this session, so its "
+                + "price comes from another connector";
+        }
+
+        if (session.Last.At > now.Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor))
+        {
+            return $"its end {session.Last.At} is in the future";
+        }
+
+        if (checks.FindEarlierCdr() is { } earlier)
+        {
+            return $"CDR {earlier} has the same EVSE and end, so it may be billed already";
+        }
+
+        if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)
+        {
+            return $"the EVSE delivers at most {mostWh} Wh in that time, not {energyWh} Wh";
+        }
+
+        return session.Report.SignedValues is { IsEmpty: false } values
+            && checks.CheckSigned(session.Report.Evse, energyWh, values) is { } why
+                ? $"the signed meter values fail: {why}"
+                : null;
+    }
+}

@@ -1,0 +1,115 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>What the node knows about the EVSE of a confirmed leg.</summary>
+/// <param name="Status">Its status. RESERVED means that it is reserved for somebody else.</param>
+/// <param name="HasSession">Whether the leg's own car is using it.</param>
+/// <param name="LockTrouble">The trouble with which the EVSE rejected the leg's lock.</param>
+/// <param name="RejectsLock">Whether it rejects the lock, although another EVSE may not.</param>
+public sealed record EvseObservation(
+    EvseStatus Status, bool HasSession, BreakReason? LockTrouble = null, bool RejectsLock = false);
+
+/// <summary>Another EVSE of the location, to which a leg might move.</summary>
+public sealed record SpareEvse(EvseId Id, EvseStatus Status, bool RejectsLock = false);
+
+/// <summary>Decides whether a confirmed leg is kept, moved to another EVSE or broken.</summary>
+public static class ReservationPolicy
+{
+    /// <summary>Returns why the driver cannot use the leg's EVSE now, or null.</summary>
+    public static BreakReason? FindTrouble(
+        LedgerState state, Leg leg, EvseObservation seen, Capabilities can, Timestamp now) =>
+        seen.Status switch
+        {
+            _ when seen.HasSession => null,
+            EvseStatus.Unknown => BreakReason.StationUnreachable,
+            EvseStatus.OUTOFORDER => BreakReason.Faulted,
+            EvseStatus.Inoperative => BreakReason.Inoperative,
+            _ when seen.LockTrouble == BreakReason.Inoperative => BreakReason.Inoperative,
+            _ when can.FollowsOffer && !state.IsInService(leg.Request.Evse, now) =>
+                BreakReason.Inoperative,
+            _ when !HoldPolicy.IsDue(state, leg, now) => null,
+            EvseStatus.Available => seen.LockTrouble,
+            _ => BreakReason.Occupied,
+        };
+
+    /// <summary>Returns the move or the break that is due, or null to keep the leg.</summary>
+    /// <param name="state">The ledger.</param>
+    /// <param name="id">The leg.</param>
+    /// <param name="seen">The state of its EVSE.</param>
+    /// <param name="lasted">How long the result of <see cref="FindTrouble"/> has lasted.</param>
+    /// <param name="spares">The EVSEs to consider for a move. Read only if one is due.</param>
+    /// <param name="can">The capabilities of the EVSE.</param>
+    /// <param name="now">The ledger time.</param>
+    public static Body? Decide(
+        LedgerState state, LegId id, EvseObservation seen, TimeSpan lasted,
+        IEnumerable<SpareEvse> spares, Capabilities can, Timestamp now)
+    {
+        if (state.FindLeg(id) is not { State: LegState.Confirmed } leg || seen.HasSession
+            || now >= leg.Request.Window.Until)
+        {
+            return null;
+        }
+
+        bool isNear = now >= LegReports.StartWindow(state.Rules, leg).From;
+        BreakReason? trouble = isNear ? FindTrouble(state, leg, seen, can, now) : null;
+        bool isFault = IsFault(trouble);
+        bool isUnusable =
+            trouble is not null && lasted >= (isFault ? can.FaultedFor : can.TakenFor);
+        if (leg.GivenUpAt is not null)
+        {
+            // A driver who cancels at a faulted EVSE owes nothing.
+            bool isExcused = isUnusable && isFault && !can.HasLegWatch;
+            return isExcused ? Break(state, id, trouble!.Value) : null;
+        }
+
+        bool needsLock = seen.RejectsLock && (leg.Moves ?? 0) < ChargingLimits.LockMovesMax
+            && (!isNear || seen.Status != EvseStatus.Charging);
+        if (!isUnusable && !needsLock)
+        {
+            return null;
+        }
+
+        ILookup<EvseStatus, SpareEvse> others = spares.ToLookup(each => each.Status);
+        SpareEvse[] busy =
+        [
+            .. others[EvseStatus.Charging], .. others[EvseStatus.Reserved],
+            .. others[EvseStatus.Blocked],
+        ];
+
+        // An EVSE that cannot be locked is still better than none.
+        MoveLeg? move = FindMove(others[EvseStatus.Available].Concat(isNear ? [] : busy)
+            .Where(each => isUnusable || !each.RejectsLock).OrderBy(each => each.RejectsLock));
+
+        // An offline EVSE breaks no leg, because the secret or a card may still work there.
+        if (move is not null || !isUnusable || trouble == BreakReason.StationUnreachable)
+        {
+            return move;
+        }
+
+        // Until the driver has waited long enough, another car may leave this EVSE or a spare one.
+        bool hasHope = !isFault || FindMove(busy) is not null;
+        return hasHope && now.Since(leg.Request.Window.From) < WaitOf(leg, can)
+            ? null
+            : Break(state, id, trouble!.Value);
+
+        MoveLeg? FindMove(IEnumerable<SpareEvse> candidates) =>
+            LegMoves.Find(state, id, candidates.Select(each => each.Id), now);
+    }
+
+    /// <summary>Creates the transaction that breaks or frees a leg.</summary>
+    public static BreakLeg Break(LedgerState state, LegId id, BreakReason reason) =>
+        new(new LegBreak(id, state.FindLeg(id)!.Request.Evse, reason, state.Time), null);
+
+    internal static bool IsFault(BreakReason? trouble) =>
+        trouble is BreakReason.Faulted or BreakReason.Inoperative;
+
+    internal static TimeSpan WaitOf(Leg leg, Capabilities can)
+    {
+        TimeSpan half = TimeSpan.FromTicks(leg.Request.Window.Length.Ticks / 2);
+        bool isShort = can.ShortensWait && half < ChargingLimits.DriverWait;
+        return isShort ? half : ChargingLimits.DriverWait;
+    }
+}
