@@ -1,6 +1,6 @@
 namespace Tomada.Charging;
 
-/// <summary>Every way in which a decision depends on how the node reaches an EVSE.</summary>
+/// <summary>How admission, faults and reservations depend on the protocol of an EVSE.</summary>
 /// <param name="HasCalendar">The EVSE stores its reservations. Each one then blocks ad hoc charging
 /// until the ledger frees its window, even if it was canceled or its car has arrived.</param>
 /// <param name="FollowsOffer">An EVSE that the ledger shows as out of service admits nobody and

@@ -5,7 +5,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Charging;
 
-/// <summary>The costly checks of an ended session. They run only if all others pass.</summary>
+/// <summary>The costly checks of an ended session. Each runs only when it is needed.</summary>
 /// <param name="FindEarlierCdr">Finds a CDR that may already bill the session.</param>
 /// <param name="CheckSigned">Returns why signed meter values do not prove an energy.</param>
 public sealed record EndChecks(
