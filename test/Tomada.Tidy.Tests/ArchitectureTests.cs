@@ -11,7 +11,7 @@ public partial class ArchitectureTests
     private static readonly string[] s_core = ["Primitives", "Consensus", "Ledger", "Transparency"];
 
     private static readonly string[] s_pure =
-        [.. s_core, "Replication", "Routing", "DeviceApi"];
+        [.. s_core, "Replication", "Routing", "DeviceApi", "Charging"];
 
     // Time zones are data of the rules, which the ledger carries; NodaTime reads them.
     private static readonly (string Project, string Package) s_timeZones = ("Ledger", "NodaTime");
@@ -26,13 +26,17 @@ public partial class ArchitectureTests
             ["Ledger"] = ["Primitives", "Transparency"],
             ["Routing"] = ["Primitives", "Transparency", "Ledger"],
             ["DeviceApi"] = ["Primitives", "Transparency"],
+            ["Charging"] = ["Primitives", "Transparency", "Ledger", "DeviceApi"],
             ["Replication"] = s_core,
             ["Common"] = ["Primitives"],
             ["Api"] = [.. s_pure, "Common"],
             ["Settlement"] = [.. s_core, "Common", "Api"],
             ["Import"] = ["Primitives", "Ledger", "Routing", "Common", "Api"],
             ["Devices"] =
-                ["Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Common"],
+            [
+                "Primitives", "Transparency", "DeviceApi", "Ledger", "Routing", "Charging",
+                "Common",
+            ],
             ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
             ["OcpiSimulator"] = ["Common"],
             ["Audit"] = [.. s_pure, "Common"],

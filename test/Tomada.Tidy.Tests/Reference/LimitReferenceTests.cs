@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using Tomada.Charging;
 using Xunit;
 
 namespace Tomada.Tidy.Tests.Reference;
@@ -24,6 +25,7 @@ public partial class LimitReferenceTests
         ("Bank journal", "Settlement", "BankJournalLimits"),
         ("Keys", "Ledger", "KeyLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
+        ("Admission, reservations, faults and billing", "Charging", "ChargingLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("OCPI: charging at a CPO backend", "Node", "BackendChargingLimits"),

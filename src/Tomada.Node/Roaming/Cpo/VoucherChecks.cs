@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
@@ -16,9 +17,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
 
     /// <summary>Finds a leg of one of an eMSP's trips.</summary>
     public static Leg? FindLeg(LedgerState state, CompanyId home, LegId id) =>
-        state.Trips.TryGetValue(id.Trip, out Trip? trip) && trip.Home == home
-            ? trip.Legs.ElementAtOrDefault(id.Number - 1)
-            : null;
+        state.Trips.GetValueOrDefault(id.Trip)?.Home == home ? state.FindLeg(id) : null;
 
     /// <summary>Checks that a secret opens one of the eMSP's reservations at these EVSEs.</summary>
     public static string? WhyNot(
@@ -91,7 +90,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
 
         // The eMSP's clock may be slightly ahead.
         bool isAhead = voucher.Start.From > now
-            && voucher.Start.From <= now.Plus(CpoLimits.ClockAheadMax * state.Clock.Factor);
+            && voucher.Start.From <= now.Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor);
         Timestamp start = startedAt ?? (isAhead ? voucher.Start.From : now);
         long reportMs = state.Rules.ReportTimeMs;
         if (Vouchers.DeadlineOf(state.Rules, voucher).UnixMs < start.UnixMs + (reportMs / 2))
