@@ -2,7 +2,7 @@ using System.Text.Json;
 using Tomada.Api.Tests.Contract;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

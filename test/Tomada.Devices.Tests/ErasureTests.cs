@@ -1,5 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -131,7 +132,7 @@ public sealed class ErasureTests : IDisposable
 
     private void Run(string statement) => _store.Write(connection =>
     {
-        StoreSchema.Run(connection, statement);
+        connection.RunScript(statement);
         return true;
     });
 

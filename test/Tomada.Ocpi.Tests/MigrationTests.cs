@@ -2,7 +2,7 @@ using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests;
@@ -52,7 +52,7 @@ public sealed class MigrationTests : IDisposable
         using (OcpiDatabase old =
             new(_folder, [part with { Migrations = part.Migrations[..version] }]))
         {
-            await old.WriteAsync(db => StoreSchema.Run(db, rows));
+            await old.WriteAsync(db => db.RunScript(rows));
         }
 
         return new OcpiDatabase(_folder, OcpiModules.Tables);

@@ -2,6 +2,7 @@ using System.Text;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Postgres;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

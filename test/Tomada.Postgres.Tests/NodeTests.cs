@@ -10,6 +10,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;

@@ -1,6 +1,6 @@
 using System.Net;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;

@@ -24,7 +24,7 @@ public partial class ModuleTests
             "Hosting", "Telemetry", "Postgres", "Standby",
             "Handlers", "PublicApi", "Control", "Ocpi", "DriverApp", "Backup", "Roaming",
             "Following", "Chain",
-            "Peers", "Devices", "Storage", "Keys", "Configuration", "Common",
+            "Peers", "Devices", "Storage", "Keys", "Configuration", "Sqlite", "Common",
         ],
     };
 

@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Cli.Commands;
 

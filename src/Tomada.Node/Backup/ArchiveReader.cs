@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using NSec.Cryptography;
 using Tomada.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives.Encoding;
 using IncrementalHash = System.Security.Cryptography.IncrementalHash;
 

@@ -2,6 +2,7 @@ using Microsoft.Data.Sqlite;
 using SQLitePCL;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -66,7 +67,7 @@ internal sealed class DatabaseSnapshot : IDisposable
         using SqliteConnection store = Open(Path.Combine(dataDirectory, StoreFile.Name));
         return (
             Genesis.Codec.Decode(genesis).NetworkId,
-            Number(store, "SELECT coalesce(max(height), 0) FROM blocks"));
+            store.Number("SELECT coalesce(max(height), 0) FROM blocks"));
     }
 
     /// <summary>Reads a value from a node.db; null if the value or the file is missing.</summary>
@@ -80,7 +81,7 @@ internal sealed class DatabaseSnapshot : IDisposable
         }
 
         using SqliteConnection store = Open(path);
-        return Number(store, "SELECT count(*) FROM sqlite_schema WHERE name = 'meta'") == 0
+        return store.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'meta'") == 0
             ? null
             : store.Select(
                 "SELECT bytes, sha256 FROM meta WHERE key = ?1",
@@ -128,21 +129,18 @@ internal sealed class DatabaseSnapshot : IDisposable
     /// The last connection that may write removes the log when it closes. The log's presence tells
     /// the node that it crashed, so this leaves it as it was.
     /// </summary>
-    private static SqliteConnection Open(string path) => StoreFile.Connect(
+    private static SqliteConnection Open(string path) => SqliteFiles.Connect(
         path, File.Exists(path + "-wal") ? SqliteOpenMode.ReadOnly : SqliteOpenMode.ReadWrite);
 
-    private static long Number(SqliteConnection connection, string sql) =>
-        connection.Select(sql, row => row.GetInt64(0))[0];
-
     private static long SizeOf(SqliteConnection database) =>
-        Number(database, "PRAGMA page_count") * Number(database, "PRAGMA page_size");
+        database.Number("PRAGMA page_count") * database.Number("PRAGMA page_size");
 
     /// <summary>Inside a read transaction, SQLite's backup never restarts after a write.</summary>
     private static void Copy(SqliteConnection source, string path, Action<double> progress)
     {
         PrivateFiles.Create(path).Dispose();
-        using SqliteConnection copy = StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
-        StoreSchema.Run(copy, "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;");
+        using SqliteConnection copy = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
+        copy.RunScript("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;");
         using sqlite3_backup backup =
             raw.sqlite3_backup_init(copy.Handle, "main", source.Handle, "main");
         Invariant.Require(!backup.IsInvalid, "a new database accepts a backup");
@@ -192,7 +190,7 @@ internal sealed class DatabaseSnapshot : IDisposable
             foreach ((_, SqliteConnection reader) in _databases)
             {
                 reader.Execute("BEGIN");
-                Number(reader, "PRAGMA schema_version");
+                reader.Number("PRAGMA schema_version");
             }
 
             if (Versions().AsSpan().SequenceEqual(before))
@@ -207,6 +205,6 @@ internal sealed class DatabaseSnapshot : IDisposable
             $"The databases changed during each of {BackupLimits.SnapshotAttemptsMax} attempts to "
             + "read them together. Run the backup again.");
 
-        long[] Versions() => [.. watchers.Select(each => Number(each, "PRAGMA data_version"))];
+        long[] Versions() => [.. watchers.Select(each => each.Number("PRAGMA data_version"))];
     }
 }

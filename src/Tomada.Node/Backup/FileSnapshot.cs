@@ -1,4 +1,5 @@
 using Tomada.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Backup;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -265,8 +266,8 @@ public sealed class Restoration : IDisposable
         }
 
         using SqliteConnection store =
-            StoreFile.Connect(Path.Combine(Staging, StoreFile.Name), SqliteOpenMode.ReadWrite);
-        StoreSchema.Run(store, "PRAGMA synchronous = FULL;");
+            SqliteFiles.Connect(Path.Combine(Staging, StoreFile.Name), SqliteOpenMode.ReadWrite);
+        store.RunScript("PRAGMA synchronous = FULL;");
         MetaRows.Write(store, new MetaRecord("restored", Mark));
         // The only member that holds a forgotten vote may be offline, so the key is always retired.
         MetaRows.Write(store, new MetaRecord(Salvage.VotesLostKey, [1]));

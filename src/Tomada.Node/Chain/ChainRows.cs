@@ -1,5 +1,6 @@
 using Tomada.Consensus;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Replication;
 using StoredAppend = Tomada.Node.Storage.AppendedBlock;

@@ -3,6 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 

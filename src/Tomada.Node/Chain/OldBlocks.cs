@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Replication;

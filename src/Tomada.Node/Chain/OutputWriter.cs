@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Recovery;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Replication;
 

@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Devices;
 
@@ -49,7 +50,7 @@ public sealed class DeviceLog : IAsyncDisposable
                 _store.Append([.. batch.Select(each => each.Message)]);
                 batch.ForEach(each => each.Done.SetResult());
             }
-            catch (Storage.StoreFailedException failed)
+            catch (StoreFailedException failed)
             {
                 // No PUBACK without a sync; the node stops on its own next write.
                 batch.ForEach(each => each.Done.SetException(failed));

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.DriverApp;

@@ -8,6 +8,7 @@ using Tomada.Node.Following;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Hosting.Follower;
 using Tomada.Node.Postgres;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
 using Tomada.Replication;

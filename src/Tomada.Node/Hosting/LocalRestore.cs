@@ -11,6 +11,7 @@ using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Ocpp;
 

@@ -12,6 +12,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Disputes;
 using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;

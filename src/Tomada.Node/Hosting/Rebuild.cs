@@ -10,6 +10,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Bootstrap;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

@@ -2,7 +2,7 @@ using System.Net.Sockets;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Common;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Hosting;
 

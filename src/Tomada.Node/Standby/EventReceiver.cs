@@ -4,6 +4,7 @@ using SQLitePCL;
 using Tomada.Common;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -40,7 +41,7 @@ internal sealed class EventReceiver : IDisposable
     public static SegmentHeader Apply(string directory, SqliteConnection node, string[] foreign)
     {
         using EventReceiver receiver = new(directory, node, foreign);
-        StoreSchema.Run(node, "PRAGMA secure_delete = ON");
+        node.RunScript("PRAGMA secure_delete = ON");
         return EventKey.Load(directory).Read(Path.Combine(directory, FileName), (header, events) =>
         {
             foreach (ShippedEvent each in events)
@@ -106,7 +107,7 @@ internal sealed class EventReceiver : IDisposable
             database.Execute("COMMIT");
 
             // With a rollback journal, a backup of the standby would block every later write.
-            StoreSchema.Run(database, "PRAGMA journal_mode = WAL");
+            database.RunScript("PRAGMA journal_mode = WAL");
             database.Dispose();
             if (_written.Contains(name))
             {
@@ -158,21 +159,20 @@ internal sealed class EventReceiver : IDisposable
         DeleteDatabase(draft);
         CardDatabase.CreatePrivate(draft);
         _written.Add(schema.Database);
-        StoreSchema.Run(Open(schema.Database, draft), schema.Sql);
+        Open(schema.Database, draft).RunScript(schema.Sql);
     }
 
     private SqliteConnection Open(string name, string path)
     {
         SqliteConnection database = _databases[name] =
-            StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+            SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
 
         // The segment also holds the rows that the active node's triggers wrote.
         Invariant.Require(
             raw.sqlite3_db_config(database.Handle, EnableTriggers, 0, out int areOn) == 0
                 && areOn == 0,
             "SQLite can turn triggers off");
-        StoreSchema.Run(
-            database,
+        database.RunScript(
             "PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; "
             + "BEGIN IMMEDIATE");
         return database;

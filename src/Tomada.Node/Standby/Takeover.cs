@@ -2,6 +2,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Peers.Fencing;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Ocpp;
 using Tomada.Primitives;

@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
-using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Standby;
@@ -157,9 +157,9 @@ internal static class VotingState
 
     private static SqliteConnection Connect(string dataDirectory)
     {
-        SqliteConnection db = StoreFile.Connect(
+        SqliteConnection db = SqliteFiles.Connect(
             Path.Combine(dataDirectory, StoreFile.Name), SqliteOpenMode.ReadWrite);
-        StoreSchema.Run(db, "PRAGMA synchronous = FULL;");
+        db.RunScript("PRAGMA synchronous = FULL;");
         return db;
     }
 

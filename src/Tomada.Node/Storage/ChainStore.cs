@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage;

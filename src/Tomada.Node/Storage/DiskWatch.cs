@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.Win32.SafeHandles;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 

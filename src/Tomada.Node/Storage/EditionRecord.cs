@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 

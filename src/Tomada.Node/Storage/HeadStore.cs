@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Replication;

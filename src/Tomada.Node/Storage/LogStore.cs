@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Transparency;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.States;
 using Tomada.Primitives;

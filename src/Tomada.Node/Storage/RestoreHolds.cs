@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 

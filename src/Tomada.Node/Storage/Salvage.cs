@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 
@@ -84,10 +85,6 @@ internal static class Salvage
             : null;
     }
 
-    /// <summary>Whether the engine says that the file itself is malformed.</summary>
-    public static bool IsMalformed(SqliteException refused) =>
-        refused.SqliteErrorCode is SQLitePCL.raw.SQLITE_CORRUPT or SQLitePCL.raw.SQLITE_NOTADB;
-
     /// <summary>Copies the readable rows to a new file and sets the malformed one aside.</summary>
     /// <param name="dataDirectory">Held by this process; nothing in it is open.</param>
     /// <param name="extensions">Tables of other parts of the node.</param>
@@ -102,10 +99,10 @@ internal static class Salvage
         string made = Path.Combine(dataDirectory, NewName);
         Remove(made);
         long rows;
-        using (SqliteConnection to = StoreFile.Connect(made, SqliteOpenMode.ReadWriteCreate))
+        using (SqliteConnection to = SqliteFiles.Connect(made, SqliteOpenMode.ReadWriteCreate))
         {
             // Leave no write-ahead log, so that a single rename installs the file.
-            StoreSchema.Run(to, "PRAGMA journal_mode = DELETE; PRAGMA synchronous = FULL;");
+            to.RunScript("PRAGMA journal_mode = DELETE; PRAGMA synchronous = FULL;");
             StoreSchema.Migrate(to, extensions);
             to.Execute("BEGIN IMMEDIATE");
             rows = Copy(path, to);
@@ -163,7 +160,7 @@ internal static class Salvage
     {
         try
         {
-            using SqliteConnection from = StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+            using SqliteConnection from = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
             if (!from.Select(Versions, row => row.GetString(0)).SequenceEqual(
                 to.Select(Versions, row => row.GetString(0))))
             {

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 

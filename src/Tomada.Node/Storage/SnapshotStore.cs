@@ -1,5 +1,6 @@
 using System.Globalization;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Replication;
 
 namespace Tomada.Node.Storage;

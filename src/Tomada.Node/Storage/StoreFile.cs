@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage;
@@ -98,7 +99,7 @@ public sealed class StoreFile : IDisposable
                 if (sync != _syncs)
                 {
                     // NORMAL still syncs around checkpoints, so the file stays consistent.
-                    StoreSchema.Run(_writer, $"PRAGMA synchronous = {(sync ? "FULL" : "NORMAL")}");
+                    _writer.RunScript($"PRAGMA synchronous = {(sync ? "FULL" : "NORMAL")}");
                     _syncs = sync;
                 }
 
@@ -115,7 +116,7 @@ public sealed class StoreFile : IDisposable
             catch (SqliteException failed)
             {
                 throw Fail(
-                    Salvage.IsMalformed(failed) ? NoteMalformed(failed) : Unwritable(_path, failed),
+                    SqliteFiles.IsMalformed(failed) ? NoteMalformed(failed) : Unwritable(_path, failed),
                     failed);
             }
         }
@@ -153,7 +154,7 @@ public sealed class StoreFile : IDisposable
         ObjectDisposedException.ThrowIf(_disposed, this);
         if (!_readers.TryTake(out SqliteConnection? connection))
         {
-            connection = Connect(_path, SqliteOpenMode.ReadOnly);
+            connection = SqliteFiles.Connect(_path, SqliteOpenMode.ReadOnly);
         }
 
         T result;
@@ -161,7 +162,7 @@ public sealed class StoreFile : IDisposable
         {
             result = query(connection);
         }
-        catch (SqliteException found) when (Salvage.IsMalformed(found))
+        catch (SqliteException found) when (SqliteFiles.IsMalformed(found))
         {
             connection.Dispose();
             throw new StoreCorruptException(NoteMalformed(found), found);
@@ -200,41 +201,6 @@ public sealed class StoreFile : IDisposable
             }
 
             _writer.Dispose();
-        }
-    }
-
-    internal static SqliteConnection Connect(string path, SqliteOpenMode mode)
-    {
-        if (mode == SqliteOpenMode.ReadWriteCreate)
-        {
-            MakePrivate(path);
-        }
-
-        // No pool: a pooled connection would keep the file open after the store is closed.
-        SqliteConnection connection = new(new SqliteConnectionStringBuilder
-        {
-            DataSource = path,
-            Mode = mode,
-            Pooling = false,
-
-            // Otherwise the change log would miss the rows that INSERT OR REPLACE deletes.
-            RecursiveTriggers = mode != SqliteOpenMode.ReadOnly,
-        }.ToString());
-        connection.Open();
-        return connection;
-    }
-
-    /// <summary>SQLite gives new log files the mode of the database.</summary>
-    private static void MakePrivate(string path)
-    {
-        if (!File.Exists(path))
-        {
-            PrivateFiles.Create(path).Dispose();
-        }
-
-        foreach (string part in (string[])["", "-wal", "-shm"])
-        {
-            PrivateFiles.Restrict(path + part);
         }
     }
 
@@ -342,14 +308,13 @@ public sealed class StoreFile : IDisposable
         bool isUnclean,
         out SqliteConnection? writer)
     {
-        SqliteConnection connection = Connect(path, SqliteOpenMode.ReadWriteCreate);
+        SqliteConnection connection = SqliteFiles.Connect(path, SqliteOpenMode.ReadWriteCreate);
         string? why;
         try
         {
             // FULL syncs the log at each write, so an acknowledged write survives a power cut.
             // On macOS, only fullfsync also flushes the disk's own cache.
-            StoreSchema.Run(
-                connection,
+            connection.RunScript(
                 "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;");
             why = Salvage.WhyMalformed(connection, path, isUnclean);
             if (why is null)
@@ -359,7 +324,7 @@ public sealed class StoreFile : IDisposable
                 return null;
             }
         }
-        catch (SqliteException refused) when (Salvage.IsMalformed(refused))
+        catch (SqliteException refused) when (SqliteFiles.IsMalformed(refused))
         {
             why = refused.Message;
         }

@@ -99,9 +99,3 @@ public sealed record StoredBlock(long Height, long FirstIndex, byte[] Bytes)
 /// <param name="Height">Its block.</param>
 /// <param name="Index">Its entry's index in the log.</param>
 public readonly record struct TransactionPlace(long Height, long Index);
-
-/// <summary>Tables that another part of the node keeps in the same file.</summary>
-/// <param name="Name">Names the part; its version is remembered under it.</param>
-/// <param name="Migrations">SQL in order; the n-th brings the part's tables to version n. Never
-/// edited, only added to.</param>
-public sealed record StoreExtension(string Name, ImmutableArray<string> Migrations);

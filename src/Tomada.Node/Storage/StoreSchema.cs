@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 
@@ -46,8 +47,7 @@ internal static class StoreSchema
     /// <exception cref="DataDirectoryException">A newer version wrote the database.</exception>
     public static void Migrate(SqliteConnection writer, ImmutableArray<StoreExtension> extensions)
     {
-        Run(
-            writer,
+        writer.RunScript(
             "CREATE TABLE IF NOT EXISTS parts "
             + "(name TEXT PRIMARY KEY, version INTEGER NOT NULL) STRICT");
         foreach (StoreExtension part in extensions.Prepend(s_core))
@@ -68,23 +68,10 @@ internal static class StoreSchema
         }
     }
 
-    public static void Run(SqliteConnection connection, string sql)
-    {
-        using SqliteCommand command = connection.CreateCommand();
-#pragma warning disable CA2100 // The text is a constant of this program, never input.
-        command.CommandText = sql;
-#pragma warning restore CA2100
-        // ExecuteNonQuery would hide the failure of any statement after one that returns rows.
-        using SqliteDataReader results = command.ExecuteReader();
-        while (results.NextResult())
-        {
-        }
-    }
-
     private static void Apply(SqliteConnection writer, StoreExtension part, int next)
     {
         using SqliteTransaction transaction = writer.BeginTransaction();
-        Run(writer, part.Migrations[next]);
+        writer.RunScript(part.Migrations[next]);
         using SqliteCommand remember = writer.CreateCommand();
         remember.CommandText =
             "INSERT INTO parts VALUES ($name, $version) "

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage;

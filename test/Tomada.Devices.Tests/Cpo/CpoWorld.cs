@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -143,7 +144,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         await StopAsync();
         _database.Write(new StoreBatch
         {
-            Also = db => StoreSchema.Run(db, "DELETE FROM cpo_sessions; DELETE FROM cpo_grants;"),
+            Also = db => db.RunScript("DELETE FROM cpo_sessions; DELETE FROM cpo_grants;"),
         });
         Start();
     }

@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Backup;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Import.Tests.Invoices;

@@ -7,6 +7,7 @@ using Tomada.Ledger;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Configuration;
 using Tomada.Node.Tests.Storage;
@@ -70,7 +71,7 @@ public sealed class BackupMakerTests : IDisposable
         Assert.All(names, name =>
         {
             using SqliteConnection copy =
-                StoreFile.Connect(Path.Combine(_site.Target, name), SqliteOpenMode.ReadWrite);
+                SqliteFiles.Connect(Path.Combine(_site.Target, name), SqliteOpenMode.ReadWrite);
             Assert.Equal(3_000, copy.Select("SELECT count(*) FROM t", row => row.GetInt32(0))[0]);
         });
     }
@@ -220,9 +221,8 @@ public sealed class BackupMakerTests : IDisposable
     private SqliteConnection Create(string name, int rows)
     {
         SqliteConnection database =
-            StoreFile.Connect(Path.Combine(_site.Data, name), SqliteOpenMode.ReadWriteCreate);
-        StoreSchema.Run(
-            database,
+            SqliteFiles.Connect(Path.Combine(_site.Data, name), SqliteOpenMode.ReadWriteCreate);
+        database.RunScript(
             "PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF; CREATE TABLE t (bytes BLOB);");
         database.Execute(
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1) "

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Staff;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Tests.Control;
 

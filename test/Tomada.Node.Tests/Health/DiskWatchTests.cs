@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Tests.Health;

@@ -1,5 +1,5 @@
 using Tomada.Ledger;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 

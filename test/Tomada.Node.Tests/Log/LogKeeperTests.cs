@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Recovery;
 using Tomada.Node.Tests.Storage;
@@ -188,7 +189,7 @@ public sealed class LogKeeperTests
         if (sql.Length > 0)
         {
             using LogStore store = LogStore.Open(directory);
-            using var connection = StoreFile.Connect(
+            using var connection = SqliteFiles.Connect(
                 Path.Combine(directory, LogStore.FileName),
                 Microsoft.Data.Sqlite.SqliteOpenMode.ReadWrite);
             connection.Execute(sql);

@@ -1,6 +1,7 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Recovery;
 using Tomada.Primitives;

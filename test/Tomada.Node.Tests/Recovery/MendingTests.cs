@@ -2,7 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.Consensus;
 using Tomada.Node.Chain;
 using Tomada.Node.Keys;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using Tomada.Replication;
 

@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Keys;
 using Tomada.Node.PublicApi;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

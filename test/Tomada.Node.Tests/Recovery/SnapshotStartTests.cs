@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Storage;
 using Tomada.Primitives;
@@ -186,7 +187,7 @@ public sealed class SnapshotStartTests
 
     private static void Damage(string directory, string sql)
     {
-        using SqliteConnection file = StoreFile.Connect(
+        using SqliteConnection file = SqliteFiles.Connect(
             System.IO.Path.Combine(directory, SnapshotStore.FileName), SqliteOpenMode.ReadWrite);
         file.Execute(sql);
     }

@@ -7,6 +7,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Peers;
 using Tomada.Primitives;
@@ -83,7 +84,7 @@ internal sealed class ShippingNode : IAsyncDisposable
     }
 
     public static SqliteConnection Connect(string data, string name) =>
-        StoreFile.Connect(Path.Combine(data, name), SqliteOpenMode.ReadWriteCreate);
+        SqliteFiles.Connect(Path.Combine(data, name), SqliteOpenMode.ReadWriteCreate);
 
     public Shipment Open(string data) =>
         new(data, Target, () => true, Wall) { ChangesMax = _changesMax };

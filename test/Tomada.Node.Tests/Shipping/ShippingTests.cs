@@ -8,6 +8,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Cards;
 using Tomada.Primitives;
@@ -35,7 +36,7 @@ public sealed class ShippingTests : IAsyncDisposable
     [Fact]
     public void Every_essential_database_is_shipped() => Assert.Equal(
         Node.Backup.BackupClasses.Table
-            .Where(each => each.Class == Node.Backup.BackupClass.Essential)
+            .Where(each => each.Class == BackupClass.Essential)
             .Select(each => each.Pattern)
             .Where(Node.Backup.BackupClasses.IsDatabase)
             .Order(StringComparer.Ordinal),
@@ -51,7 +52,7 @@ public sealed class ShippingTests : IAsyncDisposable
         var backup = _node.BackUp();
         Directory.Delete(Path.Combine(_node.Data, "ocpp/chargers/gone"), recursive: true);
         using SqliteConnection staff = ShippingNode.Connect(_node.Data, ShippedTables.StaffFile);
-        StoreSchema.Run(staff, "CREATE TABLE t (a BLOB, b TEXT, c UNIQUE, PRIMARY KEY (a, b))");
+        staff.RunScript("CREATE TABLE t (a BLOB, b TEXT, c UNIQUE, PRIMARY KEY (a, b))");
         DateTimeOffset shipped = default;
         for (int step = 0; step < 120; step++)
         {

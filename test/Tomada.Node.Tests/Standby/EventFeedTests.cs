@@ -4,6 +4,7 @@ using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Shipping;

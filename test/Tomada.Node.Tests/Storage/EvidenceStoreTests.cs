@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Hosting;
 using Tomada.Node.PublicApi;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Backup;
 using Tomada.Node.Tests.Recovery;

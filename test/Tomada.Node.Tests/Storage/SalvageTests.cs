@@ -1,5 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Tests.Storage;
@@ -40,7 +41,7 @@ internal static class TornFile
 
     private static (long Root, int Size) Find(string path, string table)
     {
-        using SqliteConnection connection = StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+        using SqliteConnection connection = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
         // So that every page is in the one file.
         connection.Select("PRAGMA wal_checkpoint(TRUNCATE)", row => row.GetInt64(0));
         return (

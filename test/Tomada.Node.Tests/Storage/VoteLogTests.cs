@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -291,7 +292,7 @@ public sealed class VoteLogTests : IDisposable
         EditLog(log => hasLog ? log : null);
         VotingState.Release(_copy.Path, "ticket", () => NodeStore.OpenFile(_copy.Path, []));
 
-        using SqliteConnection db = StoreFile.Connect(
+        using SqliteConnection db = SqliteFiles.Connect(
             Path.Combine(_copy.Path, StoreFile.Name), SqliteOpenMode.ReadWrite);
         Assert.Equal(hasLog, VotingState.ReadTerms(db, "ticket").HasAllVotes);
         Assert.Equal(hasLog ? 1 : 0, VoteRows.ReadUnchecked(db).Count);

@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.States;
 using Tomada.Node.Tests.States;

@@ -6,6 +6,7 @@ using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Handlers;
 using Tomada.Node.Hosting.Features;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Ocpi.Tests.Core;
 

@@ -4,7 +4,7 @@ using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Hosting;
 using Tomada.Node.Ocpi.Connections;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using static Tomada.Ocpi.Tests.OcpiWorld;
 
@@ -87,7 +87,7 @@ public sealed class RestoreTests : IDisposable
     /// <summary>Returns the stored connections and the names of all tables.</summary>
     private static List<string> Dump(WorldNode node)
     {
-        using SqliteConnection db = StoreFile.Connect(
+        using SqliteConnection db = SqliteFiles.Connect(
             Path.Combine(node.DataDirectory, OcpiDatabase.FileName), SqliteOpenMode.ReadWrite);
         return
         [

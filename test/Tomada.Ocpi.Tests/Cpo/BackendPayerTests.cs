@@ -3,7 +3,7 @@ using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 

@@ -7,6 +7,7 @@ using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Emsp.EmspNode;
 

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Emsp.EmspNode;
 using ReservationKind = Tomada.Node.Ocpi.Bookings.ReservationKind;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Common;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 
 namespace Tomada.Ocpi.Tests.Simulator;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 

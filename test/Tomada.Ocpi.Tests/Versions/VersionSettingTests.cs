@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 
 namespace Tomada.Ocpi.Tests.Versions;

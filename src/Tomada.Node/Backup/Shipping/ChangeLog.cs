@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Backup.Shipping;
@@ -30,7 +29,7 @@ internal sealed class ChangeLog : IDisposable
     public ChangeLog(string dataDirectory, string name)
     {
         Name = name;
-        Connection = StoreFile.Connect(Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite);
+        Connection = SqliteFiles.Connect(Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite);
     }
 
     /// <summary>The database's file name.</summary>
@@ -226,7 +225,7 @@ internal sealed class ChangeLog : IDisposable
 
     /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>
     private void Change(string sql) =>
-        StoreSchema.Run(Connection, $"PRAGMA secure_delete = ON; BEGIN IMMEDIATE; {sql} COMMIT;");
+        Connection.RunScript($"PRAGMA secure_delete = ON; BEGIN IMMEDIATE; {sql} COMMIT;");
 
     private void WriteAll(SegmentWriter segment)
     {

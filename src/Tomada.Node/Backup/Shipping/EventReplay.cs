@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Backup.Shipping;
@@ -58,7 +59,7 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
     {
         if (_databases.TryGetValue(CardDatabase.FileName, out SqliteConnection? cards))
         {
-            StoreSchema.Run(cards, RecountConflicts);
+            cards.RunScript(RecountConflicts);
         }
 
         foreach (SqliteConnection each in _databases.Values)
@@ -96,7 +97,7 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
             case ShippedEvent.Schema schema:
                 File.Delete(PathOf(schema.Database));
                 CardDatabase.CreatePrivate(PathOf(schema.Database));
-                StoreSchema.Run(Open(schema.Database), schema.Sql);
+                Open(schema.Database).RunScript(schema.Sql);
                 break;
             case ShippedEvent.Table table:
                 Select(table);
@@ -130,11 +131,11 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
     {
         if (!_databases.TryGetValue(name, out SqliteConnection? database))
         {
-            database = _databases[name] = StoreFile.Connect(PathOf(name), SqliteOpenMode.ReadWrite);
+            database = _databases[name] = SqliteFiles.Connect(PathOf(name), SqliteOpenMode.ReadWrite);
 
             // Erased drivers are overwritten. Rows arrive in any order, so references wait.
-            StoreSchema.Run(
-                database, "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; BEGIN IMMEDIATE");
+            database.RunScript(
+                "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; BEGIN IMMEDIATE");
             if (name == CardDatabase.FileName)
             {
                 // The events can be from a later version than the backup.

@@ -1,6 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Backup.Shipping;
 

@@ -1,3 +1,5 @@
+using Tomada.Node.Sqlite;
+
 namespace Tomada.Node.Backup.Shipping;
 
 /// <summary>Finds the essential files of a data directory that have changed.</summary>

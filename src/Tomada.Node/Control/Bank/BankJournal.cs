@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks.Matching;
 using Tomada.Settlement.Banks.Reading;
@@ -57,11 +57,10 @@ public sealed class BankJournal : IJournalReader, IDisposable
     {
         string path = Path.Combine(dataDirectory, FileName);
         CardDatabase.CreatePrivate(path);
-        _db = StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+        _db = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
         try
         {
-            StoreSchema.Run(
-                _db,
+            _db.RunScript(
                 "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; "
                 + "PRAGMA cache_size = -16000; BEGIN IMMEDIATE;");
             long version = _db.Number("PRAGMA user_version");
@@ -74,7 +73,7 @@ public sealed class BankJournal : IJournalReader, IDisposable
 
             if (version == 0)
             {
-                StoreSchema.Run(_db, Schema);
+                _db.RunScript(Schema);
             }
         }
         catch
@@ -87,7 +86,7 @@ public sealed class BankJournal : IJournalReader, IDisposable
     public long EntryCount => _db.Number("SELECT count(*) FROM entries");
 
     /// <summary>Writes the changes to disk, and begins the next transaction.</summary>
-    public void Save() => StoreSchema.Run(_db, "COMMIT; BEGIN IMMEDIATE;");
+    public void Save() => _db.RunScript("COMMIT; BEGIN IMMEDIATE;");
 
     public void Dispose() => _db.Dispose();
 

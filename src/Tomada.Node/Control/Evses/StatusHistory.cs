@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Tomada.Api.Control;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Evses;

@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;
 

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Control.Http;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;
 

@@ -4,8 +4,7 @@ using Fido2NetLib;
 using Fido2NetLib.Objects;
 using Tomada.Api.Control;
 using Tomada.Node.Control.Http;
-using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;
 

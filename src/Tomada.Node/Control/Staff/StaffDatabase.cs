@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;
 
@@ -40,7 +40,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
     {
         _path = Path.Combine(dataDirectory, FileName);
         _writer = Open(_path);
-        _reader = StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);
+        _reader = SqliteFiles.Connect(_path, SqliteOpenMode.ReadOnly);
         _writing = WriteAllAsync();
     }
 
@@ -50,7 +50,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
     public static SqliteConnection Open(string path)
     {
         CardDatabase.CreatePrivate(path);
-        SqliteConnection connection = StoreFile.Connect(path, SqliteOpenMode.ReadWrite);
+        SqliteConnection connection = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
         try
         {
             Migrate(connection, path);
@@ -124,7 +124,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
     {
         try
         {
-            using SqliteConnection own = StoreFile.Connect(_path, SqliteOpenMode.ReadWrite);
+            using SqliteConnection own = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWrite);
             return own.Number("PRAGMA wal_checkpoint(TRUNCATE)");
         }
         catch (SqliteException)
@@ -150,8 +150,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
 
     private static void Migrate(SqliteConnection connection, string path)
     {
-        StoreSchema.Run(
-            connection,
+        connection.RunScript(
             "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;");
         long version = connection.Number("PRAGMA user_version");
         if (version > StaffTables.Version)
@@ -163,7 +162,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
 
         if (version == 0)
         {
-            StoreSchema.Run(connection, $"BEGIN IMMEDIATE; {StaffTables.Schema} COMMIT;");
+            connection.RunScript($"BEGIN IMMEDIATE; {StaffTables.Schema} COMMIT;");
         }
     }
 
@@ -202,7 +201,7 @@ internal sealed class StaffDatabase : IAsyncDisposable
             if (isSynced != _isSyncing)
             {
                 _isSyncing = null;
-                StoreSchema.Run(_writer, $"PRAGMA synchronous = {(isSynced ? "FULL" : "NORMAL")}");
+                _writer.RunScript($"PRAGMA synchronous = {(isSynced ? "FULL" : "NORMAL")}");
                 _isSyncing = isSynced;
             }
 

@@ -1,5 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;
 
@@ -23,8 +23,7 @@ public static class StaffRestore
         }
 
         using SqliteConnection connection = StaffDatabase.Open(path);
-        StoreSchema.Run(
-            connection,
+        connection.RunScript(
             """
             BEGIN IMMEDIATE; DELETE FROM sign_ins; DELETE FROM codes;
             UPDATE accounts SET confirmed = 0; UPDATE tokens SET confirmed = 0; COMMIT;

@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

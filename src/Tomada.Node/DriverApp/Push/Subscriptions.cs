@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.DriverApp.Push;

@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Connections;
@@ -43,8 +43,8 @@ internal sealed class OcpiDatabase : IDisposable
         CardDatabase.CreatePrivate(_path);
         try
         {
-            _writer = StoreFile.Connect(_path, SqliteOpenMode.ReadWrite);
-            StoreSchema.Run(_writer, Settings);
+            _writer = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWrite);
+            _writer.RunScript(Settings);
             Write(db => Migrate(
                 db,
                 [OcpiPartners.Tables, OcpiOutbox.Tables, OcpiProblems.Tables, OcpiPulls.Tables,
@@ -114,8 +114,8 @@ internal sealed class OcpiDatabase : IDisposable
         {
             if (!_readers.TryTake(out reader))
             {
-                reader = StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);
-                StoreSchema.Run(reader, ReaderSettings);
+                reader = SqliteFiles.Connect(_path, SqliteOpenMode.ReadOnly);
+                reader.RunScript(ReaderSettings);
             }
 
             reader.Execute("BEGIN");
@@ -172,7 +172,7 @@ internal sealed class OcpiDatabase : IDisposable
 
             for (int next = version; next < part.Migrations.Length; next++)
             {
-                StoreSchema.Run(db, part.Migrations[next]);
+                db.RunScript(part.Migrations[next]);
                 db.Execute("INSERT OR REPLACE INTO parts VALUES (?1, ?2)", part.Name, next + 1);
             }
         }

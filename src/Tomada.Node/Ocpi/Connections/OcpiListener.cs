@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Connections;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Connections;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Connections;
 

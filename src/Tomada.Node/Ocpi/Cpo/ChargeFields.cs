@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Cpo;
 

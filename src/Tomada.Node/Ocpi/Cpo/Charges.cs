@@ -5,7 +5,7 @@ using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;

@@ -4,7 +4,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;

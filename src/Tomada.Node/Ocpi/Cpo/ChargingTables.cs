@@ -1,4 +1,4 @@
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Cpo;
 

@@ -3,7 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Cpo;
 

@@ -6,7 +6,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;

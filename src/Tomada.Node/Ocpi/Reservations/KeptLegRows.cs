@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Reservations;

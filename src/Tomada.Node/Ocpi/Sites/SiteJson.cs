@@ -5,6 +5,7 @@ using Tomada.Import;
 using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Sites;
 

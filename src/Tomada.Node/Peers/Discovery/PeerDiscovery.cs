@@ -10,6 +10,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Transport;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;

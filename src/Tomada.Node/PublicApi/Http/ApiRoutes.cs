@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.PublicApi.Http;

@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;

@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Replication;
 using Tomada.Transparency;

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Roaming.Cards;
 
@@ -39,7 +39,7 @@ internal sealed class CardBatch : IDisposable
         _database = database;
         _cards = cards;
         _connection = database.Connect();
-        StoreSchema.Run(_connection, Staging);
+        _connection.RunScript(Staging);
     }
 
     public int Count { get; private set; }

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Common;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Roaming.Cards;
 
@@ -55,10 +55,10 @@ internal sealed class CardDatabase : IDisposable
     /// <summary>Opens another connection for writing, which has its own temporary tables.</summary>
     public SqliteConnection Connect()
     {
-        SqliteConnection connection = StoreFile.Connect(_path, SqliteOpenMode.ReadWrite);
+        SqliteConnection connection = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWrite);
         try
         {
-            StoreSchema.Run(connection, Settings);
+            connection.RunScript(Settings);
             return connection;
         }
         catch
@@ -88,7 +88,7 @@ internal sealed class CardDatabase : IDisposable
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         if (!_readers.TryTake(out SqliteConnection? reader))
         {
-            reader = StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);
+            reader = SqliteFiles.Connect(_path, SqliteOpenMode.ReadOnly);
         }
 
         try

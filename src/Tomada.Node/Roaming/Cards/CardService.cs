@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Tomada.Api.Control;
 using Tomada.Node.Peers.Calls;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cards;

@@ -1,5 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Roaming.Cards;
 
@@ -120,16 +120,10 @@ internal static class CardTables
     {
         for (int at = (int)connection.Number("PRAGMA user_version"); at < Steps.Count; at++)
         {
-            StoreSchema.Run(
-                connection,
+            connection.RunScript(
                 FormattableString.Invariant($"{Steps[at]} PRAGMA user_version = {at + 1};"));
         }
     }
-
-    /// <summary>Runs a query that returns one integer.</summary>
-    public static long Number(
-        this SqliteConnection connection, string sql, params ReadOnlySpan<object> values) =>
-        connection.Select(sql, row => row.GetInt64(0), values)[0];
 
     public static long? NumberOrNull(this SqliteDataReader row, int column) =>
         row.IsDBNull(column) ? null : row.GetInt64(column);

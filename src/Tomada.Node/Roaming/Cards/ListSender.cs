@@ -1,6 +1,6 @@
 using Tomada.Common;
 using Tomada.Node.Peers.Calls;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cards;

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Roaming.Cards;

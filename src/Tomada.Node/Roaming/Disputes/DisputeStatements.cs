@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 

@@ -2,7 +2,7 @@ using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Roaming.Emsp;
 
@@ -31,9 +31,9 @@ internal sealed class EmspStore : IDisposable
         try
         {
             CardDatabase.CreatePrivate(_path);
-            _writer = StoreFile.Connect(_path, SqliteOpenMode.ReadWriteCreate);
+            _writer = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWriteCreate);
             Migrate();
-            _reader = StoreFile.Connect(_path, SqliteOpenMode.ReadOnly);
+            _reader = SqliteFiles.Connect(_path, SqliteOpenMode.ReadOnly);
         }
         catch (Exception failed) when (failed is SqliteException or InvalidDataException)
         {
@@ -126,8 +126,7 @@ internal sealed class EmspStore : IDisposable
 
     private void Migrate()
     {
-        StoreSchema.Run(
-            _writer,
+        _writer.RunScript(
             "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;");
         int found = _writer.Select("PRAGMA user_version", row => row.GetInt32(0))[0];
         if (found > s_steps.Length)
@@ -137,8 +136,7 @@ internal sealed class EmspStore : IDisposable
 
         if (found < s_steps.Length)
         {
-            StoreSchema.Run(
-                _writer,
+            _writer.RunScript(
                 $"BEGIN; {string.Concat(s_steps[found..])} "
                     + $"PRAGMA user_version = {s_steps.Length}; COMMIT;");
         }

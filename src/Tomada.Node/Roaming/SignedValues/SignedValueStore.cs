@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;

@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.History;
@@ -87,7 +88,7 @@ public sealed class HistoryIndex : IDisposable
         foreach (string table in connection.Select(
             "SELECT name FROM sqlite_schema WHERE type = 'table'", row => row.GetString(0)))
         {
-            StoreSchema.Run(connection, $"DELETE FROM {table}");
+            connection.RunScript($"DELETE FROM {table}");
         }
     }));
 

@@ -1,3 +1,4 @@
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.Outages;

@@ -1,4 +1,4 @@
-namespace Tomada.Node.Storage;
+namespace Tomada.Node.Sqlite;
 
 /// <summary>
 /// A write did not reach the disk. The disk's contents are now unknown, so nothing is retried: the

@@ -1,6 +1,6 @@
 using Tomada.Node.Common;
 
-namespace Tomada.Node.Storage;
+namespace Tomada.Node.Sqlite;
 
 /// <summary>Times the syncs of one writer. Any thread can read it, even during a sync.</summary>
 internal sealed class SyncTimer(TimeProvider wall)

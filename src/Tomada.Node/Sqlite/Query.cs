@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Data.Sqlite;
 
-namespace Tomada.Node.Storage;
+namespace Tomada.Node.Sqlite;
 
 /// <summary>
 /// Short forms for statements with positional parameters: ?1, ?2 and so on. Each text is compiled
@@ -46,6 +46,25 @@ public static class Query
 
         Keep(connection, command);
         return rows;
+    }
+
+    /// <summary>Runs a query that returns one integer.</summary>
+    public static long Number(
+        this SqliteConnection connection, string sql, params ReadOnlySpan<object> values) =>
+        connection.Select(sql, row => row.GetInt64(0), values)[0];
+
+    /// <summary>Runs statements without parameters, and does not keep them compiled.</summary>
+    public static void RunScript(this SqliteConnection connection, string sql)
+    {
+        using SqliteCommand command = connection.CreateCommand();
+#pragma warning disable CA2100 // The text is a constant of this program, never input.
+        command.CommandText = sql;
+#pragma warning restore CA2100
+        // ExecuteNonQuery would hide the failure of any statement after one that returns rows.
+        using SqliteDataReader results = command.ExecuteReader();
+        while (results.NextResult())
+        {
+        }
     }
 
     /// <summary>A column that holds bytes.</summary>

@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 
-namespace Tomada.Node.Storage;
+namespace Tomada.Node.Sqlite;
 
 /// <summary>
 /// A SQLite file whose content derives from the chain. If it is damaged, it is replaced by an empty
@@ -89,7 +89,7 @@ internal sealed class DerivedFile : IDisposable
 
     /// <summary>A malformed or unreadable page, or a row with a wrong checksum.</summary>
     private static bool IsDamage(Exception found) => found is StoreCorruptException
-        || (found is SqliteException refused && (Salvage.IsMalformed(refused)
+        || (found is SqliteException refused && (SqliteFiles.IsMalformed(refused)
             || refused.SqliteExtendedErrorCode is SQLitePCL.raw.SQLITE_IOERR_READ
                 or SQLitePCL.raw.SQLITE_IOERR_SHORT_READ));
 
@@ -117,12 +117,12 @@ internal sealed class DerivedFile : IDisposable
 
     private SqliteConnection Open()
     {
-        SqliteConnection connection = StoreFile.Connect(_path, SqliteOpenMode.ReadWriteCreate);
+        SqliteConnection connection = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWriteCreate);
         try
         {
             // Never synced on its own: what a power cut takes is made again.
-            StoreSchema.Run(
-                connection, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; " + _tables);
+            connection.RunScript(
+                "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; " + _tables);
             return connection;
         }
         catch
