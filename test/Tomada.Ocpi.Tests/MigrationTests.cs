@@ -16,7 +16,7 @@ public sealed class MigrationTests : IDisposable
     [Fact]
     public async Task An_upgrade_records_the_valid_tokens_that_each_backend_was_sent()
     {
-        using OcpiDatabase upgraded = await UpgradeAsync(
+        using Database upgraded = await UpgradeAsync(
             ChargingTables.Extension, 1,
             """
             INSERT INTO cpo_tokens VALUES (1, 'A', 'br-aaa', 'A1', 1, 1, 0, 0, NULL, 1, 1),
@@ -38,7 +38,7 @@ public sealed class MigrationTests : IDisposable
     public async Task An_upgrade_checks_the_existing_legs_for_missed_fees()
     {
         LegId leg = new(new TripId(Digest.Of([1])), 1);
-        using OcpiDatabase upgraded = await UpgradeAsync(
+        using Database upgraded = await UpgradeAsync(
             ReservationRows.Tables, 2,
             $"INSERT INTO reservation_legs VALUES (x'01', 1, '{leg}', x''), (x'02', 2, NULL, x'')");
 
@@ -47,14 +47,14 @@ public sealed class MigrationTests : IDisposable
         Assert.Empty(upgraded.Read(ReservationRows.ListUnsettled));
     }
 
-    private async Task<OcpiDatabase> UpgradeAsync(StoreExtension part, int version, string rows)
+    private async Task<Database> UpgradeAsync(StoreExtension part, int version, string rows)
     {
-        using (OcpiDatabase old =
-            new(_folder, [part with { Migrations = part.Migrations[..version] }]))
+        using (Database old =
+            OcpiDatabase.Open(_folder, [part with { Migrations = part.Migrations[..version] }]))
         {
             await old.WriteAsync(db => db.RunScript(rows));
         }
 
-        return new OcpiDatabase(_folder, OcpiModules.Tables);
+        return OcpiDatabase.Open(_folder, OcpiModules.Tables);
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.IO.Enumeration;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Backup;
 
@@ -43,32 +44,23 @@ public static class BackupClasses
 
         // Kept for diagnosis only.
         ("last-import.json", BackupClass.Excluded),
-        ("evse-status.db", BackupClass.Excluded),
         ("damaged/*", BackupClass.Excluded),
         ("replaced/*", BackupClass.Excluded),
         ("lost+found/*", BackupClass.Excluded),
         ("ocpp/chargers/*/messages/*", BackupClass.Excluded),
+
+        .. Databases.All.Select(each => (each.FileName, each.Backup)),
 
         ("tomada.json", BackupClass.Essential),
         ("control.token", BackupClass.Essential),
         ("accounts.json", BackupClass.Essential),
         ("invoices/*", BackupClass.Essential),
         ("keys/*", BackupClass.Essential),
-        ("node.db", BackupClass.Essential),
-        ("bank.db", BackupClass.Essential),
-        ("cards.db", BackupClass.Essential),
-        ("drivers.db", BackupClass.Essential),
-        ("ocpi.db", BackupClass.Essential),
-        ("staff.db", BackupClass.Essential),
         ("ocpp/*", BackupClass.Essential),
         ("broker/*", BackupClass.Essential),
 
         ("roads.graph", BackupClass.Replaceable),
-        ("outages.db", BackupClass.Replaceable),
 
-        ("snapshots.db", BackupClass.Derived),
-        ("log.db", BackupClass.Derived),
-        ("history.db", BackupClass.Derived),
         ("states/synced", BackupClass.Derived),
         ("states/periods.*", BackupClass.Derived),
 
@@ -92,7 +84,5 @@ public static class BackupClasses
     }
 
     /// <summary>Returns whether a path is one of the node's SQLite databases.</summary>
-    public static bool IsDatabase(string path) =>
-        path.EndsWith(".db", StringComparison.Ordinal)
-        && Table.Any(each => each.Pattern == path);
+    public static bool IsDatabase(string path) => Databases.All.Any(each => each.FileName == path);
 }

@@ -108,7 +108,7 @@ internal sealed class DatabaseSnapshot : IDisposable
                 reader,
                 Path.Combine(folder, name),
                 share => progress("Copying", done + (long)(share * size), total));
-            reader.Execute("ROLLBACK");
+            reader.RollBack();
             done += size;
         }
 
@@ -167,7 +167,7 @@ internal sealed class DatabaseSnapshot : IDisposable
         try
         {
             using SqliteConnection copy = Open(path);
-            if (Salvage.WhyMalformed(copy, path, isUnclean: true) is { } why)
+            if (SqliteFiles.WhyMalformed(copy) is { } why)
             {
                 throw Unreadable(original, $"the database is malformed ({why})");
             }
@@ -189,7 +189,7 @@ internal sealed class DatabaseSnapshot : IDisposable
             long[] before = Versions();
             foreach ((_, SqliteConnection reader) in _databases)
             {
-                reader.Execute("BEGIN");
+                reader.BeginRead();
                 reader.Number("PRAGMA schema_version");
             }
 
@@ -198,7 +198,7 @@ internal sealed class DatabaseSnapshot : IDisposable
                 return;
             }
 
-            _databases.ForEach(each => each.Reader.Execute("ROLLBACK"));
+            _databases.ForEach(each => each.Reader.RollBack());
         }
 
         throw UserException.Failed(

@@ -24,10 +24,23 @@ public static class NodeLimits
     public const int ReadRowsMax = 1_024;
 
     /// <summary>
-    /// Largest database that gets an integrity check at every start, which takes about 1 s per GiB.
-    /// A larger one is checked only after an unclean shutdown.
+    /// Largest <c>node.db</c> that gets an integrity check at every start, which takes about 1 s
+    /// per GiB. A larger one is checked only after an unclean shutdown.
     /// </summary>
     public const long CheckedStoreBytesMax = 1L << 30;
+
+    /// <summary>
+    /// Largest <c>cards.db</c>, <c>drivers.db</c>, <c>ocpi.db</c> or <c>staff.db</c> that gets an
+    /// integrity check at every start. A larger one is checked only by a backup.
+    /// </summary>
+    public const long CheckedDatabaseBytesMax = 32L << 20;
+
+    /// <summary>Writes of OCPI or CPO sessions that wait for the disk. Further ones wait for room.
+    /// </summary>
+    public const int WritesWaitingMax = 10_000;
+
+    /// <summary>Writes of OCPI or CPO sessions that share one sync.</summary>
+    public const int WritesPerSyncMax = 512;
 
     /// <summary>
     /// Corrupt databases that the node moves aside. After one more, it does not start, because the

@@ -79,7 +79,7 @@ internal static class CardEndpoints
         CardService cards = status.Cards ?? throw ControlProblem.NotReady();
         try
         {
-            return await CardDatabase.RunLongAsync(() => work(cards));
+            return await Database.RunLongAsync(() => work(cards));
         }
         catch (FormatException invalid)
         {
@@ -96,7 +96,7 @@ internal static class CardEndpoints
         {
             throw ControlProblem.NotReady(
                 $"Cannot prepare the cards: {failure.Message} Free some space in the data "
-                + "directory and in the temporary directory.");
+                + "directory.");
         }
     }
 

@@ -42,6 +42,10 @@ public sealed class DeviceStore
         init => _log.Moment = value;
     }
 
+    internal Database Database => _store.Database;
+
+    internal LogRows Rows => _log;
+
     /// <summary>For tests that do not write a million rows.</summary>
     internal long LogRowsMax
     {

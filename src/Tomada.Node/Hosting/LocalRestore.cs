@@ -107,8 +107,8 @@ public static class LocalRestore
     /// <returns>The backup's newest block; null if it has no network.</returns>
     private static long? Prepare(string staging, DateTimeOffset backupAt, SegmentHeader events)
     {
-        new CardDatabase(staging).Dispose();
-        using StoreFile file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+        Database.Open(staging, CardTables.Spec).Dispose();
+        using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
         if (events.At < backupAt
             || (ChangeLog.PlaceOf(staging) is var (lineage, position)
                 && lineage == events.Lineage && position > events.Position))
@@ -133,7 +133,7 @@ public static class LocalRestore
         }
 
         List<Hold> holds = record.IsComplete || !HasCards(staging) ? [] : [new(HoldKind.Cards)];
-        using StoreFile file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+        using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
         return file.Write(db =>
         {
             // Devices behind an external broker reconnect only if this number grows.
@@ -148,7 +148,7 @@ public static class LocalRestore
     /// <summary>An eMSP backend can start sessions without any stored card.</summary>
     private static bool HasCards(string staging)
     {
-        using CardDatabase cards = new(staging);
+        using Database cards = Database.Open(staging, CardTables.Spec);
         return cards.Read(db => db.Number("SELECT card_count FROM settings")) > 0
             || OcpiService.ReadConnections(staging).Exists(x => x.PartiesAs(OcpiRole.Emsp).Any());
     }

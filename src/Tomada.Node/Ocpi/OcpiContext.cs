@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi;
 
@@ -7,7 +8,7 @@ namespace Tomada.Node.Ocpi;
 internal sealed class OcpiContext : IDisposable
 {
     /// <summary>Takes ownership of the database.</summary>
-    public OcpiContext(OcpiParts parts, OcpiDatabase database)
+    public OcpiContext(OcpiParts parts, Database database)
     {
         (Parts, Database) = (parts, database);
         Partners = new OcpiPartners(database, Clock, Logger, parts.Http);
@@ -26,7 +27,7 @@ internal sealed class OcpiContext : IDisposable
 
     public ILogger Logger => Parts.Logger;
 
-    public OcpiDatabase Database { get; }
+    public Database Database { get; }
 
     public OcpiPartners Partners { get; }
 

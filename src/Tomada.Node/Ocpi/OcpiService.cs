@@ -1,5 +1,6 @@
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi;
 
@@ -36,7 +37,7 @@ internal sealed class OcpiService : IAsyncDisposable
             return [];
         }
 
-        using OcpiDatabase database = new(dataDirectory, OcpiModules.Tables);
+        using Database database = OcpiDatabase.Open(dataDirectory, OcpiModules.Tables);
         return OcpiPartners.Read(database);
     }
 
@@ -49,7 +50,7 @@ internal sealed class OcpiService : IAsyncDisposable
             {
                 ObjectDisposedException.ThrowIf(_opened.Task.IsCanceled, this);
                 OcpiContext context =
-                    new(Parts, new OcpiDatabase(Parts.DataDirectory, OcpiModules.Tables));
+                    new(Parts, OcpiDatabase.Open(Parts.DataDirectory, OcpiModules.Tables));
                 _opened.SetResult(new OcpiBridge(context, OcpiModules.Create(context)));
             }
 
@@ -118,7 +119,7 @@ internal sealed class OcpiService : IAsyncDisposable
             return false;
         }
 
-        using OcpiDatabase database = new(dataDirectory, OcpiModules.Tables);
+        using Database database = OcpiDatabase.Open(dataDirectory, OcpiModules.Tables);
         return OcpiPartners.Read(database).Count > 0
             || database.Read(Cpo.ChargingModule.HasCardIds);
     }

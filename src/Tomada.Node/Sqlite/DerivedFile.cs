@@ -17,11 +17,11 @@ internal sealed class DerivedFile : IDisposable
 
     /// <summary>Opens the file, or an empty one in its place.</summary>
     /// <param name="dataDirectory">Held by this process.</param>
-    /// <param name="name">The file's.</param>
+    /// <param name="spec">The file.</param>
     /// <param name="tables">Statements that make them where they are not there.</param>
-    public DerivedFile(string dataDirectory, string name, string tables)
+    public DerivedFile(string dataDirectory, DatabaseSpec spec, string tables)
     {
-        _path = Path.Combine(dataDirectory, name);
+        _path = Path.Combine(dataDirectory, spec.FileName);
         _tables = tables;
         try
         {
@@ -59,20 +59,11 @@ internal sealed class DerivedFile : IDisposable
     }
 
     /// <summary>The same as one write: all of it or nothing.</summary>
-    public void Write(Action<SqliteConnection> work) => Use(connection =>
+    public void Write(Action<SqliteConnection> work) => Use(connection => connection.Transact(db =>
     {
-        connection.Execute("BEGIN IMMEDIATE");
-        try
-        {
-            work(connection);
-            return connection.Execute("COMMIT");
-        }
-        catch
-        {
-            Undo(connection);
-            throw;
-        }
-    });
+        work(db);
+        return true;
+    }));
 
     /// <summary>Everything written before survives a power cut when this returns.</summary>
     public void Sync() => Use(connection =>
@@ -93,42 +84,15 @@ internal sealed class DerivedFile : IDisposable
             || refused.SqliteExtendedErrorCode is SQLitePCL.raw.SQLITE_IOERR_READ
                 or SQLitePCL.raw.SQLITE_IOERR_SHORT_READ));
 
-    private static void Undo(SqliteConnection connection)
-    {
-        try
-        {
-            connection.Execute("ROLLBACK");
-        }
-        catch (SqliteException)
-        {
-            // The engine has undone it by itself already, as it does when the disk fails.
-        }
-    }
-
     private SqliteConnection OpenEmpty()
     {
-        foreach (string part in (string[])["", "-wal", "-shm"])
-        {
-            File.Delete(_path + part);
-        }
-
+        SqliteFiles.Delete(_path);
         return Open();
     }
 
-    private SqliteConnection Open()
-    {
-        SqliteConnection connection = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWriteCreate);
-        try
-        {
-            // Never synced on its own: what a power cut takes is made again.
-            connection.RunScript(
-                "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; " + _tables);
-            return connection;
-        }
-        catch
-        {
-            connection.Dispose();
-            throw;
-        }
-    }
+    /// <summary>Writes are not synced, because what a power cut undoes is rebuilt.</summary>
+    private SqliteConnection Open() => SqliteFiles.Connect(
+        _path,
+        SqliteOpenMode.ReadWriteCreate,
+        "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; " + _tables);
 }

@@ -1,23 +1,55 @@
 using Microsoft.Data.Sqlite;
+using SQLitePCL;
 using Tomada.Common;
 
 namespace Tomada.Node.Sqlite;
 
-/// <summary>Opens and checks SQLite files.</summary>
+/// <summary>Creates, opens, checks and deletes SQLite files.</summary>
 internal static class SqliteFiles
 {
-    /// <summary>Whether the engine says that the file itself is malformed.</summary>
-    public static bool IsMalformed(SqliteException refused) =>
-        refused.SqliteErrorCode is SQLitePCL.raw.SQLITE_CORRUPT or SQLitePCL.raw.SQLITE_NOTADB;
+    /// <summary>Creates a file if it is missing, checks it, and migrates it.</summary>
+    /// <returns>A connection for writing.</returns>
+    /// <exception cref="Common.DataDirectoryException">A newer version wrote the file.</exception>
+    /// <exception cref="SqliteException">The file is damaged, or the disk is failing.</exception>
+    public static SqliteConnection Open(string dataDirectory, DatabaseSpec spec)
+    {
+        string path = Path.Combine(dataDirectory, spec.FileName);
+        SqliteConnection db = ConnectWriter(path, spec);
+        try
+        {
+            // Temporary files can hold card IDs and can be large. This setting is process-wide.
+            string folder = Path.GetFullPath(dataDirectory);
+            db.RunScript($"PRAGMA temp_store_directory = '{folder.Replace("'", "''")}'");
+            if (new FileInfo(path).Length <= spec.CheckedBytesMax && WhyMalformed(db) is { } why)
+            {
+                throw Malformed(why);
+            }
 
-    public static SqliteConnection Connect(string path, SqliteOpenMode mode)
+            Migrations.Run(db, spec);
+            return db;
+        }
+        catch
+        {
+            db.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>FULL syncs the log at each write, so a write survives a power cut.</summary>
+    public static SqliteConnection ConnectWriter(string path, DatabaseSpec spec) => Connect(
+        path,
+        SqliteOpenMode.ReadWriteCreate,
+        $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; {spec.WriterSettings}");
+
+    /// <summary>Opens a connection, and runs its pragmas. A new file is private.</summary>
+    public static SqliteConnection Connect(string path, SqliteOpenMode mode, string settings = "")
     {
         if (mode == SqliteOpenMode.ReadWriteCreate)
         {
             MakePrivate(path);
         }
 
-        // No pool: a pooled connection would keep the file open after the store is closed.
+        // No pool: a pooled connection would keep the file open after the database is closed.
         SqliteConnection connection = new(new SqliteConnectionStringBuilder
         {
             DataSource = path,
@@ -27,15 +59,61 @@ internal static class SqliteFiles
             // Otherwise the change log would miss the rows that INSERT OR REPLACE deletes.
             RecursiveTriggers = mode != SqliteOpenMode.ReadOnly,
         }.ToString());
-        connection.Open();
-        return connection;
+        try
+        {
+            connection.Open();
+            if (settings.Length > 0)
+            {
+                connection.RunScript(settings);
+            }
+
+            return connection;
+        }
+        catch
+        {
+            connection.Dispose();
+            throw;
+        }
     }
+
+    /// <summary>Deletes a file with its logs.</summary>
+    public static void Delete(string path)
+    {
+        foreach (string part in (string[])["-wal", "-shm", "-journal", ""])
+        {
+            File.Delete(path + part);
+        }
+    }
+
+    /// <summary>Checks a file's structure. Returns SQLite's error, or null if it is intact.
+    /// </summary>
+    public static string? WhyMalformed(SqliteConnection db) =>
+        db.Select("PRAGMA quick_check(1)", row => row.GetString(0))[0] is not "ok" and var found
+            ? found.ReplaceLineEndings(" ")
+            : null;
+
+    public static SqliteException Malformed(string why) => new(why, raw.SQLITE_CORRUPT);
+
+    /// <summary>Returns whether the error comes from a malformed file.</summary>
+    public static bool IsMalformed(SqliteException failure) =>
+        failure.SqliteErrorCode is raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB;
+
+    /// <summary>
+    /// Returns whether SQLite rejected the statement itself: a constraint, a type or invalid SQL.
+    /// Any other error comes from the disk or the file.
+    /// </summary>
+    public static bool IsDefect(SqliteException failure) => failure.SqliteErrorCode
+        is raw.SQLITE_ERROR or raw.SQLITE_CONSTRAINT or raw.SQLITE_MISMATCH or raw.SQLITE_MISUSE
+        or raw.SQLITE_RANGE;
 
     /// <summary>SQLite gives new log files the mode of the database.</summary>
     private static void MakePrivate(string path)
     {
         if (!File.Exists(path))
         {
+            // A log that belongs to an earlier file must not be applied to this one.
+            File.Delete(path + "-wal");
+            File.Delete(path + "-shm");
             PrivateFiles.Create(path).Dispose();
         }
 

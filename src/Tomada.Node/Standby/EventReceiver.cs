@@ -3,7 +3,6 @@ using Microsoft.Data.Sqlite;
 using SQLitePCL;
 using Tomada.Common;
 using Tomada.Node.Backup.Shipping;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -62,14 +61,6 @@ internal sealed class EventReceiver : IDisposable
         }
     }
 
-    private static void DeleteDatabase(string database)
-    {
-        foreach (string part in (string[])["-wal", "-shm", "-journal", ""])
-        {
-            File.Delete(database + part);
-        }
-    }
-
     private void Apply(ShippedEvent shipped)
     {
         switch (shipped)
@@ -104,14 +95,14 @@ internal sealed class EventReceiver : IDisposable
     {
         foreach ((string name, SqliteConnection database) in _databases)
         {
-            database.Execute("COMMIT");
+            database.Commit();
 
             // With a rollback journal, a backup of the standby would block every later write.
             database.RunScript("PRAGMA journal_mode = WAL");
             database.Dispose();
             if (_written.Contains(name))
             {
-                DeleteDatabase(PathOf(name));
+                SqliteFiles.Delete(PathOf(name));
                 AtomicFile.Move(PathOf(name) + DraftSuffix, PathOf(name));
             }
         }
@@ -140,12 +131,12 @@ internal sealed class EventReceiver : IDisposable
 
         foreach (string name in ShippedTables.In(_directory).Except([StoreFile.Name, .. _written]))
         {
-            DeleteDatabase(PathOf(name));
+            SqliteFiles.Delete(PathOf(name));
         }
     }
 
     private string PathOf(string name) =>
-        ShippedFiles.IsShipped(name) || ShippedTables.Databases.Contains(name)
+        ShippedFiles.IsShipped(name) || ShippedTables.Files.Contains(name)
             ? Path.Combine(_directory, name)
             : throw new InvalidDataException($"This version of Tomada has no file {name}.");
 
@@ -156,16 +147,14 @@ internal sealed class EventReceiver : IDisposable
     private void Create(ShippedEvent.Schema schema)
     {
         string draft = PathOf(schema.Database) + DraftSuffix;
-        DeleteDatabase(draft);
-        CardDatabase.CreatePrivate(draft);
+        SqliteFiles.Delete(draft);
         _written.Add(schema.Database);
-        Open(schema.Database, draft).RunScript(schema.Sql);
+        Open(schema.Database, draft, SqliteOpenMode.ReadWriteCreate).RunScript(schema.Sql);
     }
 
-    private SqliteConnection Open(string name, string path)
+    private SqliteConnection Open(string name, string path, SqliteOpenMode mode)
     {
-        SqliteConnection database = _databases[name] =
-            SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
+        SqliteConnection database = _databases[name] = SqliteFiles.Connect(path, mode);
 
         // The segment also holds the rows that the active node's triggers wrote.
         Invariant.Require(
@@ -173,8 +162,8 @@ internal sealed class EventReceiver : IDisposable
                 && areOn == 0,
             "SQLite can turn triggers off");
         database.RunScript(
-            "PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; "
-            + "BEGIN IMMEDIATE");
+            "PRAGMA synchronous = EXTRA; PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF;");
+        database.BeginWrite();
         return database;
     }
 
@@ -183,7 +172,7 @@ internal sealed class EventReceiver : IDisposable
         _database = table.Database == StoreFile.Name
             ? _node
             : _databases.GetValueOrDefault(table.Database)
-                ?? Open(table.Database, PathOf(table.Database));
+                ?? Open(table.Database, PathOf(table.Database), SqliteOpenMode.ReadWrite);
         (_insert, _delete) = (table.Shape.Insert, table.Shape.Delete);
         if (table.IsFull)
         {

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Standby;
@@ -13,7 +14,7 @@ namespace Tomada.Node.Standby;
 internal sealed record PairHost(
     Func<Action<Voter>, CancellationToken, Task> VoteAsync,
     Func<PairClient, Action<NodeStore>, CancellationToken, Task> FollowAsync,
-    Func<StoreFile> OpenFile,
+    Func<Database> OpenFile,
     Action<RestoreRecord> RecordRestore);
 
 /// <summary>The features of an active node, after one start.</summary>

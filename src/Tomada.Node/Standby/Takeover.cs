@@ -30,7 +30,7 @@ internal static partial class Takeover
     {
         using DataLock held = DataLock.Take(node.DataDirectory);
         InstanceFile.MarkStale(node.DataDirectory, node.Role.Generation);
-        using StoreFile file = node.Host.OpenFile();
+        using Database file = node.Host.OpenFile();
         ChangeLog.RemoveAll(node.DataDirectory);
         file.Write(Forfeit);
         TryApplyLeftover(node, file);
@@ -52,7 +52,7 @@ internal static partial class Takeover
     public static Promoted Accept(PairNode node, HandoverTerms terms, DateTimeOffset until)
     {
         bool keepsKey;
-        using (StoreFile file = node.Host.OpenFile())
+        using (Database file = node.Host.OpenFile())
         {
             ApplyStopped(node, file);
             keepsKey = file.Write(db => VotingState.Accept(db, terms));
@@ -68,7 +68,7 @@ internal static partial class Takeover
     {
         promotion.Begin();
         bool isWhole;
-        using (StoreFile file = node.Host.OpenFile())
+        using (Database file = node.Host.OpenFile())
         {
             isWhole = TryApplyLeftover(node, file);
             file.Write(Forfeit);
@@ -115,7 +115,7 @@ internal static partial class Takeover
     }
 
     /// <summary>Finishes an interrupted segment. Returns false if it cannot.</summary>
-    private static bool TryApplyLeftover(PairNode node, StoreFile file)
+    private static bool TryApplyLeftover(PairNode node, Database file)
     {
         try
         {
@@ -133,7 +133,7 @@ internal static partial class Takeover
         }
     }
 
-    private static void ApplyStopped(PairNode node, StoreFile file)
+    private static void ApplyStopped(PairNode node, Database file)
     {
         // The segment may add blocks, and a start indexes the transactions of only the newest.
         new WaitingPlaces(file, new ChainStore(file).ReadBlock).WriteAll(file);

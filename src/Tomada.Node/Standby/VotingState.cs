@@ -90,7 +90,7 @@ internal static class VotingState
     /// <param name="dataDirectory">Held by this process.</param>
     /// <param name="ticket">The handover's ticket.</param>
     /// <param name="open">Opens node.db, which replays its vote log.</param>
-    public static void Release(string dataDirectory, string ticket, Func<StoreFile> open)
+    public static void Release(string dataDirectory, string ticket, Func<Database> open)
     {
         // A node that was killed while it stopped has votes that the shipped tables lack.
         if (HasOpenLog(dataDirectory))
@@ -155,13 +155,9 @@ internal static class VotingState
             || File.Exists(Path.Combine(dataDirectory, VoteLogFile.Name));
     }
 
-    private static SqliteConnection Connect(string dataDirectory)
-    {
-        SqliteConnection db = SqliteFiles.Connect(
-            Path.Combine(dataDirectory, StoreFile.Name), SqliteOpenMode.ReadWrite);
-        db.RunScript("PRAGMA synchronous = FULL;");
-        return db;
-    }
+    private static SqliteConnection Connect(string dataDirectory) => SqliteFiles.Connect(
+        Path.Combine(dataDirectory, StoreFile.Name), SqliteOpenMode.ReadWrite,
+        "PRAGMA synchronous = FULL;");
 
     private static byte[] MarkOf(string ticket) => Encoding.UTF8.GetBytes($"handover {ticket}");
 

@@ -21,12 +21,12 @@ public sealed class ChainStore
     private const string GovernanceTable = "governance";
     internal const string KeptKey = "kept-from";
 
-    private readonly StoreFile _file;
+    private readonly Database _file;
     private readonly ConcurrentQueue<long> _suspects = [];
     private readonly WaitingPlaces _waiting;
     private KeptFrom? _kept;
 
-    internal ChainStore(StoreFile file)
+    internal ChainStore(Database file)
     {
         _file = file;
         TipHeight = ReadTip();

@@ -48,7 +48,7 @@ public sealed class LogStore : IDisposable
     /// <param name="dataDirectory">Held by this process.</param>
     public static LogStore Open(string dataDirectory) => new(new DerivedFile(
         dataDirectory,
-        FileName,
+        Databases.Log,
         """
         CREATE TABLE IF NOT EXISTS tiles (
             level INTEGER NOT NULL, number INTEGER NOT NULL,

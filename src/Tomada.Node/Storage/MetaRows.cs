@@ -9,7 +9,7 @@ internal static class MetaRows
     private const string Table = "meta";
 
     /// <summary>Null when it was never set.</summary>
-    public static byte[]? Read(StoreFile file, string key) =>
+    public static byte[]? Read(Database file, string key) =>
         file.Read(connection => connection.Select(
             "SELECT bytes, sha256 FROM meta WHERE key = ?1",
             row => RowHash.Check(Table, key, row.Blob(0), row.Blob(1)), key)

@@ -15,9 +15,9 @@ namespace Tomada.Node.Storage;
 public sealed class NodeStore : IDisposable
 {
     private readonly DataLock _lock;
-    private readonly StoreFile _file;
+    private readonly Database _file;
 
-    private NodeStore(string dataDirectory, DataLock directory, StoreFile file)
+    private NodeStore(string dataDirectory, DataLock directory, Database file)
     {
         DataDirectory = dataDirectory;
         _lock = directory;
@@ -62,14 +62,17 @@ public sealed class NodeStore : IDisposable
 
     /// <summary>What was taken over from a malformed file at this start; null: it was
     /// sound.</summary>
-    public Salvaged? Salvaged => _file.Salvaged;
+    public Salvaged? Salvaged { get; private init; }
 
     /// <summary>Why the vote log was incomplete at this start; null if it was not.</summary>
     public string? VoteLogProblem { get; private init; }
 
     internal VoteLog VoteLog { get; }
 
-    /// <inheritdoc cref="StoreFile.Syncs"/>
+    /// <summary><c>node.db</c>, for a <see cref="WriteQueue"/>.</summary>
+    internal Database Database => _file;
+
+    /// <inheritdoc cref="Database.Syncs"/>
     internal SyncTimer Syncs => _file.Syncs;
 
     /// <summary>Takes the data directory and opens its store, creating what is missing.</summary>
@@ -81,11 +84,15 @@ public sealed class NodeStore : IDisposable
         string dataDirectory, params ImmutableArray<StoreExtension> extensions)
     {
         DataLock directory = DataLock.Take(dataDirectory);
-        StoreFile? file = null;
+        Database? file = null;
         try
         {
-            file = OpenFile(dataDirectory, extensions, out string? problem);
-            return new NodeStore(dataDirectory, directory, file) { VoteLogProblem = problem };
+            file = OpenFile(dataDirectory, extensions, out Salvaged? salvaged, out string? problem);
+            return new NodeStore(dataDirectory, directory, file)
+            {
+                Salvaged = salvaged,
+                VoteLogProblem = problem,
+            };
         }
         catch (Exception damaged) when (damaged is SqliteException or StoreCorruptException)
         {
@@ -107,9 +114,9 @@ public sealed class NodeStore : IDisposable
     /// <summary>
     /// Opens only <c>node.db</c>, in a directory that no node uses, and replays its vote log.
     /// </summary>
-    internal static StoreFile OpenFile(
+    internal static Database OpenFile(
         string dataDirectory, ImmutableArray<StoreExtension> extensions) =>
-        OpenFile(dataDirectory, extensions, out _);
+        OpenFile(dataDirectory, extensions, out _, out _);
 
     /// <summary>Writes the batch to the database; it is on disk when this returns.</summary>
     /// <exception cref="StoreFailedException">It did not get there; the node must stop.</exception>
@@ -135,10 +142,10 @@ public sealed class NodeStore : IDisposable
         }
     }
 
-    /// <inheritdoc cref="StoreFile.Write"/>
+    /// <inheritdoc cref="Database.Write{T}(Func{SqliteConnection, T}, Action, bool)"/>
     public T Write<T>(Func<SqliteConnection, T> work) => _file.Write(work);
 
-    /// <inheritdoc cref="StoreFile.Read"/>
+    /// <inheritdoc cref="Database.Read"/>
     public T Read<T>(Func<SqliteConnection, T> query) => _file.Read(query);
 
     /// <summary>Vote records at a height and above, by height, kind and ballot.</summary>
@@ -170,12 +177,14 @@ public sealed class NodeStore : IDisposable
         _lock.Dispose();
     }
 
-    private static StoreFile OpenFile(
-        string dataDirectory, ImmutableArray<StoreExtension> extensions, out string? logProblem)
+    private static Database OpenFile(
+        string dataDirectory, ImmutableArray<StoreExtension> extensions, out Salvaged? salvaged,
+        out string? logProblem)
     {
-        StoreFile file = StoreFile.Open(
+        Database file = StoreFile.Open(
             dataDirectory,
-            [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, .. extensions]);
+            [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension, .. extensions],
+            out salvaged);
         try
         {
             logProblem = VoteLogReplay.Run(dataDirectory, file);
@@ -189,7 +198,7 @@ public sealed class NodeStore : IDisposable
     }
 
     /// <summary>Returns the database with all votes and pending transactions in it.</summary>
-    private StoreFile CloseVoteLog()
+    private Database CloseVoteLog()
     {
         VoteLog.Close();
         return _file;

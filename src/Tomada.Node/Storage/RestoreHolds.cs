@@ -34,10 +34,10 @@ public sealed record RestoreRecord(DateTimeOffset At, DateTimeOffset DataAt, boo
 /// </summary>
 public sealed class RestoreHolds
 {
-    private readonly StoreFile _file;
+    private readonly Database _file;
     private readonly ConcurrentDictionary<Hold, bool> _held;
 
-    internal RestoreHolds(StoreFile file)
+    internal RestoreHolds(Database file)
     {
         _file = file;
         _held = new(file.Read(Read).Select(each => KeyValuePair.Create(each, true)));

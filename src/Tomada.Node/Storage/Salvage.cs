@@ -59,30 +59,12 @@ internal static class Salvage
         if (File.Exists(path))
         {
             // The old file moves last. Until then, the new one may be incomplete.
-            Remove(made);
+            SqliteFiles.Delete(made);
         }
         else
         {
             File.Move(made, path);
         }
-    }
-
-    /// <summary>Checks the file. Returns SQLite's error, or null if it is intact.</summary>
-    /// <param name="writer">An open connection to the file.</param>
-    /// <param name="path">The file.</param>
-    /// <param name="isUnclean">Whether its last process was killed, or found it malformed.</param>
-    public static string? WhyMalformed(SqliteConnection writer, string path, bool isUnclean)
-    {
-        if (!isUnclean && new FileInfo(path).Length > NodeLimits.CheckedStoreBytesMax)
-        {
-            return null;
-        }
-
-        using SqliteCommand command = writer.CreateCommand();
-        command.CommandText = "PRAGMA quick_check(1)";
-        return command.ExecuteScalar() is string found && found != "ok"
-            ? found.ReplaceLineEndings(" ")
-            : null;
     }
 
     /// <summary>Copies the readable rows to a new file and sets the malformed one aside.</summary>
@@ -97,14 +79,14 @@ internal static class Salvage
         string path = Path.Combine(dataDirectory, StoreFile.Name);
         string folder = FreeFolder(dataDirectory, why);
         string made = Path.Combine(dataDirectory, NewName);
-        Remove(made);
+        SqliteFiles.Delete(made);
         long rows;
         using (SqliteConnection to = SqliteFiles.Connect(made, SqliteOpenMode.ReadWriteCreate))
         {
             // Leave no write-ahead log, so that a single rename installs the file.
             to.RunScript("PRAGMA journal_mode = DELETE; PRAGMA synchronous = FULL;");
-            StoreSchema.Migrate(to, extensions);
-            to.Execute("BEGIN IMMEDIATE");
+            Migrations.Run(to, StoreSchema.With(extensions));
+            to.BeginWrite();
             rows = Copy(path, to);
             if (!HasGenesis(to))
             {
@@ -117,7 +99,7 @@ internal static class Salvage
             }
 
             SalvagedRows.Mend(to);
-            to.Execute("COMMIT");
+            to.Commit();
         }
 
         Directory.CreateDirectory(folder);
@@ -146,14 +128,6 @@ internal static class Salvage
             $"{Path.Combine(dataDirectory, StoreFile.Name)} is malformed ({why}), and {all} "
             + $"already holds {NodeLimits.SetAsideMax} malformed databases. The disk is probably "
             + "failing. Replace it, then remove that folder.");
-    }
-
-    private static void Remove(string path)
-    {
-        foreach (string part in (string[])[.. s_files, "-journal"])
-        {
-            File.Delete(path + part);
-        }
     }
 
     private static long Copy(string path, SqliteConnection to)

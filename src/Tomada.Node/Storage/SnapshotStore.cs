@@ -27,7 +27,7 @@ public sealed class SnapshotStore : IDisposable
     /// <param name="dataDirectory">Held by this process.</param>
     public static SnapshotStore Open(string dataDirectory) => new(new DerivedFile(
         dataDirectory,
-        FileName,
+        Databases.Snapshots,
         """
         CREATE TABLE IF NOT EXISTS heads (
             height INTEGER PRIMARY KEY, bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;

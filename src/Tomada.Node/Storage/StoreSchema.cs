@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using Microsoft.Data.Sqlite;
-using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
@@ -43,50 +40,7 @@ internal static class StoreSchema
         "SELECT 1",
     ]);
 
-    /// <summary>Brings every part's tables to this program's version.</summary>
-    /// <exception cref="DataDirectoryException">A newer version wrote the database.</exception>
-    public static void Migrate(SqliteConnection writer, ImmutableArray<StoreExtension> extensions)
-    {
-        writer.RunScript(
-            "CREATE TABLE IF NOT EXISTS parts "
-            + "(name TEXT PRIMARY KEY, version INTEGER NOT NULL) STRICT");
-        foreach (StoreExtension part in extensions.Prepend(s_core))
-        {
-            int version = VersionOf(writer, part.Name);
-            if (version > part.Migrations.Length)
-            {
-                throw new DataDirectoryException(
-                    $"The database schema '{part.Name}' has version {version}, but this version of "
-                    + $"Tomada supports only up to {part.Migrations.Length}. Install the newer "
-                    + "version that wrote the database.");
-            }
-
-            for (int next = version; next < part.Migrations.Length; next++)
-            {
-                Apply(writer, part, next);
-            }
-        }
-    }
-
-    private static void Apply(SqliteConnection writer, StoreExtension part, int next)
-    {
-        using SqliteTransaction transaction = writer.BeginTransaction();
-        writer.RunScript(part.Migrations[next]);
-        using SqliteCommand remember = writer.CreateCommand();
-        remember.CommandText =
-            "INSERT INTO parts VALUES ($name, $version) "
-            + "ON CONFLICT (name) DO UPDATE SET version = $version";
-        remember.Parameters.AddWithValue("$name", part.Name);
-        remember.Parameters.AddWithValue("$version", next + 1);
-        remember.ExecuteNonQuery();
-        transaction.Commit();
-    }
-
-    private static int VersionOf(SqliteConnection writer, string part)
-    {
-        using SqliteCommand command = writer.CreateCommand();
-        command.CommandText = "SELECT version FROM parts WHERE name = $name";
-        command.Parameters.AddWithValue("$name", part);
-        return Convert.ToInt32(command.ExecuteScalar() ?? 0, CultureInfo.InvariantCulture);
-    }
+    /// <summary>Returns the spec of <c>node.db</c> with the tables of other parts.</summary>
+    public static DatabaseSpec With(ImmutableArray<StoreExtension> extensions) =>
+        Databases.Main with { Parts = [s_core, .. extensions] };
 }

@@ -13,7 +13,7 @@ namespace Tomada.Node.Storage;
 internal sealed class VoteLog : IDisposable
 {
     private readonly string _path;
-    private readonly StoreFile _database;
+    private readonly Database _database;
     private readonly ChainStore _chain;
     private readonly MemoryStream _record = new();
     private readonly BinaryWriter _encoder;
@@ -21,7 +21,7 @@ internal sealed class VoteLog : IDisposable
     private volatile LoggedRows? _rows;
     private bool _isInterrupted;
 
-    public VoteLog(string dataDirectory, StoreFile database, ChainStore chain)
+    public VoteLog(string dataDirectory, Database database, ChainStore chain)
     {
         _path = Path.Combine(dataDirectory, VoteLogFile.Name);
         (_database, _chain) = (database, chain);
@@ -78,7 +78,7 @@ internal sealed class VoteLog : IDisposable
     }
 
     /// <summary>Closes the log, and runs statements in the same synced write.</summary>
-    /// <inheritdoc cref="StoreFile.Write"/>
+    /// <inheritdoc cref="Database.Write{T}(Func{SqliteConnection, T}, Action, bool)"/>
     public void CloseAndWrite(Action<SqliteConnection>? work, Action? written) => _database.Write(
         db =>
         {

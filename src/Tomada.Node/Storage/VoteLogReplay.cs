@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
 
@@ -12,7 +13,7 @@ internal static class VoteLogReplay
 {
     /// <summary>Replays and deletes the log. Returns what is wrong with it, or null.</summary>
     /// <exception cref="DataDirectoryException">The file cannot be read or deleted.</exception>
-    public static string? Run(string dataDirectory, StoreFile file)
+    public static string? Run(string dataDirectory, Database file)
     {
         string path = Path.Combine(dataDirectory, VoteLogFile.Name);
         try
@@ -48,7 +49,7 @@ internal static class VoteLogReplay
             .SelectMany(record => VoteLogRecord.Read(record).Blocks)
             .LastOrDefault()?.Height ?? 0;
 
-    private static string? Replay(StoreFile file, VoteLogMark mark, byte[]? log)
+    private static string? Replay(Database file, VoteLogMark mark, byte[]? log)
     {
         // Records are appended only after their stamp is in the database.
         if (!mark.IsOpen && !HasOtherRecords(log, mark.Stamp))

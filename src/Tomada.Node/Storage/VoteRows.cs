@@ -54,7 +54,7 @@ internal static class VoteRows
     }
 
     /// <summary>Vote records at a height and above, by height, kind and ballot.</summary>
-    public static IReadOnlyList<VoteRecord> Read(StoreFile file, long fromHeight) =>
+    public static IReadOnlyList<VoteRecord> Read(Database file, long fromHeight) =>
         file.Read(connection => connection.Select(
         """
         SELECT height, kind, ballot, bytes, sha256 FROM votes
@@ -76,7 +76,7 @@ internal static class VoteRows
     /// <param name="fromHeight">The lowest height wanted.</param>
     /// <param name="damaged">What was left out, for <see cref="Remove"/>.</param>
     public static IReadOnlyList<VoteRecord> ReadSound(
-        StoreFile file, long fromHeight, out IReadOnlyList<VoteRecord> damaged)
+        Database file, long fromHeight, out IReadOnlyList<VoteRecord> damaged)
     {
         List<VoteRecord> unsound = [];
         IReadOnlyList<VoteRecord> sound = [.. file.Read(connection => connection.Select(

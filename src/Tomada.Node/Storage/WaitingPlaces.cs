@@ -33,7 +33,7 @@ internal sealed class WaitingPlaces
     /// </summary>
     /// <param name="file">The store.</param>
     /// <param name="read">Reads the block of a height, and notes a damaged one for repair.</param>
-    public WaitingPlaces(StoreFile file, Func<long, StoredBlock?> read)
+    public WaitingPlaces(Database file, Func<long, StoredBlock?> read)
     {
         long newest = file.Read(connection => connection.Select(
             "SELECT coalesce(max(first_index), 0) FROM blocks", row => row.GetInt64(0))[0]);
@@ -80,7 +80,7 @@ internal sealed class WaitingPlaces
     }
 
     /// <summary>Writes all of them: before blocks are taken away, or the log jumps.</summary>
-    public void WriteAll(StoreFile file) => file.Write(
+    public void WriteAll(Database file) => file.Write(
         connection =>
         {
             Write(connection, Groups);

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Control;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Storage;
 using Tomada.Node.Tests.Control;
 using Tomada.Node.Tests.Peers;
 using Tomada.Primitives;
@@ -54,7 +55,7 @@ internal sealed class CardWorld : IAsyncDisposable
     }
 
     public string FileOf(CardService service) =>
-        Path.Combine(_directory.Path, service.Self.Value, CardDatabase.FileName);
+        Path.Combine(_directory.Path, service.Self.Value, Databases.Cards.FileName);
 
     /// <summary>Stops a service, changes its database file, and starts it again.</summary>
     public async Task RestartAsync(

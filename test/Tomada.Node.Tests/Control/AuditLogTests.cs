@@ -102,7 +102,7 @@ public sealed class AuditLogTests : IAsyncLifetime
     [Fact]
     public async Task A_change_that_cannot_be_recorded_is_not_made()
     {
-        using (SqliteConnection other = StaffDatabase.Open(DatabasePath))
+        using (SqliteConnection other = SqliteFiles.Connect(DatabasePath, SqliteOpenMode.ReadWrite))
         {
             other.Execute(
                 "CREATE TRIGGER broken BEFORE INSERT ON audit_log "
@@ -138,9 +138,11 @@ public sealed class AuditLogTests : IAsyncLifetime
         string path = Path.Combine(_node.DataDirectory, "damaged.db");
         string damage = new('x', 4_096);
         File.WriteAllText(path, damage);
+        DatabaseSpec spec = StaffTables.Spec with { FileName = "damaged.db" };
         Assert.Contains(
             "Restore the file from a backup",
-            Assert.Throws<DataDirectoryException>(() => StaffDatabase.Open(path)).Message,
+            Assert.Throws<DataDirectoryException>(
+                () => Database.Open(_node.DataDirectory, spec)).Message,
             StringComparison.Ordinal);
         Assert.Equal(damage, File.ReadAllText(path));
     }

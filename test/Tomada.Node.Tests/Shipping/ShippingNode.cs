@@ -64,7 +64,7 @@ internal sealed class ShippingNode : IAsyncDisposable
                where each.File.Name != "first-transaction"
                select $"{each.Path} {Text(SHA256.HashData(File.ReadAllBytes(each.File.FullName)))}",
         ];
-        foreach (string name in ShippedTables.Databases.Where(x => File.Exists($"{data}/{x}")))
+        foreach (string name in ShippedTables.Files.Where(x => File.Exists($"{data}/{x}")))
         {
             using SqliteConnection db = Connect(data, name);
             foreach (ShippedTable table in ShippedTables.Of(db, name))
@@ -118,7 +118,7 @@ internal sealed class ShippingNode : IAsyncDisposable
             file.CopyTo(Path.Combine(copy, path));
         }
 
-        foreach (string name in ShippedTables.Databases.Where(x => File.Exists($"{Data}/{x}")))
+        foreach (string name in ShippedTables.Files.Where(x => File.Exists($"{Data}/{x}")))
         {
             using SqliteConnection db = Connect(Data, name);
             db.Execute("VACUUM INTO ?1", Path.Combine(copy, name));

@@ -40,7 +40,7 @@ public sealed class ShippingTests : IAsyncDisposable
             .Select(each => each.Pattern)
             .Where(Node.Backup.BackupClasses.IsDatabase)
             .Order(StringComparer.Ordinal),
-        ShippedTables.Databases.Order(StringComparer.Ordinal));
+        ShippedTables.Files.Order(StringComparer.Ordinal));
 
     [Theory]
     [InlineData(1)]
@@ -51,7 +51,7 @@ public sealed class ShippingTests : IAsyncDisposable
         _node.Write("ocpp/chargers/gone/key", "old");
         var backup = _node.BackUp();
         Directory.Delete(Path.Combine(_node.Data, "ocpp/chargers/gone"), recursive: true);
-        using SqliteConnection staff = ShippingNode.Connect(_node.Data, ShippedTables.StaffFile);
+        using SqliteConnection staff = ShippingNode.Connect(_node.Data, Databases.Staff.FileName);
         staff.RunScript("CREATE TABLE t (a BLOB, b TEXT, c UNIQUE, PRIMARY KEY (a, b))");
         DateTimeOffset shipped = default;
         for (int step = 0; step < 120; step++)
@@ -113,7 +113,7 @@ public sealed class ShippingTests : IAsyncDisposable
         Assert.Equal(HealthCodes.ShippingBehind, finding.Code);
         Assert.Contains("does not exist", finding.Message, StringComparison.Ordinal);
         Assert.False(Directory.Exists(_node.Target));
-        using SqliteConnection cards = ShippingNode.Connect(_node.Data, CardDatabase.FileName);
+        using SqliteConnection cards = ShippingNode.Connect(_node.Data, Databases.Cards.FileName);
         Assert.InRange(cards.Number("SELECT count(*) FROM shipping_changes"), 1, 2 * ChangesMax);
 
         Directory.Move(_node.Target + "-away", _node.Target);

@@ -3,7 +3,6 @@ using Tomada.DeviceApi;
 using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Hosting;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
@@ -89,14 +88,14 @@ public sealed class EventFeedTests : IAsyncDisposable
         Copy();
         _active.Ship();
         Copy();
-        using SqliteConnection own = ShippingNode.Connect(_active.Data, CardDatabase.FileName);
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
         own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
         Assert.Equal(1, Copy()!.Number);
         own.Execute("INSERT INTO listed VALUES ('CARD', 'br-bbb', x'01', 1, 1, NULL, 0, 1, 1)");
         Assert.Equal(1, Copy()!.Number);
         Apply();
 
-        using SqliteConnection copy = ShippingNode.Connect(_standby, CardDatabase.FileName);
+        using SqliteConnection copy = ShippingNode.Connect(_standby, Databases.Cards.FileName);
         Assert.Equal(1, copy.Number("SELECT count(*) FROM listed"));
         Assert.Equal(2, copy.Number("SELECT card_count + conflict_count FROM lists"));
     }
@@ -123,7 +122,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     [Fact]
     public void A_row_that_was_replaced_and_then_deleted_leaves_the_standby()
     {
-        using SqliteConnection own = ShippingNode.Connect(_active.Data, CardDatabase.FileName);
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
         own.Execute("CREATE TABLE t (number INTEGER PRIMARY KEY, id TEXT UNIQUE)");
         own.Execute("INSERT INTO t VALUES (1, 'ana')");
         Copy();
@@ -139,7 +138,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     {
         Copy();
         using DatabaseSnapshot backup = new(_standby, ShippedTables.In(_standby));
-        using SqliteConnection own = ShippingNode.Connect(_active.Data, CardDatabase.FileName);
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
         own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
 
         Assert.Equal(1, Copy()!.Number);

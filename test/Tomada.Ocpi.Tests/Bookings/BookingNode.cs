@@ -250,7 +250,7 @@ internal sealed class BookingNode : IAsyncDisposable
                 History = () => new HistoryView(Ledger.State, _history),
                 Trips = new BackendTrips(Ledger.Desk, null!, null!, null),
             },
-            new OcpiDatabase(_folder.FullName, OcpiModules.Tables));
+            OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables));
         Module = new BookingsModule(Context, new SessionsConfig());
         _stop = new CancellationTokenSource();
         _running = Module.RunAsync(_stop.Token);

@@ -59,7 +59,7 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
             {
                 Http = http,
             };
-        OcpiContext context = new(parts, new OcpiDatabase(_directory.FullName));
+        OcpiContext context = new(parts, OcpiDatabase.Open(_directory.FullName));
         Prepare(context);
         (Bridge, _stop) = (new OcpiBridge(context, []), new CancellationTokenSource());
         if (listens || Bridge.Listener.Listen is not null)

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Sqlite;
 using static Tomada.Ocpi.Tests.Core.ScriptedBackend;
 using static Tomada.Ocpi.Tests.OcpiWorld;
 
@@ -194,7 +195,7 @@ public sealed class DeliveryTests : IAsyncDisposable
         await _rig.StartAsync();
         OcpiProblems problems = _rig.Context.Problems;
         int synced = 0;
-        OcpiDatabase database = _rig.Context.Database;
+        Database database = _rig.Context.Database;
         Task[] writes = [.. Enumerable.Range(0, 100).Select(at => database.WriteAsync(db =>
         {
             problems.Raise(db, new("main", "test", $"{at}", "Text.") { IsAboutMoney = at == 0 });

@@ -279,7 +279,7 @@ internal sealed class EmspNode : IAsyncDisposable
             History = () => new HistoryView(Ledger.State, _history),
             Http = new Backend(this),
         };
-        Context = new OcpiContext(parts, new OcpiDatabase(_folder, OcpiModules.Tables));
+        Context = new OcpiContext(parts, OcpiDatabase.Open(_folder, OcpiModules.Tables));
         Module = new EmspModule(Context, new FeedDirectory(Context));
     }
 

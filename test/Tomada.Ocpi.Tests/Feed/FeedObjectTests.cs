@@ -6,6 +6,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Feed.FeedWorld;
@@ -151,7 +152,7 @@ public sealed class FeedObjectTests
             {"postal_code":"40000-000",
              "evses":{"e1":{"evse_id":"BR*BBB*E1","connectors":{"1":{"max_voltage":920}}}}}
             """;
-        OcpiDatabase database = world.BaobaDatabase;
+        Database database = world.BaobaDatabase;
         Assert.True(database.Write(db => SiteDetails.Put(db, id, location, evses)));
 
         location["directions"] = new JsonArray([.. Enumerable.Range(0, 150).Select(_ =>

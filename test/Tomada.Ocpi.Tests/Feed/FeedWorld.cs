@@ -12,6 +12,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests.Feed;
@@ -45,7 +46,7 @@ internal sealed class FeedWorld : IAsyncDisposable
 
     public FeedBackend Backend => _backend;
 
-    public OcpiDatabase BaobaDatabase { get; }
+    public Database BaobaDatabase { get; }
 
     public bool IsBaobaDown { get; set; }
 
@@ -93,7 +94,7 @@ internal sealed class FeedWorld : IAsyncDisposable
         await StopAsync();
         Context = new OcpiContext(
             PartsOf(Aratu) with { Http = _backend },
-            new OcpiDatabase(_folder.FullName, FeedModule.Tables));
+            OcpiDatabase.Open(_folder.FullName, FeedModule.Tables));
         if (Context.Partners.All.IsEmpty)
         {
             await Context.Partners.AddAsync(CreateConnection());

@@ -199,7 +199,7 @@ internal sealed class SiteRig : IDisposable
                 Ledger = Ledger.Desk,
                 Http = new Backend(this),
             },
-            new OcpiDatabase(_folder.FullName, OcpiModules.Tables));
+            OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables));
         Module = new SitesModule(Context);
     }
 

@@ -29,7 +29,9 @@ internal sealed class ChangeLog : IDisposable
     public ChangeLog(string dataDirectory, string name)
     {
         Name = name;
-        Connection = SqliteFiles.Connect(Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite);
+        Connection = SqliteFiles.Connect(
+            Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite,
+            "PRAGMA secure_delete = ON");
     }
 
     /// <summary>The database's file name.</summary>
@@ -130,7 +132,7 @@ internal sealed class ChangeLog : IDisposable
     /// <returns>False if changes were trimmed before they were shipped.</returns>
     public bool Write(SegmentWriter segment, bool isFull)
     {
-        Connection.Execute("BEGIN");
+        Connection.BeginRead();
         try
         {
             Written = Newest(Connection);
@@ -151,7 +153,7 @@ internal sealed class ChangeLog : IDisposable
         }
         finally
         {
-            Connection.Execute("ROLLBACK");
+            Connection.RollBack();
         }
     }
 
@@ -224,8 +226,12 @@ internal sealed class ChangeLog : IDisposable
             : $"DROP TRIGGER {ShippedTable.Quote(row.GetString(0))};"));
 
     /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>
-    private void Change(string sql) =>
-        Connection.RunScript($"PRAGMA secure_delete = ON; BEGIN IMMEDIATE; {sql} COMMIT;");
+    private void Change(string sql)
+    {
+        Connection.BeginWrite();
+        Connection.RunScript(sql);
+        Connection.Commit();
+    }
 
     private void WriteAll(SegmentWriter segment)
     {

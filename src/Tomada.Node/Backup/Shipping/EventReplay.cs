@@ -1,6 +1,5 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
@@ -57,14 +56,14 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
 
     public void Finish()
     {
-        if (_databases.TryGetValue(CardDatabase.FileName, out SqliteConnection? cards))
+        if (_databases.TryGetValue(Databases.Cards.FileName, out SqliteConnection? cards))
         {
             cards.RunScript(RecountConflicts);
         }
 
         foreach (SqliteConnection each in _databases.Values)
         {
-            each.Execute("COMMIT");
+            each.Commit();
         }
 
         RemoveEmptyFolders(Path.Combine(staging, "ocpp", "chargers"));
@@ -95,9 +94,8 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
         switch (shipped)
         {
             case ShippedEvent.Schema schema:
-                File.Delete(PathOf(schema.Database));
-                CardDatabase.CreatePrivate(PathOf(schema.Database));
-                Open(schema.Database).RunScript(schema.Sql);
+                SqliteFiles.Delete(PathOf(schema.Database));
+                Open(schema.Database, SqliteOpenMode.ReadWriteCreate).RunScript(schema.Sql);
                 break;
             case ShippedEvent.Table table:
                 Select(table);
@@ -123,24 +121,18 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
     }
 
     private string PathOf(string name) =>
-        ShippedFiles.IsShipped(name) || ShippedTables.Databases.Contains(name)
+        ShippedFiles.IsShipped(name) || ShippedTables.Files.Contains(name)
             ? Path.Combine(staging, name)
             : throw new InvalidDataException($"this version of Tomada has no file {name}");
 
-    private SqliteConnection Open(string name)
+    private SqliteConnection Open(string name, SqliteOpenMode mode = SqliteOpenMode.ReadWrite)
     {
         if (!_databases.TryGetValue(name, out SqliteConnection? database))
         {
-            database = _databases[name] = SqliteFiles.Connect(PathOf(name), SqliteOpenMode.ReadWrite);
-
             // Erased drivers are overwritten. Rows arrive in any order, so references wait.
-            database.RunScript(
-                "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF; BEGIN IMMEDIATE");
-            if (name == CardDatabase.FileName)
-            {
-                // The events can be from a later version than the backup.
-                CardTables.Upgrade(database);
-            }
+            database = _databases[name] = SqliteFiles.Connect(
+                PathOf(name), mode, "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF;");
+            database.BeginWrite();
         }
 
         return database;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -34,16 +33,14 @@ internal sealed record ShippedTable(
 /// <summary>Decides which tables of which databases are shipped.</summary>
 internal static class ShippedTables
 {
-    public const string StaffFile = "staff.db";
-    public const string BankFile = "bank.db";
-    public const string OcpiFile = "ocpi.db";
-
-    /// <summary>
-    /// A database is read before those that it refers to: <c>ocpi.db</c> refers to sessions, and a
-    /// session in <c>drivers.db</c> refers to a card.
-    /// </summary>
-    public static ImmutableArray<string> Databases { get; } =
-        [OcpiFile, StoreFile.Name, EmspStore.FileName, CardDatabase.FileName, StaffFile, BankFile];
+    /// <summary>The names of the shipped databases, in the order in which they are read.</summary>
+    public static ImmutableArray<string> Files { get; } =
+    [
+        .. from spec in Databases.All
+           where spec.ShippingOrder is not null
+           orderby spec.ShippingOrder
+           select spec.FileName,
+    ];
 
     /// <summary>
     /// The tables that are not shipped, in the databases that have such tables. Every other table
@@ -65,19 +62,19 @@ internal static class ShippedTables
         ],
 
         // The other eMSPs send their lists again.
-        [CardDatabase.FileName] = ["lists", "listed", "conflicts"],
+        [Databases.Cards.FileName] = ["lists", "listed", "conflicts"],
     };
 
     /// <summary>Lists the shipped databases that a data directory has.</summary>
     public static IEnumerable<string> In(string dataDirectory) =>
-        Databases.Where(each => File.Exists(Path.Combine(dataDirectory, each)));
+        Files.Where(each => File.Exists(Path.Combine(dataDirectory, each)));
 
     /// <summary>Lists the tables of a database that are not shipped.</summary>
     /// <param name="database">Its file name.</param>
     /// <param name="isForStandby">Whether the reader is a standby. It must authorize cards as soon
     /// as it takes over, so it cannot wait for the other members' lists.</param>
     public static string[] ExcludedFrom(string database, bool isForStandby) =>
-        isForStandby && database == CardDatabase.FileName
+        isForStandby && database == Databases.Cards.FileName
             ? []
             : s_excluded.GetValueOrDefault(database, []);
 

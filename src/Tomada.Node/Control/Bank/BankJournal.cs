@@ -2,8 +2,8 @@ using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks.Matching;
 using Tomada.Settlement.Banks.Reading;
@@ -17,10 +17,6 @@ namespace Tomada.Node.Control.Bank;
 /// </summary>
 public sealed class BankJournal : IJournalReader, IDisposable
 {
-    public const string FileName = Backup.Shipping.ShippedTables.BankFile;
-
-    private const int Version = 1;
-
     private const string Schema =
         """
         CREATE TABLE imports (hash BLOB PRIMARY KEY, day INTEGER NOT NULL) WITHOUT ROWID, STRICT;
@@ -43,7 +39,6 @@ public sealed class BankJournal : IJournalReader, IDisposable
         CREATE TABLE orders (
             payment TEXT NOT NULL, file TEXT NOT NULL, group_id TEXT, amount INTEGER NOT NULL,
             returns_before INTEGER NOT NULL, signs TEXT NOT NULL) STRICT;
-        PRAGMA user_version = 1;
         """;
 
     private const string SelectEntries = "SELECT id, stored, sources, assigned FROM entries WHERE ";
@@ -55,26 +50,10 @@ public sealed class BankJournal : IJournalReader, IDisposable
     /// <exception cref="SqliteException">The file is damaged, or the disk is failing.</exception>
     public BankJournal(string dataDirectory)
     {
-        string path = Path.Combine(dataDirectory, FileName);
-        CardDatabase.CreatePrivate(path);
-        _db = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
+        _db = SqliteFiles.Open(dataDirectory, Spec);
         try
         {
-            _db.RunScript(
-                "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; "
-                + "PRAGMA cache_size = -16000; BEGIN IMMEDIATE;");
-            long version = _db.Number("PRAGMA user_version");
-            if (version > Version)
-            {
-                throw new DataDirectoryException(
-                    $"{path} was written by a newer version of Tomada. Start the node with that "
-                    + "version.");
-            }
-
-            if (version == 0)
-            {
-                _db.RunScript(Schema);
-            }
+            _db.BeginWrite();
         }
         catch
         {
@@ -83,10 +62,16 @@ public sealed class BankJournal : IJournalReader, IDisposable
         }
     }
 
+    public static DatabaseSpec Spec { get; } = Databases.Bank.WithSteps(Schema);
+
     public long EntryCount => _db.Number("SELECT count(*) FROM entries");
 
     /// <summary>Writes the changes to disk, and begins the next transaction.</summary>
-    public void Save() => _db.RunScript("COMMIT; BEGIN IMMEDIATE;");
+    public void Save()
+    {
+        _db.Commit();
+        _db.BeginWrite();
+    }
 
     public void Dispose() => _db.Dispose();
 

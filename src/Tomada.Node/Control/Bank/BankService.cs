@@ -53,8 +53,8 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
             || (failure is not BadHttpRequestException && Files.IsFailure(failure)))
         {
             throw ControlProblem.NotReady(
-                $"Cannot use the bank journal {BankJournal.FileName}: {failure.Message} Free some "
-                + "space, or restore the file from a backup.");
+                $"Cannot use the bank journal {BankJournal.Spec.FileName}: {failure.Message} Free "
+                + "some space, or restore the file from a backup.");
         }
         finally
         {

@@ -44,7 +44,7 @@ internal sealed partial class EvseMonitor(
             {
                 if (!isFailing)
                 {
-                    LogNotRecorded(logger, StatusHistory.FileName, failure.Message);
+                    LogNotRecorded(logger, Databases.EvseStatus.FileName, failure.Message);
                 }
 
                 isFailing = true;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Tomada.Api.Control;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Evses;
@@ -11,8 +12,6 @@ namespace Tomada.Node.Control.Evses;
 /// </summary>
 internal sealed class StatusHistory : IDisposable
 {
-    public const string FileName = "evse-status.db";
-
     private const string Tables = """
         CREATE TABLE IF NOT EXISTS changes (
             evse TEXT NOT NULL, number INTEGER NOT NULL, at INTEGER NOT NULL, status TEXT NOT NULL,
@@ -24,7 +23,7 @@ internal sealed class StatusHistory : IDisposable
 
     public StatusHistory(string dataDirectory)
     {
-        _file = new DerivedFile(dataDirectory, FileName, Tables);
+        _file = new DerivedFile(dataDirectory, Databases.EvseStatus, Tables);
         // SQLite takes the other columns from the row that has the maximum.
         _newest = new(_file.Use(connection => connection.Select(
             "SELECT evse, max(number), at, status FROM changes GROUP BY evse",

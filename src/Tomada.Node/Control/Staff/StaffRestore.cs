@@ -16,19 +16,21 @@ public static class StaffRestore
     /// <returns>The disabled actors, such as "staff:ana" and "token:monitor".</returns>
     public static string[] Suspend(string dataDirectory)
     {
-        string path = Path.Combine(dataDirectory, StaffDatabase.FileName);
-        if (!File.Exists(path))
+        if (!File.Exists(Path.Combine(dataDirectory, StaffDatabase.FileName)))
         {
             return [];
         }
 
-        using SqliteConnection connection = StaffDatabase.Open(path);
-        connection.RunScript(
-            """
-            BEGIN IMMEDIATE; DELETE FROM sign_ins; DELETE FROM codes;
-            UPDATE accounts SET confirmed = 0; UPDATE tokens SET confirmed = 0; COMMIT;
-            """);
-        return Unconfirmed(connection);
+        using Database database = Database.Open(dataDirectory, StaffTables.Spec);
+        return database.Write(connection =>
+        {
+            connection.RunScript(
+                """
+                DELETE FROM sign_ins; DELETE FROM codes;
+                UPDATE accounts SET confirmed = 0; UPDATE tokens SET confirmed = 0;
+                """);
+            return Unconfirmed(connection);
+        });
     }
 
     /// <summary>Lists the actors that are still disabled.</summary>

@@ -1,16 +1,16 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Control.Staff;
 
 /// <summary>The schema of staff.db, and the conversions that its queries share.</summary>
 internal static class StaffTables
 {
-    public const int Version = 1;
-
     // Times are Unix milliseconds. A row of codes or sign_ins without an account belongs to a link
     // from 'tomada company open', and carries its own roles.
-    public const string Schema =
+    private const string Schema =
         """
         CREATE TABLE accounts (
             name TEXT NOT NULL PRIMARY KEY, roles INTEGER NOT NULL, handle BLOB NOT NULL,
@@ -34,8 +34,9 @@ internal static class StaffTables
             number INTEGER NOT NULL PRIMARY KEY, time INTEGER NOT NULL, actor TEXT NOT NULL,
             address TEXT NOT NULL, action TEXT NOT NULL, subject TEXT, status INTEGER);
         CREATE INDEX audit_log_by_actor ON audit_log (actor, number);
-        PRAGMA user_version = 1;
         """;
+
+    public static DatabaseSpec Spec { get; } = Databases.Staff.WithSteps(Schema);
 
     public static long NowMs(this TimeProvider wall) => wall.GetUtcNow().ToUnixTimeMilliseconds();
 

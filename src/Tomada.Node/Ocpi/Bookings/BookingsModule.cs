@@ -6,6 +6,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -133,7 +134,7 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
 
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
     {
-        OcpiDatabase database = _context.Database;
+        Database database = _context.Database;
         List<long> open = database.Read(db => ReservationRows.ListOpen(db, partner.Name));
         await Task.WhenAll(open.Select(number => database.WriteAsync(db => Cancel(db, number))));
         foreach (long number in open)

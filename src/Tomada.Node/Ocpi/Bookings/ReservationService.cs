@@ -5,6 +5,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
@@ -28,7 +29,7 @@ internal sealed class ReservationService(OcpiContext context)
 
     public Timestamp WallNow => new(context.Clock.GetUtcNow().ToUnixTimeMilliseconds());
 
-    private OcpiDatabase Database => context.Database;
+    private Database Database => context.Database;
 
     /// <summary>Stores a new version of a reservation, and takes the step that is due.</summary>
     /// <returns>The reservation's number.</returns>

@@ -19,12 +19,12 @@ internal sealed class OcpiListener : IAsyncDisposable
     private const int PortsTried = 20;
 
     private readonly SemaphoreSlim _changing = new(1);
-    private readonly OcpiDatabase _database;
+    private readonly Database _database;
     private readonly OcpiPartners _partners;
     private readonly RequestDelegate _handle;
     private WebApplication? _server;
 
-    public OcpiListener(OcpiDatabase database, OcpiPartners partners, RequestDelegate handle)
+    public OcpiListener(Database database, OcpiPartners partners, RequestDelegate handle)
     {
         (_database, _partners, _handle) = (database, partners, handle);
         foreach ((string listen, string? url) in database.Read(db => db.Select(

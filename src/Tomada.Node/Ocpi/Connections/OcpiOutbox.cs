@@ -43,13 +43,13 @@ internal sealed class OcpiOutbox
 
     private readonly ConcurrentDictionary<string, OutboxSender> _senders = [];
     private readonly ConcurrentDictionary<string, Wakeup> _wakeups = [];
-    private readonly OcpiDatabase _database;
+    private readonly Database _database;
     private readonly OcpiProblems _problems;
     private readonly TimeProvider _clock;
     private readonly ILogger _logger;
 
     public OcpiOutbox(
-        OcpiDatabase database, OcpiProblems problems, TimeProvider clock, ILogger logger)
+        Database database, OcpiProblems problems, TimeProvider clock, ILogger logger)
     {
         (_database, _problems, _clock, _logger) = (database, problems, clock, logger);
         problems.Handle(RejectedProblem, (problem, _, _) => RetryAsync(problem));

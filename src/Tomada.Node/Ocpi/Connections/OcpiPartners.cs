@@ -30,7 +30,7 @@ internal enum PartnerChange
 /// <summary>The connections of the node, in memory and on disk. Thread-safe.</summary>
 internal sealed class OcpiPartners : IDisposable
 {
-    private readonly OcpiDatabase _database;
+    private readonly Database _database;
     private ImmutableList<OcpiPartner> _all;
 
     /// <param name="database">The bridge's database.</param>
@@ -38,7 +38,7 @@ internal sealed class OcpiPartners : IDisposable
     /// <param name="logger">The node's log.</param>
     /// <param name="handler">Replaces the network in tests.</param>
     public OcpiPartners(
-        OcpiDatabase database, TimeProvider clock, ILogger logger,
+        Database database, TimeProvider clock, ILogger logger,
         HttpMessageHandler? handler = null)
     {
         (_database, Clock, Logger) = (database, clock, logger);
@@ -72,7 +72,7 @@ internal sealed class OcpiPartners : IDisposable
 
     public ILogger Logger { get; }
 
-    public static List<OcpiConnection> Read(OcpiDatabase database) => database.Read(db => db.Select(
+    public static List<OcpiConnection> Read(Database database) => database.Read(db => db.Select(
         "SELECT json FROM connections ORDER BY name",
         row => ConnectionJson.Read(JsonNode.Parse(row.GetString(0))!)));
 

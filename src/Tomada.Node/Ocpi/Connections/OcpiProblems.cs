@@ -33,7 +33,7 @@ internal sealed record OcpiProblem(string Connection, string Kind, string Key, s
 }
 
 /// <summary>The list of problems for staff. Thread-safe.</summary>
-internal sealed class OcpiProblems(OcpiDatabase database, TimeProvider clock)
+internal sealed class OcpiProblems(Database database, TimeProvider clock)
 {
     public const string Dismiss = "dismiss";
 

@@ -34,7 +34,7 @@ internal sealed record OcpiPull(
 /// modules of one role are pulled one at a time, in the order in which they were added.
 /// </summary>
 internal sealed class OcpiPulls(
-    OcpiDatabase database, OcpiProblems problems, TimeProvider clock, ILogger logger)
+    Database database, OcpiProblems problems, TimeProvider clock, ILogger logger)
 {
     /// <summary>The problem of a list that the node cannot read to its end.</summary>
     public const string FailedProblem = "pull-failed";

@@ -5,6 +5,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
@@ -57,7 +58,7 @@ internal sealed class BackendTokens : IDisposable
     /// <summary>Stores tokens in one write, and lists those that need a person.</summary>
     public async Task<StoredToken[]> StoreAsync(IReadOnlyList<BackendToken> tokens)
     {
-        StoredToken[] results = await CardDatabase.RunLongAsync(() => Cards.Put(tokens));
+        StoredToken[] results = await Database.RunLongAsync(() => Cards.Put(tokens));
         OcpiProblem[] problems =
         [
             .. tokens.Zip(results, ProblemOf).OfType<OcpiProblem>().Distinct()

@@ -1,6 +1,5 @@
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Emsp;
@@ -50,7 +49,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 
     public override async Task RemoveAsync(OcpiPartner partner, CancellationToken ct)
     {
-        await CardDatabase.RunLongAsync(() =>
+        await Database.RunLongAsync(() =>
         {
             _context.Parts.Cards?.Backend.Erase(partner.Name);
             return true;

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
@@ -85,7 +86,7 @@ internal sealed class TokenPulls
         }
 
         (List<long> missing, List<long> gone) =
-            await CardDatabase.RunLongAsync(() => Compare(name, pass!));
+            await Database.RunLongAsync(() => Compare(name, pass!));
 
         // Some backends only push their tokens, and a faulty one must not strand its drivers.
         bool isDoubtful = missing.Count > (pass!.Stored == 0
@@ -129,7 +130,7 @@ internal sealed class TokenPulls
     }
 
     private Task<bool> MissAsync(List<long> numbers, int pulls = 1) =>
-        CardDatabase.RunLongAsync(() =>
+        Database.RunLongAsync(() =>
         {
             Cards.Miss(numbers, pulls);
             return true;

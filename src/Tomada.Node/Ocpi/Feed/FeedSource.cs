@@ -6,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;
@@ -23,20 +24,20 @@ internal sealed class FeedSource
         (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) & long.MaxValue) | 1;
 
     private readonly OcpiParts _parts;
-    private readonly OcpiDatabase? _database;
+    private readonly Database? _database;
     private Task? _check;
     private long _checkedAt;
     private long _fullyCheckedAt;
     private object? _evses;
     private object? _calendar;
 
-    private FeedSource(OcpiParts parts, OcpiDatabase? database) =>
+    private FeedSource(OcpiParts parts, Database? database) =>
         (_parts, _database) = (parts, database);
 
     /// <summary>Starts to handle the calls, in place of any earlier source.</summary>
     /// <param name="parts">The node.</param>
     /// <param name="database">The details; null while OCPI is off.</param>
-    public static void Serve(OcpiParts parts, OcpiDatabase? database)
+    public static void Serve(OcpiParts parts, Database? database)
     {
         FeedSource source = new(parts, database);
         parts.Calls.Handle(FeedCalls.Changes, source.WaitForChangesAsync);

@@ -59,9 +59,6 @@ internal static class OcpiLimits
     /// <summary>Failed attempts of any kind to send one object before it is listed.</summary>
     public const int FailuresUntilListed = 10;
 
-    /// <summary>Writes that share one sync of <c>ocpi.db</c>.</summary>
-    public const int WritesPerSyncMax = 512;
-
     /// <summary>Characters of a problem's text.</summary>
     public const int ProblemTextMax = 1_000;
 

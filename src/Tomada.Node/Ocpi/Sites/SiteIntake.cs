@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Sites;
 
@@ -13,7 +14,7 @@ internal sealed class SiteIntake(OcpiContext context, LocationStore locations, T
 
     private readonly ConcurrentDictionary<BackendKey, bool> _fetching = [];
 
-    private OcpiDatabase Database => context.Database;
+    private Database Database => context.Database;
 
     public void MapRoutes()
     {

@@ -26,7 +26,7 @@ internal sealed record AcceptedCard(
 /// cards that did not come from a backend. Thread-safe.
 /// </summary>
 internal sealed class AcceptedCards(
-    CompanyId self, CardDatabase database, CardAliases aliases, Func<CompanyId[]> others)
+    CompanyId self, Database database, CardAliases aliases, Func<CompanyId[]> others)
 {
     /// <summary>The number of the latest change to the company's own cards.</summary>
     public long LastOwnChange => database.Read(db => db.Number("SELECT last_change FROM settings"));

@@ -42,7 +42,7 @@ internal readonly record struct StoredToken(long? Number, bool IsNew, long? Take
 /// company's cards, and both change in one write. Tokens of apps never reach other members.
 /// </summary>
 internal sealed class BackendCards(
-    CardDatabase database, OwnCards own, TimeProvider wall, int cardsMax)
+    Database database, OwnCards own, TimeProvider wall, int cardsMax)
 {
     private const string Select =
         """

@@ -16,7 +16,6 @@ internal sealed class CardBatch : IDisposable
         CREATE TEMP TABLE staged (
           id TEXT PRIMARY KEY, type, label, driver, expires_at, whitelist, is_blocked, line
           ) WITHOUT ROWID;
-        BEGIN;
         """;
 
     // CROSS JOIN makes SQLite start from the batch, which may be one card among millions.
@@ -29,17 +28,20 @@ internal sealed class CardBatch : IDisposable
           IS NOT (s.type, s.label, s.driver, s.expires_at, s.whitelist)
         """;
 
-    private readonly CardDatabase _database;
+    private readonly Database _database;
     private readonly OwnCards _cards;
     private readonly SqliteConnection _connection;
     private long _lastLine;
 
-    public CardBatch(CardDatabase database, OwnCards cards)
+    public CardBatch(Database database, OwnCards cards)
     {
         _database = database;
         _cards = cards;
         _connection = database.Connect();
         _connection.RunScript(Staging);
+
+        // The batch writes only its temporary table for now, so it must not lock the database.
+        _connection.BeginRead();
     }
 
     public int Count { get; private set; }
@@ -69,7 +71,7 @@ internal sealed class CardBatch : IDisposable
     /// <exception cref="FormatException">The company would have too many cards.</exception>
     public ImportCardsAnswer Store(bool replaces, long now, int cardsMax)
     {
-        _connection.Execute("COMMIT");
+        _connection.Commit();
         List<long> blocked = [];
         ImportCardsAnswer result = _database.Write(
             db =>

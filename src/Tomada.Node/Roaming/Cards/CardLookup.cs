@@ -6,7 +6,7 @@ namespace Tomada.Node.Roaming.Cards;
 
 /// <summary>Finds cards for authorizations. A lookup never waits for a write.</summary>
 internal sealed class CardLookup(
-    CompanyId self, CardDatabase database, OwnCards own, CardAliases aliases,
+    CompanyId self, Database database, OwnCards own, CardAliases aliases,
     Func<CompanyId, bool> isMember, TimeProvider wall) : ICards
 {
     public event Action<long> Blocked

@@ -18,7 +18,7 @@ internal sealed record CardNetwork(
 internal sealed partial class CardService : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<CompanyId, ListSender> _senders = [];
-    private readonly CardDatabase _database;
+    private readonly Database _database;
     private readonly CardAliases _aliases;
     private readonly IPeerCalls _calls;
     private readonly Func<CardNetwork> _network;
@@ -32,7 +32,7 @@ internal sealed partial class CardService : IAsyncDisposable
     {
         (Self, _calls, _network, _wall, _log, _cardsMax) =
             (self, calls, network, wall, log, cardsMax);
-        _database = new CardDatabase(dataDirectory);
+        _database = Database.Open(dataDirectory, CardTables.Spec);
         _aliases = new CardAliases(_database.Read(
             db => db.Select("SELECT alias_key FROM settings", row => row.Blob(0))[0]));
         Own = new OwnCards(_database, wall);

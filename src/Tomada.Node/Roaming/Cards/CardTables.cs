@@ -1,9 +1,11 @@
+using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Roaming.Cards;
 
-/// <summary>The tables of <see cref="CardDatabase"/>. Times are Unix milliseconds.</summary>
+/// <summary>The tables of <c>cards.db</c>. Times are Unix milliseconds.</summary>
 internal static class CardTables
 {
     private const string Cards =
@@ -112,18 +114,12 @@ internal static class CardTables
         CREATE UNIQUE INDEX tokens_by_uid ON tokens (uid, type, source);
         """;
 
-    /// <summary>The steps from an empty file to the current schema. Only append.</summary>
-    public static IReadOnlyList<string> Steps { get; } = [Cards, Tokens];
-
-    /// <summary>Applies the steps that a file lacks, within the caller's transaction.</summary>
-    public static void Upgrade(SqliteConnection connection)
+    /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>
+    public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(Cards, Tokens) with
     {
-        for (int at = (int)connection.Number("PRAGMA user_version"); at < Steps.Count; at++)
-        {
-            connection.RunScript(
-                FormattableString.Invariant($"{Steps[at]} PRAGMA user_version = {at + 1};"));
-        }
-    }
+        OnCreated = db => db.Execute(
+            "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32)),
+    };
 
     public static long? NumberOrNull(this SqliteDataReader row, int column) =>
         row.IsDBNull(column) ? null : row.GetInt64(column);

@@ -75,7 +75,7 @@ internal sealed partial class ListSender(
         }
 
         ListPage page = _isPositionKnown
-            ? await CardDatabase.RunLongAsync(
+            ? await Database.RunLongAsync(
                 () => lists.NextPage(cpo, list, CardLimits.PageCardsMax))
             : lists.NextPage(cpo, list, 0);
         ListReceipt? receipt =
@@ -88,7 +88,7 @@ internal sealed partial class ListSender(
         }
 
         _isPositionKnown =
-            await CardDatabase.RunLongAsync(() => lists.Acknowledge(cpo, list, page, receipt));
+            await Database.RunLongAsync(() => lists.Acknowledge(cpo, list, page, receipt));
         if (receipt.Rejection is not null)
         {
             return SendResult.Idle;

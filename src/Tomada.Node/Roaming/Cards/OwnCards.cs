@@ -6,7 +6,7 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Roaming.Cards;
 
 /// <summary>Lists and changes the company's own cards. Thread-safe.</summary>
-internal sealed class OwnCards(CardDatabase database, TimeProvider wall)
+internal sealed class OwnCards(Database database, TimeProvider wall)
 {
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -27,7 +27,7 @@ internal sealed record ReceivedConflict(string Id, byte[] Alias, CompanyId Holde
 /// <param name="wall">The wall clock.</param>
 /// <param name="log">Receives conflicts.</param>
 internal sealed partial class ReceivedLists(
-    CompanyId self, CardDatabase database, int cardsMax, TimeProvider wall, ILogger log)
+    CompanyId self, Database database, int cardsMax, TimeProvider wall, ILogger log)
 {
     private readonly ConcurrentDictionary<CompanyId, SemaphoreSlim> _gates = [];
     private readonly TokenBuckets<CompanyId> _restarts =
@@ -100,7 +100,7 @@ internal sealed partial class ReceivedLists(
         await gate.WaitAsync(ct);
         try
         {
-            return await CardDatabase.RunLongAsync(work);
+            return await Database.RunLongAsync(work);
         }
         finally
         {
@@ -203,26 +203,21 @@ internal sealed partial class ReceivedLists(
     }
 
     /// <summary>Stores a page's cards, unless the list would grow past its quota.</summary>
-    private bool TryStore(CompanyId emsp, ReceivedList list, ListPage page) => database.Write(db =>
-    {
-        string name = emsp.Value;
-        db.Execute("SAVEPOINT page");
-        foreach (ListEntry card in page.Cards)
+    private bool TryStore(CompanyId emsp, ReceivedList list, ListPage page) =>
+        database.Write(db => db.Attempt(() =>
         {
-            Apply(db, name, list.Generation, card);
-        }
+            string name = emsp.Value;
+            foreach (ListEntry card in page.Cards)
+            {
+                Apply(db, name, list.Generation, card);
+            }
 
-        // While a list is being replaced, it can hold all old cards and all new ones.
-        long cards = Find(db, emsp)!.Cards;
-        if (cards > list.Cards && cards > (list.HasStale ? 2L : 1L) * cardsMax)
-        {
-            db.Execute("ROLLBACK TO page");
-            return false;
-        }
+            db.Execute("UPDATE lists SET position = ?2 WHERE emsp = ?1", name, page.Through);
 
-        db.Execute("UPDATE lists SET position = ?2 WHERE emsp = ?1", name, page.Through);
-        return true;
-    });
+            // While a list is being replaced, it can hold all old cards and all new ones.
+            long cards = Find(db, emsp)!.Cards;
+            return cards <= list.Cards || cards <= (list.HasStale ? 2L : 1L) * cardsMax;
+        }));
 
     private ListReceipt Erase(CompanyId emsp, CancellationToken ct)
     {

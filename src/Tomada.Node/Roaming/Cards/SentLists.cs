@@ -15,7 +15,7 @@ internal sealed record SentList(
     long Stream, long Sent, long Acknowledged, long? EndedAt, long? ErasedAt);
 
 /// <summary>Stores with whom the company shares its list, and builds the pages for each.</summary>
-internal sealed class SentLists(CardDatabase database, CardAliases aliases, TimeProvider wall)
+internal sealed class SentLists(Database database, CardAliases aliases, TimeProvider wall)
 {
     private const string NewStream =
         """

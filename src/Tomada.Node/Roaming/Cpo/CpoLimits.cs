@@ -21,9 +21,6 @@ internal static class CpoLimits
     /// <summary>Latest authorization requests whose reply a repeated request gets again.</summary>
     public const int AuthorizeRepliesMax = 4_096;
 
-    /// <summary>Most changes that are written with one sync.</summary>
-    public const int WriteBatchMax = 512;
-
     /// <summary>Most sessions that are submitted to the ledger at once. Others wait.</summary>
     public const int SubmissionsMax = 128;
 

@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Sqlite;
@@ -37,8 +36,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Grants = "cpo_grants";
     private const string Tariffs = "cpo_tariffs";
 
-    // Its length is bounded by the requests in progress and the open sessions.
-    private readonly Channel<Write> _writes = Channel.CreateUnbounded<Write>();
+    private readonly WriteQueue _writes = new(store.Database);
+    private readonly TaskCompletionSource _failed =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>The tables; give it to <see cref="NodeStore.Open"/>.</summary>
     public static StoreExtension Extension { get; } = new("cpo", [
@@ -74,7 +74,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     ]);
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
-    public Task SaveAsync(CpoSession session) => Enqueue(connection =>
+    public Task SaveAsync(CpoSession session) => EnqueueAsync(connection =>
     {
         string id = session.Id.ToString();
         object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
@@ -96,7 +96,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     });
 
     /// <summary>Stores an unused authorization. An earlier one with its id stays.</summary>
-    public Task SaveAsync(Grant grant) => Enqueue(connection =>
+    public Task SaveAsync(Grant grant) => EnqueueAsync(connection =>
     {
         string id = grant.Id.ToString();
         byte[] bytes = Grant.Codec.Encode(grant);
@@ -106,7 +106,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     });
 
     /// <summary>Queues a tariff. It is on disk with any later write.</summary>
-    public void Save(Digest hash, TariffContent tariff) => _ = Enqueue(connection =>
+    public void Save(Digest hash, TariffContent tariff) => _ = EnqueueAsync(connection =>
     {
         string id = hash.ToString();
         byte[] bytes = TariffContent.Codec.Encode(tariff);
@@ -185,37 +185,19 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             CpoLimits.PruneBatchMax)
         >= CpoLimits.PruneBatchMax);
 
-    /// <summary>Writes until it is canceled. A failed write ends it, and stops the node.</summary>
+    /// <summary>
+    /// Accepts writes until it is canceled. A failed write ends it and stops the node, because the
+    /// sessions in memory already have the change.
+    /// </summary>
     public async Task RunAsync(CancellationToken ct)
     {
-        List<Write> batch = [];
         try
         {
-            while (await _writes.Reader.WaitToReadAsync(ct))
-            {
-                while (batch.Count < CpoLimits.WriteBatchMax && _writes.Reader.TryRead(out var one))
-                {
-                    batch.Add(one);
-                }
-
-                store.Write(connection =>
-                {
-                    batch.ForEach(each => each.Run(connection));
-                    return batch.Count;
-                });
-                batch.ForEach(each => each.Done.SetResult());
-                batch.Clear();
-            }
+            await _failed.Task.WaitAsync(ct);
         }
         finally
         {
-            _writes.Writer.Complete();
-            while (_writes.Reader.TryRead(out Write? left))
-            {
-                batch.Add(left);
-            }
-
-            batch.ForEach(each => each.Done.SetCanceled(CancellationToken.None));
+            await _writes.CloseAsync();
         }
     }
 
@@ -228,11 +210,16 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             row => Decode(table, codec, row),
             values));
 
-    private Task Enqueue(Action<SqliteConnection> run)
+    private async Task EnqueueAsync(Action<SqliteConnection> work)
     {
-        Write write = new(run, new(TaskCreationOptions.RunContinuationsAsynchronously));
-        return _writes.Writer.TryWrite(write) ? write.Done.Task : Task.FromCanceled(new(true));
+        try
+        {
+            await _writes.WriteAsync(work);
+        }
+        catch (Exception failure)
+        {
+            _failed.TrySetException(failure);
+            throw new OperationCanceledException("The node is stopping.", failure);
+        }
     }
-
-    private sealed record Write(Action<SqliteConnection> Run, TaskCompletionSource Done);
 }

@@ -45,7 +45,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     {
         _legSources = [parts.FindLeg];
         _parts = parts with { FindLeg = FindLeg };
-        _store = new EmspStore(dataDirectory);
+        _store = new EmspStore(dataDirectory, rows => rows.Prune(parts.Ledger.Now()));
         _issuer = new VoucherIssuer(_parts);
         _tracker = new ProgressTracker(_parts);
         Backends = new BackendSessions(_parts, _store, _issuer);
@@ -74,8 +74,11 @@ internal sealed partial class EmspService : IAsyncDisposable
         Task blocks = StopBlockedAsync(stop.Token);
         try
         {
-            await _store.RunAsync(rows => rows.Prune(_parts.Ledger.Now()), ct)
-                .ConfigureAwait(false);
+            await _store.Failed.WaitAsync(ct).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
+        {
+            // The node is stopping.
         }
         finally
         {

@@ -1,8 +1,5 @@
-using System.Threading.Channels;
-using Microsoft.Data.Sqlite;
-using Tomada.Node.Common;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 
 namespace Tomada.Node.Roaming.Emsp;
 
@@ -12,156 +9,47 @@ namespace Tomada.Node.Roaming.Emsp;
 /// </summary>
 internal sealed class EmspStore : IDisposable
 {
-    /// <summary>The file's name in the data directory.</summary>
-    public const string FileName = "drivers.db";
-
-    private static readonly string[] s_steps = [SessionRows.Schema, SessionRows.BackendChanges];
-
-    private readonly Channel<IWrite> _writes = Channel.CreateBounded<IWrite>(EmspLimits.QueueMax);
-    private readonly Lock _reading = new();
-    private readonly string _path;
-    private readonly SqliteConnection _writer;
-    private readonly SqliteConnection _reader;
+    private readonly Database _database;
+    private readonly WriteQueue _writes;
     private TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <exception cref="DataDirectoryException">The file is damaged or too new.</exception>
-    public EmspStore(string dataDirectory)
+    /// <param name="dataDirectory">The node's directory.</param>
+    /// <param name="everyBatch">Upkeep that shares the sync of other writes.</param>
+    public EmspStore(string dataDirectory, Action<SessionRows>? everyBatch = null)
     {
-        _path = Path.Combine(dataDirectory, FileName);
-        try
+        _database = Database.Open(dataDirectory, Spec);
+        _writes = new WriteQueue(_database, EmspLimits.QueueMax, EmspLimits.BatchMax, db =>
         {
-            CardDatabase.CreatePrivate(_path);
-            _writer = SqliteFiles.Connect(_path, SqliteOpenMode.ReadWriteCreate);
-            Migrate();
-            _reader = SqliteFiles.Connect(_path, SqliteOpenMode.ReadOnly);
-        }
-        catch (Exception failed) when (failed is SqliteException or InvalidDataException)
-        {
-            _writer?.Dispose();
-            throw new DataDirectoryException(
-                $"{_path} cannot be opened: {failed.Message} Restore it from a backup. If you move "
-                    + "it away instead, the node loses the list of your drivers' sessions.",
-                failed);
-        }
+            everyBatch?.Invoke(new SessionRows(db));
+            _database.AfterSync(SignalWritten);
+        });
     }
 
-    private interface IWrite
-    {
-        void Run(SessionRows rows);
-
-        void Complete();
-    }
+    public static DatabaseSpec Spec { get; } =
+        Databases.Drivers.WithSteps(SessionRows.Schema, SessionRows.BackendChanges);
 
     /// <summary>Completes when the next batch of writes is on disk.</summary>
     public Task Written => Volatile.Read(ref _written).Task;
 
-    /// <summary>Runs a function alone, and returns its result once its writes are on disk.
-    /// </summary>
-    public async Task<T> WriteAsync<T>(Func<SessionRows, T> work, CancellationToken ct)
-    {
-        Write<T> write = new(work);
-        await _writes.Writer.WriteAsync(write, ct).ConfigureAwait(false);
-        return await write.Done.Task.WaitAsync(ct).ConfigureAwait(false);
-    }
+    /// <inheritdoc cref="Database.Failed"/>
+    public Task Failed => _database.Failed;
+
+    /// <summary>Runs a function alone, and returns its result once its writes are on disk. An
+    /// exception rolls them back.</summary>
+    public Task<T> WriteAsync<T>(Func<SessionRows, T> work, CancellationToken ct) =>
+        _writes.WriteAsync(db => work(new SessionRows(db)), ct: ct);
 
     /// <summary>Reads what is on disk, from any thread.</summary>
-    public T Read<T>(Func<SessionRows, T> query)
-    {
-        lock (_reading)
-        {
-            return query(new SessionRows(_reader));
-        }
-    }
-
-    /// <summary>Performs the writes until it is canceled.</summary>
-    /// <param name="everyBatch">Upkeep that shares the sync of other writes.</param>
-    /// <param name="ct">Stops it.</param>
-    /// <exception cref="StoreFailedException">A write failed, so the node must stop.</exception>
-    public async Task RunAsync(Action<SessionRows> everyBatch, CancellationToken ct)
-    {
-        SessionRows rows = new(_writer);
-        List<IWrite> batch = [];
-        try
-        {
-            while (await _writes.Reader.WaitToReadAsync(ct).ConfigureAwait(false))
-            {
-                _writer.Execute("BEGIN IMMEDIATE");
-                while (batch.Count < EmspLimits.BatchMax && _writes.Reader.TryRead(out var write))
-                {
-                    write.Run(rows);
-                    batch.Add(write);
-                }
-
-                everyBatch(rows);
-                _writer.Execute("COMMIT");
-                batch.ForEach(each => each.Complete());
-                batch.Clear();
-                Interlocked.Exchange(
-                    ref _written, new(TaskCreationOptions.RunContinuationsAsynchronously))
-                    .SetResult();
-            }
-        }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
-        {
-            // Nothing that still waits was acknowledged.
-        }
-        catch (SqliteException failed)
-        {
-            throw new StoreFailedException(
-                $"{_path} cannot be written: {failed.Message} Free some space or restore the file "
-                    + "from a backup, then start the node again.",
-                failed);
-        }
-    }
+    public T Read<T>(Func<SessionRows, T> query) =>
+        _database.Read(db => query(new SessionRows(db)));
 
     public void Dispose()
     {
-        lock (_reading)
-        {
-            _reader.Dispose();
-        }
-
-        _writer.Dispose();
+        _ = _writes.CloseAsync();
+        _database.Dispose();
     }
 
-    private void Migrate()
-    {
-        _writer.RunScript(
-            "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;");
-        int found = _writer.Select("PRAGMA user_version", row => row.GetInt32(0))[0];
-        if (found > s_steps.Length)
-        {
-            throw new InvalidDataException($"A newer version of Tomada wrote it (schema {found}).");
-        }
-
-        if (found < s_steps.Length)
-        {
-            _writer.RunScript(
-                $"BEGIN; {string.Concat(s_steps[found..])} "
-                    + $"PRAGMA user_version = {s_steps.Length}; COMMIT;");
-        }
-    }
-
-    private sealed class Write<T>(Func<SessionRows, T> work) : IWrite
-    {
-        private T _result = default!;
-
-        public TaskCompletionSource<T> Done { get; } =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public void Run(SessionRows rows)
-        {
-            try
-            {
-                _result = work(rows);
-            }
-            catch (Exception failed) when (failed is not SqliteException)
-            {
-                // One member's request must not stop the node or the rest of the batch.
-                Done.SetException(failed);
-            }
-        }
-
-        public void Complete() => Done.TrySetResult(_result);
-    }
+    private void SignalWritten() => Interlocked
+        .Exchange(ref _written, new(TaskCreationOptions.RunContinuationsAsynchronously))
+        .SetResult();
 }

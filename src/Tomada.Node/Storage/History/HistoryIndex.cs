@@ -45,7 +45,7 @@ public sealed class HistoryIndex : IDisposable
     /// <param name="dataDirectory">Held by this process.</param>
     public static HistoryIndex Open(string dataDirectory) => new(new DerivedFile(
         dataDirectory,
-        FileName,
+        Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables +
         """

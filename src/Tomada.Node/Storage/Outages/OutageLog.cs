@@ -32,7 +32,7 @@ internal sealed class OutageLog : IDisposable
 
     public OutageLog(string dataDirectory)
     {
-        _file = new DerivedFile(dataDirectory, FileName, Tables);
+        _file = new DerivedFile(dataDirectory, Databases.Outages, Tables);
         _down = [.. Read(new Timestamp(Ongoing - 1)).Select(each => each.Evse)];
     }
 
