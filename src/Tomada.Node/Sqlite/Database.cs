@@ -111,7 +111,7 @@ public sealed class Database : IDisposable
 
             reader.BeginRead();
             T result = query(reader);
-            reader.Commit();
+            reader.Finish();
             if (!_isDisposed && _readers.Count < NodeLimits.IdleReadersMax)
             {
                 _readers.Add(reader);

@@ -19,7 +19,7 @@ internal static class Transactions
             syncs?.Begin();
             try
             {
-                db.Commit();
+                db.Finish();
             }
             finally
             {
@@ -54,7 +54,8 @@ internal static class Transactions
     /// <summary>Begins a transaction whose first query fixes its snapshot.</summary>
     public static void BeginRead(this SqliteConnection db) => db.Execute("BEGIN");
 
-    public static void Commit(this SqliteConnection db) => db.Execute("COMMIT");
+    /// <summary>Ends the transaction, and keeps its changes.</summary>
+    public static void Finish(this SqliteConnection db) => db.Execute("COMMIT");
 
     public static void RollBack(this SqliteConnection db)
     {

@@ -95,7 +95,7 @@ internal sealed class EventReceiver : IDisposable
     {
         foreach ((string name, SqliteConnection database) in _databases)
         {
-            database.Commit();
+            database.Finish();
 
             // With a rollback journal, a backup of the standby would block every later write.
             database.RunScript("PRAGMA journal_mode = WAL");

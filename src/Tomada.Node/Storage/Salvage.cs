@@ -99,7 +99,7 @@ internal static class Salvage
             }
 
             SalvagedRows.Mend(to);
-            to.Commit();
+            to.Finish();
         }
 
         Directory.CreateDirectory(folder);

@@ -103,7 +103,7 @@ public sealed class DatabaseTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void A_failed_commit_fails_every_write_of_its_batch(string file)
+    public void A_batch_that_cannot_finish_fails_every_write(string file)
     {
         using Database database = Open(file, Probe);
         bool isSynced = false;

@@ -32,7 +32,8 @@ internal sealed class FeedWorld : IAsyncDisposable
     public FeedWorld(bool skipsBlocks = false)
     {
         Ledger = new LocalLedger(Aratu, Rules.Default, Clock, Baoba) { IsTooFast = skipsBlocks };
-        BaobaDatabase = new(_folder.CreateSubdirectory("baoba").FullName, FeedModule.Tables);
+        BaobaDatabase =
+            OcpiDatabase.Open(_folder.CreateSubdirectory("baoba").FullName, FeedModule.Tables);
         RestartBaoba();
     }
 

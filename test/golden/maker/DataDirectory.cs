@@ -6,7 +6,6 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Bootstrap;
-using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

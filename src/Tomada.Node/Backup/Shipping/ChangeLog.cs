@@ -230,7 +230,7 @@ internal sealed class ChangeLog : IDisposable
     {
         Connection.BeginWrite();
         Connection.RunScript(sql);
-        Connection.Commit();
+        Connection.Finish();
     }
 
     private void WriteAll(SegmentWriter segment)

@@ -63,7 +63,7 @@ internal sealed class EventReplay(string staging, long? tip) : IDisposable
 
         foreach (SqliteConnection each in _databases.Values)
         {
-            each.Commit();
+            each.Finish();
         }
 
         RemoveEmptyFolders(Path.Combine(staging, "ocpp", "chargers"));

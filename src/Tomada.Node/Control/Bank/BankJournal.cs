@@ -69,7 +69,7 @@ public sealed class BankJournal : IJournalReader, IDisposable
     /// <summary>Writes the changes to disk, and begins the next transaction.</summary>
     public void Save()
     {
-        _db.Commit();
+        _db.Finish();
         _db.BeginWrite();
     }
 

@@ -4,7 +4,6 @@ using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 

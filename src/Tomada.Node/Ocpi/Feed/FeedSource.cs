@@ -4,7 +4,6 @@ using System.Text;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
-using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;

@@ -4,7 +4,6 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.PublicApi.Http;
-using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.PublicApi.Blocks;
 

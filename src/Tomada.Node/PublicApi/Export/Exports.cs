@@ -3,7 +3,6 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.PublicApi.Http;
-using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 
 namespace Tomada.Node.PublicApi.Export;

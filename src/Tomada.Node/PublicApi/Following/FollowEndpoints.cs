@@ -9,7 +9,6 @@ using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Following;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Proofs;
-using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;

@@ -71,7 +71,7 @@ internal sealed class CardBatch : IDisposable
     /// <exception cref="FormatException">The company would have too many cards.</exception>
     public ImportCardsAnswer Store(bool replaces, long now, int cardsMax)
     {
-        _connection.Commit();
+        _connection.Finish();
         List<long> blocked = [];
         ImportCardsAnswer result = _database.Write(
             db =>
