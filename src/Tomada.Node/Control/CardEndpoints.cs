@@ -4,7 +4,7 @@ using Tomada.Api.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -79,7 +79,7 @@ internal static class CardEndpoints
         CardService cards = service();
         try
         {
-            return await CardDatabase.RunLongAsync(() => work(cards));
+            return await Database.RunLongAsync(() => work(cards));
         }
         catch (FormatException invalid)
         {
@@ -96,7 +96,7 @@ internal static class CardEndpoints
         {
             throw ControlProblem.NotReady(
                 $"Cannot prepare the cards: {failure.Message} Free some space in the data "
-                + "directory and in the temporary directory.");
+                + "directory.");
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Node.Devices.Rows;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -40,6 +41,10 @@ public sealed class DeviceStore
         get => _log.Moment;
         init => _log.Moment = value;
     }
+
+    internal Database Database => _store.Database;
+
+    internal LogRows Rows => _log;
 
     /// <summary>For tests that do not write a million rows.</summary>
     internal long LogRowsMax

@@ -23,6 +23,7 @@ using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Disputes;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.Outages;

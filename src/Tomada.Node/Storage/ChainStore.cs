@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage;
@@ -20,12 +21,12 @@ public sealed class ChainStore
     private const string GovernanceTable = "governance";
     internal const string KeptKey = "kept-from";
 
-    private readonly StoreFile _file;
+    private readonly Database _file;
     private readonly ConcurrentQueue<long> _suspects = [];
     private readonly WaitingPlaces _waiting;
     private KeptFrom? _kept;
 
-    internal ChainStore(StoreFile file)
+    internal ChainStore(Database file)
     {
         _file = file;
         TipHeight = ReadTip();

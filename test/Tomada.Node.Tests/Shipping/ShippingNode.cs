@@ -7,6 +7,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Peers;
 using Tomada.Primitives;
@@ -63,7 +64,7 @@ internal sealed class ShippingNode : IAsyncDisposable
                where each.File.Name != "first-transaction"
                select $"{each.Path} {Text(SHA256.HashData(File.ReadAllBytes(each.File.FullName)))}",
         ];
-        foreach (string name in ShippedTables.Databases.Where(x => File.Exists($"{data}/{x}")))
+        foreach (string name in ShippedTables.Files.Where(x => File.Exists($"{data}/{x}")))
         {
             using SqliteConnection db = Connect(data, name);
             foreach (ShippedTable table in ShippedTables.Of(db, name))
@@ -83,7 +84,7 @@ internal sealed class ShippingNode : IAsyncDisposable
     }
 
     public static SqliteConnection Connect(string data, string name) =>
-        StoreFile.Connect(Path.Combine(data, name), SqliteOpenMode.ReadWriteCreate);
+        SqliteFiles.Connect(Path.Combine(data, name), SqliteOpenMode.ReadWriteCreate);
 
     public Shipment Open(string data) =>
         new(data, Target, () => true, Wall) { ChangesMax = _changesMax };
@@ -117,7 +118,7 @@ internal sealed class ShippingNode : IAsyncDisposable
             file.CopyTo(Path.Combine(copy, path));
         }
 
-        foreach (string name in ShippedTables.Databases.Where(x => File.Exists($"{Data}/{x}")))
+        foreach (string name in ShippedTables.Files.Where(x => File.Exists($"{Data}/{x}")))
         {
             using SqliteConnection db = Connect(Data, name);
             db.Execute("VACUUM INTO ?1", Path.Combine(copy, name));

@@ -8,6 +8,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Cards;
 using Tomada.Primitives;
@@ -35,11 +36,11 @@ public sealed class ShippingTests : IAsyncDisposable
     [Fact]
     public void Every_essential_database_is_shipped() => Assert.Equal(
         Node.Backup.BackupClasses.Table
-            .Where(each => each.Class == Node.Backup.BackupClass.Essential)
+            .Where(each => each.Class == BackupClass.Essential)
             .Select(each => each.Pattern)
             .Where(Node.Backup.BackupClasses.IsDatabase)
             .Order(StringComparer.Ordinal),
-        ShippedTables.Databases.Order(StringComparer.Ordinal));
+        ShippedTables.Files.Order(StringComparer.Ordinal));
 
     [Theory]
     [InlineData(1)]
@@ -50,8 +51,8 @@ public sealed class ShippingTests : IAsyncDisposable
         _node.Write("ocpp/chargers/gone/key", "old");
         var backup = _node.BackUp();
         Directory.Delete(Path.Combine(_node.Data, "ocpp/chargers/gone"), recursive: true);
-        using SqliteConnection staff = ShippingNode.Connect(_node.Data, ShippedTables.StaffFile);
-        StoreSchema.Run(staff, "CREATE TABLE t (a BLOB, b TEXT, c UNIQUE, PRIMARY KEY (a, b))");
+        using SqliteConnection staff = ShippingNode.Connect(_node.Data, Databases.Staff.FileName);
+        staff.RunScript("CREATE TABLE t (a BLOB, b TEXT, c UNIQUE, PRIMARY KEY (a, b))");
         DateTimeOffset shipped = default;
         for (int step = 0; step < 120; step++)
         {
@@ -112,7 +113,7 @@ public sealed class ShippingTests : IAsyncDisposable
         Assert.Equal(HealthCodes.ShippingBehind, finding.Code);
         Assert.Contains("does not exist", finding.Message, StringComparison.Ordinal);
         Assert.False(Directory.Exists(_node.Target));
-        using SqliteConnection cards = ShippingNode.Connect(_node.Data, CardDatabase.FileName);
+        using SqliteConnection cards = ShippingNode.Connect(_node.Data, Databases.Cards.FileName);
         Assert.InRange(cards.Number("SELECT count(*) FROM shipping_changes"), 1, 2 * ChangesMax);
 
         Directory.Move(_node.Target + "-away", _node.Target);

@@ -12,6 +12,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Ocpi.Tests.Feed;
@@ -31,7 +32,8 @@ internal sealed class FeedWorld : IAsyncDisposable
     public FeedWorld(bool skipsBlocks = false)
     {
         Ledger = new LocalLedger(Aratu, Rules.Default, Clock, Baoba) { IsTooFast = skipsBlocks };
-        BaobaDatabase = new(_folder.CreateSubdirectory("baoba").FullName, FeedModule.Tables);
+        BaobaDatabase =
+            OcpiDatabase.Open(_folder.CreateSubdirectory("baoba").FullName, FeedModule.Tables);
         RestartBaoba();
     }
 
@@ -45,7 +47,7 @@ internal sealed class FeedWorld : IAsyncDisposable
 
     public FeedBackend Backend => _backend;
 
-    public OcpiDatabase BaobaDatabase { get; }
+    public Database BaobaDatabase { get; }
 
     public bool IsBaobaDown { get; set; }
 
@@ -93,7 +95,7 @@ internal sealed class FeedWorld : IAsyncDisposable
         await StopAsync();
         Context = new OcpiContext(
             PartsOf(Aratu) with { Http = _backend },
-            new OcpiDatabase(_folder.FullName, FeedModule.Tables));
+            OcpiDatabase.Open(_folder.FullName, FeedModule.Tables));
         if (Context.Partners.All.IsEmpty)
         {
             await Context.Partners.AddAsync(CreateConnection());

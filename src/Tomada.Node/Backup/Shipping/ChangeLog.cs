@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Backup.Shipping;
@@ -30,7 +29,9 @@ internal sealed class ChangeLog : IDisposable
     public ChangeLog(string dataDirectory, string name)
     {
         Name = name;
-        Connection = StoreFile.Connect(Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite);
+        Connection = SqliteFiles.Connect(
+            Path.Combine(dataDirectory, name), SqliteOpenMode.ReadWrite,
+            "PRAGMA secure_delete = ON");
     }
 
     /// <summary>The database's file name.</summary>
@@ -131,7 +132,7 @@ internal sealed class ChangeLog : IDisposable
     /// <returns>False if changes were trimmed before they were shipped.</returns>
     public bool Write(SegmentWriter segment, bool isFull)
     {
-        Connection.Execute("BEGIN");
+        Connection.BeginRead();
         try
         {
             Written = Newest(Connection);
@@ -152,7 +153,7 @@ internal sealed class ChangeLog : IDisposable
         }
         finally
         {
-            Connection.Execute("ROLLBACK");
+            Connection.RollBack();
         }
     }
 
@@ -225,8 +226,12 @@ internal sealed class ChangeLog : IDisposable
             : $"DROP TRIGGER {ShippedTable.Quote(row.GetString(0))};"));
 
     /// <summary>Runs one write. After a failure, dispose this object to roll it back.</summary>
-    private void Change(string sql) =>
-        StoreSchema.Run(Connection, $"PRAGMA secure_delete = ON; BEGIN IMMEDIATE; {sql} COMMIT;");
+    private void Change(string sql)
+    {
+        Connection.BeginWrite();
+        Connection.RunScript(sql);
+        Connection.Finish();
+    }
 
     private void WriteAll(SegmentWriter segment)
     {

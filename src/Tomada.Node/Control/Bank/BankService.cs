@@ -54,8 +54,8 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
             || (failure is not BadHttpRequestException && Files.IsFailure(failure)))
         {
             throw ControlProblem.NotReady(
-                $"Cannot use the bank journal {BankJournal.FileName}: {failure.Message} Free some "
-                + "space, or restore the file from a backup.");
+                $"Cannot use the bank journal {BankJournal.Spec.FileName}: {failure.Message} Free "
+                + "some space, or restore the file from a backup.");
         }
         finally
         {

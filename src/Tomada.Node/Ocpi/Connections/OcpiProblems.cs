@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Storage;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi.Connections;
 
@@ -33,7 +33,7 @@ internal sealed record OcpiProblem(string Connection, string Kind, string Key, s
 }
 
 /// <summary>The list of problems for staff. Thread-safe.</summary>
-internal sealed class OcpiProblems(OcpiDatabase database, TimeProvider clock)
+internal sealed class OcpiProblems(Database database, TimeProvider clock)
 {
     public const string Dismiss = "dismiss";
 

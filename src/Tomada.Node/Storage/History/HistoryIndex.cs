@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.History;
@@ -44,7 +45,7 @@ public sealed class HistoryIndex : IDisposable
     /// <param name="dataDirectory">Held by this process.</param>
     public static HistoryIndex Open(string dataDirectory) => new(new DerivedFile(
         dataDirectory,
-        FileName,
+        Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables +
         """
@@ -87,7 +88,7 @@ public sealed class HistoryIndex : IDisposable
         foreach (string table in connection.Select(
             "SELECT name FROM sqlite_schema WHERE type = 'table'", row => row.GetString(0)))
         {
-            StoreSchema.Run(connection, $"DELETE FROM {table}");
+            connection.RunScript($"DELETE FROM {table}");
         }
     }));
 
