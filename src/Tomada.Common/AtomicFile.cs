@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Tomada.Common;
@@ -13,11 +12,6 @@ public static class AtomicFile
     /// <summary>The mode of every file that holds a secret (0600).</summary>
     public const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    private const int ReadOnly = 0;
-
-    // EINVAL: the file system does not need its folders synced.
-    private const int NotNeeded = 22;
-
     /// <summary>
     /// Writes a file that is on disk when this returns. By default only its owner can read it. Use
     /// it for a node's keys, secrets and configuration.
@@ -28,7 +22,7 @@ public static class AtomicFile
         using Draft draft = new(path, isPrivate);
         draft.Stream.Write(content);
         draft.Publish(sync: true);
-        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
     /// <summary>Streams a private file that is on disk when this returns.</summary>
@@ -38,7 +32,7 @@ public static class AtomicFile
         using Draft draft = new(path, isPrivate: true);
         write(draft.Stream);
         draft.Publish(sync: true);
-        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
     /// <summary>Renames a file or directory, and syncs both folders.</summary>
@@ -46,8 +40,8 @@ public static class AtomicFile
     public static void Move(string from, string to)
     {
         Directory.Move(from, to);
-        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(to))!);
-        SyncFolder(Path.GetDirectoryName(Path.GetFullPath(from))!);
+        DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(to))!);
+        DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(from))!);
     }
 
     /// <summary>
@@ -87,46 +81,6 @@ public static class AtomicFile
         }
     }
 
-    /// <summary>
-    /// Syncs a folder's list of files. Without it, a power cut can lose the name of a synced file,
-    /// such as a new key that the ledger already expects.
-    /// </summary>
-    public static void SyncFolder(string folder)
-    {
-        if (OperatingSystem.IsWindows())
-        {
-            // Windows cannot sync a folder. The NTFS journal keeps the order of operations.
-            return;
-        }
-
-        int opened = Open(folder, ReadOnly);
-        bool isSynced = opened >= 0
-            && (Sync(opened) == 0 || Marshal.GetLastPInvokeError() == NotNeeded);
-        string why = Marshal.GetLastPInvokeErrorMessage();
-        if (opened >= 0)
-        {
-            _ = Close(opened);
-        }
-
-        if (!isSynced)
-        {
-            throw new IOException($"Cannot sync the folder {folder} to disk: {why}");
-        }
-    }
-
-    [DllImport("libc", EntryPoint = "open", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Open(
-        [MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
-
-    [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Sync(int file);
-
-    [DllImport("libc", EntryPoint = "close", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Close(int file);
-
     /// <summary>The temporary file. Disposing it before it is published deletes it.</summary>
     private sealed class Draft : IDisposable
     {
@@ -156,7 +110,7 @@ public static class AtomicFile
         {
             if (sync)
             {
-                Stream.Flush(flushToDisk: true);
+                DiskSync.File(Stream);
             }
 
             Stream.Dispose();

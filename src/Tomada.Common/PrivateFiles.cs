@@ -28,6 +28,27 @@ public static class PrivateFiles
         return new FileStream(path, options);
     }
 
+    /// <summary>Creates, writes and syncs a file that must not exist yet.</summary>
+    /// <exception cref="IOException">It exists, or it could not be written and was deleted.
+    /// </exception>
+    public static void WriteNew(string path, Action<FileStream> write)
+    {
+        FileStream file = Create(path);
+        try
+        {
+            using (file)
+            {
+                write(file);
+                DiskSync.File(file);
+            }
+        }
+        catch (IOException)
+        {
+            File.Delete(path);
+            throw;
+        }
+    }
+
     /// <summary>Creates a directory and its missing parents. Existing ones keep their mode.
     /// </summary>
     public static void CreateDirectory(string path)

@@ -33,6 +33,26 @@ public sealed class SessionJournalTests : IDisposable
         Assert.Equal(0, unsent.TxSeq);
     }
 
+    [Fact]
+    public void A_message_whose_sync_fails_is_not_sent()
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        SessionJournal journal = new(_folder);
+        journal.Append(Message(0, SessionEvent.Started));
+        string file = Directory.EnumerateFiles(_folder, "*", Everywhere).Single();
+
+        // Writes to this device succeed, and its sync fails.
+        File.Delete(file);
+        File.CreateSymbolicLink(file, "/dev/null");
+        Assert.Throws<IOException>(() => journal.Append(Message(1, SessionEvent.Ended)));
+        Assert.Equal(1, journal.Unsent.Count);
+        Assert.Equal(SessionEvent.Started, Assert.Single(journal.Open).Event);
+    }
+
     /// <summary>
     /// A torn line, at any byte, is as if it had never been; the end that is written after it is
     /// there once, whatever is started again.

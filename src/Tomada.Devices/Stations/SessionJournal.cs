@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -206,9 +207,20 @@ internal sealed class SessionJournal
 
     private static void AppendLine(string path, string line)
     {
-        using FileStream file = new(path, FileMode.Append, FileAccess.Write);
-        file.Write(System.Text.Encoding.UTF8.GetBytes(line + "\n"));
-        file.Flush(flushToDisk: true);
+        using FileStream file =
+            new(path, FileMode.Append, FileAccess.Write, FileShare.Read, bufferSize: 0);
+        long length = file.Length;
+        try
+        {
+            file.Write(System.Text.Encoding.UTF8.GetBytes(line + "\n"));
+            DiskSync.File(file);
+        }
+        catch (IOException) when (file.Length > length)
+        {
+            // After a restart, this line would hide the next message, which gets the same number.
+            file.SetLength(length);
+            throw;
+        }
     }
 
     /// <summary>
@@ -223,7 +235,7 @@ internal sealed class SessionJournal
         {
             using FileStream file = new(path, FileMode.Open, FileAccess.Write);
             file.SetLength(whole);
-            file.Flush(flushToDisk: true);
+            DiskSync.File(file);
         }
     }
 

@@ -124,9 +124,9 @@ internal sealed class SignedSession
 
     private void Append(SessionBody body)
     {
-        _last = body;
         _parts.Meter.Write(body.MeterWh);
         _parts.Journal.Append(body);
+        _last = body;
     }
 
     /// <summary>A sample may be lost, so nothing waits for it.</summary>

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using NSec.Cryptography;
+using Tomada.Common;
 using PublicKey = Tomada.Primitives.PublicKey;
 
 namespace Tomada.Devices;
@@ -29,19 +30,8 @@ public sealed class StationKey : IDisposable
         string path = Path.Combine(folder, FileName);
         if (!File.Exists(path))
         {
-            FileStreamOptions options = new()
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-            };
-            if (!OperatingSystem.IsWindows())
-            {
-                options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-            }
-
-            using FileStream file = new(path, options);
-            file.Write(RandomNumberGenerator.GetBytes(PublicKey.Size));
-            file.Flush(flushToDisk: true);
+            PrivateFiles.WriteNew(
+                path, file => file.Write(RandomNumberGenerator.GetBytes(PublicKey.Size)));
         }
 
         return new StationKey(File.ReadAllBytes(path));

@@ -68,9 +68,7 @@ public sealed class ArchiveReader : IDisposable
         {
             string path = Path.Combine(folder, PathOf(entry));
             PrivateFiles.CreateDirectory(Path.GetDirectoryName(path)!);
-            using FileStream file = PrivateFiles.Create(path);
-            entry.DataStream?.CopyTo(file, BufferBytes);
-            file.Flush(flushToDisk: true);
+            PrivateFiles.WriteNew(path, file => entry.DataStream?.CopyTo(file, BufferBytes));
         }
 
         hashed.CopyTo(Stream.Null);

@@ -251,7 +251,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             if (file.Position - synced >= BackupLimits.SyncBytes)
             {
                 RequireSpace(folder);
-                file.Flush(flushToDisk: true);
+                DiskSync.File(file);
                 synced = file.Position;
             }
 

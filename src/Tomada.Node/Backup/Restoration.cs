@@ -100,7 +100,7 @@ public sealed class Restoration : IDisposable
             foreach (string folder in
                 Directory.GetDirectories(Staging, "*", SearchOption.AllDirectories))
             {
-                AtomicFile.SyncFolder(folder);
+                DiskSync.Folder(folder);
             }
 
             // The configuration leaves first and arrives last. No node starts without it, so an

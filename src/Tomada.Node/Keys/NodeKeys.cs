@@ -226,7 +226,7 @@ public sealed class NodeKeys : IDisposable
     {
         _nextVoting = null;
         File.Delete(Path.Combine(_folder, VotingNextFile));
-        AtomicFile.SyncFolder(_folder);
+        DiskSync.Folder(_folder);
     }
 
     /// <summary>

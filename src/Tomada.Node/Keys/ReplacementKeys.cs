@@ -38,7 +38,7 @@ public static class ReplacementKeys
             Write(folder, () =>
             {
                 NodeKeys.Generate(folder, company, wall);
-                AtomicFile.SyncFolder(NodeKeys.FolderOf(dataDirectory));
+                DiskSync.Folder(NodeKeys.FolderOf(dataDirectory));
             });
         }
 
@@ -124,7 +124,7 @@ public static class ReplacementKeys
 
             Copy(folder, keys);
             File.Delete(Path.Combine(folder, SwitchingFile));
-            AtomicFile.SyncFolder(folder);
+            DiskSync.Folder(folder);
             Directory.Delete(folder, recursive: true);
         });
         return true;

@@ -125,7 +125,7 @@ internal sealed class EventReceiver : IDisposable
             EventReplay.RemoveEmptyFolders(Path.Combine(_directory, "ocpp", "chargers"));
         }
 
-        AtomicFile.SyncFolder(_directory);
+        DiskSync.Folder(_directory);
     }
 
     /// <summary>Deletes what a full copy does not contain.</summary>
@@ -209,7 +209,7 @@ internal sealed class EventReceiver : IDisposable
         if (IsOwn(name) && File.Exists(path))
         {
             File.Delete(path);
-            AtomicFile.SyncFolder(Path.GetDirectoryName(path)!);
+            DiskSync.Folder(Path.GetDirectoryName(path)!);
         }
     }
 

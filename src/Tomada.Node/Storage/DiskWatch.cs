@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Win32.SafeHandles;
+using Tomada.Common;
 using Tomada.Node.Common;
 
 namespace Tomada.Node.Storage;
@@ -48,7 +49,7 @@ internal sealed class DiskWatch(string dataDirectory, SyncTimer database, TimePr
             _space = new DiskSpace(drive.AvailableFreeSpace, drive.TotalSize);
             _file ??= OpenUnnamed(Path.Combine(dataDirectory, FileName));
             RandomAccess.Write(_file, [1], 0);
-            RandomAccess.FlushToDisk(_file);
+            DiskSync.File(_file, FileName);
             _failure = null;
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Numerics;
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Microsoft.Win32.SafeHandles;
 using Tomada.Common;
@@ -30,9 +29,6 @@ internal sealed class VoteLogFile : IDisposable
     private const int ChecksumAt = 500;
     private const int StampAt = 504;
 
-    // EINTR
-    private const int Interrupted = 4;
-
     private readonly SafeFileHandle _file;
     private readonly int _sectors;
     private int _next;
@@ -55,25 +51,16 @@ internal sealed class VoteLogFile : IDisposable
     public static VoteLogFile Create(string path, int bytes)
     {
         File.Delete(path);
-        try
+        PrivateFiles.WriteNew(path, created =>
         {
-            using FileStream created = PrivateFiles.Create(path);
             // Linux caches one large write as one large page, which makes every sync slower.
             byte[] zeros = new byte[16 * 1_024];
             for (int at = 0; at < bytes; at += zeros.Length)
             {
                 created.Write(zeros, 0, Math.Min(zeros.Length, bytes - at));
             }
-
-            created.Flush(flushToDisk: true);
-            AtomicFile.SyncFolder(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        }
-        catch (IOException)
-        {
-            File.Delete(path);
-            throw;
-        }
-
+        });
+        DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(path))!);
         return new VoteLogFile(File.OpenHandle(path, FileMode.Open, FileAccess.Write), bytes);
     }
 
@@ -148,7 +135,7 @@ internal sealed class VoteLogFile : IDisposable
 
         RandomAccess.Write(_file, sectors, (long)_next * SectorBytes);
         ArrayPool<byte>.Shared.Return(rented);
-        Sync();
+        DiskSync.File(_file, Name, dataOnly: true);
         _next += count;
     }
 
@@ -207,28 +194,5 @@ internal sealed class VoteLogFile : IDisposable
 
         return ~BitOperations.Crc32C(
             crc, BinaryPrimitives.ReadUInt32LittleEndian(sector[DataBytes..]));
-    }
-
-    [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SyncData(int file);
-
-    private void Sync()
-    {
-        if (!OperatingSystem.IsLinux())
-        {
-            // F_FULLFSYNC on macOS, and FlushFileBuffers on Windows.
-            RandomAccess.FlushToDisk(_file);
-            return;
-        }
-
-        // Unlike fsync, this does not write the file's modification time.
-        while (SyncData((int)_file.DangerousGetHandle()) != 0)
-        {
-            if (Marshal.GetLastPInvokeError() != Interrupted)
-            {
-                throw new IOException($"{Marshal.GetLastPInvokeErrorMessage()}.");
-            }
-        }
     }
 }

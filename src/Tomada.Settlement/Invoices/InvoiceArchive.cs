@@ -46,7 +46,7 @@ public sealed class InvoiceArchive(string dataDirectory)
     internal void Add(InvoiceListAnswer index, Action<WriteInvoiceFile> writeNew)
     {
         PrivateFiles.CreateDirectory(_folder);
-        AtomicFile.SyncFolder(dataDirectory);
+        DiskSync.Folder(dataDirectory);
         AtomicFile.Replace(PathOf(index.Period), file => WriteZip(file, write =>
         {
             CopyFiles(index.Period, write);

@@ -55,6 +55,50 @@ public sealed class AtomicFileTests : IDisposable
         AssertOnly("before");
     }
 
+    [Fact]
+    public void A_failed_sync_keeps_the_old_content_and_reports_errno()
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        // Writes to this device succeed, and its sync fails with EINVAL.
+        AtomicFile.Write(Target, "before"u8);
+        File.CreateSymbolicLink(Target + ".new", "/dev/null");
+        IOException error = Assert.Throws<IOException>(() => AtomicFile.WriteSynced(Target, "new"));
+        Assert.StartsWith($"Cannot sync {Target}.new", error.Message, StringComparison.Ordinal);
+        Assert.Equal(22, error.HResult);
+        AssertOnly("before");
+    }
+
+    [Fact]
+    public void A_folder_that_cannot_be_synced_is_tolerated_but_a_missing_one_is_not()
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        DiskSync.Folder("/proc/self");
+        Assert.Equal(2, Assert.Throws<IOException>(() => DiskSync.Folder(Target)).HResult);
+    }
+
+    [Fact]
+    public void A_new_file_that_fails_is_deleted_and_an_existing_one_is_kept()
+    {
+        Assert.Throws<IOException>(() => PrivateFiles.WriteNew(Target, file =>
+        {
+            file.Write("half"u8);
+            throw new IOException("The disk is full.");
+        }));
+        Assert.Empty(_folder.GetFiles());
+
+        PrivateFiles.WriteNew(Target, file => file.Write("key"u8));
+        Assert.Throws<IOException>(() => PrivateFiles.WriteNew(Target, _ => { }));
+        AssertOnly("key");
+    }
+
     private void AssertOnly(string content)
     {
         Assert.Equal([Target], Directory.GetFiles(_folder.FullName));

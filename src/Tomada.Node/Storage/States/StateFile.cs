@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Microsoft.Win32.SafeHandles;
+using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Transparency;
 
@@ -227,8 +228,8 @@ internal sealed class StateFile : IDisposable
     /// <summary>Returns when everything published is on disk.</summary>
     public void Sync()
     {
-        RandomAccess.FlushToDisk(_nodes);
-        RandomAccess.FlushToDisk(_roots);
+        DiskSync.File(_nodes, _path + NodesExtension);
+        DiskSync.File(_roots, _path + RootsExtension);
     }
 
     public void Delete()
@@ -271,7 +272,7 @@ internal sealed class StateFile : IDisposable
         _tailLength = 0;
         if (_unsynced >= StateHistoryLimits.UnsyncedBytesMax)
         {
-            RandomAccess.FlushToDisk(_nodes);
+            DiskSync.File(_nodes, _path + NodesExtension);
             _unsynced = 0;
         }
     }
