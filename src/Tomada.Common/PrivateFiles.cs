@@ -6,6 +6,9 @@ namespace Tomada.Common;
 public static class PrivateFiles
 {
     private const UnixFileMode OwnerOnlyDirectory = AtomicFile.OwnerOnly | UnixFileMode.UserExecute;
+    private const int BufferBytes = 64 * 1024;
+
+    private static readonly Lock s_naming = new();
 
     /// <summary>Makes every file and directory that this process creates private.</summary>
     public static void MakeDefault()
@@ -46,6 +49,35 @@ public static class PrivateFiles
         {
             File.Delete(path);
             throw;
+        }
+    }
+
+    /// <summary>Creates a file that disappears when it is closed or the process is killed.
+    /// </summary>
+    /// <param name="folder">A folder that no other process uses for this purpose.</param>
+    public static FileStream CreateTemporary(string folder)
+    {
+        FileStreamOptions options = new()
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            BufferSize = BufferBytes,
+        };
+        if (OperatingSystem.IsWindows())
+        {
+            options.Options = FileOptions.DeleteOnClose;
+            return new FileStream(Path.Combine(folder, $"{Guid.NewGuid():N}.new"), options);
+        }
+
+        // The name is always the same, so kills at the wrong moment leave at most one empty file.
+        string path = Path.Combine(folder, "temporary.new");
+        options.UnixCreateMode = AtomicFile.OwnerOnly;
+        lock (s_naming)
+        {
+            File.Delete(path);
+            FileStream file = new(path, options);
+            File.Delete(path);
+            return file;
         }
     }
 

@@ -78,7 +78,7 @@ internal static class ControlServer
         routes.MapBank(status, dataDirectory);
         routes.MapDisputeStatements(status);
         routes.MapStatements(status);
-        routes.MapStatementFile(status);
+        routes.MapStatementFile(status, dataDirectory);
         routes.MapReconciliation(status);
         routes.MapInvoices(status, dataDirectory);
         routes.MapDevices(status);

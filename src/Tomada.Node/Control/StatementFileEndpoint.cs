@@ -12,8 +12,6 @@ namespace Tomada.Node.Control;
 /// <summary>Serves the files of <c>tomada company statement</c>, and their totals.</summary>
 internal static class StatementFileEndpoint
 {
-    private const int BufferBytes = 64 * 1024;
-
     private static readonly ControlParameter s_format =
         new("format", typeof(string), "`csv`, `xlsx`, `json` or `parquet`. Default: `csv`.");
 
@@ -40,7 +38,8 @@ internal static class StatementFileEndpoint
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     };
 
-    public static void MapStatementFile(this ControlRoutes routes, NodeStatus status)
+    public static void MapStatementFile(
+        this ControlRoutes routes, NodeStatus status, string dataDirectory)
     {
         ControlParameter period = StatementEndpoints.PeriodNumber;
         ControlBodies bodies = new(null, typeof(string), [.. s_types.Values]);
@@ -50,14 +49,14 @@ internal static class StatementFileEndpoint
                 "Download this company's statement for a settlement period.",
                 period, s_format, s_report, s_decimal, s_from, s_until),
             bodies,
-            context => SendAsync(context, status, (int)period.Number(context)!));
+            context => SendAsync(context, status, dataDirectory, (int)period.Number(context)!));
         routes.Map(
             HttpMethods.Get,
             new("/statement-file", "getStatementFileByDate", StaffRole.Look,
                 "Download this company's statement for a date range. `from` is required.",
                 s_from, s_until, s_format, s_report, s_decimal),
             bodies,
-            context => SendAsync(context, status, period: null));
+            context => SendAsync(context, status, dataDirectory, period: null));
         routes.Get(
             new("/statements/{period:int}/summary", "getStatementSummary", StaffRole.Look,
                 "Get this company's totals and remittance advice for a settlement period.", period),
@@ -104,7 +103,8 @@ internal static class StatementFileEndpoint
         }
     }
 
-    private static async Task SendAsync(HttpContext context, NodeStatus status, int? period)
+    private static async Task SendAsync(
+        HttpContext context, NodeStatus status, string dataDirectory, int? period)
     {
         LedgerState state = status.RequireLedger().State;
         StatementOptions options =
@@ -119,13 +119,7 @@ internal static class StatementFileEndpoint
         Timestamp? since = period is null ? range.From : null;
 
         // The totals are checked after the last line, so nothing is sent before that.
-        await using FileStream file = new(Path.GetTempFileName(), new FileStreamOptions
-        {
-            Mode = FileMode.Open,
-            Access = FileAccess.ReadWrite,
-            Options = FileOptions.DeleteOnClose | FileOptions.Asynchronous,
-            BufferSize = BufferBytes,
-        });
+        await using FileStream file = PrivateFiles.CreateTemporary(dataDirectory);
         try
         {
             Statement statement = await Statement.OpenAsync(

@@ -1,4 +1,5 @@
 using Tomada.Common;
+using Tomada.Node.Backup;
 
 namespace Tomada.Node.Tests.Common;
 
@@ -97,6 +98,25 @@ public sealed class AtomicFileTests : IDisposable
         PrivateFiles.WriteNew(Target, file => file.Write("key"u8));
         Assert.Throws<IOException>(() => PrivateFiles.WriteNew(Target, _ => { }));
         AssertOnly("key");
+    }
+
+    [Fact]
+    public void Temporary_files_have_no_name_and_remove_what_a_kill_left()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        using FileStream first = PrivateFiles.CreateTemporary(_folder.FullName);
+        File.WriteAllText(first.Name, "");
+        Assert.Equal(BackupClass.Excluded, BackupClasses.Of(_folder.GetFiles().Single().Name));
+
+        using FileStream second = PrivateFiles.CreateTemporary(_folder.FullName);
+        Assert.Empty(_folder.GetFiles());
+        first.Write("first"u8);
+        first.Flush();
+        Assert.Equal((5, 0), (first.Length, second.Length));
     }
 
     private void AssertOnly(string content)

@@ -120,7 +120,8 @@ internal static class BankEndpoints
         {
             BankImportAnswer answer = await bank.RunAsync(
                 async session => new BankImportAnswer(
-                    await BankImport.AddAllAsync(session, context.Request.Body, sizes, stop),
+                    await BankImport.AddAllAsync(
+                        session, context.Request.Body, sizes, bank.DataDirectory, stop),
                     session.Review()),
                 saves: !isDryRun,
                 stop);

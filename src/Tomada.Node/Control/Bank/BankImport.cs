@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
@@ -44,20 +45,15 @@ public static class BankImport
     /// <param name="session">The journal and the ledger.</param>
     /// <param name="body">The body.</param>
     /// <param name="sizes">The size of each file; null if the body is one file.</param>
+    /// <param name="folder">The folder for a temporary copy of each file.</param>
     /// <param name="stop">Cancels the import.</param>
     /// <exception cref="ControlProblemException">The body is invalid or too large.</exception>
     internal static async Task<BankImportFileAnswer[]> AddAllAsync(
-        BankSession session, Stream body, long[]? sizes, CancellationToken stop)
+        BankSession session, Stream body, long[]? sizes, string folder, CancellationToken stop)
     {
         (BankJournal journal, BankLedger ledger) = (session.Journal, session.Ledger);
         journal.Prune(ledger.Today);
-        await using FileStream spool = new(Path.GetTempFileName(), new FileStreamOptions
-        {
-            Mode = FileMode.Open,
-            Access = FileAccess.ReadWrite,
-            Options = FileOptions.DeleteOnClose,
-            BufferSize = BufferBytes,
-        });
+        await using FileStream spool = PrivateFiles.CreateTemporary(folder);
         List<BankImportFileAnswer> files = [];
         for (int index = 0; index < (sizes?.Length ?? 1); index++)
         {

@@ -21,6 +21,8 @@ internal sealed class BankService(NodeStatus status, string dataDirectory)
     // Holds one item while a request runs.
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
 
+    public string DataDirectory => dataDirectory;
+
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
         RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
 
