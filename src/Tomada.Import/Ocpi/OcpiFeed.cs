@@ -41,7 +41,7 @@ public sealed partial record OcpiFeed(IReadOnlyList<JsonNode?> Records, string? 
     public static Task<OcpiFeed> ReadAsync(
         string source, CancellationToken stop, OcpiClientOptions? options = null) =>
         AddressOf(source) is { } address
-            ? OcpiPager.ReadAsync(address, options ?? new OcpiClientOptions(), stop)
+            ? FeedDownload.ReadAsync(address, options ?? new OcpiClientOptions(), stop)
             : Task.FromResult(Parse(ReadBytes(source, BytesMax), source));
 
     /// <summary>

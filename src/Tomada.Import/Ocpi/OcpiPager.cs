@@ -1,166 +1,215 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Web;
-using Tomada.Common;
 
 namespace Tomada.Import.Ocpi;
 
 /// <summary>
-/// Reads every page of a feed. It follows Link headers, falls back to the offset parameter, and
-/// fails if the result is incomplete.
+/// Decides which page of an OCPI list to request next. The caller sends the requests.
 /// </summary>
-internal sealed class OcpiPager
+/// <remarks>
+/// A deletion moves later objects to offsets that were already read, and an insertion can hide that
+/// from X-Total-Count. So each request by offset overlaps the last page by one object. If the page
+/// does not begin with a known object, the pager steps back. A server that cannot overlap is
+/// checked only by its total, and a link that is not an offset is trusted.
+/// </remarks>
+/// <param name="start">The offset of the first page.</param>
+public sealed class OcpiPager(long start = 0)
 {
-    public const int PagesMax = 10_000;
+    // Hashes keep a list of a million cards small.
+    private readonly HashSet<long> _seen = [];
+    private readonly long _start = start;
+    private Overlap _overlap;
+    private bool _isOverlapping;
+    private bool _ignoresLinks;
+    private Uri? _offeredLink;
+    private long? _lastKey;
+    private long _furthest = start;
+    private long _stepBack;
+    private int _stalls;
 
-    /// <summary>How often X-Total-Count may fall during one download.</summary>
-    public const int RewindsMax = 20;
-
-    private readonly Uri _feed;
-    private readonly OcpiClientOptions _options;
-    private readonly long _start;
-    private readonly List<JsonNode?> _records = [];
-    private readonly List<FeedWarning> _warnings = [];
-    private readonly HashSet<Uri> _visited = [];
-
-    /// <summary>The address to which an offset is added when there is no Link header.</summary>
-    private Uri _list;
-
-    /// <summary>The offset of the first record that is not read yet.</summary>
-    private long _position;
-
-    private long? _total;
-    private int _rewinds;
-    private OcpiPage? _previous;
-
-    private OcpiPager(Uri feed, OcpiClientOptions options)
+    private enum Overlap
     {
-        (_feed, _list, _options) = (feed, feed, options);
-        _start = _position = OffsetOf(feed) ?? 0;
+        Untried,
+        Works,
+        Unsupported,
     }
 
-    /// <exception cref="UserException">A page failed, or records are missing.</exception>
-    public static async Task<OcpiFeed> ReadAsync(
-        Uri feed, OcpiClientOptions options, CancellationToken stop)
+    /// <summary>The link to request next; null to request <see cref="Offset"/>.</summary>
+    public Uri? Link { get; private set; }
+
+    public long Offset { get; private set; } = start;
+
+    /// <summary>The offset after the last page that was accepted.</summary>
+    public long Position { get; private set; } = start;
+
+    /// <summary>The latest X-Total-Count; null if the server has sent none.</summary>
+    public long? Total { get; private set; }
+
+    public bool IsDone { get; private set; }
+
+    /// <summary>Why the pager gave up, as the end of a sentence about the list.</summary>
+    public string? Failure { get; private set; }
+
+    /// <summary>Whether the list ended before its total.</summary>
+    public bool IsShort => Position < Total;
+
+    /// <summary>Whether the list ended with a page of objects that were already read.</summary>
+    public bool EndedWithRepeat { get; private set; }
+
+    public static long? OffsetOf(Uri address) => long.TryParse(
+        HttpUtility.ParseQueryString(address.Query)["offset"], NumberStyles.None,
+        CultureInfo.InvariantCulture, out long offset) ? offset : null;
+
+    /// <summary>Takes the response to the current request, and chooses the next request.</summary>
+    /// <param name="page">Its objects.</param>
+    /// <param name="next">Its link to the next page.</param>
+    /// <param name="total">Its X-Total-Count.</param>
+    /// <param name="mayHaveMore">Whether to continue if there is no link and no total.</param>
+    /// <returns>The objects to deliver.</returns>
+    public List<JsonNode?> Accept(
+        IReadOnlyList<JsonNode?> page, Uri? next, long? total, bool mayHaveMore)
     {
-        using OcpiClient client = new(feed, options);
-        OcpiPager pager = new(feed, options);
-        string? time = null;
-        Uri? next = feed;
-        for (int pages = 0; next is not null; pages++)
+        long[] keys = [.. page.Select(KeyOf)];
+        bool hasNew = !keys.All(_seen.Contains);
+        long removed = Total - total ?? 0;
+
+        // Some servers ignore the offset, or round it down to a multiple of the page size.
+        bool ignoresOffset = keys.Length == 0 ? Total - total == 0 : keys.Length > 1 && !hasNew;
+        if (_isOverlapping && ignoresOffset && TryOtherRequest())
         {
-            if (pages == PagesMax || !pager._visited.Add(next))
-            {
-                throw UserException.Failed(
-                    $"the pages of {feed} do not end: page {pages + 1} is {next}. "
-                    + "Request larger pages with ?limit=, or contact the feed's operator.");
-            }
-
-            OcpiPage page = await client.GetAsync(next, stop);
-            if (pages == 0 && client.IsFeedOrigin(page.Address))
-            {
-                pager._list = page.Address;
-            }
-
-            time ??= page.Content.Time;
-            next = pager.Rewind(next, page) ?? pager.Add(page);
+            return [];
         }
 
-        pager.RequireAll();
-        return new OcpiFeed(pager._records, time) { Warnings = [.. pager._warnings.Distinct()] };
+        _overlap = _isOverlapping ? Overlap.Works : _overlap;
+        bool hasGap = MayHaveSkipped(keys, removed);
+        Total = total ?? Total;
+        List<JsonNode?> objects = [];
+        if (hasGap)
+        {
+            _stepBack = Math.Max(Math.Max(1, removed), _isOverlapping ? 2 * _stepBack : 0);
+            (Link, Offset) = (null, Math.Max(_start, Offset - _stepBack));
+        }
+        else if (hasNew || (keys.Length > 0 && Offset < _furthest))
+        {
+            objects = Take(page, keys);
+            Advance(keys.Length, next, mayHaveMore);
+        }
+        else if (keys.Length == 0 && next is not null && !(Position >= Total))
+        {
+            // A server that filters after paging can send empty pages.
+            Failure = next == Link ? $"has pages that do not end: {next} links to itself" : null;
+            (Link, Offset, _isOverlapping, IsDone) = (next, Position, false, Failure is not null);
+            return [];
+        }
+        else
+        {
+            bool expectsMore = Total is null ? mayHaveMore : IsShort;
+            IsDone = !(expectsMore && TryOtherRequest());
+            EndedWithRepeat = IsDone && keys.Length > 0;
+        }
+
+        _stalls = hasNew && !hasGap ? 0 : _stalls + 1;
+        CheckLimits();
+        return objects;
     }
 
     /// <summary>
-    /// Returns an earlier offset if the total fell. Later records have then moved to pages that
-    /// were already read, and OCPI advises the client to step back.
+    /// Replaces a request that failed: a link by an offset, or the first overlap by the next page.
     /// </summary>
-    private Uri? Rewind(Uri requested, OcpiPage page)
+    /// <returns>False if there is no other way to request the page.</returns>
+    public bool TryOtherRequest()
     {
-        long removed = _total - page.Total ?? 0;
-        if (removed <= 0 || _position >= _total || OffsetOf(requested) != _position)
+        if (Link is not null)
         {
-            return null;
+            (Link, Offset, _ignoresLinks) = (null, Position, true);
+            return true;
         }
 
-        if (++_rewinds > RewindsMax)
+        if (_isOverlapping && _overlap == Overlap.Untried)
         {
-            throw UserException.Failed(
-                $"X-Total-Count of {_feed} fell more than {RewindsMax} times during the download. "
-                + "Try again when the feed changes less.");
+            (_overlap, _isOverlapping) = (Overlap.Unsupported, false);
+            (Link, Offset) = (_offeredLink, Position);
+            return true;
         }
 
-        (_total, _previous) = (page.Total, null);
-        _position = Math.Max(_start, _position - removed);
-        _visited.Clear();
-        return WithOffset(_position);
+        return false;
     }
 
-    /// <summary>Stores a page's records and returns the next page; null after the last.</summary>
-    private Uri? Add(OcpiPage page)
+    /// <summary>Reads a copy, because reading a malformed object damages it.</summary>
+    private static long KeyOf(JsonNode? original)
     {
-        IReadOnlyList<JsonNode?> records = page.Content.Records;
-        _total = page.Total ?? _total;
-        if (RepeatsPrevious(records))
+        string key;
+        try
         {
-            // The server ignores the offset. Without a total, it may well have no more records.
-            Warn("feed: the server repeats a page, so records may be missing", $"{_position}");
-            return null;
+            JsonNode? copy = original?.DeepClone();
+            key = copy is JsonObject item && (item["id"] ?? item["uid"]) is { } id
+                ? $"{item["country_code"]} {item["party_id"]} {item["type"]} {id}"
+                : copy?.ToJsonString() ?? "";
+        }
+        catch (Exception malformed)
+            when (malformed is ArgumentException or InvalidOperationException)
+        {
+            key = "";
         }
 
-        _previous = page;
-        _records.AddRange(records);
-        _warnings.AddRange(page.Content.Warnings);
-        _position += records.Count;
-        if (page.Next is not null)
-        {
-            return page.Next;
-        }
-
-        bool hasMore = _total is null ? records.Count == page.Limit : _position < _total;
-        return hasMore && records.Count > 0 ? WithOffset(_position) : null;
+        return ((long)key.GetHashCode(StringComparison.Ordinal) << 32)
+            ^ (key + "#").GetHashCode(StringComparison.Ordinal);
     }
 
-    /// <summary>Compares text, because a malformed record cannot be compared field by field.
-    /// </summary>
-    private bool RepeatsPrevious(IReadOnlyList<JsonNode?> records) =>
-        records.Count > 0 && _previous is not null
-        && records.Select(TextOf).SequenceEqual(_previous.Content.Records.Select(TextOf));
-
-    private static string? TextOf(JsonNode? record) =>
-        JsonFields.IsWellFormed(record?.DeepClone()) ? record?.ToJsonString() : null;
-
-    private void RequireAll()
+    private bool MayHaveSkipped(long[] keys, long removed)
     {
-        if (_total is not { } total || _position >= total)
+        if (Offset == _start || (Link is not null && OffsetOf(Link) != Offset))
+        {
+            return false;
+        }
+
+        return _isOverlapping
+            ? keys.Length == 0 || !_seen.Contains(keys[0])
+            : removed > 0 && IsShort;
+    }
+
+    /// <summary>Leaves out only what the pager requested twice, and keeps true duplicates.
+    /// </summary>
+    private List<JsonNode?> Take(IReadOnlyList<JsonNode?> page, long[] keys)
+    {
+        int last = _lastKey is { } known ? Array.IndexOf(keys, known) : -1;
+        int repeated = Offset >= _furthest ? 0 : last < 0 ? keys.Length : last + 1;
+        List<JsonNode?> objects =
+            [.. page.Where((_, i) => i >= repeated || !_seen.Contains(keys[i]))];
+        _lastKey = repeated < keys.Length || !_seen.Contains(keys[^1]) ? keys[^1] : _lastKey;
+        _seen.UnionWith(keys);
+        return objects;
+    }
+
+    private void Advance(int count, Uri? next, bool mayHaveMore)
+    {
+        (Position, _stepBack) = (Offset + count, 0);
+        _furthest = Math.Max(_furthest, Position);
+        _offeredLink = _ignoresLinks ? null : next;
+        IsDone = next is null && !(Total is null ? mayHaveMore : IsShort);
+        _isOverlapping = _overlap != Overlap.Unsupported && count > 1
+            && (_offeredLink is null || OffsetOf(_offeredLink) == Position);
+        (Link, Offset) = _isOverlapping ? (null, Position - 1) : (_offeredLink, Position);
+    }
+
+    private void CheckLimits()
+    {
+        if (IsDone)
         {
             return;
         }
 
-        if (!_options.AllowsPartial)
+        if (_stalls > PagingLimits.StallsMax)
         {
-            throw UserException.Failed(
-                $"{_feed} announced {total} records in X-Total-Count but stopped after "
-                + $"{_position}. Nothing was imported. Try again, or accept the missing records "
-                + "with --allow-partial.");
+            Failure = $"changes too fast: more than {PagingLimits.StallsMax} pages in a row had "
+                + "nothing new";
+        }
+        else if (Position - _start > PagingLimits.ObjectsMax)
+        {
+            Failure = $"has more than {PagingLimits.ObjectsMax} objects";
         }
 
-        Warn("feed: incomplete, accepted with --allow-partial", $"{_position} of {total}");
-    }
-
-    private void Warn(string rule, string count) =>
-        _warnings.Add(new FeedWarning(rule, $"{_feed.Host}: stopped after {count} records"));
-
-    private static long? OffsetOf(Uri address) => long.TryParse(
-        HttpUtility.ParseQueryString(address.Query)["offset"], NumberStyles.None,
-        CultureInfo.InvariantCulture, out long offset) ? offset : null;
-
-    /// <summary>Replaces the offset and leaves the other parameters exactly as they are.</summary>
-    private Uri WithOffset(long offset)
-    {
-        IEnumerable<string> parameters = _list.Query.TrimStart('?')
-            .Split('&', StringSplitOptions.RemoveEmptyEntries)
-            .Where(each => !each.StartsWith("offset=", StringComparison.OrdinalIgnoreCase))
-            .Append(FormattableString.Invariant($"offset={offset}"));
-        return new UriBuilder(_list) { Query = string.Join('&', parameters) }.Uri;
+        IsDone = Failure is not null;
     }
 }

@@ -53,9 +53,9 @@ public sealed class OcpiFetchTests
     public async Task Without_Link_the_offset_advances_and_other_parameters_stay()
     {
         await using FeedServer server = await FeedServer.StartAsync(
-            Page("bc", "X-Total-Count: 6"), Page("de", "X-Total-Count: 6"), Page("f"));
-        const string Filter = "date_from=2026-01-01T00:00:00%2B01:00&limit=2";
-        Assert.Equal("bcdef", Ids(await FetchAsync(server, $"/ocpi?offset=1&{Filter}")));
+            Page("bcd", "X-Total-Count: 7"), Page("def", "X-Total-Count: 7"), Page("fg"));
+        const string Filter = "date_from=2026-01-01T00:00:00%2B01:00&limit=3";
+        Assert.Equal("bcdefg", Ids(await FetchAsync(server, $"/ocpi?offset=1&{Filter}")));
         Assert.Equal(
             [$"/ocpi?{Filter}&offset=3", $"/ocpi?{Filter}&offset=5"], Targets(server)[1..]);
     }
@@ -64,22 +64,31 @@ public sealed class OcpiFetchTests
     public async Task Without_a_total_a_full_page_is_followed_by_another_request()
     {
         await using FeedServer server =
-            await FeedServer.StartAsync(Page("ab", "X-Limit: 2"), Page("c", "X-Limit: 2"));
-        Assert.Equal("abc", Ids(await FetchAsync(server)));
+            await FeedServer.StartAsync(Page("abc", "X-Limit: 3"), Page("cd", "X-Limit: 3"));
+        Assert.Equal("abcd", Ids(await FetchAsync(server)));
         Assert.Equal(["/ocpi", "/ocpi?offset=2"], Targets(server));
     }
 
     [Fact]
     public async Task A_record_removed_during_the_download_does_not_hide_another()
     {
-        // After the first page, 'a' is removed from abcde, which moves 'c' to offset 1.
+        // After the first page, 'a' is removed from abcd, which moves 'c' to offset 1.
         await using FeedServer server = await FeedServer.StartAsync(
-            Page("ab", "X-Total-Count: 5", "Link: </ocpi?offset=2>; rel=next"),
-            Page("de", "X-Total-Count: 4"),
-            Page("cd", "X-Total-Count: 4"),
-            Page("e", "X-Total-Count: 4"));
-        Assert.Equal("abcde", Ids(await FetchAsync(server)));
-        Assert.Equal(["/ocpi?offset=2", "/ocpi?offset=1", "/ocpi?offset=3"], Targets(server)[1..]);
+            Page("ab", "X-Total-Count: 4", "Link: </ocpi?offset=2>; rel=next"),
+            Page("cd", "X-Total-Count: 3"),
+            Page("bc", "X-Total-Count: 3"),
+            Page("cd", "X-Total-Count: 3"));
+        Assert.Equal("abcd", Ids(await FetchAsync(server)));
+        Assert.Equal(["/ocpi?offset=1", "/ocpi?offset=0", "/ocpi?offset=1"], Targets(server)[1..]);
+    }
+
+    [Fact]
+    public async Task A_broken_link_is_replaced_by_an_offset()
+    {
+        await using FeedServer server = await FeedServer.StartAsync(
+            Page("a", "X-Total-Count: 2", "Link: </inner>; rel=next"), new(404, ""), Page("b"));
+        Assert.Equal("ab", Ids(await FetchAsync(server)));
+        Assert.Equal(["/ocpi", "/inner", "/ocpi?offset=1"], Targets(server));
     }
 
     [Fact]
@@ -87,7 +96,7 @@ public sealed class OcpiFetchTests
     {
         await using FeedServer server = await FeedServer.StartAsync(
             [.. Enumerable.Range(0, 99).Select(i => Page("ab", $"X-Total-Count: {200 - i}"))]);
-        await AssertFailsAsync(server, $"fell more than {OcpiPager.RewindsMax} times");
+        await AssertFailsAsync(server, $"more than {PagingLimits.StallsMax} pages in a row");
     }
 
     [Theory]

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Text.Json.Nodes;
+using System.Web;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
@@ -133,6 +135,31 @@ public sealed class DeliveryTests : IAsyncDisposable
                 ? Page(2, null, ("A", "SIM"))
                 : Page(2, null));
         Assert.Contains("announced 2", await CrawlAsync(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("BCDEF")]
+    [InlineData("BCDEFG")]
+    public async Task An_object_deleted_during_a_pull_hides_no_other(string later)
+    {
+        await _rig.StartAsync(BridgeRig.Registered);
+        string list = "ABCDEF";
+        _backend.Respond = request =>
+        {
+            int offset = int.Parse(
+                HttpUtility.ParseQueryString(request.RequestUri!.Query)["offset"]!,
+                CultureInfo.InvariantCulture);
+            HttpResponseMessage page = Page(
+                list.Length,
+                offset + 2 < list.Length ? $"{Origin}/locations?offset={offset + 2}" : null,
+                [.. list.Skip(offset).Take(2).Select(id => ($"{id}", "SIM"))]);
+            list = later;
+            return Task.FromResult(page);
+        };
+        Assert.Null(await _rig.Partner.CrawlAsync(
+            ModuleIds.Locations, ObjectKind.Location, null,
+            page => NoteAsync(string.Concat(page.Select(each => each["id"]))), Stop));
+        Assert.Equal("A" + later, string.Concat(_pulled));
     }
 
     [Fact]

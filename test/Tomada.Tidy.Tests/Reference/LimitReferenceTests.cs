@@ -31,6 +31,7 @@ public partial class LimitReferenceTests
         ("Cards", "Node", "CardLimits"),
         ("Sessions of your drivers", "Node", "EmspLimits"),
         ("OCPI: locations and tariffs of your backend", "Node", "SiteLimits"),
+        ("OCPI: reading paged lists", "Import", "PagingLimits"),
         ("Driver app", "Node", "DriverAppLimits"),
         ("OCPP gateway", "Ocpp", "OcppLimits"),
         ("Metering", "Ocpp", "MeterLimits"),

@@ -1,25 +1,18 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Tomada.Import.Ocpi;
 using Tomada.Node.Ocpi.Protocol;
 
 namespace Tomada.Node.Ocpi.Connections;
 
-/// <summary>
-/// Reads a backend's paged list. It follows <c>Link</c> headers, and continues by offset when a
-/// link is missing, broken or not allowed.
-/// </summary>
+/// <summary>Reads a backend's list, with the requests that the pager chooses.</summary>
 internal sealed class OcpiCrawler(
     OcpiPartner partner, string module, ObjectKind kind, DateTimeOffset? from, OcpiParty party,
     string[] path)
 {
-    // Hashes keep a list of a million cards small, and a collision only ends a repeated page.
-    private readonly HashSet<long> _seen = [];
+    private readonly OcpiPager _pager = new();
     private int _limit =
         kind == ObjectKind.Location ? OcpiLimits.PulledLocationsMax : OcpiLimits.PageSizeMax;
-
-    private int _offset;
-    private string? _link;
-    private bool _ignoresLinks;
 
     public static async Task<string?> CrawlAsync(
         OcpiPartner partner, string module, ObjectKind kind, DateTimeOffset? from,
@@ -62,68 +55,61 @@ internal sealed class OcpiCrawler(
             is { } party && parties.Contains(party);
     }
 
-    private static long HashOf(JsonObject item)
-    {
-        string key = (item["id"] ?? item["uid"]) is { } id
-            ? $"{item["country_code"]} {item["party_id"]} {item["type"]} {id}"
-            : item.ToJsonString();
-        return ((long)key.GetHashCode(StringComparison.Ordinal) << 32)
-            ^ (key + "#").GetHashCode(StringComparison.Ordinal);
-    }
-
     private async Task<string?> ReadAsync(
         Func<List<JsonObject>, Task> takePage, CancellationToken ct)
     {
-        while (_offset <= OcpiLimits.PulledObjectsMax)
+        while (!_pager.IsDone)
         {
             OcpiResponse response = await FetchAsync(ct);
-            List<JsonObject> page = response.Data is JsonArray items
-                ? [.. items.OfType<JsonObject>()]
-                : response.Object is { Count: > 0 } single ? [single] : [];
-            int added = response.IsSuccess ? page.Count(each => _seen.Add(HashOf(each))) : 0;
-            if (added > 0)
+            if (response.IsSuccess)
             {
-                (response.Data as JsonArray)?.Clear();
-                _offset += page.Count;
-                _link = _ignoresLinks ? null : response.Next;
-                await takePage(page);
-                if (response.Next is null && _offset >= response.Total)
-                {
-                    return null;
-                }
+                await takePage(Accept(response));
             }
-            else if (_link is not null && response.Outcome != OcpiOutcome.Unavailable)
+            else if (!TryOtherRequest(response))
             {
-                (_link, _ignoresLinks) = (null, true);
-            }
-            else if (response.IsTooLarge && _limit > 1)
-            {
-                _limit = Math.Max(1, _limit / 10);
-            }
-            else if (response.Outcome == OcpiOutcome.Rejected && _offset == 0 && _limit > 100)
-            {
-                // Some backends reject a limit above their own, instead of lowering it.
-                _limit = 100;
-            }
-            else
-            {
-                return WhyIncomplete(response, page.Count);
+                return response.Why;
             }
         }
 
-        return $"The list has more than {OcpiLimits.PulledObjectsMax} objects.";
+        if (_pager.Failure is { } why)
+        {
+            return $"The list {why}.";
+        }
+
+        return _pager.IsShort
+            ? $"The backend announced {_pager.Total} objects, but returned only {_pager.Position}."
+            : null;
     }
 
-    private string? WhyIncomplete(OcpiResponse last, int repeated)
+    private List<JsonObject> Accept(OcpiResponse response)
     {
-        if (!last.IsSuccess)
+        List<JsonNode?> page = response.Data is JsonArray items
+            ? [.. items]
+            : response.Object is { Count: > 0 } single ? [single] : [];
+        (response.Data as JsonArray)?.Clear();
+
+        // Some backends send a link with every page, also after the end of the list.
+        Uri? next = page.Count > 0 && response.Next is { } link ? new Uri(link) : null;
+        page = _pager.Accept(page, next, response.Total, mayHaveMore: true);
+        return [.. page.OfType<JsonObject>()];
+    }
+
+    private bool TryOtherRequest(OcpiResponse failed)
+    {
+        if (failed.IsTooLarge && _pager.Link is null && _limit > 1)
         {
-            return last.Why;
+            _limit = Math.Max(1, _limit / 10);
+            return true;
         }
 
-        return _offset + repeated < last.Total || (repeated > 0 && _offset < last.Total)
-            ? $"The backend announced {last.Total} objects, but returned only {_offset}."
-            : null;
+        if (failed.Outcome == OcpiOutcome.Rejected && _pager.Position == 0 && _limit > 100)
+        {
+            // Some backends reject a limit above their own, instead of lowering it.
+            _limit = 100;
+            return true;
+        }
+
+        return failed.Outcome != OcpiOutcome.Unavailable && _pager.TryOtherRequest();
     }
 
     private Task<OcpiResponse> FetchAsync(CancellationToken ct)
@@ -134,13 +120,18 @@ internal sealed class OcpiCrawler(
             To = party,
             Timeout = OcpiLimits.PageTimeout,
         };
-        return _link is not null ? partner.SendAsync(_link, call, ct) : partner.SendAsync(
+        if (_pager.Link is { } link)
+        {
+            return partner.SendAsync(link.AbsoluteUri, call, ct);
+        }
+
+        return partner.SendAsync(
             call with
             {
                 Query =
                 [
                     .. from is { } time ? [("date_from", OcpiJson.Time(time))] : call.Query,
-                    ("offset", _offset.ToString(CultureInfo.InvariantCulture)),
+                    ("offset", _pager.Offset.ToString(CultureInfo.InvariantCulture)),
                     ("limit", _limit.ToString(CultureInfo.InvariantCulture)),
                 ],
             },

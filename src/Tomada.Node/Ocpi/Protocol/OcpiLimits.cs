@@ -35,9 +35,6 @@ internal static class OcpiLimits
     /// </summary>
     public const int PulledLocationsMax = 50;
 
-    /// <summary>Objects in one pull.</summary>
-    public const int PulledObjectsMax = 5_000_000;
-
     /// <summary>Requests a second from one backend. More get HTTP 429.</summary>
     public const int RequestsPerSecondMax = 3_000;
 
