@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using CsvHelper;
 using CsvHelper.Configuration;
-using Tomada.Primitives.Encoding;
+using Tomada.Common;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Settlement.Books;
@@ -62,7 +60,7 @@ public static partial class BooksFile
                 "o arquivo é uma pasta de trabalho ou um arquivo compactado; salve-o como CSV");
         }
 
-        string text = TextOf(saved);
+        string text = SavedText.Decode(saved);
         foreach (string separator in s_separators)
         {
             if (Read(text, separator, columns) is { } rows)
@@ -180,17 +178,4 @@ public static partial class BooksFile
 
     [GeneratedRegex(@"\p{L}|[0-9]+([-/.])[0-9]{1,2}\1[0-9]")]
     private static partial Regex DateOrWord();
-
-    /// <summary>UTF-8 or UTF-16, else what Windows saves in Western Europe and Brazil.</summary>
-    private static string TextOf(byte[] saved)
-    {
-        try
-        {
-            return Encoding.UTF8.GetString(SavedJson.ToUtf8(saved).Span);
-        }
-        catch (JsonException)
-        {
-            return CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetString(saved);
-        }
-    }
 }

@@ -1,17 +1,14 @@
 using System.Text;
-using System.Text.Unicode;
+using Tomada.Common;
 
 namespace Tomada.Node.Roaming.Cards;
 
 /// <summary>
-/// Decodes a file while it arrives, and lets its first lines be inspected. It reads UTF-16, UTF-8,
-/// and Windows-1252 for lines that are not valid UTF-8. Every line ends with a line feed.
+/// Reads a file line by line while it arrives, and lets its first lines be inspected. Every line
+/// ends with a line feed.
 /// </summary>
 internal sealed class CardFileText : TextReader
 {
-    private static readonly Encoding s_windows =
-        CodePagesEncodingProvider.Instance.GetEncoding(1252)!;
-
     private readonly List<string> _ahead = [];
     private readonly StringBuilder _line = new();
     private readonly StreamReader _reader;
@@ -25,12 +22,7 @@ internal sealed class CardFileText : TextReader
         byte[] start = new byte[2];
         int length = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
         // Latin-1 keeps every byte, so that each line can be decoded by itself.
-        Encoding encoding = start[..length] switch
-        {
-            [0xFF, 0xFE] or [_, 0] => new UnicodeEncoding(bigEndian: false, byteOrderMark: false),
-            [0xFE, 0xFF] or [0, _] => new UnicodeEncoding(bigEndian: true, byteOrderMark: false),
-            _ => Encoding.Latin1,
-        };
+        Encoding encoding = SavedText.Utf16Of(start.AsSpan(0, length)) ?? Encoding.Latin1;
         _reader = new StreamReader(file, encoding, false, 64 * 1024, leaveOpen: true);
         _first = new Queue<char>(encoding.GetString(start, 0, length));
     }
@@ -93,15 +85,7 @@ internal sealed class CardFileText : TextReader
 
     private int NextCharacter() => _first.TryDequeue(out char first) ? first : _reader.Read();
 
-    /// <summary>Also drops a byte order mark, and the end-of-file mark of DOS.</summary>
-    private string Decode(string line)
-    {
-        if (_reader.CurrentEncoding is not UnicodeEncoding && !Ascii.IsValid(line))
-        {
-            byte[] bytes = Encoding.Latin1.GetBytes(line);
-            line = (Utf8.IsValid(bytes) ? Encoding.UTF8 : s_windows).GetString(bytes);
-        }
-
-        return line.Trim('\uFEFF', '\u001A');
-    }
+    private string Decode(string line) => _reader.CurrentEncoding is UnicodeEncoding
+        ? SavedText.TrimMarks(line)
+        : SavedText.Decode(Encoding.Latin1.GetBytes(line));
 }

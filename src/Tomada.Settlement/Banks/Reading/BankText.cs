@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Tomada.Common;
 
 namespace Tomada.Settlement.Banks.Reading;
 
@@ -15,8 +16,6 @@ internal sealed partial class BankText : TextReader
     private const int ReadAheadMax = 4_096;
 
     private static readonly EncodingProvider s_pages = CodePagesEncodingProvider.Instance;
-    private static readonly Encoding s_utf8OrWindows1252 = Utf8Or("windows-1252");
-    private static readonly Encoding s_utf8OrLatin9 = Utf8Or("iso-8859-15");
 
     private readonly StreamReader _reader;
     private int _sinceValue;
@@ -41,12 +40,8 @@ internal sealed partial class BankText : TextReader
     /// <exception cref="FormatException">The file declares an unknown encoding.</exception>
     public static BankText Open(byte[] head, Stream content)
     {
-        Encoding encoding = head switch
-        {
-            [0xFF, 0xFE, ..] or [not 0, 0, ..] => new UnicodeEncoding(false, false),
-            [0xFE, 0xFF, ..] or [0, not 0, ..] => new UnicodeEncoding(true, false),
-            _ => Declared(Declaration().Match(Encoding.Latin1.GetString(head)).Groups[1].Value),
-        };
+        Encoding encoding = SavedText.Utf16Of(head)
+            ?? Declared(Declaration().Match(Encoding.Latin1.GetString(head)).Groups[1].Value);
         return new BankText(content, encoding, encoding.GetString(head));
     }
 
@@ -89,50 +84,13 @@ internal sealed partial class BankText : TextReader
         name.ToUpperInvariant().Replace("-", "", StringComparison.Ordinal) switch
         {
             "" or "UTF8" or "UTF16" or "USASCII" or "ASCII" or "NONE" or "ISO88591" or "88591"
-                or "LATIN1" or "WINDOWS1252" or "CP1252" or "1252" => s_utf8OrWindows1252,
-            "ISO885915" or "LATIN9" => s_utf8OrLatin9,
+                or "LATIN1" or "WINDOWS1252" or "CP1252" or "1252" => SavedText.Mixed,
+            "ISO885915" or "LATIN9" => SavedText.Utf8Or(s_pages.GetEncoding("iso-8859-15")!),
             _ => s_pages.GetEncoding(name) ?? s_pages.GetEncoding($"windows-{name}")
                 ?? throw new FormatException(
                     $"the encoding '{name}' is not supported; download the file as UTF-8"),
         };
 
-    private static Encoding Utf8Or(string legacy)
-    {
-        Encoding utf8 = (Encoding)new UTF8Encoding(false).Clone();
-        utf8.DecoderFallback = new LegacyFallback(s_pages.GetEncoding(legacy)!);
-        return utf8;
-    }
-
     [GeneratedRegex("""(?:<\?xml[^>]*encoding\s*=\s*["']|\sCHARSET:)([A-Za-z0-9_-]{1,40})""")]
     private static partial Regex Declaration();
-
-    private sealed class LegacyFallback(Encoding legacy) : DecoderFallback
-    {
-        public override int MaxCharCount => 4;
-
-        public override DecoderFallbackBuffer CreateFallbackBuffer() => new LegacyBuffer(legacy);
-    }
-
-    private sealed class LegacyBuffer(Encoding legacy) : DecoderFallbackBuffer
-    {
-        private string _text = "";
-        private int _next;
-
-        public override int Remaining => _text.Length - _next;
-
-        public override bool Fallback(byte[] bytesUnknown, int index)
-        {
-            (_text, _next) = (legacy.GetString(bytesUnknown), 0);
-            return true;
-        }
-
-        public override char GetNextChar() => Remaining > 0 ? _text[_next++] : '\0';
-
-        public override bool MovePrevious()
-        {
-            bool canMove = _next > 0;
-            _next -= canMove ? 1 : 0;
-            return canMove;
-        }
-    }
 }
