@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using MQTTnet;
 using Tomada.DeviceApi;
@@ -17,7 +19,38 @@ public sealed class DriverSideTests(OneCompany company)
 {
     private static readonly IPEndPoint s_free = new(IPAddress.Loopback, 0);
 
+    private readonly ErrorLog _log = new();
+
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_unexpected_exception_is_logged_once(bool hasStarted)
+    {
+        await using PublicApiHost host = await StartAsync(routes => routes.MapGet(
+            "/drive/api/failing",
+            async context =>
+            {
+                await (hasStarted ? context.Response.WriteAsync("half") : Task.CompletedTask);
+                throw new InvalidOperationException("planted");
+            }));
+        using HttpClient http = new();
+        Uri url = new($"http://{host.Endpoint}/drive/api/failing");
+        if (hasStarted)
+        {
+            await Assert.ThrowsAsync<HttpRequestException>(() => http.GetAsync(url, Stop));
+        }
+        else
+        {
+            using HttpResponseMessage response = await http.GetAsync(url, Stop);
+            Assert.Equal(
+                (HttpStatusCode.InternalServerError, "application/problem+json"),
+                (response.StatusCode, response.Content.Headers.ContentType?.MediaType));
+        }
+
+        Assert.Matches("failed at /drive/api/failing .*planted", Assert.Single(_log.Errors));
+    }
 
     [Theory]
     [InlineData("name=reci", "Recife")]
@@ -92,5 +125,5 @@ public sealed class DriverSideTests(OneCompany company)
     private Task<PublicApiHost> StartAsync(Action<IEndpointRouteBuilder> mapBroker) =>
         PublicApiHost.StartAsync(
             s_free, company.Desk, company.Store, company.Log, company.Metrics, company.Wall,
-            drivers: new DriverSide(RegionData.BuildRoads(), mapBroker), stop: Stop);
+            _log, drivers: new DriverSide(RegionData.BuildRoads(), mapBroker), stop: Stop);
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Http;
@@ -56,7 +57,8 @@ public sealed class HoleTests(OneCompany company) : IDisposable
         using NodeStore empty = NodeStore.Open(_directory);
         await using PublicApiHost host = await PublicApiHost.StartAsync(
             new IPEndPoint(IPAddress.Loopback, 0), company.Desk, empty, company.Log,
-            company.Metrics, company.Wall, stop: TestContext.Current.CancellationToken);
+            company.Metrics, company.Wall, NullLogger.Instance,
+            stop: TestContext.Current.CancellationToken);
         using ApiClient client = new(host.Endpoint);
         Assert.All(
             await Task.WhenAll(

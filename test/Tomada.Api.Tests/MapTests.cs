@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Public;
 using Tomada.Node.Configuration;
 using Tomada.Node.PublicApi;
@@ -146,6 +147,6 @@ public sealed class MapTests(OneCompany company)
 
     private Task<PublicApiHost> StartAsync(MapConfig? map = null) => PublicApiHost.StartAsync(
         new IPEndPoint(IPAddress.Loopback, 0), company.Desk, company.Store, company.Log,
-        company.Metrics, company.Wall,
+        company.Metrics, company.Wall, NullLogger.Instance,
         drivers: new DriverSide(RegionData.BuildRoads(), _ => { }, map), stop: Stop);
 }

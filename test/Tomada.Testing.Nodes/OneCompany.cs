@@ -133,7 +133,7 @@ public sealed class OneCompany : IAsyncLifetime
         AddressRate rate, LiveSources? live = null, TimeProvider? wall = null) =>
         PublicApiHost.StartAsync(
             new IPEndPoint(IPAddress.Loopback, 0), Desk, Store, Log, Metrics, wall ?? _time,
-            rate: rate, live: live);
+            NullLogger.Instance, rate: rate, live: live);
 
     /// <summary>One more block with one applied transaction.</summary>
     internal Task<TransactionResult> AddBlockAsync() =>

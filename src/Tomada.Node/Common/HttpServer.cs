@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.ResponseCompression;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Tomada.Node.Common;
 
@@ -19,10 +18,9 @@ internal static class HttpServer
     /// </summary>
     public static string[] NoReload { get; } = ["--hostBuilder:reloadConfigOnChange=false"];
 
-    /// <param name="listen">Where.</param>
-    /// <param name="configure">What holds for each connection; default: nothing.</param>
-    public static WebApplicationBuilder CreateBuilder(
-        IPEndPoint listen, Action<ListenOptions>? configure = null)
+    /// <summary>Builds a listener without starting it. Its routes go behind the common checks.
+    /// </summary>
+    public static WebApplication Build(HttpListenerOptions options)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
         {
@@ -35,7 +33,9 @@ internal static class HttpServer
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;
-            kestrel.Listen(listen, configure ?? (_ => { }));
+            kestrel.Limits.MaxRequestBodySize = options.BodyBytesMax;
+            kestrel.Limits.MaxConcurrentConnections = options.ConnectionsMax;
+            kestrel.Listen(options.Listen, options.ConfigureConnections ?? (_ => { }));
         });
         builder.Services.AddResponseCompression(pages => pages.MimeTypes =
         [
@@ -52,7 +52,11 @@ internal static class HttpServer
         builder.Services.ConfigureHttpJsonOptions(
             json => json.SerializerOptions.TypeInfoResolver = HttpJson.Default);
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = s_shutdown);
-        return builder;
+        options.Configure?.Invoke(builder);
+        WebApplication app = builder.Build();
+        options.Proxies.ApplyTo(app);
+        app.Use(next => new RequestFailures(options, next, app.Lifetime).PassAsync);
+        return app;
     }
 
     /// <summary>

@@ -40,17 +40,23 @@ internal static class ControlServer
         IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
         TimeProvider wall, NodeConfig? config = null)
     {
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
-        builder.WebHost.ConfigureKestrel(
-            kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
-        builder.ExpectBusyConnections();
-        // The container disposes what its factories create.
-        builder.Services.AddSingleton(_ => new StaffServices(dataDirectory, config, wall, logger));
-        WebApplication app = builder.Build();
+        HttpListenerOptions options = new("control API", listen, RequestBody.BytesMax, logger)
+        {
+            Proxies = new TrustedProxies(config?.TrustedProxies ?? []),
+            HasPrivateData = true,
+            WriteErrorAsync = (context, code) => ControlProblem.OfStatus(code).WriteAsync(context),
+            Configure = builder =>
+            {
+                builder.ExpectBusyConnections();
+                // The container disposes what its factories create.
+                builder.Services.AddSingleton(
+                    _ => new StaffServices(dataDirectory, config, wall, logger));
+            },
+        };
+        WebApplication app = HttpServer.Build(options);
         StaffServices staff = app.Services.GetRequiredService<StaffServices>();
         status.SuspendedStaffAsync = () => StaffRestore.UnconfirmedAsync(staff.Database);
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
-        new TrustedProxies(config?.TrustedProxies ?? []).ApplyTo(app);
         app.UseHealthProbes(status);
         app.Use(next => context => guard.PassAsync(context, next));
         app.Use(StaffSite.RedirectRootAsync);

@@ -26,7 +26,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
             AreCardsHeld = () => context.Parts.Store?.Holds.IsHeld(HoldKind.Cards) == true,
         };
         _server = new OcpiServer(context.Partners, dispatcher, _stopping.Token);
-        Listener = new OcpiListener(context.Database, context.Partners, _server.HandleAsync);
+        Listener = new OcpiListener(context.Database, context.Partners, _server);
         context.Partners.Changed += OnChanged;
     }
 

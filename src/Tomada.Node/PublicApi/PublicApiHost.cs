@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
@@ -52,7 +51,7 @@ public sealed class PublicApiHost : IAsyncDisposable
     /// <param name="log">The public log.</param>
     /// <param name="metrics">Counts refusals under border "http".</param>
     /// <param name="wall">The wall clock.</param>
-    /// <param name="logger">Hears of defects; null for nobody.</param>
+    /// <param name="logger">Receives unexpected exceptions.</param>
     /// <param name="rate">Requests of one address; default
     /// <see cref="AddressRate.Default"/>.</param>
     /// <param name="live">What EVSEs show now; null for what the ledger says alone.</param>
@@ -72,7 +71,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         PublicLog log,
         NodeMetrics metrics,
         TimeProvider wall,
-        ILogger? logger = null,
+        ILogger logger,
         AddressRate? rate = null,
         LiveSources? live = null,
         DriverSide? drivers = null,
@@ -82,9 +81,8 @@ public sealed class PublicApiHost : IAsyncDisposable
         FollowSide? follow = null,
         CancellationToken stop = default)
     {
-        WebApplication application = Build(listen, proxies ?? TrustedProxies.None, metrics);
-        ApiGuard guard =
-            new(metrics, rate ?? AddressRate.Default, wall, logger ?? NullLogger.Instance);
+        WebApplication application = Build(listen, proxies ?? TrustedProxies.None, metrics, logger);
+        ApiGuard guard = new(metrics, rate ?? AddressRate.Default, wall);
         application.Use(next => context => guard.PassAsync(context, next));
         application.Use(ReaderPlace.TakeForVisitorAsync);
         application.Use(new ReaderGuard(desk, metrics, drivers?.IsDriverOf).PassAsync);
@@ -157,12 +155,18 @@ public sealed class PublicApiHost : IAsyncDisposable
     }
 
     private static WebApplication Build(
-        IPEndPoint listen, TrustedProxies proxies, NodeMetrics metrics)
+        IPEndPoint listen, TrustedProxies proxies, NodeMetrics metrics, ILogger logger)
     {
         AddressShares connections = new(
             PublicApiLimits.ConnectionsMax, PublicApiLimits.ConnectionsPerAddressMax);
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen, options => options.Use(
-            next => async connection =>
+        return HttpServer.Build(new("public API", listen, PublicApiLimits.BodyBytesMax, logger)
+        {
+            ConnectionsMax = PublicApiLimits.ConnectionsMax,
+            Proxies = proxies,
+            WriteErrorAsync =
+                (context, status) => ApiProblem.OfStatus(status).WriteAsync(context, metrics),
+            Configure = Configure,
+            ConfigureConnections = options => options.Use(next => async connection =>
             {
                 IPAddress? address = (connection.RemoteEndPoint as IPEndPoint)?.Address;
                 if (proxies.Contains(address))
@@ -182,19 +186,19 @@ public sealed class PublicApiHost : IAsyncDisposable
 
                 connection.Features.Set(new ReaderPlace(place));
                 await next(connection);
-            }));
+            }),
+        });
+    }
+
+    private static void Configure(WebApplicationBuilder builder)
+    {
         builder.ExpectBusyConnections();
         builder.Services.AddConnections();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
-            kestrel.Limits.MaxRequestBodySize = PublicApiLimits.BodyBytesMax;
             kestrel.Limits.MaxRequestLineSize = PublicApiLimits.RequestLineBytesMax;
             kestrel.Limits.MaxRequestHeadersTotalSize = PublicApiLimits.HeaderBytesMax;
-            kestrel.Limits.MaxConcurrentConnections = PublicApiLimits.ConnectionsMax;
             kestrel.Limits.MaxConcurrentUpgradedConnections = BrokerLimits.SessionsMax;
         });
-        WebApplication application = builder.Build();
-        proxies.ApplyTo(application);
-        return application;
     }
 }

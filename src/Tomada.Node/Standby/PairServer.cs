@@ -24,9 +24,10 @@ internal static class PairServer
     /// <summary>Builds the server without starting it.</summary>
     public static WebApplication Build(IPEndPoint listen, PairKey key, PairNode node)
     {
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(
-            listen,
-            each => each.UseHttps(new HttpsConnectionAdapterOptions
+        HttpListenerOptions options = new("standby listener", listen, RequestBytesMax, node.Logger)
+        {
+            ConnectionsMax = StandbyLimits.ConnectionsMax,
+            ConfigureConnections = each => each.UseHttps(new HttpsConnectionAdapterOptions
             {
                 ServerCertificate = key.Certificate,
                 SslProtocols = SslProtocols.Tls13,
@@ -34,13 +35,9 @@ internal static class PairServer
                 ClientCertificateMode = ClientCertificateMode.RequireCertificate,
                 CheckCertificateRevocation = false,
                 ClientCertificateValidation = (shown, _, _) => key.IsOwn(shown),
-            }));
-        builder.WebHost.ConfigureKestrel(kestrel =>
-        {
-            kestrel.Limits.MaxConcurrentConnections = StandbyLimits.ConnectionsMax;
-            kestrel.Limits.MaxRequestBodySize = RequestBytesMax;
-        });
-        WebApplication app = builder.Build();
+            }),
+        };
+        WebApplication app = HttpServer.Build(options);
         app.Run(context => ServeAsync(context, node));
         return app;
     }

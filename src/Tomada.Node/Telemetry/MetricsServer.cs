@@ -16,7 +16,7 @@ internal sealed class MetricsServer : IAsyncDisposable
     private readonly IPEndPoint _listen;
 
     /// <summary>Starts to collect metrics. <see cref="StartAsync"/> opens the listener.</summary>
-    public MetricsServer(IPEndPoint listen, CompanyId company)
+    public MetricsServer(IPEndPoint listen, CompanyId company, ILogger logger)
     {
         _listen = listen;
         _provider = Sdk.CreateMeterProviderBuilder()
@@ -24,13 +24,10 @@ internal sealed class MetricsServer : IAsyncDisposable
             .AddMeter(OtlpExport.Meters)
             .AddPrometheusExporter(options => options.ScopeInfoEnabled = false)
             .Build();
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
-        builder.WebHost.ConfigureKestrel(kestrel =>
+        _app = HttpServer.Build(new("metrics listener", listen, BodyBytesMax: 0, logger)
         {
-            kestrel.Limits.MaxConcurrentConnections = TelemetryLimits.MetricsConnectionsMax;
-            kestrel.Limits.MaxRequestBodySize = 0;
+            ConnectionsMax = TelemetryLimits.MetricsConnectionsMax,
         });
-        _app = builder.Build();
         _app.UseOpenTelemetryPrometheusScrapingEndpoint(
             _provider,
             http => http.Request.Path == Route && HttpMethods.IsGet(http.Request.Method),

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 using Tomada.Ledger;
@@ -29,7 +30,8 @@ public sealed class OidcSignInTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _provider = HttpServer.CreateBuilder(new IPEndPoint(IPAddress.Loopback, 0)).Build();
+        _provider = HttpServer.Build(
+            new("provider", new IPEndPoint(IPAddress.Loopback, 0), 1 << 20, NullLogger.Instance));
         ECPoint point = s_key.ECDsa.ExportParameters(includePrivateParameters: false).Q;
         Serve("/.well-known/openid-configuration", () => $$"""
             {"issuer":"{{Issuer}}","authorization_endpoint":"{{Issuer}}/auth",

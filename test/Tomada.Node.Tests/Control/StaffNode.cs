@@ -24,6 +24,9 @@ internal sealed class StaffNode : IAsyncDisposable
     /// <summary>A route that says no role.</summary>
     public const string Unnamed = "/unnamed";
 
+    /// <summary>A route that throws an exception with the rest of its path.</summary>
+    public const string Failing = "/failing";
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false });
     private readonly string _directory = Directory.CreateTempSubdirectory("tomada-test-").FullName;
     private readonly NodeMetrics _metrics = new();
@@ -203,6 +206,9 @@ internal sealed class StaffNode : IAsyncDisposable
         _application = ControlServer.Build(
             any, _directory, new NodeStatus(company, _metrics, _totals), Log, Wall, config);
         _application.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
+        _application.MapGet(
+            $"/control/v1{Failing}/{{card}}",
+            context => throw new KeyNotFoundException(context.Request.Path));
         await _application.StartAsync(Stop);
     }
 

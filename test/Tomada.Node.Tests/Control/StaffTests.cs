@@ -147,7 +147,7 @@ public sealed class StaffTests : IAsyncLifetime
     public async Task Every_route_says_who_may_call_it_and_one_that_does_not_is_for_the_token()
     {
         Assert.Equal(
-            [$"/control/v1{StaffNode.Unnamed}"],
+            [$"/control/v1{StaffNode.Unnamed}", $"/control/v1{StaffNode.Failing}/{{card}}"],
             _node.Routes.Where(each => each.Metadata.GetMetadata<ControlRoute>() is null)
                 .Select(each => each.RoutePattern.RawText!));
         await _node.SignInAsync();

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -122,7 +123,7 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     /// <summary>The public API of the running node.</summary>
     public Task<PublicApiHost> ServeAsync(FollowSide? follow = null) => PublicApiHost.StartAsync(
         new IPEndPoint(IPAddress.Loopback, 0), Desk, Store, Published, _metrics,
-        TimeProvider.System, follow: follow);
+        TimeProvider.System, NullLogger.Instance, follow: follow);
 
     public async Task StopAsync()
     {

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
@@ -42,6 +41,8 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
 
     public Action<OcpiContext> Prepare { get; init; } = _ => { };
 
+    public ErrorLog Log { get; } = new();
+
     public OcpiBridge Bridge { get; private set; } = null!;
 
     public OcpiContext Context => Bridge.Context;
@@ -55,7 +56,7 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
     {
         await StopAsync();
         OcpiParts parts =
-            new(_directory.FullName, clock ?? TimeProvider.System, NullLogger.Instance)
+            new(_directory.FullName, clock ?? TimeProvider.System, Log)
             {
                 Http = http,
             };

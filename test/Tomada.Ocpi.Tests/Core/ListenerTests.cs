@@ -130,6 +130,31 @@ public sealed class ListenerTests : IAsyncLifetime
         Assert.Equal((429, "1"), (reply.Http, reply.Headers["Retry-After"]));
     }
 
+    [Theory]
+    [InlineData("token-in", 413)]
+    [InlineData("wrong", 401)]
+    public async Task A_client_does_not_reuse_a_connection_whose_body_is_too_large(
+        string token, int status)
+    {
+        _http.DefaultRequestHeaders.ExpectContinue = true;
+        Response reply =
+            await SendAsync($"PUT {Own}A", new string(' ', OcpiLimits.BodyBytesMax + 1), token);
+        Assert.Equal(
+            (status, "close"), (reply.Http, reply.Headers.GetValueOrDefault("Connection")));
+    }
+
+    [Theory]
+    [InlineData("throw")]
+    [InlineData("invalid-header")]
+    public async Task An_unexpected_exception_is_logged_once_without_private_data(string id)
+    {
+        Response reply = await SendAsync($"PUT {Own}{id}", "{}");
+        Assert.Equal((500, 3000), (reply.Http, (int)reply.Json["status_code"]!));
+        string error = Assert.Single(_rig.Log.Errors);
+        Assert.Contains(nameof(InvalidOperationException), error, StringComparison.Ordinal);
+        Assert.DoesNotContain(Card, error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_rejected_card_has_an_http_error_only_with_the_setting()
     {
@@ -186,9 +211,12 @@ public sealed class ListenerTests : IAsyncLifetime
     private static OcpiReply Put(OcpiRequest request)
     {
         request.Fields.Objects("evses").ForEach(evse => evse.Id("uid"));
-        return request.Path["id"] == "throw"
-            ? throw new InvalidOperationException(Card)
-            : OcpiReply.Ok(new JsonObject { ["id"] = request.Path["id"] });
+        return request.Path["id"] switch
+        {
+            "throw" => throw new InvalidOperationException(Card),
+            "invalid-header" => OcpiReply.Ok() with { Location = "\n" },
+            var id => OcpiReply.Ok(new JsonObject { ["id"] = id }),
+        };
     }
 
     private async Task<Response> SendAsync(

@@ -73,6 +73,13 @@ internal static class ControlProblem
     public static ControlProblemException NotReady(string detail, string? portuguese = null) =>
         new(StatusCodes.Status503ServiceUnavailable, detail, portuguese);
 
+    /// <summary>Describes a failure that no route handled.</summary>
+    public static ControlProblemException OfStatus(int status) =>
+        status == StatusCodes.Status500InternalServerError
+            ? new(status, "The request failed unexpectedly. The node's log has the cause.",
+                "Ocorreu um erro inesperado. A causa está no log do nó.")
+            : new(status, "Cannot read the request body. It is too large or incomplete.");
+
     public static string Shorten(string value) =>
         value.Length > QuotedMax ? $"{value[..QuotedMax]}…" : value;
 }

@@ -45,6 +45,7 @@ internal sealed partial class PublicApiFeature(
         health.Add(planner.CheckHealth);
         PublicApiHost api = Own(await PublicApiHost.StartAsync(
             config.Http.Listen, ledger.Client, store, loop.Log, metrics, clock,
+            logs.CreateLogger<PublicApiHost>(),
             live: new LiveSources(handlers.StationsAsync, () => loop.Outlooks.View, clock)
             {
                 Uptime = status.Uptime,

@@ -32,7 +32,7 @@ internal sealed partial class TelemetryFeature(
             return;
         }
 
-        exporters.Server = new MetricsServer(listen, config.Company);
+        exporters.Server = new MetricsServer(listen, config.Company, logger);
         IPEndPoint bound = await exporters.Server.StartAsync(null, cancellationToken);
         directory.Publish(directory.Endpoints with { Metrics = bound.ToString() });
         LogServing(logger, bound);

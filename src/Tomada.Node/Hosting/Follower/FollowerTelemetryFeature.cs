@@ -12,7 +12,7 @@ namespace Tomada.Node.Hosting.Follower;
 /// <summary>Publishes a follower's gauges, and exports the metrics if that is configured.</summary>
 internal sealed class FollowerTelemetryFeature(
     FollowerOptions options, FollowFeature follow, SourceList sources, HealthMonitor health,
-    DiskWatch disk) : NodeFeature
+    DiskWatch disk, ILoggerFactory logs) : NodeFeature
 {
     /// <summary>The address of <c>/metrics</c>; null if it is not served.</summary>
     public IPEndPoint? Endpoint { get; private set; }
@@ -28,7 +28,8 @@ internal sealed class FollowerTelemetryFeature(
 
         if (options.Metrics is { } listen)
         {
-            exporters.Server = new MetricsServer(listen, FollowerAnswer.Self);
+            exporters.Server = new MetricsServer(
+                listen, FollowerAnswer.Self, logs.CreateLogger(NodeLogging.Category));
             Endpoint = await exporters.Server.StartAsync(
                 options.IsCompanyDirectory ? null : "--metrics", cancellationToken);
         }

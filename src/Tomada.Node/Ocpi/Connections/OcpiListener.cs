@@ -21,12 +21,12 @@ internal sealed class OcpiListener : IAsyncDisposable
     private readonly SemaphoreSlim _changing = new(1);
     private readonly OcpiDatabase _database;
     private readonly OcpiPartners _partners;
-    private readonly RequestDelegate _handle;
+    private readonly OcpiServer _requests;
     private WebApplication? _server;
 
-    public OcpiListener(OcpiDatabase database, OcpiPartners partners, RequestDelegate handle)
+    public OcpiListener(OcpiDatabase database, OcpiPartners partners, OcpiServer requests)
     {
-        (_database, _partners, _handle) = (database, partners, handle);
+        (_database, _partners, _requests) = (database, partners, requests);
         foreach ((string listen, string? url) in database.Read(db => db.Select(
             "SELECT listen, url FROM listener",
             row => (row.GetString(0), row.IsDBNull(1) ? null : row.GetString(1)))))
@@ -147,14 +147,14 @@ internal sealed class OcpiListener : IAsyncDisposable
 
     private async Task<string?> BindAsync(IPEndPoint listen, CancellationToken ct)
     {
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(listen);
-        builder.WebHost.ConfigureKestrel(kestrel =>
-        {
-            kestrel.Limits.MaxRequestBodySize = OcpiLimits.BodyBytesMax;
-            kestrel.Limits.MaxConcurrentConnections = OcpiLimits.SocketsMax;
-        });
-        WebApplication server = builder.Build();
-        server.Run(_handle);
+        WebApplication server = HttpServer.Build(
+            new("OCPI listener", listen, OcpiLimits.BodyBytesMax, _partners.Logger)
+            {
+                ConnectionsMax = OcpiLimits.SocketsMax,
+                HasPrivateData = true,
+                WriteErrorAsync = _requests.WriteErrorAsync,
+            });
+        server.Run(_requests.HandleAsync);
         try
         {
             await server.StartAsync(ct);

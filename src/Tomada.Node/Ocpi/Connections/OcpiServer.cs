@@ -61,6 +61,10 @@ internal sealed class OcpiServer(
         }
     }
 
+    /// <summary>Responds after a failure outside the handlers.</summary>
+    public Task WriteErrorAsync(HttpContext http, int status) => WriteAsync(http, new OcpiReply(
+        status, OcpiStatus.ServerError, null, "The node cannot handle the request now. Retry it."));
+
     private static int HttpStatusOf(OcpiExchange exchange, OcpiReply reply) => reply switch
     {
         _ when reply.HttpStatus != 200 || !exchange.Connection.IsOn(OcpiSettings.HttpErrors) =>

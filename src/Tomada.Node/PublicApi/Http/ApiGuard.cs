@@ -12,8 +12,7 @@ namespace Tomada.Node.PublicApi.Http;
 /// What holds for every request: how often an address may ask, what browsers may do with an
 /// answer, and that every refusal is a problem document.
 /// </summary>
-internal sealed partial class ApiGuard(
-    NodeMetrics metrics, AddressRate rate, TimeProvider wall, ILogger logger)
+internal sealed class ApiGuard(NodeMetrics metrics, AddressRate rate, TimeProvider wall)
 {
     private readonly TokenBuckets<IPAddress> _requests =
         new(rate.PerPeriod / rate.Period.TotalSeconds, rate.Burst, wall);
@@ -22,53 +21,29 @@ internal sealed partial class ApiGuard(
     {
         HttpResponse response = context.Response;
         WriteHeaders(response.Headers);
-        try
+        if (Refuse(context) is { } refusal)
         {
-            if (Refuse(context) is { } refusal)
-            {
-                // Kestrel drops the connection if the unread body exceeds its limit. Without this
-                // header, the client would send its next request on that connection and lose it.
-                if (context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
-                {
-                    response.Headers.Connection = "close";
-                }
-
-                await refusal.WriteAsync(context, metrics);
-                return;
-            }
-
-            if (HttpMethods.IsOptions(context.Request.Method))
-            {
-                response.Headers.AccessControlAllowMethods = "GET, HEAD";
-                response.Headers.Allow = "GET, HEAD, OPTIONS";
-                response.StatusCode = StatusCodes.Status204NoContent;
-                return;
-            }
-
-            await next(context);
-            if (response.StatusCode >= StatusCodes.Status400BadRequest && !response.HasStarted
-                && response.ContentType is null)
-            {
-                ApiProblem problem = response.StatusCode == StatusCodes.Status405MethodNotAllowed
-                    && context.Request.Path == PlanEndpoint.Path
-                    ? new(response.StatusCode, "read-only", $"Use POST for {PlanEndpoint.Path}.")
-                    : ApiProblem.OfStatus(response.StatusCode);
-                await problem.WriteAsync(context, metrics);
-            }
+            await refusal.WriteAsync(context, metrics);
+            return;
         }
-        catch (BadHttpRequestException malformed) when (!response.HasStarted)
+
+        if (HttpMethods.IsOptions(context.Request.Method))
         {
-            await ApiProblem.OfStatus(malformed.StatusCode).WriteAsync(context, metrics);
+            response.Headers.AccessControlAllowMethods = "GET, HEAD";
+            response.Headers.Allow = "GET, HEAD, OPTIONS";
+            response.StatusCode = StatusCodes.Status204NoContent;
+            return;
         }
-        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+
+        await next(context);
+        if (response.StatusCode >= StatusCodes.Status400BadRequest && !response.HasStarted
+            && response.ContentType is null)
         {
-            // The reader left.
-        }
-        catch (Exception defect) when (!response.HasStarted)
-        {
-            LogDefect(logger, context.Request.Path, defect);
-            await ApiProblem.OfStatus(
-                StatusCodes.Status500InternalServerError).WriteAsync(context, metrics);
+            ApiProblem problem = response.StatusCode == StatusCodes.Status405MethodNotAllowed
+                && context.Request.Path == PlanEndpoint.Path
+                ? new(response.StatusCode, "read-only", $"Use POST for {PlanEndpoint.Path}.")
+                : ApiProblem.OfStatus(response.StatusCode);
+            await problem.WriteAsync(context, metrics);
         }
     }
 
@@ -103,7 +78,4 @@ internal sealed partial class ApiGuard(
         headers.AccessControlAllowOrigin = "*";
         headers.AccessControlExposeHeaders = "Retry-After";
     }
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "The public API failed at {Path}")]
-    private static partial void LogDefect(ILogger logger, string path, Exception defect);
 }
