@@ -29,7 +29,7 @@ public static class DiskSync
     /// <summary>Syncs a file.</summary>
     /// <param name="file">The open file.</param>
     /// <param name="path">Its name in the error.</param>
-    /// <param name="dataOnly">Whether Linux may skip the modification time, which is faster.</param>
+    /// <param name="dataOnly">Lets Linux skip the modification time, which is faster.</param>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     public static void File(SafeFileHandle file, string path, bool dataOnly = false)
     {

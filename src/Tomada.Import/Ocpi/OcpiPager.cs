@@ -23,6 +23,7 @@ public sealed class OcpiPager(long start = 0)
     private bool _isOverlapping;
     private bool _ignoresLinks;
     private Uri? _offeredLink;
+    private long? _firstKey;
     private long? _lastKey;
     private long _furthest = start;
     private long _stepBack;
@@ -164,8 +165,9 @@ public sealed class OcpiPager(long start = 0)
             return false;
         }
 
+        // The list's first object proves nothing, because the server may ignore the offset.
         return _isOverlapping
-            ? keys.Length == 0 || !_seen.Contains(keys[0])
+            ? keys.Length == 0 || keys[0] == _firstKey || !_seen.Contains(keys[0])
             : removed > 0 && IsShort;
     }
 
@@ -178,6 +180,11 @@ public sealed class OcpiPager(long start = 0)
         List<JsonNode?> objects =
             [.. page.Where((_, i) => i >= repeated || !_seen.Contains(keys[i]))];
         _lastKey = repeated < keys.Length || !_seen.Contains(keys[^1]) ? keys[^1] : _lastKey;
+        if (Offset == _start || _isOverlapping)
+        {
+            _firstKey = Offset == _start ? keys[0] : null;
+        }
+
         _seen.UnionWith(keys);
         return objects;
     }

@@ -11,7 +11,7 @@ public sealed class OcpiPagerTests
         Gen.Select(Gen.Int[0, 40], Gen.Int[2, 7], Gen.Bool, Gen.Bool);
 
     [Fact]
-    public void Every_object_that_exists_throughout_is_delivered()
+    public void Every_object_that_exists_throughout_is_delivered_unless_the_pull_is_incomplete()
     {
         // After each request, a positive number inserts an object, and another deletes one.
         Gen.Select(s_lists, Gen.Int[-99, 99].Array[0, 3].Array[0, 6]).Sample(
@@ -37,8 +37,10 @@ public sealed class OcpiPagerTests
                             }
                         }
                     });
-                Assert.Equal((null, false), (pager.Failure, pager.IsShort));
-                Assert.DoesNotContain(list, x => x < shape.Count && !delivered.Contains(x));
+                Assert.Null(pager.Failure);
+                Assert.True(
+                    pager.IsShort || list.Where(x => x < shape.Count).All(delivered.Contains),
+                    $"Delivered {string.Join(' ', delivered)} of {string.Join(' ', list)}");
             },
             iter: 5_000);
     }
@@ -76,6 +78,14 @@ public sealed class OcpiPagerTests
                 Assert.Equal(list, delivered);
             },
             iter: 1_000);
+
+    [Fact]
+    public void A_changing_list_whose_server_ignores_offsets_is_incomplete()
+    {
+        List<int> list = [1, 2, 3, 4, 5, 6];
+        OcpiPager pager = Pull(list, 3, true, false, _ => 0, _ => list.Remove(2)).Pager;
+        Assert.True(pager.Failure is not null || pager.IsShort);
+    }
 
     [Fact]
     public void A_duplicate_in_the_list_is_delivered_for_the_caller_to_resolve()
