@@ -18,6 +18,11 @@ public static class DiskSync
     // EBADF, EINVAL and ENOTSUP: the file system cannot sync a folder.
     private static readonly int[] s_unsupported = [9, 22, OperatingSystem.IsLinux() ? 95 : 45];
 
+    // A lookup in libc itself would bypass LD_PRELOAD, which tools use to watch or delay syncs.
+    static DiskSync() => NativeLibrary.SetDllImportResolver(
+        typeof(DiskSync).Assembly,
+        (name, _, _) => name == "libc" ? NativeLibrary.GetMainProgramHandle() : 0);
+
     /// <summary>Writes a stream's buffer, and syncs its file.</summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     public static void File(FileStream file)
