@@ -40,20 +40,7 @@ internal static class ControlServer
         IPEndPoint listen, string dataDirectory, NodeStatus status, ILogger logger,
         TimeProvider wall, NodeConfig? config = null)
     {
-        HttpListenerOptions options = new("control API", listen, RequestBody.BytesMax, logger)
-        {
-            Proxies = new TrustedProxies(config?.TrustedProxies ?? []),
-            HasPrivateData = true,
-            WriteErrorAsync = (context, code) => ControlProblem.OfStatus(code).WriteAsync(context),
-            Configure = builder =>
-            {
-                builder.ExpectBusyConnections();
-                // The container disposes what its factories create.
-                builder.Services.AddSingleton(
-                    _ => new StaffServices(dataDirectory, config, wall, logger));
-            },
-        };
-        WebApplication app = HttpServer.Build(options);
+        WebApplication app = CreateListener(listen, dataDirectory, logger, wall, config);
         StaffServices staff = app.Services.GetRequiredService<StaffServices>();
         status.SuspendedStaffAsync = () => StaffRestore.UnconfirmedAsync(staff.Database);
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
@@ -102,4 +89,21 @@ internal static class ControlServer
         routes.MapRecovery(status);
         return app;
     }
+
+    private static WebApplication CreateListener(
+        IPEndPoint listen, string dataDirectory, ILogger logger, TimeProvider wall,
+        NodeConfig? config) =>
+        HttpServer.Build(new("control API", listen, RequestBody.BytesMax, logger)
+        {
+            Proxies = new TrustedProxies(config?.TrustedProxies ?? []),
+            HasPrivateData = true,
+            WriteErrorAsync = (context, code) => ControlProblem.OfStatus(code).WriteAsync(context),
+            Configure = builder =>
+            {
+                builder.ExpectBusyConnections();
+                // The container disposes what its factories create.
+                builder.Services.AddSingleton(
+                    _ => new StaffServices(dataDirectory, config, wall, logger));
+            },
+        });
 }
