@@ -6,6 +6,9 @@ namespace Tomada.Common;
 public static class PrivateFiles
 {
     private const UnixFileMode OwnerOnlyDirectory = AtomicFile.OwnerOnly | UnixFileMode.UserExecute;
+    private const int BufferBytes = 64 * 1024;
+
+    private static readonly Lock s_naming = new();
 
     /// <summary>Makes every file and directory that this process creates private.</summary>
     public static void MakeDefault()
@@ -26,6 +29,56 @@ public static class PrivateFiles
         }
 
         return new FileStream(path, options);
+    }
+
+    /// <summary>Creates, writes and syncs a file that must not exist yet.</summary>
+    /// <exception cref="IOException">It exists, or it could not be written and was deleted.
+    /// </exception>
+    public static void WriteNew(string path, Action<FileStream> write)
+    {
+        FileStream file = Create(path);
+        try
+        {
+            using (file)
+            {
+                write(file);
+                DiskSync.File(file);
+            }
+        }
+        catch (IOException)
+        {
+            File.Delete(path);
+            throw;
+        }
+    }
+
+    /// <summary>Creates a file that disappears when it is closed or the process is killed.
+    /// </summary>
+    /// <param name="folder">A folder that no other process uses for this purpose.</param>
+    public static FileStream CreateTemporary(string folder)
+    {
+        FileStreamOptions options = new()
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.ReadWrite,
+            BufferSize = BufferBytes,
+        };
+        if (OperatingSystem.IsWindows())
+        {
+            options.Options = FileOptions.DeleteOnClose;
+            return new FileStream(Path.Combine(folder, $"{Guid.NewGuid():N}.new"), options);
+        }
+
+        // The name is always the same, so kills at the wrong moment leave at most one empty file.
+        string path = Path.Combine(folder, "temporary.new");
+        options.UnixCreateMode = AtomicFile.OwnerOnly;
+        lock (s_naming)
+        {
+            File.Delete(path);
+            FileStream file = new(path, options);
+            File.Delete(path);
+            return file;
+        }
     }
 
     /// <summary>Creates a directory and its missing parents. Existing ones keep their mode.

@@ -252,7 +252,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             if (file.Position - synced >= BackupLimits.SyncBytes)
             {
                 RequireSpace(folder);
-                file.Flush(flushToDisk: true);
+                DiskSync.File(file);
                 synced = file.Position;
             }
 

@@ -64,13 +64,16 @@ internal static class ControlServer
         NodeConfig config = node.GetRequiredService<NodeConfig>();
         StaffServices staff = node.GetRequiredService<StaffServices>();
         Started<PublicSite> site = node.GetRequiredService<Started<PublicSite>>();
-        WebApplicationBuilder builder = HttpServer.CreateBuilder(config.Control.Listen);
-        builder.WebHost.ConfigureKestrel(
-            kestrel => kestrel.Limits.MaxRequestBodySize = RequestBody.BytesMax);
-        builder.ExpectBusyConnections();
-        WebApplication app = builder.Build();
+        WebApplication app = HttpServer.Build(
+            new("control API", config.Control.Listen, RequestBody.BytesMax, staff.Logger)
+            {
+                Proxies = new TrustedProxies(config.TrustedProxies ?? []),
+                HasPrivateData = true,
+                WriteErrorAsync =
+                    (context, code) => ControlProblem.OfStatus(code).WriteAsync(context),
+                Configure = builder => builder.ExpectBusyConnections(),
+            });
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
-        new TrustedProxies(config.TrustedProxies ?? []).ApplyTo(app);
         app.UseHealthProbes(
             node.GetRequiredService<NodePhase>(), node.GetRequiredService<HealthReport>());
         app.Use(next => context => guard.PassAsync(context, next));

@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Settlement.Books;
 using Tomada.Settlement.Statements;
@@ -11,10 +12,9 @@ using Tomada.Settlement.Statements;
 namespace Tomada.Node.Control;
 
 /// <summary>Serves the files of <c>tomada company statement</c>, and their totals.</summary>
-internal sealed class StatementFileEndpoint(LedgerClient ledger, StatementEndpoints statements)
+internal sealed class StatementFileEndpoint(
+    LedgerClient ledger, StatementEndpoints statements, NodeStore store)
 {
-    private const int BufferBytes = 64 * 1024;
-
     private static readonly ControlParameter s_format =
         new("format", typeof(string), "`csv`, `xlsx`, `json` or `parquet`. Default: `csv`.");
 
@@ -121,13 +121,7 @@ internal sealed class StatementFileEndpoint(LedgerClient ledger, StatementEndpoi
         Timestamp? since = period is null ? range.From : null;
 
         // The totals are checked after the last line, so nothing is sent before that.
-        await using FileStream file = new(Path.GetTempFileName(), new FileStreamOptions
-        {
-            Mode = FileMode.Open,
-            Access = FileAccess.ReadWrite,
-            Options = FileOptions.DeleteOnClose | FileOptions.Asynchronous,
-            BufferSize = BufferBytes,
-        });
+        await using FileStream file = PrivateFiles.CreateTemporary(store.DataDirectory);
         try
         {
             Statement statement = await Statement.OpenAsync(

@@ -24,6 +24,9 @@ internal sealed class StaffNode : IAsyncDisposable
     /// <summary>A route that says no role.</summary>
     public const string Unnamed = "/unnamed";
 
+    /// <summary>A route that throws an exception with the rest of its path.</summary>
+    public const string Failing = "/failing";
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseCookies = false });
     private readonly string _directory = Directory.CreateTempSubdirectory("tomada-test-").FullName;
     private ControlListener _listener = null!;
@@ -200,6 +203,9 @@ internal sealed class StaffNode : IAsyncDisposable
         };
         _listener = new ControlListener(_directory, config, Wall, Log);
         Server.MapGet($"/control/v1{Unnamed}", () => TypedResults.Ok());
+        Server.MapGet(
+            $"/control/v1{Failing}/{{card}}",
+            context => throw new KeyNotFoundException(context.Request.Path));
         await Server.StartAsync(Stop);
     }
 

@@ -45,6 +45,7 @@ internal sealed partial class PublicApiFeature(
         health.Add(planner.CheckHealth);
         PublicApiHost api = await PublicApiHost.StartAsync(
             config.Http.Listen, loop.Desk, store, loop.Log, metrics, clock,
+            logs.CreateLogger<PublicApiHost>(),
             live: new LiveSources(devices.StationsAsync, () => loop.Outlooks.View, clock)
             {
                 Uptime = uptime,
