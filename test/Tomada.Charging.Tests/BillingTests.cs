@@ -56,6 +56,22 @@ public class BillingTests
     }
 
     [Fact]
+    public void Readings_that_fall_are_held_even_if_they_fall_to_zero() => Gen
+        .Select(Gen.Int[0, 2], Gen.Int[1, 10_000]).Sample((lastWh, fallWh) =>
+        {
+            CpoSession usual = _site.Charge(10_000);
+            ReportRequest report = usual.Report with
+            {
+                Readings = [new(At(20), lastWh + fallWh), new(At(30), lastWh)],
+            };
+            CpoSession ended = End(_site, usual with { Report = report });
+
+            Assert.Equal(
+                (CpoState.Held, $"the energy is in doubt: the readings fall to {lastWh} Wh"),
+                (ended.State, ended.Review));
+        });
+
+    [Fact]
     public void An_earlier_cdr_or_a_bad_signature_holds_the_session()
     {
         CpoSession session = _site.Charge(10_000);

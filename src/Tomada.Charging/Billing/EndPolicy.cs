@@ -20,7 +20,9 @@ public static class EndPolicy
         LedgerState state, CompanyId self, CpoSession session, EndChecks checks, Timestamp now)
     {
         bool isFree = session is { Grant: null, Report.Free: true };
-        if (isFree || session is { Last.EnergyWh: 0, Report.Doubt: null })
+        bool isEmpty = session is { Last.EnergyWh: 0, Report.Doubt: null }
+            && session.Report.Readings.All(each => each.EnergyWh == 0);
+        if (isFree || isEmpty)
         {
             // A reservation is marked as used even then, so that the driver pays no no-show fee.
             CpoState free = session switch
