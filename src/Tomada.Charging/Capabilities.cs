@@ -12,25 +12,23 @@ namespace Tomada.Charging;
 /// <param name="FaultDelay">How long a fault lasts before it is published.</param>
 /// <param name="FaultedFor">How long a fault lasts before a leg is moved or broken.</param>
 /// <param name="TakenFor">The same for an EVSE that is taken or offline.</param>
-/// <param name="ShortensWait">A driver waits for at most half of a short window.</param>
 /// <param name="HasLegWatch">A <see cref="LegWatch"/> ends unused and canceled legs, and waives
 /// their fees. Otherwise the fee is waived only if the leg is broken.</param>
 public sealed record Capabilities(
     bool HasCalendar, bool FollowsOffer, bool InoperativeIsFault, bool UnknownRestartsDelay,
-    TimeSpan FaultDelay, TimeSpan FaultedFor, TimeSpan TakenFor, bool ShortensWait,
-    bool HasLegWatch)
+    TimeSpan FaultDelay, TimeSpan FaultedFor, TimeSpan TakenFor, bool HasLegWatch)
 {
     /// <summary>A charging station that is connected by MQTT or OCPP.</summary>
     public static Capabilities Station { get; } = new(
         HasCalendar: true, FollowsOffer: false, InoperativeIsFault: false,
         UnknownRestartsDelay: false, FaultDelay: ChargingLimits.StationTroubleDelay,
         FaultedFor: ChargingLimits.StationTroubleDelay,
-        TakenFor: ChargingLimits.StationTroubleDelay, ShortensWait: false, HasLegWatch: false);
+        TakenFor: ChargingLimits.StationTroubleDelay, HasLegWatch: false);
 
     /// <summary>An EVSE of an OCPI backend.</summary>
     public static Capabilities Backend { get; } = new(
         HasCalendar: false, FollowsOffer: true, InoperativeIsFault: true,
         UnknownRestartsDelay: true, FaultDelay: ChargingLimits.BackendFaultDelay,
         FaultedFor: ChargingLimits.BackendFaultedFor, TakenFor: ChargingLimits.BackendTakenFor,
-        ShortensWait: true, HasLegWatch: true);
+        HasLegWatch: true);
 }

@@ -29,7 +29,7 @@ public static class ChargingLimits
     public static TimeSpan BackendTakenFor { get; } = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a driver can be expected to wait for an EVSE during the window, in ledger
-    /// time. At a backend's EVSE, it is at most half of the window.</summary>
+    /// time. It is at most half of the window.</summary>
     public static TimeSpan DriverWait { get; } = TimeSpan.FromMinutes(5);
 
     /// <summary>The most moves of a leg for rejected locks. Its other moves are kept for an EVSE

@@ -68,24 +68,29 @@ public class ReservationTests
             new SpareEvse(Spare, spare, spareRejects))));
 
     [Theory]
-    [InlineData("short", Blocked, 3, "keep", "Occupied")]
     [InlineData("closed", Available, 0, "keep", "Inoperative")]
     [InlineData("canceled", OUTOFORDER, 0, "Faulted", "keep")]
     [InlineData("canceled", Blocked, 10, "keep", "keep")]
     public void Stations_and_backends_differ_only_by_their_capabilities(
         string scene, EvseStatus status, int minute, string station, string backend)
     {
-        Site site = scene switch
-        {
-            "short" => new Site(minutes: 5),
-            "closed" => new Site().CloseEvse(),
-            _ => new Site().CancelLate(),
-        };
+        Site site = scene == "closed" ? new Site().CloseEvse() : new Site().CancelLate();
         EvseObservation seen = new(status, HasSession: false);
 
         Assert.Equal(station, Name(Decide(site, seen, minute, 600, Capabilities.Station)));
         Assert.Equal(backend, Name(Decide(site, seen, minute, 600, Capabilities.Backend)));
     }
+
+    [Theory]
+    [InlineData(5, 2, "keep")]
+    [InlineData(5, 3, "Occupied")]
+    [InlineData(10, 4, "keep")]
+    [InlineData(10, 5, "Occupied")]
+    public void A_window_that_another_car_occupies_is_broken_before_it_ends(
+        int windowMinutes, int minute, string result) => Assert.All(
+        [Capabilities.Station, Capabilities.Backend],
+        can => Assert.Equal(
+            result, Name(Decide(new Site(windowMinutes), new(Blocked, false), minute, 600, can))));
 
     [Fact]
     public void A_leg_that_is_being_used_is_never_touched()

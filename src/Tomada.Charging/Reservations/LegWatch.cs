@@ -91,7 +91,7 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
         // On a fast clock, the usual pause between two checks can exceed the driver's wait.
         bool isOutage = Trouble is not null
             || now.Since(from).Ticks >= ChargingLimits.OutageMin.Ticks * clockFactor;
-        if (isOutage && end.Since(from) >= ReservationPolicy.WaitOf(leg, Capabilities.Backend))
+        if (isOutage && end.Since(from) >= ReservationPolicy.WaitOf(leg))
         {
             return Trouble ?? BreakReason.StationUnreachable;
         }

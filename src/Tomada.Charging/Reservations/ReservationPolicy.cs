@@ -91,7 +91,7 @@ public static class ReservationPolicy
 
         // Until the driver has waited long enough, another car may leave this EVSE or a spare one.
         bool hasHope = !isFault || FindMove(busy) is not null;
-        return hasHope && now.Since(leg.Request.Window.From) < WaitOf(leg, can)
+        return hasHope && now.Since(leg.Request.Window.From) < WaitOf(leg)
             ? null
             : Break(state, id, trouble!.Value);
 
@@ -106,10 +106,9 @@ public static class ReservationPolicy
     internal static bool IsFault(BreakReason? trouble) =>
         trouble is BreakReason.Faulted or BreakReason.Inoperative;
 
-    internal static TimeSpan WaitOf(Leg leg, Capabilities can)
+    internal static TimeSpan WaitOf(Leg leg)
     {
         TimeSpan half = TimeSpan.FromTicks(leg.Request.Window.Length.Ticks / 2);
-        bool isShort = can.ShortensWait && half < ChargingLimits.DriverWait;
-        return isShort ? half : ChargingLimits.DriverWait;
+        return half < ChargingLimits.DriverWait ? half : ChargingLimits.DriverWait;
     }
 }
