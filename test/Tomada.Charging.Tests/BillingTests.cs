@@ -152,12 +152,15 @@ public class BillingTests
     }
 
     [Theory]
-    [InlineData(2_000, 30, false)]
-    [InlineData(2_000, 31, true)]
-    [InlineData(1_999, 600, false)]
+    [InlineData(2_000, 30, 600, false)]
+    [InlineData(2_000, 31, 30, true)]
+    [InlineData(1_999, 100_000, 600, false)]
+    [InlineData(1_999, 30, 100_000, true)]
     public void A_session_above_its_cap_waits_longer_for_an_unreachable_emsp(
-        long cap, int minute, bool maySubmit) => Assert.Equal(maySubmit, BillingPolicy.MaySubmit(
-        _site.State, End(_site, _site.Charge(10_000, cap)), At(minute), At(minute)));
+        long cap, int wallMinute, int ledgerMinute, bool maySubmit) => Assert.Equal(
+        maySubmit,
+        BillingPolicy.MaySubmit(
+            _site.State, End(_site, _site.Charge(10_000, cap)), At(wallMinute), At(ledgerMinute)));
 
     /// <summary>The session has cost 20.00, and its next reading will add 10.00.</summary>
     [Theory]

@@ -76,6 +76,23 @@ public class LegWatchTests
         Assert.Equal((reason, countsOtherEvse), (ending.Reason, ending.CountsOtherEvse));
     }
 
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, Taken)]
+    public void Without_a_fee_the_cpo_owes_a_penalty_only_if_the_driver_came(
+        bool hasTried, BreakReason? reason)
+    {
+        Site site = new();
+        Leg free = site.Leg with
+        {
+            Request = site.Leg.Request with { Tariff = LedgerWorld.Leg(Site.Evse, 0).Tariff },
+        };
+        LegEnding ending = new LegWatch(default, Taken)
+            .FindEnding(site.State, site.Trip, free, hasTried, Site.At(60));
+
+        Assert.Equal(reason, ending.Reason);
+    }
+
     [Fact]
     public void A_station_that_was_offline_gets_time_to_send_its_sessions()
     {
