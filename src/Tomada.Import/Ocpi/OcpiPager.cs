@@ -82,8 +82,8 @@ public sealed class OcpiPager(long start = 0)
             return [];
         }
 
-        _overlap = _isOverlapping ? Overlap.Works : _overlap;
         bool hasGap = MayHaveSkipped(keys, removed);
+        _overlap = _isOverlapping && !hasGap ? Overlap.Works : _overlap;
         Total = total ?? Total;
         List<JsonNode?> objects = [];
         if (hasGap)

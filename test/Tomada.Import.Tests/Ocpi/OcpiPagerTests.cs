@@ -80,6 +80,17 @@ public sealed class OcpiPagerTests
             iter: 1_000);
 
     [Fact]
+    public void A_server_that_rounds_offsets_is_read_although_its_first_page_changes()
+    {
+        List<int> list = [.. Enumerable.Range(1, 10)];
+        (OcpiPager pager, List<int> delivered) = Pull(
+            list, 4, true, true, offset => offset / 4 * 4,
+            request => list.InsertRange(0, request == 0 ? [0] : []));
+        Assert.Equal((null, false), (pager.Failure, pager.IsShort));
+        Assert.Empty(Enumerable.Range(1, 10).Except(delivered));
+    }
+
+    [Fact]
     public void A_changing_list_whose_server_ignores_offsets_is_incomplete()
     {
         List<int> list = [1, 2, 3, 4, 5, 6];
