@@ -211,11 +211,32 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             row => Decode(table, codec, row),
             values));
 
+    /// <summary>A later write may depend on an earlier one, as a session does on its tariff.
+    /// </summary>
+    private void RunUnlessFailed(Action<SqliteConnection> work, SqliteConnection connection)
+    {
+        if (_failed.Task.Exception is { } earlier)
+        {
+            throw new InvalidOperationException("An earlier write has failed.", earlier);
+        }
+
+        try
+        {
+            work(connection);
+        }
+        catch (Exception failure) when (failure is not SqliteException sql
+            || SqliteFiles.IsDefect(sql))
+        {
+            _failed.TrySetException(failure);
+            throw;
+        }
+    }
+
     private async Task EnqueueAsync(Action<SqliteConnection> work)
     {
         try
         {
-            await _writes.WriteAsync(work);
+            await _writes.WriteAsync(connection => RunUnlessFailed(work, connection));
         }
         catch (Exception failure)
         {

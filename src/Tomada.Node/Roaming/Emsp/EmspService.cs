@@ -74,7 +74,9 @@ internal sealed partial class EmspService : IAsyncDisposable
         Task blocks = StopBlockedAsync(stop.Token);
         try
         {
-            await _store.Failed.WaitAsync(ct).ConfigureAwait(false);
+            Task ended =
+                await Task.WhenAny(_store.Failed, blocks).WaitAsync(ct).ConfigureAwait(false);
+            await ended.ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
@@ -82,6 +84,8 @@ internal sealed partial class EmspService : IAsyncDisposable
         }
         finally
         {
+            // A write that is acknowledged later would be missing from the last shipped events.
+            await _store.CloseAsync().ConfigureAwait(false);
             await stop.CancelAsync().ConfigureAwait(false);
             await blocks.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

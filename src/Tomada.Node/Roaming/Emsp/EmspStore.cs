@@ -43,6 +43,9 @@ internal sealed class EmspStore : IDisposable
     public T Read<T>(Func<SessionRows, T> query) =>
         _database.Read(db => query(new SessionRows(db)));
 
+    /// <inheritdoc cref="WriteQueue.CloseAsync"/>
+    public Task CloseAsync() => _writes.CloseAsync();
+
     public void Dispose()
     {
         _ = _writes.CloseAsync();
