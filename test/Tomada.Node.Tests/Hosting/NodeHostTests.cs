@@ -48,6 +48,26 @@ public sealed class NodeHostTests : IAsyncDisposable
         Assert.Equal(endpoints, NodeEndpoints.TryLoad(node.Data));
     }
 
+    [Theory]
+    [InlineData("""["RF18"]""", HttpStatusCode.BadRequest)]
+    [InlineData("\"RF18\"", HttpStatusCode.BadRequest)]
+    [InlineData("[]", HttpStatusCode.OK)]
+    [InlineData("null", HttpStatusCode.OK)]
+    public async Task A_selection_outside_an_object_is_not_taken_for_all_payments(
+        string body, HttpStatusCode status)
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        string token =
+            await File.ReadAllTextAsync(Path.Combine(node.Data, ControlToken.FileName), Stop);
+        using HttpClient control = new();
+        control.DefaultRequestHeaders.Authorization = new("Bearer", token.Trim());
+        Uri url = new($"http://{node.Addresses!.Control}/control/v1/bank/submissions");
+        using StringContent content = new(body);
+        using HttpResponseMessage response = await control.PostAsync(url, content, Stop);
+        Assert.Equal(status, response.StatusCode);
+    }
+
     [Fact]
     public async Task An_operator_lets_devices_in_and_puts_them_out()
     {

@@ -28,9 +28,18 @@ internal static class RequestBody
                 : throw ControlProblem.BadRequest(why);
         }
 
-        // Routes whose fields are all optional accept any JSON value.
+        // Routes whose fields are all optional accept an empty value, such as null or [].
+        bool isIgnored = type.Properties.Count > 0 && HasContentWithoutFields(json);
         json = json.ValueKind == JsonValueKind.Object ? json : JsonElement.Parse("{}");
         CheckFields(json, type);
+        if (isIgnored)
+        {
+            // A list of payments that is read as {} would mean all payments.
+            throw ControlProblem.BadRequest(
+                "The request body is not a JSON object. Send one with these fields: "
+                + $"{string.Join(", ", type.Properties.Select(each => each.Name))}.");
+        }
+
         try
         {
             return json.Deserialize(type)!;
@@ -74,6 +83,13 @@ internal static class RequestBody
                 $"The request body is not valid JSON: {malformed.Message}");
         }
     }
+
+    private static bool HasContentWithoutFields(JsonElement json) => json.ValueKind switch
+    {
+        JsonValueKind.Array => json.GetArrayLength() > 0,
+        JsonValueKind.String => !json.ValueEquals(""),
+        _ => false,
+    };
 
     private static void CheckFields(JsonElement json, JsonTypeInfo type)
     {
