@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Primitives;
@@ -8,7 +9,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes for active charging sessions and for the history of trips.</summary>
-internal sealed class TripEndpoints(CompanyDevices devices, LedgerClient ledger)
+internal sealed class TripEndpoints(Started<CompanyDevices> started, LedgerClient ledger)
 {
     private static readonly ControlParameter s_car = new("id", typeof(string), "The car's ID.");
     private static readonly ControlParameter s_trip = new("id", typeof(Digest), "The trip ID.");
@@ -42,7 +43,7 @@ internal sealed class TripEndpoints(CompanyDevices devices, LedgerClient ledger)
     private ActiveSessionAnswer[] ListActive() => ActiveSessions(ledger.State, ledger.Self);
 
     private string[] ListTrips(string car) =>
-        [.. devices.TripsOf(car).Select(each => each.ToString())];
+        [.. started.Require().TripsOf(car).Select(each => each.ToString())];
 
     /// <summary>Reads every block since the trip was proposed, on the thread pool.</summary>
     private async Task<TimelineAnswer> TimelineAsync(string id, CancellationToken stop)
@@ -52,6 +53,7 @@ internal sealed class TripEndpoints(CompanyDevices devices, LedgerClient ledger)
             throw ControlProblem.Invalid("trip ID", id, "64 lower-case hexadecimal digits");
         }
 
+        CompanyDevices devices = started.Require();
         return await Task.Run(() => devices.Timeline(new TripId(digest), stop), stop)
             ?? throw ControlProblem.NotFound(
                 $"Trip {id} is in no block of this node. Check the ID. If this node has pruned "

@@ -52,11 +52,11 @@ internal sealed class EvseEndpoints(
             new("/evses/{name}/log", "getEvseLog", StaffRole.Operate,
                 "List the newest messages of an EVSE's charging station.", Name),
             context => self().ReadLog(context));
-        routes.Get(
+        routes.Add<LedgerClient>((group, client) => group.Get(
             new("/reservations", "listReservations", StaffRole.Look,
                 "List the reservations of this company's EVSEs, with their penalties.", s_location,
                 s_evse),
-            context => self().ListReservations(context));
+            context => ListReservations(client(), context)));
     }
 
     /// <summary>Returns the EVSE that the path names.</summary>
@@ -161,7 +161,8 @@ internal sealed class EvseEndpoints(
         ];
     }
 
-    private EvseReservationAnswer[] ListReservations(HttpContext context)
+    private static EvseReservationAnswer[] ListReservations(
+        LedgerClient ledger, HttpContext context)
     {
         LedgerState state = ledger.State;
         (string? location, string? evse) = (s_location.Text(context), s_evse.Text(context));

@@ -85,8 +85,8 @@ internal static class OcpiViews
     }
 
     /// <summary>Returns the objects of the company's backends; null while OCPI is off.</summary>
-    public static BackendEvses? SitesOf(OcpiService ocpi) =>
-        ocpi.Bridge?.Module<SitesModule>().Evses;
+    public static BackendEvses? SitesOf(OcpiService? ocpi) =>
+        ocpi?.Bridge?.Module<SitesModule>().Evses;
 
     private static string Upper(Enum value) => value.ToString().ToUpperInvariant();
 

@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Ocpi;
@@ -15,7 +16,10 @@ namespace Tomada.Node.Control.Setup;
 
 /// <summary>The routes with which staff set up a company without a terminal.</summary>
 internal sealed class SetupEndpoints(
-    CompanyDevices devices, LedgerClient ledger, OcpiService ocpi, CpoService cpo)
+    LedgerClient ledger,
+    Started<CompanyDevices> companyDevices,
+    Started<OcpiService> ocpi,
+    Started<CpoService> cpo)
 {
     public static void Map(ControlRoutes routes, Func<SetupEndpoints> self)
     {
@@ -32,19 +36,20 @@ internal sealed class SetupEndpoints(
     private async Task<SetupAnswer> ReadAsync(CancellationToken stop)
     {
         LedgerState state = ledger.State;
+        CompanyDevices devices = companyDevices.Require();
         IReadOnlyList<KnownCredential> credentials = devices.Registry.Credentials;
         bool hasLocation = state.Locations.Any(each => each.Key.Company == ledger.Self);
         return new SetupAnswer(
             hasLocation,
             state.TariffHashes.Any(each => each.Key.Company == ledger.Self),
             credentials.Any(each => each.Device.Kind == DeviceKind.Station)
-            || OcpiViews.SitesOf(ocpi)?.Count > 0,
+            || OcpiViews.SitesOf(ocpi.Current)?.Count > 0,
             (await devices.StationsAsync(stop)).Any(each => each.IsOnline),
             devices.Registry.Names.Ids.Count > 0
             || credentials.Any(each => each.Device.Kind == DeviceKind.Car),
             state.Cdrs.Values.Any(each => (hasLocation ? each.Evse.Company : each.Home)
                 == ledger.Self)
-            || cpo.Store.HasOwnSession());
+            || cpo.Require().Store.HasOwnSession());
     }
 
     private OwnTariffsAnswer ReadTariffs()
@@ -66,7 +71,7 @@ internal sealed class SetupEndpoints(
                    select new OwnTariffAnswer(
                        tariff, uses[id].Count(),
                        uses[id].Select(each => state.Locations[each].TimeZone).FirstOrDefault(),
-                       OcpiViews.SitesOf(ocpi)?.ConnectionOf(id)),
+                       OcpiViews.SitesOf(ocpi.Current)?.ConnectionOf(id)),
             ]);
     }
 }

@@ -64,9 +64,6 @@ internal sealed partial class PublicApiFeature(
                 Plan = planner.Plan,
             },
             stop: cancellationToken);
-        ILogger logger = logs.CreateLogger<PublicApiHost>();
-        Uri explorer = PageAddress.Of(api.Endpoint);
-        LogExplorer(logger, explorer);
         tasks.Add(new PagePublisher(
             loop.Desk,
             PageAddress.Published(config, api.Endpoint, peers.EndPoint),
@@ -114,7 +111,4 @@ internal sealed partial class PublicApiFeature(
         Level = LogLevel.Warning,
         Message = "The map file {Path} is not used, because {Why}. Replace it or correct map.file")]
     private static partial void LogMapUnusable(ILogger logger, string path, string? why);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "The explorer is at {Address}")]
-    private static partial void LogExplorer(ILogger logger, Uri address);
 }

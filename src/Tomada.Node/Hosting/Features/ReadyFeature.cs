@@ -7,11 +7,13 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>
 /// Reports that the node is ready. It is the last feature, so every route works by then.
 /// </summary>
-internal sealed class ReadyFeature(
+internal sealed partial class ReadyFeature(
     NodePhase phase,
     DataDirectoryFeature directory,
     PublicApiHost api,
-    DeviceHandlers devices) : NodeFeature
+    PublicSite site,
+    DeviceHandlers devices,
+    ILogger<PublicApiHost> logger) : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
@@ -21,6 +23,10 @@ internal sealed class ReadyFeature(
             Http = api.Endpoint.ToString(),
             Mqtt = devices.Broker.Address,
         });
+        LogExplorer(logger, site.Explorer);
         return Task.CompletedTask;
     }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The explorer is at {Address}")]
+    private static partial void LogExplorer(ILogger logger, Uri address);
 }
