@@ -22,7 +22,7 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
     // Holds one item while a request runs.
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
 
-    public string DataDirectory => dataDirectory;
+    public string DataDirectory => store.DataDirectory;
 
     public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
         RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
