@@ -4,7 +4,6 @@ using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Roaming.Cards;

@@ -1,10 +1,13 @@
+using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Hosting;
+using Tomada.Primitives;
 
 namespace Tomada.Testing.Nodes;
 
@@ -24,6 +27,19 @@ internal sealed class ControlListener : ILoggerFactory, IAsyncDisposable
 
     /// <summary>The server, which does not listen yet.</summary>
     public WebApplication Server { get; }
+
+    /// <summary>Returns the settings of a company that listens on free loopback ports.</summary>
+    public static NodeConfig ConfigOf(CompanyId company)
+    {
+        IPEndPoint any = new(IPAddress.Loopback, 0);
+        return new(
+            company, "Aratu", new("alone", "abra-te-sesamo", null, 1, true), null, new(any),
+            new(MqttMode.Embedded, any), new(any), new(any));
+    }
+
+    /// <summary>Supplies a service as if its feature had started.</summary>
+    public void Provide<T>(T service)
+        where T : class => _services.GetRequiredService<Started<T>>().Set(service);
 
     public async ValueTask DisposeAsync()
     {

@@ -1,4 +1,3 @@
-using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;

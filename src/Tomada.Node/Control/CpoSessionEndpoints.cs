@@ -1,7 +1,7 @@
 using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Charging;
-using Tomada.Node.Chain;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Cpo;
@@ -10,7 +10,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes with which staff see and decide the sessions at their EVSEs.</summary>
-internal sealed class CpoSessionEndpoints(CpoService cpo, LedgerClient ledger)
+internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
 {
     private const int PageDefault = 100;
     private const int PrefixMin = 4;
@@ -89,7 +89,7 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, LedgerClient ledger)
             Read(s_review, "true or false", bool.Parse) ?? false,
             Read(s_home, "a company such as br-bbb", CompanyId.Parse),
             Read(s_evse, "an EVSE ID from 'tomada company list'", text => EvseId.Parse(
-                text.Contains('/', StringComparison.Ordinal) ? text : $"{ledger.Self}/{text}")),
+                text.Contains('/', StringComparison.Ordinal) ? text : $"{config.Company}/{text}")),
             Read(s_from, Time, Timestamp.Parse),
             Read(s_until, Time, Timestamp.Parse));
         long limit = s_limit.Number(context) ?? PageDefault;

@@ -1,6 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
-using Tomada.Node.Chain;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Emsp;
@@ -9,7 +9,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The route from which a company bills its drivers for ad hoc sessions.</summary>
-internal sealed class DriverSessionEndpoints(EmspService emsp, LedgerClient ledger)
+internal sealed class DriverSessionEndpoints(EmspService emsp, NodeConfig config)
 {
     private static readonly ControlParameter s_driver =
         new("driver", typeof(string), "Only sessions of the car with this ID.");
@@ -54,7 +54,7 @@ internal sealed class DriverSessionEndpoints(EmspService emsp, LedgerClient ledg
             ControlParameter.Before.Number(context), EmspLimits.ListedMax);
         List<DriverSession> found = emsp.List(filter);
         return new DriverSessionPageAnswer(
-            [.. found.Select(each => Describe(each, ledger.Self))],
+            [.. found.Select(each => Describe(each, config.Company))],
             found.Count < filter.Limit ? null : found[^1].Number);
     }
 

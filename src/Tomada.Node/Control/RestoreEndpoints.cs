@@ -99,7 +99,7 @@ internal sealed class RestoreEndpoints(
         return answer with
         {
             IsCaughtUp = state.Height >= loop.NetworkHeight
-                && (state.Members.Count == 1 || peers.Reachable.Any()),
+                && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
             LostTrips =
             [
                 .. state.Trips.Values

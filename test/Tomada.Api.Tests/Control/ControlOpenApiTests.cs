@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
@@ -6,7 +5,6 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
 using Tomada.Api.Tests.Contract;
 using Tomada.Ledger;
-using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
@@ -90,10 +88,7 @@ public sealed class ControlOpenApiTests(OneCompany company)
     private static async Task<RouteEndpoint[]> RoutesAsync()
     {
         using Unpacked directory = new();
-        IPEndPoint any = new(IPAddress.Loopback, 0);
-        NodeConfig config = new(
-            OneCompany.Company, "Aratu", new("alone", "abra-te-sesamo", null, 1, true), null,
-            new(any), new(MqttMode.Embedded, any), new(any), new(any));
+        NodeConfig config = ControlListener.ConfigOf(OneCompany.Company);
         await using ControlListener listener =
             new(directory.Path, config, TimeProvider.System, NullLogger.Instance);
         WebApplication server = listener.Server;

@@ -1,4 +1,3 @@
-using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api;
@@ -7,8 +6,6 @@ using Tomada.Charging;
 using Tomada.Cli.Sessions;
 using Tomada.Common;
 using Tomada.DeviceApi;
-using Tomada.Node.Common;
-using Tomada.Node.Control;
 
 namespace Tomada.Devices.Tests.Cpo;
 
@@ -17,9 +14,7 @@ public sealed class SessionRouteTests : IAsyncLifetime
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
     private readonly CpoWorld _world = new();
-    private readonly NodeMetrics _metrics = new();
-    private readonly CounterTotals _totals = new();
-    private WebApplication _server = null!;
+    private ControlListener _listener = null!;
     private ControlClient _control = null!;
     private ReportRequest _held = null!;
     private ReportRequest _running = null!;
@@ -33,20 +28,21 @@ public sealed class SessionRouteTests : IAsyncLifetime
         await _world.FinishAsync(_held with { Doubt = new("=jump\u001b[2J", 612_300) });
         _running = _world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 1, 100);
         await _world.SendAsync(_running);
-        IPEndPoint listen = new(IPAddress.Loopback, 0);
-        _server = await ControlServer.StartAsync(
-            listen, _folder, new(CpoWorld.Owner, _metrics, _totals) { Cpo = _world.Cpo },
-            NullLogger.Instance, null, Stop);
-        new NodeEndpoints(null, HttpServer.EndPointOf(_server, listen).ToString(), null, null)
-            .Save(_folder);
+        _listener = new(
+            _folder, ControlListener.ConfigOf(CpoWorld.Owner), TimeProvider.System,
+            NullLogger.Instance);
+        _listener.Provide(_world.Cpo);
+        await _listener.Server.StartAsync(Stop);
+        string address = new Uri(_listener.Server.Urls.First()).Authority;
+        new NodeEndpoints(null, address, null, null).Save(_folder);
         _control = ControlClient.Open(_folder);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _server.DisposeAsync();
+        await _listener.DisposeAsync();
         await _world.DisposeAsync();
-        Array.ForEach<IDisposable>([_control, _metrics, _totals], each => each.Dispose());
+        _control.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
 

@@ -1,5 +1,6 @@
 using Tomada.Common;
 using Tomada.Node.Backup;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Tests.Common;
 

@@ -8,9 +8,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Control;
-using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Control;
@@ -193,12 +191,9 @@ internal sealed class StaffNode : IAsyncDisposable
 
     private async Task ListenAsync()
     {
-        CompanyId company = CompanyId.Parse("br-aaa");
-        IPEndPoint any = new(IPAddress.Loopback, 0);
-        NodeConfig config = new(
-            company, "Aratu", new NetworkConfig("alone", "abra-te-sesamo", null, 1, true), null,
-            new(any), new(MqttMode.Embedded, any), new(any), new(any), Staff: _staff)
+        NodeConfig config = ControlListener.ConfigOf(CompanyId.Parse("br-aaa")) with
         {
+            Staff = _staff,
             TrustedProxies = [IPNetwork.Parse("127.0.0.1/32")],
         };
         _listener = new ControlListener(_directory, config, Wall, Log);

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Tomada.Charging;
 using Xunit;
 
 namespace Tomada.Tidy.Tests.Reference;

@@ -1,6 +1,5 @@
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
-using Tomada.Node.Control;
 
 namespace Tomada.Node.Hosting.Features;
 

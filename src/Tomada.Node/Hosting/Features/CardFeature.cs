@@ -1,5 +1,4 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;

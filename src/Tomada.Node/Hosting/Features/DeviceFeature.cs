@@ -4,7 +4,6 @@ using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;

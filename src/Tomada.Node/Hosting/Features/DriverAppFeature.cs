@@ -1,6 +1,5 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
 using Tomada.Node.DriverApp.Push;

@@ -1,6 +1,5 @@
 using Tomada.Charging;
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Keys;

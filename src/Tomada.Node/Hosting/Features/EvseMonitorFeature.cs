@@ -1,5 +1,4 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Storage;

@@ -1,5 +1,4 @@
 using Tomada.Node.Common;
-using Tomada.Node.Control;
 
 namespace Tomada.Node.Hosting.Features;
 

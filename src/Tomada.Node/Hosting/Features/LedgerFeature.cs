@@ -1,7 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
-using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;

@@ -2,7 +2,6 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 

@@ -1,6 +1,5 @@
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;

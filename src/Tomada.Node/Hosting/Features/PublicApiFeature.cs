@@ -1,12 +1,10 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Plans;
-using Tomada.Node.Keys;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Peers;

@@ -2,7 +2,6 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
-using Tomada.Node.Control;
 
 namespace Tomada.Node.Hosting.Features;
 

@@ -1,5 +1,4 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage.Outages;
