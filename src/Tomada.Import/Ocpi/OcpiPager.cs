@@ -16,6 +16,9 @@ namespace Tomada.Import.Ocpi;
 /// <param name="start">The offset of the first page.</param>
 public sealed class OcpiPager(long start = 0)
 {
+    // Fewer equal pages in a row can also be the result of changes to the list.
+    private const int RepeatsAsProof = 4;
+
     // Hashes keep a list of a million cards small.
     private readonly HashSet<long> _seen = [];
     private readonly long _start = start;
@@ -28,6 +31,8 @@ public sealed class OcpiPager(long start = 0)
     private long _furthest = start;
     private long _stepBack;
     private int _stalls;
+    private (long Offset, long[] Keys) _previous = (start, []);
+    private int _repeats;
 
     private enum Overlap
     {
@@ -77,13 +82,14 @@ public sealed class OcpiPager(long start = 0)
 
         // Some servers ignore the offset, or round it down to a multiple of the page size.
         bool ignoresOffset = keys.Length == 0 ? Total - total == 0 : keys.Length > 1 && !hasNew;
+        NoteRepeats(keys, hasNew);
         if (_isOverlapping && ignoresOffset && TryOtherRequest())
         {
             return [];
         }
 
+        _overlap = _isOverlapping ? Overlap.Works : _overlap;
         bool hasGap = MayHaveSkipped(keys, removed);
-        _overlap = _isOverlapping && !hasGap ? Overlap.Works : _overlap;
         Total = total ?? Total;
         List<JsonNode?> objects = [];
         if (hasGap)
@@ -156,6 +162,20 @@ public sealed class OcpiPager(long start = 0)
 
         return ((long)key.GetHashCode(StringComparison.Ordinal) << 32)
             ^ (key + "#").GetHashCode(StringComparison.Ordinal);
+    }
+
+    /// <summary>
+    /// A change to the list can make an overlap seem to work. It does not if different offsets keep
+    /// returning the same page.
+    /// </summary>
+    private void NoteRepeats(long[] keys, bool hasNew)
+    {
+        bool isRepeat = !hasNew && Offset != _previous.Offset && keys.SequenceEqual(_previous.Keys);
+        (_repeats, _previous) = (isRepeat ? _repeats + 1 : 0, (Offset, keys));
+        if (_isOverlapping && _repeats >= RepeatsAsProof)
+        {
+            _overlap = Overlap.Untried;
+        }
     }
 
     private bool MayHaveSkipped(long[] keys, long removed)
