@@ -26,7 +26,8 @@ public sealed class OcpiPager(long start = 0)
     private bool _isOverlapping;
     private bool _ignoresLinks;
     private Uri? _offeredLink;
-    private long? _firstKey;
+    private long? _firstPageEnd;
+    private int _pageSize;
     private long? _lastKey;
     private long _furthest = start;
     private long _stepBack;
@@ -94,8 +95,7 @@ public sealed class OcpiPager(long start = 0)
         List<JsonNode?> objects = [];
         if (hasGap)
         {
-            _stepBack = Math.Max(Math.Max(1, removed), _isOverlapping ? 2 * _stepBack : 0);
-            (Link, Offset) = (null, Math.Max(_start, Offset - _stepBack));
+            StepBack(removed);
         }
         else if (hasNew || (keys.Length > 0 && Offset < _furthest))
         {
@@ -185,10 +185,27 @@ public sealed class OcpiPager(long start = 0)
             return false;
         }
 
-        // The list's first object proves nothing, because the server may ignore the offset.
-        return _isOverlapping
-            ? keys.Length == 0 || keys[0] == _firstKey || !_seen.Contains(keys[0])
-            : removed > 0 && IsShort;
+        if (!_isOverlapping)
+        {
+            return removed > 0 && IsShort;
+        }
+
+        // Another object of the first page proves nothing, because the server may round offsets.
+        return keys.Length == 0
+            || (_firstPageEnd is { } end ? keys[0] != end : !_seen.Contains(keys[0]));
+    }
+
+    private void StepBack(long removed)
+    {
+        long size = Math.Max(1, _pageSize);
+        _stepBack = (_isOverlapping, _firstPageEnd) switch
+        {
+            // Whole pages, because the server may round offsets.
+            (false, _) => (removed + size - 1) / size * size,
+            (true, not null) => Offset - _start,
+            _ => Math.Max(Math.Max(1, removed), 2 * _stepBack),
+        };
+        (Link, Offset) = (null, Math.Max(_start, Offset - _stepBack));
     }
 
     /// <summary>Leaves out only what the pager requested twice, and keeps true duplicates.
@@ -202,9 +219,10 @@ public sealed class OcpiPager(long start = 0)
         _lastKey = repeated < keys.Length || !_seen.Contains(keys[^1]) ? keys[^1] : _lastKey;
         if (Offset == _start || _isOverlapping)
         {
-            _firstKey = Offset == _start ? keys[0] : null;
+            _firstPageEnd = Offset == _start ? keys[^1] : null;
         }
 
+        _pageSize = Math.Max(_pageSize, keys.Length);
         _seen.UnionWith(keys);
         return objects;
     }

@@ -91,6 +91,21 @@ public sealed class OcpiPagerTests
     }
 
     [Fact]
+    public void A_deletion_hides_nothing_on_a_server_that_rounds_offsets() =>
+        Gen.Select(s_lists, Gen.Int[0, 39], Gen.Int[0, 5]).Sample(
+            (shape, deleted, after) =>
+            {
+                List<int> list = [.. Enumerable.Range(0, shape.Count)];
+                int size = shape.Size + 1;
+                (OcpiPager pager, List<int> delivered) = Pull(
+                    list, size, hasTotal: true, shape.HasLinks, offset => offset / size * size,
+                    request => list.Remove(request == after ? deleted : -1));
+                Assert.Equal((null, false), (pager.Failure, pager.IsShort));
+                Assert.Empty(list.Except(delivered));
+            },
+            iter: 2_000);
+
+    [Fact]
     public void A_changing_list_whose_server_ignores_offsets_is_incomplete()
     {
         List<int> list = [1, 2, 3, 4, 5, 6];
