@@ -44,6 +44,22 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_session_that_ends_without_its_energy_is_held_until_its_CDR_arrives()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);
+        await SendAsync(report, BackendStage.Running);
+        await SendAsync(WithEnergy(report, 0), BackendStage.Ended);
+        CpoSession held = await _world.UntilAsync(report, each => each.State != CpoState.Charging);
+        Assert.Equal(
+            (CpoState.Held, "the energy is in doubt: the backend's total fell to 0 Wh"),
+            (held.State, held.Review));
+
+        await SendAsync(report, BackendStage.Final, cdr: 1);
+        await _world.UntilAsync(report, each => each.State == CpoState.Billed);
+        Assert.Equal(10_000, _world.Reports.Single().Periods.Sum(each => each.EnergyWh));
+    }
+
+    [Fact]
     public async Task A_credit_waits_for_the_report_that_is_under_way()
     {
         TaskCompletionSource submitted = new();

@@ -108,8 +108,12 @@ internal sealed class BackendIntake(
         // A repeated total does not prove that the car has stopped charging.
         int count = known.Report.Readings.Length;
         bool isNews = total.EnergyWh > known.Last.EnergyWh || report.Reason is not null;
+        bool isLost = isNews && total.EnergyWh == 0 && known.Last.EnergyWh > 0;
         return report with
         {
+            Doubt = isLost
+                ? new EnergyDoubt("the backend's total fell to 0 Wh", known.Last.EnergyWh)
+                : report.Doubt,
             Readings = !isNews && count > 0
                 ? known.Report.Readings
                 :
