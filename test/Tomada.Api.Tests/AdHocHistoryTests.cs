@@ -2,9 +2,9 @@ using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Audit;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Node.PublicApi.Trips;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -62,7 +62,7 @@ public sealed class AdHocHistoryTests : IDisposable
 
         Assert.Equal(
             [second.Session, first.Session],
-            MoneyEndpoints.Cdrs(history, s_emsp, long.MaxValue).Items.Select(x => x.Session));
+            MoneyOverview.Cdrs(history, s_emsp, long.MaxValue).Items.Select(x => x.Session));
         Assert.Equal(reported.Seal.FirstIndex, Assert.Single(Statement(history, 1)).Index);
         Assert.Equal(
             [Brl(3_000), Brl(4_000)],
@@ -270,5 +270,5 @@ public sealed class AdHocHistoryTests : IDisposable
     }
 
     private StatementItemAnswer[] Statement(HistoryView history, int period) =>
-        StatementEndpoints.Page(history, _proofs, s_emsp, period, long.MaxValue).Items;
+        StatementPages.Page(history, _proofs, s_emsp, period, long.MaxValue).Items;
 }

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Tomada.Api.Public;
 using Tomada.DeviceApi;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Primitives;

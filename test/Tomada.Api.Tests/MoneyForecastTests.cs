@@ -1,5 +1,5 @@
 using Tomada.Ledger;
-using Tomada.Node.Control;
+using Tomada.Node.Statements;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests;

@@ -2,8 +2,8 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -56,7 +56,7 @@ public sealed class StatementPageTests(OneCompany company)
         StatementPageAnswer later = Since(open.From.Plus(TimeSpan.FromDays(1)));
         Assert.Equal((0, 0), (later.Items.Length, later.Earlier!.Length));
 
-        StatementPageAnswer Since(Timestamp time) => StatementEndpoints.Page(
+        StatementPageAnswer Since(Timestamp time) => StatementPages.Page(
             history, new MoneyProofs(company.Log, company.Store.Chain), OneCompany.Company,
             open.Number, long.MaxValue, time);
     }
@@ -86,7 +86,7 @@ public sealed class StatementPageTests(OneCompany company)
     {
         HistoryView history = await HistoryAsync();
         ControlProblemException refused = Assert.Throws<ControlProblemException>(
-            () => StatementEndpoints.Page(
+            () => StatementPages.Page(
                 history, new MoneyProofs(company.Log, company.Store.Chain), OneCompany.Company,
                 999_999, long.MaxValue));
         Assert.Equal(StatusCodes.Status404NotFound, refused.Status);
@@ -101,7 +101,7 @@ public sealed class StatementPageTests(OneCompany company)
         HistoryView history = await HistoryAsync();
         // The log's tree grows behind the state.
         await company.Client.TextAsync($"/v1/log/{history.State.Size - 1}/receipt?wait=10s");
-        StatementPageAnswer page = StatementEndpoints.Page(
+        StatementPageAnswer page = StatementPages.Page(
             history, new MoneyProofs(company.Log, company.Store.Chain), party, period,
             long.MaxValue);
         return JsonSerializer.SerializeToElement(page, ControlJson.Default.StatementPageAnswer);

@@ -4,7 +4,6 @@ using Tomada.Api.Public;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
 using Tomada.Node.PublicApi.Network;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;

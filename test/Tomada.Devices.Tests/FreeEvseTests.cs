@@ -1,7 +1,7 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control;
-using Tomada.Node.Devices;
 
 namespace Tomada.Devices.Tests;
 

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Stations;

@@ -1,7 +1,7 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Statements;
 using Tomada.Primitives;
 
 namespace Tomada.Devices.Tests;
@@ -60,7 +60,7 @@ public class ToldMoneyTests
     [Fact]
     public void Staff_sees_what_is_owed_under_a_limit_and_when_that_is_near()
     {
-        Assert.Empty(MoneyEndpoints.Limits(_world.State));
+        Assert.Empty(MoneyOverview.Limits(_world.State));
         _world.Submit(LedgerWorld.B, new SetCreditLimit(LedgerWorld.A, Currency.Brl, 10_000));
         _world.Confirm(LedgerWorld.A, LedgerWorld.Leg(s_evse, 2, 7_999));
         _world.Confirm(LedgerWorld.C, LedgerWorld.Leg(s_evse, 3));
@@ -77,7 +77,7 @@ public class ToldMoneyTests
 
     private string Limit()
     {
-        var limit = Assert.Single(MoneyEndpoints.Limits(_world.State));
+        var limit = Assert.Single(MoneyOverview.Limits(_world.State));
         return $"{limit.Debtor} owes {limit.Creditor} {limit.Owed.Amount} of "
             + $"{limit.Limit.Amount}, near: {limit.Near}";
     }

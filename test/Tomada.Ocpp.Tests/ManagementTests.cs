@@ -3,7 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Devices;
 using Tomada.Ledger;
-using Tomada.Node.Control.Chargers;
+using Tomada.Node.Chargers;
 using static Tomada.Ocpp.Tests.Operating;
 
 namespace Tomada.Ocpp.Tests;

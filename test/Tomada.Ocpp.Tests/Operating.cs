@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Tomada.Node.Control.Chargers;
+using Tomada.Node.Chargers;
 
 namespace Tomada.Ocpp.Tests;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
-using Tomada.Node.Control.Chargers;
+using Tomada.Node.Chargers;
 using static Tomada.Ocpp.Tests.Operating;
 
 namespace Tomada.Ocpp.Tests;

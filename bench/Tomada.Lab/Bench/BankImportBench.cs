@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Tomada.Demo.Scenario;
 using Tomada.Ledger;
-using Tomada.Node.Control.Bank;
+using Tomada.Node.Bank;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Matching;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Node.Control.Chargers;
+using Tomada.Node.Chargers;
 
 namespace Tomada.Cli.Ocpp;
 

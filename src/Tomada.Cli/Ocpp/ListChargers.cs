@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Node.Control.Chargers;
+using Tomada.Node.Chargers;
 
 namespace Tomada.Cli.Ocpp;
 

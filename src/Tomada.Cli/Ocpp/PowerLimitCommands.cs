@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Common;
-using Tomada.Node.Control.Chargers;
+using Tomada.Node.Chargers;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;

@@ -5,7 +5,7 @@ using Tomada.Common;
 using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Replication;

@@ -1,6 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control;
+using Tomada.Node.Roaming;
 
 namespace Tomada.Cli.Publish;
 

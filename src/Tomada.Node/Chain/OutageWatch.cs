@@ -1,5 +1,4 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Devices;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
 using Tomada.Replication;

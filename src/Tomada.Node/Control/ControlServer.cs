@@ -1,18 +1,20 @@
 using Tomada.Api.Control;
+using Tomada.Node.Bank;
 using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control.Bank;
-using Tomada.Node.Control.Chargers;
-using Tomada.Node.Control.Evses;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Ocpi;
-using Tomada.Node.Control.Sessions;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
+using Tomada.Node.Evses;
+using Tomada.Node.Imports;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Pages;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Control;
@@ -31,7 +33,7 @@ internal static class ControlServer
         .AddSingleton<HistoryReader>()
         .AddSingleton<Overview>()
         .AddSingleton<CpoSessionEndpoints>()
-        .AddSingleton<StatementEndpoints>()
+        .AddSingleton<StatementPages>()
         .AddSingleton(all => new MoneyProofs(
             all.GetRequiredService<ReplicationLoop>().Log,
             all.GetRequiredService<NodeStore>().Chain))

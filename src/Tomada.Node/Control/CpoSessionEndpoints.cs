@@ -1,6 +1,7 @@
 using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;

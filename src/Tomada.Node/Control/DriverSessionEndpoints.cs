@@ -1,9 +1,9 @@
 using Tomada.Api.Control;
-using Tomada.DeviceApi;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -30,22 +30,6 @@ internal sealed class DriverSessionEndpoints(EmspService emsp, NodeConfig config
                 s_driver, s_card, s_from, s_until, ControlParameter.Before),
             context => self().List(context));
 
-    internal static DriverSessionAnswer Describe(DriverSession session, CompanyId self)
-    {
-        ProgressBody state = session.Describe()!;
-        return new DriverSessionAnswer(
-            session.Authorization!.Value, state.Evse.ToString(), state.StartedAt, state.At,
-            state.EnergyWh, state.Cost,
-            session switch
-            {
-                { Cdr: { } cdr } => cdr.State.ToString().ToUpperInvariant(),
-                { HasEnded: false } => "CHARGING",
-                _ => session.Owner == self ? "OWN" : "ENDED",
-            },
-            session.Card?.Number, session.Driver, session.Cdr?.Session.ToString(),
-            session.Cdr is null ? null : session.WhyReview(state.Evse, state.EnergyWh));
-    }
-
     private DriverSessionPageAnswer List(HttpContext context)
     {
         SessionFilter filter = new(
@@ -54,7 +38,7 @@ internal sealed class DriverSessionEndpoints(EmspService emsp, NodeConfig config
             ControlParameter.Before.Number(context), EmspLimits.ListedMax);
         List<DriverSession> found = emsp.List(filter);
         return new DriverSessionPageAnswer(
-            [.. found.Select(each => Describe(each, config.Company))],
+            [.. found.Select(each => DriverSessionView.Of(each, config.Company))],
             found.Count < filter.Limit ? null : found[^1].Number);
     }
 

@@ -2,8 +2,10 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
@@ -14,7 +16,7 @@ namespace Tomada.Node.Control;
 
 /// <summary>The routes that list, issue and download the company's invoices.</summary>
 internal sealed class InvoiceEndpoints(
-    LedgerClient ledger, StatementEndpoints statements, NodeStore store)
+    LedgerClient ledger, StatementPages statements, NodeStore store)
 {
     private const string ZipType = "application/zip";
 

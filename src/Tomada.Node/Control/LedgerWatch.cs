@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Statements;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;

@@ -4,8 +4,10 @@ using NodaTime.Text;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -46,7 +48,7 @@ internal static class PriceEndpoint
 
         Timestamp start = at is null ? ledger.Now() : ParseStart(at, zone, state.Edition);
         UnusualPriceAnswer? unusual =
-            PriceUnits.FarFromUsual([tariff], PublishedEndpoints.PricesOf(state))
+            PriceUnits.FarFromUsual([tariff], PublishedRecords.PricesOf(state))
                 is var (price, usual)
                 ? new(
                     EnumNames.UpperSnake(price.Type.ToString()), price.Currency.Code, price.Micros,

@@ -1,7 +1,9 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -24,21 +26,12 @@ internal static class PublishedEndpoints
             new("/published", "listPublished", StaffRole.Look,
                 "List this company's tariffs, locations and EVSEs as transactions.", s_kind,
                 s_location),
-            context => Filter(BodiesOf(ledger().State, ledger().Self), context));
+            context => Filter(PublishedRecords.BodiesOf(ledger().State, ledger().Self), context));
         routes.Get(
             new("/prices", "listTariffs", StaffRole.Look,
                 "List every company's tariffs as transactions."),
-            _ => PricesOf(ledger().State).ToArray());
+            _ => PublishedRecords.PricesOf(ledger().State).ToArray());
     }
-
-    /// <summary>Lists every company's tariffs.</summary>
-    internal static IEnumerable<Body> PricesOf(LedgerState state) =>
-        state.TariffHashes.Select(each => PricesOf(state, each.Key, each.Value));
-
-    private static Body PricesOf(LedgerState state, TariffId id, Digest hash) =>
-        state.Tariffs.TryGetValue(hash, out Tariff? tariff)
-            ? new PutTariff(id, tariff)
-            : new PutOcpiTariff(id, state.OcpiTariffs[hash]);
 
     private static Body[] Filter(IEnumerable<Body> all, HttpContext context)
     {
@@ -67,30 +60,5 @@ internal static class PublishedEndpoints
             SetEvseAvailability each => evses.Contains(each.Evse),
             _ => false,
         });
-    }
-
-    /// <summary>Lists the transactions in an order that the ledger accepts.</summary>
-    private static IEnumerable<Body> BodiesOf(LedgerState state, CompanyId company)
-    {
-        foreach ((TariffId id, Digest hash) in state.TariffHashes
-            .Where(each => each.Key.Company == company))
-        {
-            yield return PricesOf(state, id, hash);
-        }
-
-        foreach (PutLocation each in state.Locations.Values
-            .Where(each => each.Location.Company == company))
-        {
-            yield return each;
-        }
-
-        // A withdrawn EVSE is omitted, so that publishing it again restores it.
-        foreach (Evse each in state.Evses.Values.Where(
-            each => each.Published.Evse.Company == company && !each.IsWithdrawn))
-        {
-            yield return each.Published;
-            yield return new SetEvseAvailability(
-                each.Published.Evse, each.Availability, each.AvailableUntil, each.Reservable);
-        }
     }
 }

@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;

@@ -2,8 +2,10 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Settlement.Books;
@@ -13,7 +15,7 @@ namespace Tomada.Node.Control;
 
 /// <summary>Serves the files of <c>tomada company statement</c>, and their totals.</summary>
 internal sealed class StatementFileEndpoint(
-    LedgerClient ledger, StatementEndpoints statements, NodeStore store)
+    LedgerClient ledger, StatementPages statements, NodeStore store)
 {
     private static readonly ControlParameter s_format =
         new("format", typeof(string), "`csv`, `xlsx`, `json` or `parquet`. Default: `csv`.");

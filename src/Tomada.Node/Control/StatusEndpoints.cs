@@ -4,6 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
 using Tomada.Node.Storage;
 using Tomada.Primitives.Encoding;
 

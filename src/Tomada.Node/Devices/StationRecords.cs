@@ -1,4 +1,5 @@
 using Tomada.DeviceApi;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Devices;

@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using Tomada.Node.Chain;
-using Tomada.Node.Common;
 using Tomada.Node.Devices;
 using Tomada.Node.DriverApp.Push;
 using Tomada.Node.DriverApp.Reports;
@@ -19,9 +17,7 @@ internal sealed record DriverAppService(
     AppSettings Settings, FaultReports Reports, Subscriptions Subscriptions, PushSender Push,
     TimeProvider Wall)
 {
-    private const string Manifest = "/drive.webmanifest";
-
-    private string CompanyName =>
+    public string CompanyName =>
         Ledger.State().Members.GetValueOrDefault(Ledger.Self)?.Name ?? Ledger.Self.Value;
 
     public void Map(IEndpointRouteBuilder builder)
@@ -42,10 +38,6 @@ internal sealed record DriverAppService(
             Subscriptions.Remove(driver.Car, unwanted.Endpoint);
             return null;
         });
-        if (PageFiles.Exist)
-        {
-            builder.MapGet(Manifest, (RequestDelegate)WriteManifestAsync);
-        }
     }
 
     /// <summary>Returns whether "car:secret" signs in the driver of a reserved or ad hoc leg.
@@ -81,18 +73,5 @@ internal sealed record DriverAppService(
 
         Cards.Block(filter);
         return null;
-    }
-
-    /// <summary>Gives the installed app the company's name.</summary>
-    private async Task WriteManifestAsync(HttpContext context)
-    {
-        await using Stream file = PageFiles.Open(Manifest);
-        JsonNode manifest =
-            (await JsonNode.ParseAsync(file, cancellationToken: context.RequestAborted))!;
-        manifest["name"] = CompanyName;
-        manifest["short_name"] = CompanyName;
-        context.Response.ContentType = "application/manifest+json";
-        context.Response.Headers.CacheControl = PageFiles.NoCache;
-        await context.Response.WriteAsync(manifest.ToJsonString(), context.RequestAborted);
     }
 }

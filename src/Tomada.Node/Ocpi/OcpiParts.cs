@@ -1,7 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
-using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;

@@ -35,7 +35,8 @@ public sealed partial record NodeProgram(Edition Edition, string Version)
 
     private static string OwnVersion()
     {
-        string[] parts = typeof(NodeProgram).Assembly
+        // Only the program has the revision, so that a new one does not rebuild every project.
+        string[] parts = Assembly.GetEntryAssembly()!
             .GetCustomAttribute<AssemblyInformationalVersionAttribute>()!
             .InformationalVersion.Split('+');
         return parts is [{ } version, { Length: > SourceDigits } source]

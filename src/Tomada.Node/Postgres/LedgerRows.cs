@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Tomada.Ledger;
-using Tomada.Node.Control;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -148,7 +148,7 @@ internal static class LedgerRows
         foreach (BrokenLeg broken in source.Broken)
         {
             StatementLine line =
-                StatementLine.Of(broken, StatementEndpoints.FeeOf(history, source, broken), null);
+                StatementLine.Of(broken, StatementPages.FeeOf(history, source, broken), null);
             rows.Add(Of(broken, line));
             AddDispute(broken.Leg, broken.At, line);
         }

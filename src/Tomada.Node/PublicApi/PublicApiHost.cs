@@ -4,6 +4,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Pages;
 using Tomada.Node.Peers;
 using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Export;

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using Tomada.Settlement.Banks.Matching;

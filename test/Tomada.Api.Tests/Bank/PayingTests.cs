@@ -1,7 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control.Bank;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Bank;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 using static Tomada.Api.Tests.Bank.TestBank;

@@ -1,7 +1,7 @@
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control.Bank;
+using Tomada.Node.Bank;
 using Tomada.Primitives;
 using Tomada.Settlement.Banks;
 

@@ -8,6 +8,7 @@ using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
 
 namespace Tomada.Api.Tests.Control;
@@ -53,7 +54,7 @@ public sealed class ControlOpenApiTests(OneCompany company)
         JsonElement document = Document();
         foreach (LedgerState state in Release.Of("80d72838").Chain(chain).Select(x => x.After))
         {
-            AssertMatches(document, "/money", MoneyEndpoints.Overview(state, state.Time));
+            AssertMatches(document, "/money", MoneyOverview.Of(state, state.Time));
             AssertMatches(
                 document, "/sessions",
                 TripEndpoints.ActiveSessions(state, state.Members.Keys.First()));
@@ -65,7 +66,7 @@ public sealed class ControlOpenApiTests(OneCompany company)
     {
         LedgerState state = company.Desk.State;
         await company.Store.History.ReachAsync(state.Height, TestContext.Current.CancellationToken);
-        StatementPageAnswer page = StatementEndpoints.Page(
+        StatementPageAnswer page = StatementPages.Page(
             new HistoryView(state, company.Store.History),
             new MoneyProofs(company.Log, company.Store.Chain), OneCompany.Company, 1,
             long.MaxValue);

@@ -3,8 +3,9 @@ using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Control.Evses;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
+using Tomada.Node.Control;
+using Tomada.Node.Evses;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Control;

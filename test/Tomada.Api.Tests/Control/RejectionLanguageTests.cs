@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
 using Tomada.Ledger;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Control;

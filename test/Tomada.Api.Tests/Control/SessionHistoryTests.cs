@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control.Sessions;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

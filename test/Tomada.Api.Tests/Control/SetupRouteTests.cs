@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Control.Setup;
+using Tomada.Node.Imports;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests.Control;
@@ -121,7 +121,7 @@ public sealed class SetupRouteTests : IAsyncLifetime
         using MemoryStream large = new();
         await using (GZipStream gzip = new(large, CompressionLevel.Fastest, leaveOpen: true))
         {
-            await gzip.WriteAsync(new byte[SetupLimits.ImportBytesMax + 1], Stop);
+            await gzip.WriteAsync(new byte[UploadLimits.ImportBytesMax + 1], Stop);
         }
 
         UserException error = await Assert.ThrowsAsync<UserException>(

@@ -1,7 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Control.Evses;
+using Tomada.Node.Evses;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;

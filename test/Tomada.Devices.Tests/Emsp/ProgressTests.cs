@@ -2,11 +2,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
-using Tomada.Node.Control;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
 using Tomada.Primitives;
 using static Tomada.Devices.Tests.Emsp.EmspWorld;
 
@@ -233,7 +233,7 @@ public class ProgressTests
     }
 
     private static DriverSessionAnswer Listed(EmspWorld world) =>
-        DriverSessionEndpoints.Describe(Assert.Single(world.Service.List(s_all)), Home);
+        DriverSessionView.Of(Assert.Single(world.Service.List(s_all)), Home);
 
     private static ClearingHandler Clear(EmspWorld world)
     {

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Peers;

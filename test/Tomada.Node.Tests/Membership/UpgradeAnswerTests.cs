@@ -1,6 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Ledger;
-using Tomada.Node.Control;
+using Tomada.Node.Chain;
 using Tomada.Node.Peers;
 using Tomada.Node.Tests.Founding;
 using Tomada.Primitives;

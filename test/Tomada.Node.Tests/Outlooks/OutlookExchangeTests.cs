@@ -6,7 +6,6 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
-using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Primitives;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
-using Tomada.Node.Devices;
 using Tomada.Primitives;
 using Tomada.Replication;
 

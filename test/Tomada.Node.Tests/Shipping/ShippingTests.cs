@@ -81,7 +81,7 @@ public sealed class ShippingTests : IAsyncDisposable
         var backup = _node.BackUp();
         foreach (string file in (string[])["first", "second"])
         {
-            using (Node.Control.Bank.BankJournal journal = new(_node.Data))
+            using (Node.Bank.BankJournal journal = new(_node.Data))
             {
                 journal.AddFile(file, new(1), new DateOnly(2026, 12, 1), [1, 2], []);
                 journal.Save();
@@ -92,7 +92,7 @@ public sealed class ShippingTests : IAsyncDisposable
 
         _node.Replay(backup);
 
-        using Node.Control.Bank.BankJournal restored = new(backup.Folder);
+        using Node.Bank.BankJournal restored = new(backup.Folder);
         Assert.Equal(["first", "second"], restored.Files().Select(each => each.Id).Order());
     }
 

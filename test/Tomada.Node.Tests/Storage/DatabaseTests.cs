@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using CsCheck;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Bank;
 using Tomada.Node.Common;
-using Tomada.Node.Control.Bank;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Hosting;
 using Tomada.Node.Ocpi;

@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Sites.SiteRig;
 
@@ -67,7 +68,7 @@ public sealed class LocationTests
     public async Task An_imported_evse_is_taken_over_only_when_the_backend_goes_live()
     {
         using SiteRig rig = await StartAsync();
-        rig.Ledger.Offer(Id("e1"), SiteNames.NoStation, Tomorrow(rig));
+        rig.Ledger.Offer(Id("e1"), StationKeys.None, Tomorrow(rig));
         int blocks = rig.Ledger.Blocks.Count;
         await rig.SetAsync(SiteSettings.Publish, "false");
         JsonObject location = rig.Location("SITE", "E1", "E2");

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Primitives;
 using static Tomada.Ocpi.Tests.Sites.SiteRig;

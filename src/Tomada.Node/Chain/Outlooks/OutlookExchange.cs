@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Ledger;
 using Tomada.Node.Common;
-using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Primitives;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
 using Tomada.Primitives;
 using Tomada.Replication;
 

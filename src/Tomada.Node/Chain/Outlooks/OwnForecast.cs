@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
 using Tomada.Primitives;
 using Tomada.Replication;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Control.Http;
 

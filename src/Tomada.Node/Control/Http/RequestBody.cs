@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Control.Http;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Tomada.Api.Control;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;

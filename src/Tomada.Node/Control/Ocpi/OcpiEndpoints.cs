@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using Tomada.Api.Control;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;

@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;

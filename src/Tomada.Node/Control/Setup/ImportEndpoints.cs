@@ -4,8 +4,10 @@ using Microsoft.AspNetCore.Http.Features;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Imports;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Setup;
@@ -65,7 +67,7 @@ internal static class ImportEndpoints
         async Task PreviewAsync(HttpContext context)
         {
             context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>()
-                .MaxRequestBodySize = SetupLimits.ImportBytesMax;
+                .MaxRequestBodySize = UploadLimits.ImportBytesMax;
             LedgerClient ledger = client();
             try
             {
@@ -113,9 +115,9 @@ internal static class ImportEndpoints
         catch (BadHttpRequestException unreadable)
         {
             throw ControlProblem.BadRequest(
-                $"Cannot read the files. Send at most {SetupLimits.ImportBytesMax >> 20} MiB, or "
+                $"Cannot read the files. Send at most {UploadLimits.ImportBytesMax >> 20} MiB, or "
                 + $"use 'tomada import'. {unreadable.Message}",
-                $"Não foi possível ler os arquivos. Envie até {SetupLimits.ImportBytesMax >> 20} "
+                $"Não foi possível ler os arquivos. Envie até {UploadLimits.ImportBytesMax >> 20} "
                 + "MiB ou use 'tomada import'.");
         }
         catch (UserException invalid)
@@ -152,12 +154,12 @@ internal static class ImportEndpoints
             .. sizes.Split(',').Select(each => int.TryParse(
                 each, NumberStyles.None, CultureInfo.InvariantCulture, out int size) ? size : -1),
         ];
-        if (lengths.Length > SetupLimits.ImportFilesMax || lengths.Contains(-1)
+        if (lengths.Length > UploadLimits.ImportFilesMax || lengths.Contains(-1)
             || lengths.Sum(each => (long)each) != body.Length)
         {
             throw ControlProblem.Invalid(
                 s_sizes.Name, sizes,
-                $"at most {SetupLimits.ImportFilesMax} sizes that add up to {body.Length}");
+                $"at most {UploadLimits.ImportFilesMax} sizes that add up to {body.Length}");
         }
 
         return [.. lengths.Select((size, i) => body.Slice(lengths.Take(i).Sum(), size))];

@@ -8,6 +8,7 @@ using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
@@ -64,7 +65,7 @@ internal sealed class SetupEndpoints(
         return new OwnTariffsAnswer(
             LocalClock.VersionOf(state.Edition),
             [
-                .. from tariff in PublishedEndpoints.PricesOf(state)
+                .. from tariff in PublishedRecords.PricesOf(state)
                    let id = (tariff as PutTariff)?.Id ?? ((PutOcpiTariff)tariff).Id
                    where id.Company == company
                    select new OwnTariffAnswer(

@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 
 namespace Tomada.Node.Control.Staff;

@@ -1,5 +1,5 @@
 using Tomada.Api.Control;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 

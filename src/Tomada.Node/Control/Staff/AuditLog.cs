@@ -1,7 +1,7 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 

@@ -6,8 +6,8 @@ using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control.Http;
 
 namespace Tomada.Node.Control.Staff;
 

@@ -1,5 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using Fido2NetLib;
 using Fido2NetLib.Objects;
 using Tomada.Api.Control;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Control.Staff;

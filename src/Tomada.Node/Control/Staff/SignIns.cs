@@ -1,6 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 

@@ -1,4 +1,4 @@
-using Tomada.Node.Control.Http;
+using Tomada.Node.Common;
 
 namespace Tomada.Node.Control.Staff;
 

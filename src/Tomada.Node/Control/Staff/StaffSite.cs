@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Primitives;
 

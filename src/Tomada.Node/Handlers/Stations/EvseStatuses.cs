@@ -2,8 +2,6 @@ using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
-using Tomada.Node.Ocpi.Sites;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Stations;
@@ -14,8 +12,11 @@ namespace Tomada.Node.Handlers.Stations;
 /// </summary>
 internal sealed class EvseStatuses(HandlerLedger ledger, StationHandler stations)
 {
-    /// <summary>Null while OCPI is off. Any thread may set it.</summary>
-    public BackendEvses? Backends
+    /// <summary>
+    /// Describes the backends, without the given EVSEs of stations. Null while OCPI is off. Any
+    /// thread may set it.
+    /// </summary>
+    public Func<IEnumerable<EvseId>, IReadOnlyList<StationShown>>? Backends
     {
         get;
         set => (field, stations.HasBackends) = (value, value is not null);
@@ -37,5 +38,5 @@ internal sealed class EvseStatuses(HandlerLedger ledger, StationHandler stations
     }
 
     private IReadOnlyList<StationShown> DescribeBackends() =>
-        Backends?.Describe(stations.Evses) ?? [];
+        Backends?.Invoke(stations.Evses) ?? [];
 }

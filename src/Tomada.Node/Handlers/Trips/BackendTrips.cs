@@ -4,7 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Handlers.Plans;
-using Tomada.Node.Ocpi.Bookings;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;

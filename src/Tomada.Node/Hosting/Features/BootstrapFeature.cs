@@ -1,6 +1,6 @@
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Bootstrap;

@@ -1,5 +1,4 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;

@@ -1,5 +1,5 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Control.Evses;
+using Tomada.Node.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
 

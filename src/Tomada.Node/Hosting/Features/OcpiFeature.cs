@@ -1,7 +1,6 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
 using Tomada.Node.Common;
-using Tomada.Node.Control;
-using Tomada.Node.Control.Chargers;
 using Tomada.Node.Handlers;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Feed;
@@ -50,7 +49,7 @@ internal sealed class OcpiFeature(
         Store = store,
         History = () => history.Current,
         Stations = devices.StationsAsync,
-        ShowEvses = evses => devices.Statuses.Backends = evses,
+        ShowEvses = evses => devices.Statuses.Backends = evses is null ? null : evses.Describe,
         Cards = cards,
         Cpo = devices.Cpo!,
         Emsp = emsp,

@@ -92,6 +92,7 @@ internal sealed partial class PublicApiFeature(
     private void MapBroker(IEndpointRouteBuilder routes)
     {
         driverApp.Map(routes);
+        DriverManifest.Map(routes, () => driverApp.CompanyName);
         if (config.PublicOcpiFeed == true)
         {
             RequestDelegate feed = new PublicFeed(ocpi.Open().Context).ServeAsync;

@@ -1,5 +1,4 @@
 using Tomada.Node.Common;
-using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage;
 

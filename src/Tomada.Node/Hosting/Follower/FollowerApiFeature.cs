@@ -1,8 +1,8 @@
 using Tomada.Api;
+using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
-using Tomada.Node.Devices;
 using Tomada.Node.Following;
 using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Hosting.Features;

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Tomada.Common;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;

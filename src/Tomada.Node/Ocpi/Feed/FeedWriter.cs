@@ -3,6 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -97,7 +98,7 @@ internal sealed class FeedWriter(
         // Before edition 3, a backend's EVSEs have the same placeholder key as imported ones.
         bool isFromBackend = id.Company == context.Ledger.Self
             && (details.Count > 0 || evses.Any(each => each.IsAtBackend
-                || (row?.IsFromBackend == true && each.StationKey == SiteNames.NoStation)));
+                || (row?.IsFromBackend == true && each.StationKey == StationKeys.None)));
         string json = LocationJson.Write(state, location, details).ToJsonString();
         (long now, long version) = (Later(row?.Updated), (row?.Version ?? 0) + 1);
         List<EvseRow> changed = [];

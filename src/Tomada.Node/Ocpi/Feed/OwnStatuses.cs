@@ -1,6 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;

@@ -1,5 +1,4 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Devices;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Primitives;
 

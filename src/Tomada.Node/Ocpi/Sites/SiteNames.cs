@@ -6,6 +6,7 @@ using Tomada.Import.Ocpi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Sites;
@@ -19,14 +20,9 @@ internal sealed class SiteNames(HandlerLedger ledger, BackendEvses evses)
 {
     private const int SuffixLength = 8;
 
-    /// <summary>
-    /// The key of an EVSE that has no charging station yet. It is a hash, so nobody can sign with
-    /// it.
-    /// </summary>
-    public static PublicKey NoStation { get; } = new(Digest.Of("no charging station"u8));
-
     /// <summary>Returns whether a charging station of this node operates the EVSE.</summary>
-    public static bool HasStation(PutEvse evse) => evse.StationKey is { } key && key != NoStation;
+    public static bool HasStation(PutEvse evse) =>
+        evse.StationKey is { } key && key != StationKeys.None;
 
     /// <summary>Keeps the numbers of known connectors, and gives free ones to the others.</summary>
     /// <returns>The connectors that have a number. The ledger has only a few.</returns>

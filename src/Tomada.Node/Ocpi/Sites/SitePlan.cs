@@ -7,6 +7,7 @@ using Tomada.Import.Publishing;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
 
@@ -215,7 +216,7 @@ internal sealed class SitePlan
     {
         if (!_state.Edition.HasBackendEvses)
         {
-            return new(evse.Id, evse.Location, SiteNames.NoStation, evse.Connectors, evse.Tariff);
+            return new(evse.Id, evse.Location, StationKeys.None, evse.Connectors, evse.Tariff);
         }
 
         ReservationGuarantee keeps = _connection.Get(SiteSettings.Keeps) switch

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.Api.Public;
-using Tomada.Node.Common;
+using Tomada.Node.Pages;
 
 namespace Tomada.Node.PublicApi.Http;
 

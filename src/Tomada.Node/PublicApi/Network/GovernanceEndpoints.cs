@@ -1,7 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Control;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage.History;

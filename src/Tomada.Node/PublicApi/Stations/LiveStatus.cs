@@ -1,7 +1,7 @@
 using Tomada.Api.Public;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Devices;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Replication;

@@ -11,7 +11,7 @@
   import ImportResult from './ImportResult.svelte';
   import { readTariffIds } from './published';
 
-  /** As `SetupLimits.ImportBytesMax`. */
+  /** As `UploadLimits.ImportBytesMax`. */
   const mebibytesMax = 64;
   const periodMs = 1_000;
 

@@ -1,0 +1,56 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Settlement.Banks;
+using Tomada.Settlement.Banks.Matching;
+
+namespace Tomada.Node.Bank;
+
+/// <summary>Reads the company's payments from the ledger.</summary>
+/// <param name="Network">The network's ID.</param>
+/// <param name="Company">This company.</param>
+/// <param name="Edition">The ledger's edition.</param>
+/// <param name="Now">The wall clock's time.</param>
+/// <param name="Unpaid">The periods that have open payments.</param>
+/// <param name="FindPeriod">Finds a period of any age.</param>
+internal sealed record BankLedger(
+    string Network,
+    CompanyId Company,
+    Edition Edition,
+    Timestamp Now,
+    IEnumerable<Period> Unpaid,
+    Func<int, Period?> FindPeriod)
+{
+    /// <summary>Adds what other tables of the ledger have about a payment.</summary>
+    public Func<OwnPayment, Period, OwnPayment> Complete { get; init; } = (own, _) => own;
+
+    public DateOnly Today => DayOf(Now);
+
+    public IEnumerable<OwnPayment> Open() =>
+        from period in Unpaid
+        from payment in period.Payments
+        where payment.IsOpen && IsParty(payment)
+        select Own(period, payment);
+
+    public OwnPayment? Find(PaymentId id) =>
+        id.Period is > 0 and <= LedgerLimits.PeriodMax
+        && FindPeriod(id.Period) is { State: PeriodState.Closed or PeriodState.Final } period
+        && period.Payments.ElementAtOrDefault(id.Number - 1) is { } payment
+        && IsParty(payment)
+            ? Own(period, payment)
+            : null;
+
+    public OwnPayment Own(int period, Payment payment, DateOnly closedOn) => new(
+        PaymentReference.Of(Network, period, payment.Number), payment, payment.To == Company,
+        closedOn);
+
+    private OwnPayment Own(Period period, Payment payment)
+    {
+        OwnPayment own = Own(period.Number, payment, DayOf(period.Until!.Value));
+        return payment.IsOpen ? Complete(own, period) : own;
+    }
+
+    private bool IsParty(Payment payment) => payment.From == Company || payment.To == Company;
+
+    private static DateOnly DayOf(Timestamp time) =>
+        DateOnly.FromDateTime(time.ToDateTimeOffset().UtcDateTime);
+}

@@ -1,0 +1,137 @@
+using System.Threading.Channels;
+using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
+using Tomada.Settlement.Banks;
+using Tomada.Settlement.Banks.Matching;
+
+namespace Tomada.Node.Bank;
+
+/// <summary>
+/// Runs requests on the bank journal, one at a time. An import therefore cannot change the evidence
+/// between the decision to confirm a payment and the confirmation.
+/// </summary>
+internal sealed class BankService(LedgerClient client, HistoryReader histories, NodeStore store)
+{
+    // Holds one item while a request runs.
+    private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
+
+    public string DataDirectory => store.DataDirectory;
+
+    public Task<T> RunAsync<T>(Func<BankSession, T> work, CancellationToken stop) =>
+        RunAsync(session => Task.FromResult(work(session)), saves: true, stop);
+
+    /// <summary>Runs work in one transaction, which is on disk when this returns.</summary>
+    /// <param name="work">The work. An exception rolls it back.</param>
+    /// <param name="saves">False rolls the work back, for a dry run.</param>
+    /// <param name="stop">Cancels the request.</param>
+    public async Task<T> RunAsync<T>(
+        Func<BankSession, Task<T>> work, bool saves, CancellationToken stop)
+    {
+        await _running.Writer.WriteAsync(true, stop);
+        try
+        {
+            BankLedger ledger = await ReadLedgerAsync(stop);
+            return await Task.Run(
+                async () =>
+                {
+                    using BankJournal journal = new(store.DataDirectory);
+                    T result = await work(new BankSession(journal, ledger, LoadAccounts()));
+                    if (saves)
+                    {
+                        journal.Save();
+                    }
+
+                    return result;
+                },
+                stop);
+        }
+        catch (Exception failure) when (failure is SqliteException or DataDirectoryException
+            || (failure is not BadHttpRequestException && Files.IsFailure(failure)))
+        {
+            throw ControlProblem.NotReady(
+                $"Cannot use the bank journal {BankJournal.Spec.FileName}: {failure.Message} Free "
+                + "some space, or restore the file from a backup.");
+        }
+        finally
+        {
+            _running.Reader.TryRead(out _);
+        }
+    }
+
+    /// <summary>Submits the reports and confirmations that the journal justifies now.</summary>
+    public Task<BankSubmitAnswer> SubmitAsync(
+        BankSubmitRequest request, bool isPortuguese, CancellationToken stop) => RunAsync(
+        async session =>
+        {
+            HashSet<PaymentId>? chosen =
+                request.References?.Select(each => session.Require(each).Id).ToHashSet();
+            PaymentMatch[] ready =
+            [
+                .. session.Match().Payments
+                    .Where(each => each.ToBody() is not null)
+                    .Where(each => chosen?.Contains(each.Own.Id) ?? true)
+                    .Take(BankJournalLimits.SubmissionsMax),
+            ];
+            TransactionResult[] results =
+                await Task.WhenAll(ready.Select(each => client.SubmitAsync(each.ToBody()!, stop)));
+            BankSession after = new(session.Journal, await ReadLedgerAsync(stop), session.Accounts);
+            after.NoteReports(ready.Where((_, i) => results[i].IsApplied));
+            return new BankSubmitAnswer(
+                [
+                    .. ready.Zip(results, (match, result) => new BankSubmissionAnswer(
+                        session.Describe(match),
+                        result.IsApplied
+                            ? null
+                            : RejectionText.Of(result, isPortuguese) ?? result.Explain())),
+                ],
+                after.Review());
+        },
+        saves: true,
+        stop);
+
+    private PaymentAccounts LoadAccounts()
+    {
+        try
+        {
+            return PaymentAccounts.LoadFrom(store.DataDirectory);
+        }
+        catch (UserException invalid)
+        {
+            throw ControlProblem.Unprocessable(
+                invalid.Message,
+                $"O cadastro de contas é inválido. Detalhes em inglês: {invalid.Message}");
+        }
+    }
+
+    private async Task<BankLedger> ReadLedgerAsync(CancellationToken stop)
+    {
+        HistoryView history = await histories.ReadAsync(view => view, stop);
+        LedgerState state = history.State;
+        long? restoredMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds();
+        int open = state.Periods.Keys.Last();
+        return new BankLedger(
+            state.Network.ToString(),
+            client.Self,
+            state.Edition,
+            client.WallNow(),
+            state.Periods.Values.Where(each => each.State == PeriodState.Closed),
+            number => number < open ? history.Period(number) : null)
+        {
+            Complete = (own, period) => own with
+            {
+                PartnerName = state.Members.GetValueOrDefault(own.Partner)?.Name,
+                IsReportedAgain = state.Of(Tables.PaymentContests)
+                    .GetValueOrDefault(own.Id)?.ReportedAgainAt is not null,
+                RestoredAtMs = state.Clock.ToWall(period.Until!.Value).UnixMs < restoredMs
+                    ? restoredMs
+                    : null,
+            },
+        };
+    }
+}

@@ -1,0 +1,207 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Devices;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Ocpp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Chargers;
+
+/// <summary>Adds and removes OCPP charging stations, one request at a time.</summary>
+internal sealed class ChargerAdmission(
+    string dataDirectory, Started<LedgerClient> client, Started<CompanyDevices> devices)
+{
+    private const int WhPerKwh = 1_000;
+
+    private static readonly IPEndPoint s_defaultListen = new(IPAddress.Any, 9_000);
+
+    public string DataDirectory => dataDirectory;
+
+    /// <exception cref="UserException">The request is rejected. Charging stations that were added
+    /// earlier are not affected.</exception>
+    public async Task<ChargerAccessAnswer> AddAsync(
+        AddChargerRequest request, CancellationToken stop)
+    {
+        string id = request.Charger;
+        string station = GatewayFile.DeviceIdOf(id);
+        ImmutableArray<EvseMapping> evses = EvseMapping.Parse(request.Evses);
+        if (request.MeterKwh && request.NoMeterKwh)
+        {
+            throw new UserException(
+                ExitCodes.Usage, "Use either --meter-kwh or --no-meter-kwh, not both.");
+        }
+
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        GatewayConfig config = LoadOrCreateConfig();
+        ImmutableArray<ChargerConfig> others = GatewayFile.Without(config, id);
+        RequireFree(others, id, evses);
+        ChargerConfig? known = GatewayFile.Find(config, id);
+        if (request.KeepPassword && (known is null || request.NoPassword))
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"Cannot keep the password of '{id}'. Use --keep-password only for a charging "
+                + "station that was added before, and not together with --no-password.");
+        }
+
+        (LedgerClient ledger, DeviceRegistry registry) = RequireRunning();
+        PutEvse[] published = [.. evses.Select(each => RequirePublished(ledger, each.Id))];
+        await PublishKeyAsync(ledger, station, published, stop);
+        string? password = request.NoPassword || request.KeepPassword
+            ? null
+            : ChargerPassword.New();
+        ChargerConfig charger = new(
+            id, station, registry.Enroll(DeviceKind.Station, station),
+            [.. evses.Zip(published, (wanted, evse) => new ChargerEvse(
+                wanted.Id, evse.Connectors.Max(each => each.MaxPowerW), wanted.Connectors))],
+            request.KeepPassword ? known!.PasswordHash
+                : password is null ? null : ChargerPassword.HashOf(password),
+            request.MeterKwh ? WhPerKwh : request.NoMeterKwh ? null : known?.MeterUnitWh,
+            request.FreeCharging ?? known?.FreeCharging);
+        GatewayFile.Save(
+            dataDirectory, config, [.. others, LocationPower.Locate(charger, ledger.State)]);
+        return new ChargerAccessAnswer(AddressOf(config, id), id, password);
+    }
+
+    /// <exception cref="UserException">The request is invalid.</exception>
+    public Task<PowerLimitAnswer[]> SetPowerLimitAsync(
+        PowerLimitRequest request, CancellationToken stop) =>
+        LocationPower.SetAsync(dataDirectory, request, RequireRunning().Ledger.State, stop);
+
+    /// <exception cref="UserException">No charging station has this identity.</exception>
+    public async Task<RemovedChargerAnswer> RemoveAsync(string id, CancellationToken stop)
+    {
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        GatewayConfig config = GatewayFile.Load(GatewayFile.PathOf(dataDirectory));
+        ChargerConfig known = GatewayFile.Require(config, id);
+        (_, DeviceRegistry registry) = RequireRunning();
+        GatewayFile.Save(dataDirectory, config, GatewayFile.Without(config, id));
+        registry.Revoke(DeviceKind.Station, known.Station);
+        return new RemovedChargerAnswer(known.Id);
+    }
+
+    /// <summary>Makes the node run the gateway on an address, or stop it if that is null.</summary>
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    public async Task SetListenAsync(IPEndPoint? listen, CancellationToken stop)
+    {
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        if (listen is not null)
+        {
+            GatewayConfig config = LoadOrCreateConfig() with { Listen = listen.ToString() };
+            GatewayFile.Save(dataDirectory, config, config.Chargers);
+        }
+
+        GatewaySwitch.Write(dataDirectory, listen);
+    }
+
+    /// <summary>Returns the key of a charging station, and creates it if necessary.</summary>
+    public StationKey LoadKey(string station) => StationKey.LoadOrCreate(
+        Gateway.FolderOf(Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station));
+
+    private (LedgerClient Ledger, DeviceRegistry Registry) RequireRunning() =>
+        client.Current is { } ledger && devices.Current?.Registry is { } registry
+            ? (ledger, registry)
+            : throw UserException.Failed(ControlProblem.NotReadyText);
+
+    private GatewayConfig LoadOrCreateConfig()
+    {
+        string path = GatewayFile.PathOf(dataDirectory);
+        if (File.Exists(path))
+        {
+            return GatewayFile.Load(path);
+        }
+
+        if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? node, out string? why))
+        {
+            throw UserException.Configuration(why);
+        }
+
+        string broker = NodeEndpoints.TryLoad(dataDirectory)?.Mqtt
+            ?? throw UserException.Unreachable(ControlProblem.NotReadyText);
+        DeviceListener? external = DeviceListener.Find(dataDirectory, node.Mqtt);
+        string? authority = external?.AuthorityFile is { } pem
+            ? Path.GetRelativePath(Path.GetDirectoryName(path)!, pem)
+            : null;
+        return new GatewayConfig(
+            node.Company, (node.Ocpp?.Listen ?? s_defaultListen).ToString(),
+            external?.Address.ToString() ?? broker, null, authority, []);
+    }
+
+    private static PutEvse RequirePublished(LedgerClient ledger, EvseId id) =>
+        id.Company == ledger.Self
+        && ledger.State.Evses.GetValueOrDefault(id) is { IsWithdrawn: false } evse
+            ? evse.Published
+            : throw UserException.Failed(
+                $"EVSE {id} is not on the ledger as an EVSE of {ledger.Self}. Publish it "
+                + "first; 'tomada ocpp --help' shows how.");
+
+    /// <summary>Republishes the EVSEs that do not have the charging station's key yet.</summary>
+    private async Task PublishKeyAsync(
+        LedgerClient ledger, string station, PutEvse[] evses, CancellationToken stop)
+    {
+        using StationKey key = LoadKey(station);
+        foreach (PutEvse each in evses.Where(each => each.StationKey != key.Public))
+        {
+            TransactionResult result =
+                await ledger.SubmitAsync(each with { StationKey = key.Public }, stop);
+            if (!result.IsApplied)
+            {
+                throw UserException.Failed(
+                    $"Cannot publish EVSE {each.Evse} with the charging station's key: "
+                    + result.Explain());
+            }
+        }
+    }
+
+    /// <summary>Checks that no other charging station has this device ID or these EVSEs.</summary>
+    private static void RequireFree(
+        ImmutableArray<ChargerConfig> others, string id, ImmutableArray<EvseMapping> evses)
+    {
+        string station = GatewayFile.DeviceIdOf(id);
+        foreach (ChargerConfig other in others)
+        {
+            string remove = $"'tomada ocpp remove {ShellWord.Of(other.Id)}'";
+            if (other.Station == station)
+            {
+                throw UserException.Failed(
+                    $"'{id}' would get the device ID {station}, which '{other.Id}' already has. "
+                    + $"Choose another name, or run {remove}.");
+            }
+
+            if (evses.FirstOrDefault(each => other.Evses.Any(one => one.Id == each.Id))
+                is { } taken)
+            {
+                throw UserException.Failed(
+                    $"EVSE {taken.Id} belongs to the charging station '{other.Id}'. Choose "
+                    + $"another EVSE, or run {remove}.");
+            }
+        }
+    }
+
+    private static string AddressOf(GatewayConfig config, string id)
+    {
+        IPEndPoint listen = IPEndPoint.Parse(config.Listen);
+        string host = listen.Address.Equals(IPAddress.Any) ? OwnAddress() : $"{listen.Address}";
+        string scheme = config.Tls is null ? "ws" : "wss";
+        return $"{scheme}://{host}:{listen.Port}/ocpp/{Uri.EscapeDataString(id)}";
+    }
+
+    /// <summary>Returns this machine's address on the local network.</summary>
+    private static string OwnAddress() => NetworkInterface.GetAllNetworkInterfaces()
+        .Where(each => each.OperationalStatus == OperationalStatus.Up
+            && each.NetworkInterfaceType != NetworkInterfaceType.Loopback)
+        .SelectMany(each => each.GetIPProperties().UnicastAddresses)
+        .FirstOrDefault(each => each.Address.AddressFamily == AddressFamily.InterNetwork)
+        ?.Address.ToString() ?? Dns.GetHostName();
+}

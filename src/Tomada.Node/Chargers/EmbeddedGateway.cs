@@ -1,0 +1,146 @@
+using System.Net;
+using Tomada.Api;
+using Tomada.Node.Configuration;
+using Tomada.Node.Devices.Broker;
+using Tomada.Ocpp;
+
+namespace Tomada.Node.Chargers;
+
+/// <summary>
+/// Runs the OCPP gateway inside the node, which is enough for a few charging stations.
+/// </summary>
+/// <param name="dataDirectory">The node's data directory.</param>
+/// <param name="configured">The address from <c>ocpp.listen</c> in <c>tomada.json</c>. If it is
+/// null, the gateway follows <see cref="GatewaySwitch"/>.</param>
+/// <param name="mqtt">The settings of the broker.</param>
+/// <param name="logger">Receives the events that an operator needs.</param>
+internal sealed partial class EmbeddedGateway(
+    string dataDirectory, IPEndPoint? configured, MqttConfig mqtt, ILogger logger)
+    : IProgress<ChargerEvent>
+{
+    private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// Serves charging stations until cancelled. A configuration error is logged once and retried,
+    /// so that it does not stop the node.
+    /// </summary>
+    public async Task RunAsync(CancellationToken stop)
+    {
+        string file = GatewayFile.PathOf(dataDirectory);
+        string? lastError = null;
+        using PeriodicTimer retry = new(s_retry);
+        while (await retry.WaitForNextTickAsync(stop))
+        {
+            if (ReadListen() is not { } listen)
+            {
+                continue;
+            }
+
+            // The first 'ocpp add' creates the file, and the broker starts with the network.
+            if (NodeEndpoints.TryLoad(dataDirectory)?.Mqtt is not { } broker || !File.Exists(file))
+            {
+                continue;
+            }
+
+            try
+            {
+                // An external broker may have separate listeners for the node and for devices.
+                DeviceListener? external = DeviceListener.Find(dataDirectory, mqtt);
+                GatewayOptions options = new()
+                {
+                    ConfigFile = file,
+                    Listen = listen,
+                    Broker = external?.Address.ToString() ?? broker,
+                    BrokerAuthority = external is null ? null : external.AuthorityFile ?? "",
+                };
+                await ServeAsync(options, stop);
+            }
+            catch (GatewayConfigException invalid)
+            {
+                if (invalid.Message != lastError)
+                {
+                    LogCannotStart(invalid.Message);
+                }
+
+                lastError = invalid.Message;
+            }
+        }
+    }
+
+    public void Report(ChargerEvent value)
+    {
+        switch (value)
+        {
+            case ChargerEvent.Listening each:
+                LogListening(each.Address);
+                break;
+            case ChargerEvent.Connected each:
+                LogConnected(each.Charger, each.From, each.Version);
+                break;
+            case ChargerEvent.Gone each:
+                LogDisconnected(each.Charger);
+                break;
+            case ChargerEvent.TurnedAway each:
+                LogRejected(
+                    each.Charger.Length > 0 ? $"'{each.Charger}'" : "an unnamed client",
+                    each.From, each.Why);
+                break;
+            case ChargerEvent.Odd each:
+                LogWarning(each.Charger.Length > 0 ? each.Charger : "gateway", each.Why);
+                break;
+            case ChargerEvent.Failed each:
+                LogFailed(each.Charger, each.Why);
+                break;
+        }
+    }
+
+    private IPEndPoint? ReadListen() => configured ?? GatewaySwitch.Read(dataDirectory);
+
+    /// <summary>Runs the gateway until staff choose another address or switch it off.</summary>
+    private async Task ServeAsync(GatewayOptions options, CancellationToken stop)
+    {
+        using CancellationTokenSource moved = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task serving = new Gateway(options, this).RunAsync(moved.Token);
+        using PeriodicTimer poll = new(s_retry);
+        try
+        {
+            while (!serving.IsCompleted && options.Listen!.Equals(ReadListen()))
+            {
+                await poll.WaitForNextTickAsync(stop);
+            }
+        }
+        finally
+        {
+            await moved.CancelAsync();
+            await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (serving.IsFaulted)
+        {
+            await serving;
+        }
+    }
+
+    [LoggerMessage(
+        LogLevel.Error,
+        "ocpp: The gateway cannot start, and will start once you correct this: {Reason}")]
+    private partial void LogCannotStart(string reason);
+
+    [LoggerMessage(LogLevel.Information, "ocpp: Listening for charging stations at {Address}")]
+    private partial void LogListening(string address);
+
+    [LoggerMessage(LogLevel.Information, "ocpp: {Charger} connected from {From} using {Version}")]
+    private partial void LogConnected(string charger, string from, string version);
+
+    [LoggerMessage(LogLevel.Information, "ocpp: {Charger} disconnected")]
+    private partial void LogDisconnected(string charger);
+
+    [LoggerMessage(LogLevel.Warning, "ocpp: Rejected {Charger} from {From}: {Reason}")]
+    private partial void LogRejected(string charger, string from, string reason);
+
+    [LoggerMessage(LogLevel.Warning, "ocpp: {Charger}: {Reason}")]
+    private partial void LogWarning(string charger, string reason);
+
+    [LoggerMessage(LogLevel.Error, "ocpp: The handler for {Charger} failed and restarts: {Reason}")]
+    private partial void LogFailed(string charger, string reason);
+}

@@ -1,0 +1,35 @@
+using System.Net;
+using System.Text;
+using Tomada.Common;
+
+namespace Tomada.Node.Chargers;
+
+/// <summary>
+/// The file <c>ocpp/listen</c>, with which staff start the gateway in a running node. It is apart
+/// from <c>tomada.json</c>, which belongs to the machine's administrator and may be read-only.
+/// </summary>
+internal static class GatewaySwitch
+{
+    /// <summary>Returns the address to listen on, or null if the gateway is off.</summary>
+    public static IPEndPoint? Read(string dataDirectory)
+    {
+        string path = PathOf(dataDirectory);
+        try
+        {
+            return File.Exists(path)
+                && IPEndPoint.TryParse(File.ReadAllText(path).Trim(), out IPEndPoint? listen)
+                    ? listen
+                    : null;
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            return null;
+        }
+    }
+
+    public static void Write(string dataDirectory, IPEndPoint? listen) => AtomicFile.Replace(
+        PathOf(dataDirectory), Encoding.UTF8.GetBytes($"{listen?.ToString() ?? "off"}\n"));
+
+    private static string PathOf(string dataDirectory) =>
+        Path.Combine(dataDirectory, "ocpp", "listen");
+}

@@ -1,0 +1,44 @@
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Ocpp;
+
+namespace Tomada.Node.Chargers;
+
+/// <summary>Passes an eMSP's request to unlock a connector to the OCPP gateway.</summary>
+internal sealed class GatewayUnlock(string dataDirectory)
+{
+    /// <summary>Returns null if the gateway does not serve the EVSE.</summary>
+    public async Task<OrderResult?> UnlockAsync(UnlockCall call, CancellationToken stop)
+    {
+        string file = GatewayFile.PathOf(dataDirectory);
+        try
+        {
+            IEnumerable<ChargerUnlockRequest> requests =
+                from charger in File.Exists(file) ? GatewayFile.Load(file).Chargers : []
+                from evse in charger.Evses
+                where evse.Id == call.Evse
+                let at = Math.Min(call.Connector ?? 1, evse.Connectors.Length) - 1
+                select new ChargerUnlockRequest(charger.Id, evse.Connectors[at]);
+            if (requests.FirstOrDefault() is not { } request)
+            {
+                return null;
+            }
+
+            ChargerResultAnswer answer =
+                await new ChargerControl(dataDirectory).UnlockAsync(request, stop);
+            return answer.Accepted
+                ? new OrderResult(ReplyCode.Ok, null, null, null)
+                : Failed("the station did not unlock the connector; stop the session first");
+        }
+        catch (Exception failure) when (failure is UserException or GatewayConfigException)
+        {
+            // The message is for the company's own staff, and can name its files.
+            return Failed("the station is not connected; call its operator");
+        }
+    }
+
+    private static OrderResult Failed(string why) => CpoParts.Rejected(ReplyCode.Unavailable, why);
+}

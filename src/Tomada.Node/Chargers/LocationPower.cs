@@ -1,0 +1,153 @@
+using System.Collections.Immutable;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Ocpp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Chargers;
+
+/// <summary>
+/// Reads and changes the power limits in the gateway's file. Every method throws
+/// <see cref="UserException"/> for invalid input or an invalid file.
+/// </summary>
+public static class LocationPower
+{
+    private const int ThreePhases = 3;
+
+    public static PowerLimitAnswer[] Read(string dataDirectory)
+    {
+        string file = GatewayFile.PathOf(dataDirectory);
+        if (!File.Exists(file))
+        {
+            return [];
+        }
+
+        GatewayConfig config = GatewayFile.Load(file);
+        ILookup<LocationId?, ChargerConfig> chargers =
+            config.Chargers.ToLookup(each => each.Location);
+        return
+        [
+            .. from limit in config.PowerLimits ?? []
+               let shares = chargers[limit.Location].Select(each => ShareOf(each, file)).ToArray()
+               select new PowerLimitAnswer(
+                   $"{limit.Location}", limit.LimitW, limit.VoltageV,
+                   shares.Sum(each => each.AllowedW), shares),
+        ];
+    }
+
+    public static async Task<PowerLimitAnswer[]> RemoveAsync(
+        string dataDirectory, string location, CancellationToken stop)
+    {
+        LocationId id = Parse(location);
+        if (!Read(dataDirectory).Any(each => each.Location == $"{id}"))
+        {
+            throw UserException.Failed(
+                $"Location {id} has no power limit. 'tomada ocpp power-limits' lists the limits.");
+        }
+
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        GatewayConfig config = GatewayFile.Load(GatewayFile.PathOf(dataDirectory));
+        ImmutableArray<PowerLimit> rest = Without(config, id);
+        GatewayFile.Save(
+            dataDirectory, config with { PowerLimits = rest.IsEmpty ? null : rest },
+            config.Chargers);
+        return Read(dataDirectory);
+    }
+
+    /// <summary>Sets a limit, and updates each station's location from the ledger.</summary>
+    public static async Task<PowerLimitAnswer[]> SetAsync(
+        string dataDirectory, PowerLimitRequest request, LedgerState state, CancellationToken stop)
+    {
+        PowerLimit limit = Validate(request);
+        string file = GatewayFile.PathOf(dataDirectory);
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        GatewayConfig? config = File.Exists(file) ? GatewayFile.Load(file) : null;
+        ImmutableArray<ChargerConfig> chargers =
+            [.. (config?.Chargers ?? []).Select(each => Locate(each, state))];
+        if (config is null || !chargers.Any(each => each.Location == limit.Location))
+        {
+            throw UserException.Failed(
+                $"Location {limit.Location} has no OCPP charging station. Check its ID with "
+                + "'tomada company list', or add a station with 'tomada ocpp add'.");
+        }
+
+        GatewayFile.Save(
+            dataDirectory, config with { PowerLimits = Without(config, limit.Location).Add(limit) },
+            chargers);
+        return Read(dataDirectory);
+    }
+
+    /// <summary>Copies a station's location and phases from its EVSEs on the ledger.</summary>
+    internal static ChargerConfig Locate(ChargerConfig charger, LedgerState state)
+    {
+        PutEvse[] evses = [.. charger.Evses
+            .Select(each => state.Evses.GetValueOrDefault(each.Id)?.Published).OfType<PutEvse>()];
+        if (evses.Length == 0)
+        {
+            return charger;
+        }
+
+        PowerType[] types =
+            [.. evses.SelectMany(each => each.Connectors).Select(each => each.PowerType)];
+
+        // Several single-phase EVSEs may each be wired to a different phase.
+        int phases = types.All(each => each == PowerType.Ac1Phase)
+            ? Math.Min(evses.Length, ThreePhases)
+            : ThreePhases;
+        return charger with
+        {
+            Location = evses[0].Location,
+            Phases = types.Contains(PowerType.Dc) ? 0 : phases,
+        };
+    }
+
+    private static PowerLimit Validate(PowerLimitRequest request)
+    {
+        if (request.LimitW is < 0 or > ManagementLimits.PowerLimitMaxW)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"The limit of {request.LimitW} W is invalid. Use 0 to "
+                + $"{ManagementLimits.PowerLimitMaxW} W.");
+        }
+
+        if (request.VoltageV is < ManagementLimits.VoltageMinV or > ManagementLimits.VoltageMaxV)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"The voltage of {request.VoltageV} V is invalid. Use the voltage from phase to "
+                + $"neutral, {ManagementLimits.VoltageMinV} to {ManagementLimits.VoltageMaxV} V.");
+        }
+
+        return new PowerLimit(Parse(request.Location), request.LimitW, request.VoltageV);
+    }
+
+    private static LocationId Parse(string location)
+    {
+        try
+        {
+            return LocationId.Parse(location);
+        }
+        catch (FormatException)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"'{location}' is not a location ID. Write COMPANY/LOCATION, like br-aaa/site.");
+        }
+    }
+
+    private static ImmutableArray<PowerLimit> Without(GatewayConfig config, LocationId location) =>
+        (config.PowerLimits ?? []).RemoveAll(each => each.Location == location);
+
+    private static PowerShareAnswer ShareOf(ChargerConfig charger, string file)
+    {
+        string folder = Gateway.FolderOf(Path.GetDirectoryName(file)!, charger.Station);
+        PowerState state = PowerState.Read(folder);
+        return new PowerShareAnswer(
+            charger.Id, Math.Min(state.HeldW ?? long.MaxValue, charger.PowerMaxW),
+            state.HeldW is not null,
+            ChargerSeen.Read(folder)?.IsOnline(TimeProvider.System.GetUtcNow()) == true,
+            state.Error);
+    }
+}

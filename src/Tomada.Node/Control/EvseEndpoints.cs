@@ -1,0 +1,201 @@
+using System.IO.Compression;
+using System.Net.Mime;
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
+using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Ocpi;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Evses;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Storage.Outages;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes that report on this company's locations and EVSEs.</summary>
+internal sealed class EvseEndpoints(
+    EvseMonitor monitor, Overview overview, LedgerClient ledger, OcpiService ocpi, PublicSite site)
+{
+    private static readonly ControlParameter s_location = new(
+        "location", typeof(string), "Only this location, as COMPANY/LOCATION.");
+
+    private static readonly ControlParameter s_evse = new(
+        "evse", typeof(string), "Only this EVSE, as COMPANY/EVSE.");
+
+    private static readonly ControlParameter s_days = new(
+        "days", typeof(int),
+        $"The number of days, 1 to {EvseLimits.DaysMax}. Default: {EvseLimits.DaysDefault}.");
+
+    public static ControlParameter Name { get; } = new(
+        "name", typeof(string), "The EVSE's ID without the company, such as `posto-1-1`.");
+
+    public static void Map(ControlRoutes routes, Func<EvseEndpoints> self)
+    {
+        routes.Get(
+            new("/overview", "getOverview", StaffRole.Look,
+                "Get this company's energy, revenue, uptime and unusable EVSEs.", s_days),
+            context => self().OverviewAsync(context));
+        routes.Map(
+            HttpMethods.Get,
+            new("/evses", "listEvses", StaffRole.Look,
+                "List this company's locations and EVSEs with their live status.", s_location),
+            new ControlBodies(null, typeof(EvseListAnswer), MediaTypeNames.Application.Json),
+            async context => await WriteCompressedAsync(context, await self().ListAsync(context)));
+        routes.Get(
+            new("/evses/{name}", "getEvse", StaffRole.Look,
+                "Get an EVSE with its charging station and status history.", Name),
+            context => self().DescribeAsync(context));
+        routes.Get(
+            new("/evses/{name}/log", "getEvseLog", StaffRole.Operate,
+                "List the newest messages of an EVSE's charging station.", Name),
+            context => self().ReadLog(context));
+        routes.Add<LedgerClient>((group, client) => group.Get(
+            new("/reservations", "listReservations", StaffRole.Look,
+                "List the reservations of this company's EVSEs, with their penalties.", s_location,
+                s_evse),
+            context => ListReservations(client(), context)));
+    }
+
+    /// <summary>Returns the EVSE that the path names.</summary>
+    public static Evse Require(LedgerState state, CompanyId company, HttpContext context)
+    {
+        string name = Name.Text(context) ?? "";
+        Evse? evse =
+            IdRules.IsName(name) ? state.Evses.GetValueOrDefault(new EvseId(company, name)) : null;
+        return evse is { IsWithdrawn: false }
+            ? evse
+            : throw ControlProblem.NotFound(
+                $"Your company has no EVSE '{ControlProblem.Shorten(name)}'. Check the ID.",
+                $"Sua empresa não tem o ponto de recarga '{ControlProblem.Shorten(name)}'. "
+                + "Confira o ID.");
+    }
+
+    private async Task<OverviewAnswer> OverviewAsync(HttpContext context) => overview.Of(
+        await monitor.ReadAsync(context.RequestAborted), monitor.History, DaysOf(context));
+
+    private static int DaysOf(HttpContext context) => s_days.Number(context) switch
+    {
+        null => EvseLimits.DaysDefault,
+        >= 1 and <= EvseLimits.DaysMax and var days => (int)days,
+        var days => throw ControlProblem.Invalid("days", $"{days}", $"1 to {EvseLimits.DaysMax}"),
+    };
+
+    private Func<Evse, EvseSummaryAnswer> Describer(EvseSnapshot seen)
+    {
+        IReadOnlyDictionary<EvseId, EvseUptime> uptime =
+            overview.UptimeOf(EvseLimits.DaysDefault);
+        StatusHistory history = monitor.History;
+        return evse => seen.Describe(
+            evse, history, Overview.Permille(uptime.GetValueOrDefault(evse.Published.Evse)));
+    }
+
+    private async Task<EvseListAnswer> ListAsync(HttpContext context)
+    {
+        EvseSnapshot seen = await monitor.ReadAsync(context.RequestAborted);
+        string? only = s_location.Text(context);
+        return new EvseListAnswer(
+            [
+                .. seen.Locations.Where(each => IsListed(each.Location))
+                    .Select(each => Describe(each, OcpiViews.SitesOf(ocpi))),
+            ],
+            [
+                .. seen.Evses.Where(each => IsListed(each.Published.Location))
+                    .Select(Describer(seen)),
+            ],
+            seen.State.Of(Tables.Pages).TryGetValue(ledger.Self, out var page)
+                ? page.ToString()
+                : site.Explorer.ToString());
+
+        bool IsListed(LocationId location) => only is null || location.ToString() == only;
+    }
+
+    /// <summary>10,000 locations are several megabytes of JSON, and a tenth of that with gzip.
+    /// </summary>
+    private static async Task WriteCompressedAsync(HttpContext context, EvseListAnswer list)
+    {
+        context.Response.Headers.Vary = "Accept-Encoding";
+        if (!context.Request.GetTypedHeaders().AcceptEncoding
+            .Any(each => each.Value == "gzip" && each.Quality is not 0))
+        {
+            await context.Response.WriteAsJsonAsync(list, ControlJson.Default.EvseListAnswer);
+            return;
+        }
+
+        context.Response.ContentType = MediaTypeNames.Application.Json;
+        context.Response.Headers.ContentEncoding = "gzip";
+        await using GZipStream body =
+            new(context.Response.Body, CompressionLevel.Fastest, leaveOpen: true);
+        await JsonSerializer.SerializeAsync(
+            body, list, ControlJson.Default.EvseListAnswer, context.RequestAborted);
+    }
+
+    private async Task<EvseDetailAnswer> DescribeAsync(HttpContext context)
+    {
+        EvseSnapshot seen = await monitor.ReadAsync(context.RequestAborted);
+        Evse evse = Require(seen.State, ledger.Self, context);
+        EvseId id = evse.Published.Evse;
+        return new EvseDetailAnswer(
+            Describer(seen)(evse),
+            Describe(
+                seen.State.Locations[evse.Published.Location], OcpiViews.SitesOf(ocpi)),
+            evse.Published,
+            seen.StationOf(id),
+            FindCharger(monitor.Store.DataDirectory, id)?.Charger,
+            monitor.History.Read(id));
+    }
+
+    private EvseLogEntryAnswer[] ReadLog(HttpContext context)
+    {
+        LedgerState state = ledger.State;
+        EvseId id = Require(state, ledger.Self, context).Published.Evse;
+        EvseLogEntryAnswer[] ocpp = FindCharger(monitor.Store.DataDirectory, id) is { } found
+            ? EvseLog.ReadOcpp(found.Folder, state.Clock)
+            : [];
+        return
+        [
+            .. ocpp.Concat(EvseLog.ReadReports(monitor.Store, id))
+                .OrderByDescending(each => each.At.UnixMs),
+        ];
+    }
+
+    private static EvseReservationAnswer[] ListReservations(
+        LedgerClient ledger, HttpContext context)
+    {
+        LedgerState state = ledger.State;
+        (string? location, string? evse) = (s_location.Text(context), s_evse.Text(context));
+        IEnumerable<EvseId> evses =
+            from id in state.Calendar.Keys
+            where id.Company == ledger.Self
+            where evse is null || id.ToString() == evse
+            where location is null || state.Evses[id].Published.Location.ToString() == location
+            select id;
+        return
+        [
+            .. Reservations.List(state, evses, ledger.Now())
+                .Take(EvseLimits.ReservationsMax),
+        ];
+    }
+
+    private static (ChargerAnswer Charger, string Folder)? FindCharger(string data, EvseId evse)
+    {
+        try
+        {
+            return ChargerList.Find(data, evse);
+        }
+        catch (UserException error)
+        {
+            throw new ControlProblemException(
+                (int)ChargerStatus.FromExitCode(error.ExitCode), error.Message);
+        }
+    }
+
+    private static LocationSummaryAnswer Describe(PutLocation location, BackendEvses? sites) => new(
+        location.Location.ToString(), location.Name, location.Address, location.City,
+        location.LatitudeE6, location.LongitudeE6, sites?.ConnectionOf(location.Location));
+}

@@ -1,0 +1,166 @@
+using System.Net.Mime;
+using Tomada.Api.Control;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Devices;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Sessions;
+using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Node.Control;
+
+/// <summary>The routes from which staff bill and support their drivers.</summary>
+internal sealed class SessionHistoryEndpoints(
+    CompanyDevices devices,
+    LedgerClient ledger,
+    NodeStore store,
+    HistoryReader histories,
+    EmspService emsp,
+    CpoService cpo,
+    CpoSessionEndpoints cpoSessions,
+    SignedValueService signedValues)
+{
+    private const long DayMs = 24 * 60 * 60 * 1_000;
+
+    /// <summary>The longest reservation horizon that any network rules allow.</summary>
+    private const long LongestHorizonMs = 366 * DayMs;
+
+    private static readonly ControlParameter s_from =
+        new("from", typeof(Timestamp), "Only sessions that started at or after this time.");
+
+    private static readonly ControlParameter s_until =
+        new("until", typeof(Timestamp), "Only sessions that started before this time.");
+
+    private static readonly ControlParameter s_evse =
+        new("evse", typeof(string), "Only sessions at this EVSE, such as `br-aaa/posto-1`.");
+
+    private static readonly ControlParameter s_driver =
+        new("driver", typeof(string), "Only sessions of the car with this ID.");
+
+    private static readonly ControlParameter s_fees =
+        new("fees", typeof(bool), "If true, list only penalties and no-show fees.");
+
+    private static readonly ControlParameter s_page =
+        new("page", typeof(string), "The `next` field of the previous page.");
+
+    private static readonly ControlParameter s_id =
+        new("id", typeof(string), "The ID of a session, a CDR or a reservation with a fee.");
+
+    public static void Map(ControlRoutes routes, Func<SessionHistoryEndpoints> self)
+    {
+        routes.Get(
+            new("/session-history", "listSessionHistory", StaffRole.Look,
+                "List the sessions and no-show fees of this company's drivers and EVSEs.",
+                s_from, s_until, s_evse, s_driver, s_fees, s_page),
+            context => self().ListAsync(context));
+        routes.Map(
+            HttpMethods.Get,
+            new("/session-history/file", "getSessionFile", StaffRole.Look,
+                "Download the same sessions as CSV, with the company's own drivers named.",
+                s_from, s_until, s_evse, s_driver, s_fees),
+            new ControlBodies(null, typeof(string), MediaTypeNames.Text.Csv),
+            context => self().SendFileAsync(context));
+        routes.Get(
+            new("/session-history/detail", "getSessionDetail", StaffRole.Look,
+                "Get a session or fee with its meter readings, price and dispute.", s_id),
+            context => self().FindAsync(context));
+    }
+
+    private Task<SessionHistoryAnswer> ListAsync(HttpContext context) => ReadPageAsync(
+        context,
+        s_page.Parse(context, SessionCursor.Parse, "the `next` field of a page")
+            ?? SessionCursor.First,
+        Math.Max(ledger.State.Rules.HorizonMs, Rules.Default.HorizonMs));
+
+    private Task<SessionDetailAnswer> FindAsync(HttpContext context) => histories.ReadAsync(
+        history => Find(history, s_id.Text(context) ?? ""), context.RequestAborted);
+
+    private Task<SessionHistoryAnswer> ReadPageAsync(
+        HttpContext context, SessionCursor page, long horizonMs)
+    {
+        SessionQuery query = new(
+            s_from.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
+            s_until.Parse(context, Timestamp.Parse, Timestamp.Codec.Allowed),
+            s_evse.Parse(context, EvseId.Parse, "an EVSE ID from 'tomada company list'"),
+            s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
+            s_fees.Parse(context, bool.Parse, "true or false") ?? false);
+        return histories.ReadAsync(
+            history => new SessionHistory(SourcesOf(history), query).Read(page, horizonMs),
+            context.RequestAborted);
+    }
+
+    /// <summary>Searches further back than the list, because bills are made from the file.
+    /// </summary>
+    private async Task SendFileAsync(HttpContext context)
+    {
+        SessionHistoryAnswer page =
+            await ReadPageAsync(context, SessionCursor.First, LongestHorizonMs);
+        string name = $"{ledger.Self}-sessions{(page.Complete ? "" : "-incomplete")}.csv";
+        context.Response.ContentType = "text/csv; charset=utf-8";
+        context.Response.Headers.ContentDisposition = $"attachment; filename={name}";
+        await context.Response.WriteAsync(SessionCsv.Header, context.RequestAborted);
+        while (true)
+        {
+            await context.Response.WriteAsync(
+                string.Concat(page.Items.Select(SessionCsv.Format)), context.RequestAborted);
+            if (page.Next is null)
+            {
+                return;
+            }
+
+            page = await ReadPageAsync(
+                context, SessionCursor.Parse(page.Next), LongestHorizonMs);
+        }
+    }
+
+    private SessionDetailAnswer Find(HistoryView history, string id)
+    {
+        SessionDetails details = new(SourcesOf(history), store.Chain, cpoSessions.AnswerOf);
+        SessionDetailAnswer? found;
+        try
+        {
+            found = details.Find(id);
+        }
+        catch (FormatException)
+        {
+            throw ControlProblem.Invalid(
+                s_id.Name, id, "an ID from the session list", "um ID da lista de sessões");
+        }
+
+        if (found is null)
+        {
+            throw ControlProblem.NotFound(
+                $"This node has no session {id}. Check the ID in the session list.",
+                $"Este nó não tem a sessão {id}. Confira o ID na lista de sessões.");
+        }
+
+        return found.Cdr is { } cdr && signedValues.Store.Find(cdr.Session) is { } signed
+            ? found with { SignedStatus = EnumNames.UpperSnake(signed.Verdict.Status.ToString()) }
+            : found;
+    }
+
+    private SessionSources SourcesOf(HistoryView history)
+    {
+        DeviceStore reservations = new(store);
+        return new SessionSources(history, ledger.Self)
+        {
+            Emsp = emsp,
+            Cpo = cpo.Store,
+            TripsOf = devices.TripsOf,
+            NameOf = devices.Registry.Names.Of,
+            CarOf = trip => reservations.FindReservation(trip) is { } kept
+                && DeviceAddress.TryParseUser(ledger.Self, kept.Device, out DeviceAddress? car)
+                    ? car!.Id
+                    : null,
+        };
+    }
+}

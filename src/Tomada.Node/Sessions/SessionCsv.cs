@@ -1,0 +1,23 @@
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Primitives;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Node.Sessions;
+
+/// <summary>Formats the session list as CSV. Amounts are decimals of their currency.</summary>
+internal static class SessionCsv
+{
+    public const string Header =
+        "kind,id,state,emsp,cpo,driver,driverName,card,location,evse,startedAt,endedAt,energyWh,"
+        + "amount,originalAmount,currency,period" + Csv.LineEnd;
+
+    public static string Format(SessionRowAnswer row) => Csv.GuardedRow(
+        row.Kind, row.Id, row.State, row.Emsp, row.Cpo, row.Driver, row.DriverName, row.Card,
+        row.Location, row.Evse, row.StartedAt, row.State == "CHARGING" ? null : row.At,
+        row.EnergyWh, Decimal(row.Amount), Decimal(row.OriginalAmount), row.Amount?.Currency,
+        row.Period);
+
+    private static string? Decimal(Money? amount) =>
+        amount is { } known ? StatementCsv.Plain(known) : null;
+}

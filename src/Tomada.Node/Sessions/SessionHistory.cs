@@ -1,0 +1,112 @@
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+using CpoFilter = Tomada.Node.Roaming.Cpo.SessionFilter;
+using DriverFilter = Tomada.Node.Roaming.Emsp.SessionFilter;
+
+namespace Tomada.Node.Sessions;
+
+/// <summary>
+/// Lists each session of the company once. Reserved sessions and fees come from the ledger, ad hoc
+/// sessions of its drivers from the eMSP's records, and all others from the CPO's records.
+/// </summary>
+/// <param name="sources">The records.</param>
+/// <param name="query">The filter.</param>
+/// <param name="pageSize">The records that one page reads from each source.</param>
+internal sealed class SessionHistory(
+    SessionSources sources, SessionQuery query, int pageSize = SessionHistoryLimits.RecordsPerPage)
+{
+    private readonly SessionDescriber _describer = new(sources);
+    private readonly List<SessionRowAnswer> _rows = [];
+
+    /// <summary>Reads one page. Call it once.</summary>
+    /// <param name="at">The page.</param>
+    /// <param name="horizonMs">How long before a session its trip can have been proposed. The
+    /// search for trips ends that long before the start of the query.</param>
+    public SessionHistoryAnswer Read(SessionCursor at, long horizonMs)
+    {
+        SessionCursor next = new(
+            at.Trips == 0 ? 0 : AddTrips(at.Trips, horizonMs),
+            at.Drivers == 0 || query.IsFees ? 0 : AddDrivers(at.Drivers),
+            at.Evses == 0 || query.IsFees || query.Driver is not null ? 0 : AddVisitors(at.Evses));
+        string self = sources.Self.Value;
+        return new SessionHistoryAnswer(
+            [
+                .. _rows.Where(each => (each.Emsp == self || each.Cpo == self)
+                    && query.Matches(each)).OrderByDescending(each => each.StartedAt),
+            ],
+            sources.History.Index.From(HistoryPart.Retired) <= 1,
+            next.IsEnd ? null : next.ToString());
+    }
+
+    private long AddTrips(long below, long horizonMs)
+    {
+        if (query.Driver is { } driver)
+        {
+            AddTripsOf(driver);
+            return 0;
+        }
+
+        IReadOnlyList<TripPlace> places = sources.History.Trips(below, pageSize);
+        foreach (RetiredTrip trip in
+            places.Select(each => sources.History.Trip(each.Id)).OfType<RetiredTrip>())
+        {
+            if (trip.Trip.ProposedAt.UnixMs + horizonMs < query.From?.UnixMs)
+            {
+                return 0;
+            }
+
+            if (trip.Trip.Home == sources.Self
+                || trip.Trip.Legs.Any(leg => leg.Request.Evse.Company == sources.Self))
+            {
+                _rows.AddRange(_describer.Describe(trip));
+            }
+        }
+
+        return places.Count == pageSize ? places[^1].Index : 0;
+    }
+
+    /// <summary>The eMSP's records reach further back than a car's list of trips.</summary>
+    private void AddTripsOf(string driver)
+    {
+        IEnumerable<TripId> billed =
+            from session in sources.Emsp?.SessionsOf(driver, int.MaxValue) ?? []
+            where session.Voucher is null
+            select session.Leg.Trip;
+        _rows.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)
+            .OfType<RetiredTrip>().SelectMany(_describer.Describe));
+    }
+
+    private long AddDrivers(long before)
+    {
+        List<DriverSession> found = sources.Emsp?.List(
+            new DriverFilter(query.Driver, null, EarliestStart(), query.Until, before, pageSize))
+            ?? [];
+        _rows.AddRange(found.Select(_describer.Describe));
+        return found.Count == pageSize ? found[^1].Number : 0;
+    }
+
+    private long AddVisitors(long before)
+    {
+        List<(long Sequence, CpoSession Session)> found = sources.Cpo?.List(
+            new CpoFilter(Evse: query.Evse, From: EarliestStart(), Until: query.Until),
+            before, pageSize) ?? [];
+        _rows.AddRange(found.Select(each => each.Session)
+            .Where(each => each is { State: not CpoState.Reserved, Reservation: null }
+                && !IsInEmspRecords(each))
+            .Select(_describer.Describe));
+        return found.Count == pageSize ? found[^1].Sequence : 0;
+    }
+
+    /// <summary>A record has the time of plugging in, and the billed start can be later.</summary>
+    private Timestamp? EarliestStart() => query.From is { } from
+        ? new Timestamp(Math.Max(0, from.UnixMs - LedgerLimits.SessionMsMax))
+        : null;
+
+    private bool IsInEmspRecords(CpoSession session) =>
+        session.Home == sources.Self && session.Voucher is { } voucher
+        && sources.Emsp?.Find(voucher.Leg) is { HasStarted: true };
+}

@@ -1,0 +1,49 @@
+using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Sessions;
+
+/// <summary>Selects rows of the session list. A null field matches all.</summary>
+/// <param name="From">The earliest start.</param>
+/// <param name="Until">The start is before this.</param>
+/// <param name="Evse">The EVSE.</param>
+/// <param name="Driver">The ID of the driver's car.</param>
+/// <param name="IsFees">True for penalties and no-show fees. False for sessions and no-show fees,
+/// which are what a company bills its drivers for.</param>
+internal sealed record SessionQuery(
+    Timestamp? From = null, Timestamp? Until = null, EvseId? Evse = null, string? Driver = null,
+    bool IsFees = false)
+{
+    public bool Matches(SessionRowAnswer row) =>
+        (From is not { } from || row.StartedAt >= from)
+        && (Until is not { } until || row.StartedAt < until)
+        && (Evse is not { } evse || row.Evse == evse.ToString())
+        && (Driver is null || row.Driver == Driver)
+        && (IsFees ? row.Kind is "NO_SHOW" or "PENALTY" : row.Kind != "PENALTY");
+}
+
+/// <summary>The position of a page in each source of the list. 0 is the end of a source.</summary>
+/// <param name="Trips">A log index.</param>
+/// <param name="Drivers">The number of an own driver's ad hoc session.</param>
+/// <param name="Evses">The number of an ad hoc session at an own EVSE.</param>
+internal readonly record struct SessionCursor(long Trips, long Drivers, long Evses)
+{
+    public static SessionCursor First { get; } = new(long.MaxValue, long.MaxValue, long.MaxValue);
+
+    public bool IsEnd => this == default;
+
+    /// <exception cref="FormatException">The text is not a cursor.</exception>
+    public static SessionCursor Parse(string text) =>
+        text.Split('.').Select(ParseNumber).ToArray() is [var trips, var drivers, var evses]
+            ? new SessionCursor(trips, drivers, evses)
+            : throw new FormatException("A cursor has three numbers.");
+
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Trips}.{Drivers}.{Evses}");
+
+    private static long ParseNumber(string text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number)
+            ? number
+            : throw new FormatException("A cursor has only numbers.");
+}

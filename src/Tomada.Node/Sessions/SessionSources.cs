@@ -1,0 +1,27 @@
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Sessions;
+
+/// <summary>The ledger's history, and the private records that only this company has.</summary>
+/// <param name="History">The ledger's history.</param>
+/// <param name="Self">This company.</param>
+internal sealed record SessionSources(HistoryView History, CompanyId Self)
+{
+    /// <summary>The sessions of the company's drivers.</summary>
+    public EmspService? Emsp { get; init; }
+
+    /// <summary>The ad hoc sessions at the company's EVSEs.</summary>
+    public CpoStore? Cpo { get; init; }
+
+    /// <summary>Returns the car that reserved a trip, or null.</summary>
+    public Func<TripId, string?> CarOf { get; init; } = _ => null;
+
+    /// <summary>Returns a car's newest trips.</summary>
+    public Func<string, IReadOnlyList<TripId>> TripsOf { get; init; } = _ => [];
+
+    /// <summary>Returns the name of a car's driver, or null.</summary>
+    public Func<string, string?> NameOf { get; init; } = _ => null;
+}

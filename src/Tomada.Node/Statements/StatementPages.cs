@@ -1,0 +1,145 @@
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+using Tomada.Settlement.Statements;
+
+namespace Tomada.Node.Statements;
+
+/// <summary>
+/// Reads a company's claims in a settlement period, each with the log entry that proves it.
+/// </summary>
+internal sealed class StatementPages(
+    LedgerClient ledger, HistoryReader histories, MoneyProofs moneyProofs)
+{
+    /// <summary>
+    /// A station's clock can be ahead, so a period can net a session that seems to end after it.
+    /// </summary>
+    private const long ClockSlackMs = 60 * 60 * 1_000;
+
+    /// <summary>Reads a page of this company's claims.</summary>
+    public Task<StatementPageAnswer> ReadPageAsync(
+        int period, Timestamp? since, long? before, CancellationToken stop) =>
+        ReadPageAsync(ledger.Self, period, since, before, stop);
+
+    public Task<StatementPageAnswer> ReadPageAsync(
+        CompanyId party, int period, Timestamp? since, long? before, CancellationToken stop) =>
+        histories.ReadAsync(
+            history => Page(history, moneyProofs, party, period, before ?? long.MaxValue, since),
+            stop);
+
+    /// <summary>Reads the claims of the trips and ad hoc sessions before a log index.</summary>
+    internal static StatementPageAnswer Page(
+        HistoryView history, MoneyProofs proofs, CompanyId party, int number, long before,
+        Timestamp? since = null)
+    {
+        Period period = PeriodOf(history, number);
+        Period[]? earlier = since is { } time ? Earlier(history, period, time) : null;
+        int first = number - (earlier?.Length ?? 0);
+        ChargePage page = ChargePage.Read(history, before, MoneyOverview.TripsPerPage);
+        return new StatementPageAnswer(
+            party.Value,
+            period,
+            period.Until is null ? [.. OpenPeriod.Of(history.State).Positions] : null,
+            proofs.HeadOf(history, period),
+            [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
+            DisputableCharges.List(
+                history.State, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
+            history.Index.From(HistoryPart.Retired) <= 1,
+            page.Next,
+            before == long.MaxValue ? earlier : null);
+
+        bool IsIn(int? settledIn, bool waits) => settledIn is null
+            ? waits && period.State == PeriodState.Open
+            : settledIn >= first && settledIn <= number;
+    }
+
+    private static Period PeriodOf(HistoryView history, int number)
+    {
+        int open = history.State.Periods.Keys.Last();
+        return history.Period(number) ?? throw (number > 0 && number <= open
+            ? ControlProblem.NotFound(
+                $"This node no longer has period {number}. Ask a member that keeps all blocks.",
+                $"Este nó não tem mais o período {number}. Peça-o a um membro que guarde todos os "
+                + "blocos.")
+            : ControlProblem.NotFound(
+                $"There is no period {number}. Use a number from 1 to {open}; the open one is "
+                + $"{open}.",
+                $"O período {number} não existe. Use um número de 1 a {open}."));
+    }
+
+    /// <summary>Lists the periods before one that ended at or after a time, newest first.</summary>
+    private static Period[] Earlier(HistoryView history, Period period, Timestamp since)
+    {
+        const int most = StatementLimits.RangePeriodsMax;
+        List<Period> found = [];
+        while (period.Number > 1 && period.From.UnixMs >= since.UnixMs - ClockSlackMs)
+        {
+            if (found.Count == most)
+            {
+                throw ControlProblem.Unprocessable(
+                    $"More than {most} periods have closed since {since}. Choose a later start, or "
+                    + "export the periods one by one.",
+                    $"Mais de {most} períodos fecharam desde {since}. Escolha um início mais "
+                    + "recente ou exporte um período por vez.");
+            }
+
+            period = PeriodOf(history, period.Number - 1);
+            found.Add(period);
+        }
+
+        return [.. found];
+    }
+
+    private static IEnumerable<StatementItemAnswer> Claims(
+        HistoryView history, ChargeSource source, MoneyProofs proofs, CompanyId party,
+        Func<int?, bool, bool> isIn)
+    {
+        Lazy<TripSteps> steps = new(() => history.Steps(source.Trip!.Trip));
+        foreach (Cdr cdr in source.Cdrs.Where(each =>
+            (each.Home == party || each.Owner == party)
+            && isIn(each.SettledIn, each.State == CdrState.Accepted)))
+        {
+            yield return new(
+                cdr, source.PriceOf(cdr),
+                Index: source.Trip is null ? source.Index : proofs.IndexOf(cdr, steps.Value));
+        }
+
+        foreach (BrokenLeg broken in source.Broken.Where(each =>
+            (each.Home == party || each.Owner == party) && isIn(each.SettledIn, each.IsOpen)))
+        {
+            yield return new(
+                Broken: broken, Index: proofs.IndexOf(broken), Fee: FeeOf(history, source, broken));
+        }
+
+        foreach (Dispute credited in source.Disputes.Where(each =>
+            (each.Debtor == party || each.Creditor == party)
+            && isIn(each.SettledIn, each.AwaitsNetting)))
+        {
+            Cdr? cdr = source.Cdrs.FirstOrDefault(each => each.Session == credited.Session.Session);
+            BrokenLeg? broken = source.Broken.FirstOrDefault(each => each.Leg == credited.Session);
+            yield return new(
+                Price: cdr is null ? null : source.PriceOf(cdr), Credit: credited,
+                Index: proofs.IndexOf(credited), CreditedCdr: cdr, CreditedLeg: broken,
+                Fee: FeeOf(history, source, broken));
+        }
+    }
+
+    /// <summary>Prices a no-show fee again, because the ledger keeps only its total.</summary>
+    internal static FeePriceAnswer? FeeOf(
+        HistoryView history, ChargeSource source, BrokenLeg? broken)
+    {
+        if (broken is not { Reason: BreakReason.NotUsed })
+        {
+            return null;
+        }
+
+        Leg leg = source.Trip!.Trip.Legs.Single(each => each.Number == broken.Leg.Number);
+        return history.OcpiTariff(leg.Request.Tariff) is { } tariff
+            && NoShowRules.PriceOf(tariff, leg, broken) is { } price
+                ? new FeePriceAnswer([.. price.Lines], price.BeforeTaxes, price.AfterTaxes)
+                : null;
+    }
+}

@@ -1,0 +1,18 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Storage.History;
+
+/// <summary>Finds the charges that a company can still dispute.</summary>
+internal static class DisputableCharges
+{
+    public static string[] List(
+        LedgerState state, CompanyId company, IEnumerable<Cdr> cdrs,
+        IEnumerable<BrokenLeg> broken) =>
+    [
+        .. cdrs.Select(each => (Id: (ChargeId)each.Session, each.Total.Currency))
+            .Concat(broken.Select(each => (Id: (ChargeId)each.Leg, each.Penalty.Currency)))
+            .Where(each => DisputeOffer.Stands(state, company, each.Id, each.Currency))
+            .Select(each => each.Id.ToString()),
+    ];
+}
