@@ -3,10 +3,10 @@
   <CodeCoverage>
     <ModulePaths>
       <Include>
-        <ModulePath>.*/tomada(\.\w+)?\.dll$</ModulePath>
+        <ModulePath>.*/tomada(\.Node)?(\.\w+)?\.dll$</ModulePath>
       </Include>
       <Exclude>
-        <ModulePath>.*/Tomada\.(Faults|Simulation|Testing)\.dll$</ModulePath>
+        <ModulePath>.*/Tomada\.(Node\.Tests|Faults|Simulation|Testing)\.dll$</ModulePath>
       </Exclude>
     </ModulePaths>
   </CodeCoverage>

@@ -14,7 +14,8 @@ mapfile -t projects < <(printf '%s\n' "$@" | sort -u \
 [ ${#projects[@]} -gt 0 ] || exit 0
 
 # The assemblies that a process needs to start and serve requests, the largest first.
-names=(Tomada.{Node,Api,Ledger,Audit,Common,Consensus,Demo,DeviceApi,Devices,Import,OcpiSimulator,Ocpp}
+names=(Tomada.Node{,.Chain,.Ocpi,.Devices,.Roaming,.Operations,.Finance,.Platform}
+  Tomada.{Api,Ledger,Audit,Common,Consensus,Demo,DeviceApi,Devices,Import,OcpiSimulator,Ocpp}
   Tomada.{Charging,Primitives,Replication,Routing,Settlement,Transparency} tomada
   MQTTnet MQTTnet.{AspNetCore,Server} Microsoft.Data.Sqlite
   NSec.Cryptography SQLitePCLRaw.{core,provider.e_sqlite3} Spectre.Console{,.Ansi}

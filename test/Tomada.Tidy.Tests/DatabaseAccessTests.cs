@@ -7,7 +7,7 @@ namespace Tomada.Tidy.Tests;
 public class DatabaseAccessTests
 {
     private static readonly string[] s_ignored =
-        ["src/Tomada.Node/Sqlite/", "src/Tomada.Node/Postgres/"];
+        ["src/Tomada.Node.Platform/Sqlite/", "src/Tomada.Node.Finance/Postgres/"];
 
     [Theory]
     [InlineData(@"new SqliteConnection\b|SqliteConnection\?? \w+ = new\b|ConnectionStringBuilder")]

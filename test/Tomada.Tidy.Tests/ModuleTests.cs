@@ -19,13 +19,14 @@ public partial class ModuleTests
             "Commands", "Doctor", "Sessions", "Staff", "Cards", "Audit", "Ocpi", "Ocpp", "Clearing",
             "Publish", "Import", "Backup", "Help", Root,
         ],
-        ["Tomada.Node"] =
-        [
-            "Hosting", "Telemetry", "Postgres", "Standby",
-            "Handlers", "PublicApi", "Control", "Ocpi", "DriverApp", "Backup", "Roaming",
-            "Following", "Chain",
-            "Peers", "Devices", "Storage", "Keys", "Configuration", "Sqlite", "Common",
-        ],
+        ["Tomada.Node"] = ["Hosting", "Telemetry", "PublicApi", "Control", "Pages"],
+        ["Tomada.Node.Operations"] = ["Standby", "Backup"],
+        ["Tomada.Node.Finance"] = ["Postgres", "Bank", "Statements"],
+        ["Tomada.Node.Ocpi"] = ["Imports", "Ocpi"],
+        ["Tomada.Node.Devices"] = ["Handlers", "Evses", "Chargers", "DriverApp", "Devices"],
+        ["Tomada.Node.Roaming"] = ["Sessions", "Roaming"],
+        ["Tomada.Node.Chain"] = ["Following", "Chain", "Peers", "Storage"],
+        ["Tomada.Node.Platform"] = ["Keys", "Configuration", "Sqlite", "Common"],
     };
 
     private static readonly HashSet<string> s_types =
@@ -43,7 +44,8 @@ public partial class ModuleTests
     [Fact]
     public void A_namespace_is_its_folder() => Faults.AssertNone(
         from file in Files()
-        let expected = Path.GetDirectoryName(file)!["src/".Length..].Replace('/', '.')
+        let folders = file.Split('/')[2..^1]
+        let expected = string.Join('.', [RootNamespaceOf(ProjectOf(file)), .. folders])
         where !Repository.Lines(file).Contains($"namespace {expected};")
         select $"{file} is not in namespace {expected}");
 
@@ -55,13 +57,13 @@ public partial class ModuleTests
         select $"{file} refers to {above}, which stands above it: {line.Trim()}");
 
     [Theory]
-    [InlineData("Node", "Storage", "using Tomada.Node.Peers;", "Peers")]
-    [InlineData("Node", "Chain", "using Tomada.Node.Control.Inner;", "Control")]
-    [InlineData("Node", "Storage", "    private Hosting.NodeHost? _host;", "Hosting")]
+    [InlineData("Node.Chain", "Storage", "using Tomada.Node.Peers;", "Peers")]
+    [InlineData("Node", "Pages", "using Tomada.Node.Control.Inner;", "Control")]
+    [InlineData("Node", "Control", "    private Hosting.NodeHost? _host;", "Hosting")]
     [InlineData("Cli", "", "using Tomada.Cli.Audit;", "Audit")]
     [InlineData("Node", "Hosting", "using Tomada.Node.Peers;")]
-    [InlineData("Node", "Storage", "using Tomada.Node.Storage.States;")]
-    [InlineData("Node", "Storage", "    store.Chain.Keep(from); // Hosting.NodeHost")]
+    [InlineData("Node.Chain", "Storage", "using Tomada.Node.Storage.States;")]
+    [InlineData("Node", "Control", "    store.Chain.Keep(from); // Hosting.NodeHost")]
     [InlineData("Cli", "Audit", "using Tomada.Node.Control;")]
     public void A_reference_upwards_is_found(
         string project, string module, string line, params string[] above) =>
@@ -71,7 +73,7 @@ public partial class ModuleTests
         from Match named in Named().Matches(SourceCode.WithoutWords(line))
         let other = named.Groups["module"].Value
         where named.Groups["project"].Success
-            ? named.Groups["project"].Value == project
+            ? named.Groups["project"].Value == RootNamespaceOf(project)
             : s_types.Contains(named.Value)
         where s_modules[project].IndexOf(other) is >= 0 and var at
             && at < s_modules[project].IndexOf(module)
@@ -85,6 +87,9 @@ public partial class ModuleTests
         select file;
 
     private static string ProjectOf(string file) => file.Split('/')[1];
+
+    private static string RootNamespaceOf(string project) =>
+        string.Join('.', project.Split('.')[..2]);
 
     private static string ModuleOf(string file) =>
         file.Split('/') is [_, _, var module, _, ..] ? module : Root;
