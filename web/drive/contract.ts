@@ -1,14 +1,9 @@
-// The parts of the MQTT API that the app uses. docs/asyncapi.yaml describes all of it.
+// Names for the parts of the MQTT API that the app uses. docs/asyncapi.yaml describes all of it.
+import type { Events, Replies, Requests } from './api-types';
 
-export interface Money {
-  amount: number;
-  currency: string;
-}
+export type { NodeBody, Replies } from './api-types';
 
-export interface Window {
-  from: string;
-  until: string;
-}
+type Item<List> = NonNullable<List> extends (infer T)[] ? T : never;
 
 export interface Envelope {
   v: number;
@@ -30,13 +25,15 @@ export interface Reply<T = unknown> {
   body?: T;
 }
 
-export interface NodeBody {
-  online: boolean;
-  epoch: number;
-  now: string;
-  factor: number;
-}
+export type Operation = keyof Requests;
+export type ReplyTo<O extends Operation> = Reply<Replies[O]>;
 
+/** The body of a request. An optional field may be undefined, because JSON then omits it. */
+export type Sent<O extends Operation> = {
+  [K in keyof Requests[O]]: undefined extends Requests[O][K] ? Requests[O][K] | undefined : Requests[O][K]
+};
+
+/** The schema leaves a vehicle open, and these are the fields that the app reads. */
 export interface Vehicle {
   id: string;
   name: string;
@@ -44,147 +41,23 @@ export interface Vehicle {
   source?: string;
 }
 
-export interface PlanRequest {
-  from: string;
-  to: string;
-  startSocPermille: number;
-  vehicle: Vehicle;
-  departure?: string;
-  objective?: Objective;
-  arrivalSocPermille?: number;
-  reserveSocPermille?: number;
-  waitMaxMs?: number;
-  via?: { place: string; stayMs: number }[];
-}
+export type PlanRequest = Omit<Requests['plan'], 'vehicle'> & { vehicle: Vehicle };
+export type Objective = Exclude<Requests['plan']['objective'], 'GREENEST' | undefined>;
+export type Plan = Item<Replies['plan']['plans']>;
+export type Drive = Item<Plan['drives']>;
+export type Stop = Item<Plan['stops']>;
+export type OtherStop = Item<Stop['others']>;
+export type Money = Plan['price'];
+export type Window = Stop['window'];
 
-export type Objective = 'FASTEST' | 'CHEAPEST' | 'FEWEST_STOPS';
-
-export interface Edge {
-  to: string;
-  highway: string;
-  lengthM: number;
-  toll?: boolean;
-  ferry?: boolean;
-}
-
-export interface Drive {
-  from: string;
-  to: string;
-  edges: Edge[];
-  /** An encoded polyline. */
-  path?: string;
-}
-
-export interface OtherStop {
-  evse: string;
-  location: string;
-  window: Window;
-  energyWh: number;
-  price: Money;
-  laterMs: number;
-}
-
-export interface Stop {
-  evse: string;
-  location: string;
-  place: string;
-  standard: string;
-  powerMaxW: number;
-  window: Window;
-  arrival: string;
-  arrivalSocPermille: number;
-  departure: string;
-  departureSocPermille: number;
-  energyWh: number;
-  price: Money;
-  waitMs?: number;
-  confidencePermille?: number;
-  others?: OtherStop[];
-  connector?: number;
-}
-
-export interface Plan {
-  departure: string;
-  arrival: string;
-  arrivalSocPermille: number;
-  price: Money;
-  drives: Drive[];
-  stops: Stop[];
-  vias?: { arrival: string }[];
-}
-
-export interface Leg {
-  evse: string;
-  window: Window;
-  energyWh: number;
-  connector?: number;
-  /** The hash of the tariff that the driver saw. */
-  tariff?: string;
-}
-
-export interface Missed {
-  evse: string;
-  window: Window;
-}
-
-export interface Journey {
-  plan: PlanRequest;
-  replans?: number;
-  missed?: Missed[];
-}
-
-export interface ReservedLeg extends Leg {
-  leg: string;
-  priceCap: Money;
-  secret: string;
-  plugCode?: string;
-}
-
-export interface ReserveReply {
-  trip?: string;
-  state?: string;
-  legs?: ReservedLeg[];
-  outcome?: string;
-  refusedLeg?: string;
-  reason?: string;
-  replan?: { plan: Plan; replans: number; missed: Missed[] };
-}
+export type Leg = Item<Requests['reserve']['legs']>;
+export type Journey = Omit<NonNullable<Requests['reserve']['journey']>, 'plan'> & { plan: PlanRequest };
+export type ReserveReply = Replies['reserve'];
+export type ReservedLeg = Item<ReserveReply['legs']>;
 
 /** The state of a trip, and of its legs in driving order. */
-export interface Reservation {
-  trip: string;
-  state: string;
-  legs: string[];
-}
-
-export interface Extension {
-  until: string;
-  energyWh: number;
-  /** The increase of the price cap. */
-  atMost: Money;
-}
-
-export interface LegCosts {
-  leg: string;
-  more: Extension[];
-  moreEnergy?: Extension[];
-  freeUntil?: string;
-  cancelNow?: Money;
-  notCome?: Money;
-}
-
-export interface Price {
-  session: string;
-  evse: string;
-  energyWh: number;
-  price: Money;
-}
-
-export interface Alternative {
-  evse: string;
-  location: string;
-  distanceM: number;
-  window: Window;
-  energyWh: number;
-  price: Money;
-}
+export type Reservation = Events['reservation'];
+export type LegCosts = Item<Replies['costs']['legs']>;
+export type Extension = Item<LegCosts['more']>;
+export type Price = Events['price'];
+export type Alternative = Item<Events['leg-broken']['alternatives']>;

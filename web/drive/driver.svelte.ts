@@ -1,6 +1,6 @@
 // The signed-in driver: the connection to their provider's node, and the requests that are pending.
 import { ledgerNow } from '../shared/format';
-import type { Reply, Vehicle } from './contract';
+import type { Operation, Reply, ReplyTo, Sent, Vehicle } from './contract';
 import type { Credential } from './account/enroll';
 import { newId } from './ids';
 import { Limits } from './limits';
@@ -80,24 +80,22 @@ class Driver {
   }
 
   /** Sends a request and waits for its final reply. A reload forgets it. */
-  async ask<T = unknown>(operation: string, body: unknown, timeoutMs?: number): Promise<Reply<T>> {
+  async ask<O extends Operation>(operation: O, body: Sent<O>, timeoutMs?: number): Promise<ReplyTo<O>> {
     const id = newId();
     if (timeoutMs !== undefined) {
       this.link?.abandonAt(id, Date.now() + timeoutMs);
     }
-    return (await this.link?.ask(operation, body, id) ?? signedOut) as Reply<T>;
+    return (await this.link?.ask(operation, body, id) ?? signedOut) as ReplyTo<O>;
   }
 
   /** Like `ask`, but stores the request and sends it again after a reload, until its timeout. */
-  async order<T = unknown>(
-    operation: string, body: unknown, timeoutMs?: number,
-  ): Promise<Reply<T>> {
+  async order<O extends Operation>(operation: O, body: Sent<O>, timeoutMs?: number): Promise<ReplyTo<O>> {
     const order: Order = { id: newId(), operation, body };
     if (timeoutMs !== undefined) {
       order.expiresMs = Date.now() + timeoutMs;
     }
     this.stored.put(order);
-    return await this.send(order) as Reply<T>;
+    return await this.send(order) as ReplyTo<O>;
   }
 
   /** Subscribes to an MQTT event, or to `online`, `order` or `signOut`. Returns the unsubscribe. */

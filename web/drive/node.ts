@@ -1,4 +1,5 @@
 // Reads the public API of the driver's company.
+import type { paths } from '../explorer/src/api-types';
 import { request } from '../shared/http';
 import type { Bounds, Position } from '../shared/map/geo';
 import type { Tariff } from '../shared/prices';
@@ -51,15 +52,14 @@ export interface EvseStatus {
   closed?: boolean;
 }
 
-interface LocationResponse extends Omit<Location, 'at' | 'evses'> {
-  coordinates: { latitude: string; longitude: string };
-  evses: (Omit<Evse, 'connectors'> & { connectors: (Omit<Connector, 'number'> & { id: string })[] })[];
-}
+type Json<P extends keyof paths> =
+  paths[P] extends { get: { responses: { 200: { content: { 'application/json': infer T } } } } } ? T : never;
+type Item<P extends keyof paths> = Json<P> extends { items: (infer T)[] } ? T : never;
 
-const list = async <T>(path: string, signal?: AbortSignal) =>
-  (await request<{ items: T[] }>(path, { signal, timeoutMs: ChargeLimits.listTimeoutMs })).items;
+const list = async <P extends keyof paths>(path: P, query = '', signal?: AbortSignal) =>
+  (await request<{ items: Item<P>[] }>(path + query, { signal, timeoutMs: ChargeLimits.listTimeoutMs })).items;
 
-const locationOf = ({ id, name, address, city, coordinates, evses }: LocationResponse): Location => ({
+const locationOf = ({ id, name, address, city, coordinates, evses }: Item<'/v1/locations'>): Location => ({
   id,
   name,
   address: address.toLowerCase().includes(city.toLowerCase()) ? address : `${address}, ${city}`,
@@ -74,13 +74,13 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: LocationRes
   })),
 });
 
-export const readTariffs = () => list<PublicTariff>('/v1/tariffs');
+export const readTariffs = (): Promise<PublicTariff[]> => list('/v1/tariffs');
 
 export async function readCatalog(): Promise<Catalog> {
   const [locations, tariffs, companies] = await Promise.all([
-    list<LocationResponse>('/v1/locations'),
+    list('/v1/locations'),
     readTariffs(),
-    list<Catalog['companies'][number] & { countsWithheld?: boolean }>('/v1/companies'),
+    list('/v1/companies'),
   ]);
   return {
     locations: locations.filter((each) => each.evses.length > 0).map(locationOf),
@@ -90,6 +90,5 @@ export async function readCatalog(): Promise<Catalog> {
   };
 }
 
-export const readStatuses = ({ south, west, north, east }: Bounds, signal: AbortSignal) =>
-  list<EvseStatus>(
-    `/v1/statuses?bounds=${[south, west, north, east].map((each) => each.toFixed(6)).join()}`, signal);
+export const readStatuses = ({ south, west, north, east }: Bounds, signal: AbortSignal): Promise<EvseStatus[]> =>
+  list('/v1/statuses', `?bounds=${[south, west, north, east].map((each) => each.toFixed(6)).join()}`, signal);

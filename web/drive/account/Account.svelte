@@ -13,7 +13,7 @@
   import { driver } from '../driver.svelte';
   import VehicleField from '../parts/VehicleField.svelte';
   import { t } from './account.texts';
-  import { call, type Card, type Report } from './api';
+  import { call } from './api';
   import Cards from './Cards.svelte';
   import { company } from './company.svelte';
   import Devices from './Devices.svelte';
@@ -23,7 +23,7 @@
   import Support from './Support.svelte';
 
   const account = resource((signal) =>
-    call<{ name?: string; cards: Card[]; reports: Report[] }>('account', { signal }));
+    call('GET account', { signal }));
   const names = $derived({ company: visible(company.name) });
   let isSigningOut = $state(false);
 

@@ -56,7 +56,7 @@
     title={$t('card.blockNamed', { name: visible(name) })}
     confirm={$t('card.block')}
     danger
-    act={() => call('cards/blocked', { body: { number } })}
+    act={() => call('POST cards/blocked', { body: { number } })}
     {close}
   >
     <p>{$t('card.blockHow', names)}</p>

@@ -9,13 +9,12 @@
   import { t } from './account.texts';
   import { call } from './api';
   import { isInstalled, isIos } from './device';
-  import type { Credential } from './enroll';
 
   let pairing = $state.raw<Promise<{ code: string; validMinutes: number }> | null>(null);
   let others = $state<'closed' | 'open' | 'done'>('closed');
 
   async function signOutOthers() {
-    driver.adopt(await call<Credential>('secret', { body: {} }));
+    driver.adopt(await call('POST secret', { body: {} }));
   }
 </script>
 
@@ -26,7 +25,7 @@
     {#if isIos() && !isInstalled()}<p class="note good">{$t('devices.ios')}</p>{/if}
     {#if others === 'done'}<p class="note good" role="status">{$t('others.done')}</p>{/if}
     <div class="actions">
-      <button type="button" class="button" onclick={() => (pairing = call('pairings', { body: {} }))}>
+      <button type="button" class="button" onclick={() => (pairing = call('POST pairings', { body: {} }))}>
         <Smartphone aria-hidden="true" />{$t('pair')}
       </button>
       <button type="button" class="button" onclick={() => (others = 'open')}>{$t('others')}</button>

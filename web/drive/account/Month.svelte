@@ -12,7 +12,7 @@
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import { t as shared } from '../../shared/ui/texts';
   import { driver } from '../driver.svelte';
-  import { call, type Receipt } from './api';
+  import { call } from './api';
   import { company } from './company.svelte';
   import { isMonth, monthName, monthOf, startOf, totalOf } from './months';
   import { t } from './receipts.texts';
@@ -23,8 +23,8 @@
   const names = $derived({ company: visible(company.name) });
 
   const page = resource(async (signal) => {
-    const path = `receipts?from=${startOf(month)}&until=${startOf(month, 1)}`;
-    return { month, ...await call<{ items: Receipt[]; isCut: boolean }>(path, { signal }) };
+    const query = { from: `${startOf(month)}`, until: `${startOf(month, 1)}` };
+    return { month, ...await call('GET receipts', { query, signal }) };
   }, 15_000);
 
   const move = (offset: number) => setQuery({ month: monthOf(startOf(month, offset)) });

@@ -9,7 +9,7 @@
   import Loaded from '../../shared/ui/Loaded.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import { network } from '../network.svelte';
-  import { call, type Receipt } from './api';
+  import { call } from './api';
   import Breakdown from './Breakdown.svelte';
   import { company } from './company.svelte';
   import { t } from './receipts.texts';
@@ -18,7 +18,7 @@
   const { id }: { id: string } = $props();
 
   const found = resource(
-    (signal) => call<Receipt>(`receipt?id=${encodeURIComponent(id)}`, { signal }), 5_000);
+    (signal) => call('GET receipt', { query: { id }, signal }), 5_000);
   const names = $derived({ company: visible(company.name) });
   const time = (at: string) => `${$when(at, 'day')}, ${$when(at, 'hour')}`;
 </script>

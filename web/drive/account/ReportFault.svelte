@@ -33,11 +33,12 @@
 {/if}
 
 {#if draft}
+  {@const body = { ...draft, evse }}
   <Dialog
     title={$t('report')}
     confirm={$t('send')}
     ready={draft.problem !== ''}
-    act={() => call('reports', { body: { ...draft, evse } })}
+    act={() => call('POST reports', { body })}
     {close}
   >
     <fieldset>

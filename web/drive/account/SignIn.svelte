@@ -38,7 +38,7 @@
       return result.state === 'done' ? result.credential : null;
     }
     problem = code === null ? 'invalid' : null;
-    return code === null ? null : call<Credential>('pairings/redeemed', { body: { code } }, null);
+    return code === null ? null : call('POST pairings/redeemed', { body: { code } }, null);
   }
 
   async function signIn(text: string) {

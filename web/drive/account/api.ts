@@ -1,7 +1,8 @@
 // The node's routes for a driver's own data. They use the credential of the MQTT connection.
 import { get } from 'svelte/store';
-import { HttpError, request, textOf, type Fetch, type RequestOptions } from '../../shared/http';
+import { HttpError, request, textOf, type Fetch } from '../../shared/http';
 import { driver } from '../driver.svelte';
+import type { Credential } from './enroll';
 import { t } from './errors.texts';
 
 export interface Support {
@@ -62,12 +63,39 @@ export function fetchAs(credential = driver.credential): Fetch {
   return (url, init) => fetch(url, { ...init, headers: { ...(init?.headers as object), ...headers } });
 }
 
+/** What each route takes and returns. */
+interface Routes {
+  'GET account': [never, { name?: string; cards: Card[]; reports: Report[] }];
+  'GET company': [never, Company];
+  'GET receipt': [never, Receipt];
+  'GET receipts': [never, { items: Receipt[]; isCut: boolean }];
+  'GET session': [never, Credential | null];
+  'PUT session': [never, null];
+  'DELETE session': [never, null];
+  'POST cards/blocked': [{ number: number }, null];
+  'POST pairings': [object, { code: string; validMinutes: number }];
+  'POST pairings/redeemed': [{ code: string }, Credential];
+  'POST reports': [{ id: string; evse: string; problem: string; comment?: string }, null];
+  'POST secret': [object, Credential];
+  'POST subscriptions': [Record<'endpoint' | 'p256dh' | 'auth' | 'language', string | undefined>, null];
+  'POST subscriptions/removed': [{ endpoint: string }, null];
+}
+
+interface CallOptions<Body> {
+  body?: Body;
+  query?: Record<string, string>;
+  signal?: AbortSignal;
+}
+
 /** Calls a route. A rejection is thrown with a message in the driver's language. */
-export async function call<T>(
-  path: string, options: RequestOptions = {}, credential = driver.credential,
-): Promise<T> {
+export async function call<R extends keyof Routes>(
+  route: R, { query, ...options }: CallOptions<Routes[R][0]> = {}, credential = driver.credential,
+): Promise<Routes[R][1]> {
+  const [method = '', path = ''] = route.split(' ');
+  const search = query ? `?${new URLSearchParams(query)}` : '';
   try {
-    return await request<T>(`/drive/api/${path}`, {
+    return await request(`/drive/api/${path}${search}`, {
+      method,
       timeoutMs: 15_000,
       ...options,
       fetch: fetchAs(credential),

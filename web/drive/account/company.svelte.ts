@@ -28,7 +28,7 @@ class OwnCompany {
 
   async read(): Promise<void> {
     try {
-      this.known = await call<Company>('company', {}, null);
+      this.known = await call('GET company', {}, null);
       localStorage.setItem(storageKey, JSON.stringify(this.known));
     } catch {
       // The cached values stay until the next connection.

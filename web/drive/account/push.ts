@@ -15,7 +15,7 @@ export async function currentSubscription(): Promise<PushSubscription | null> {
 async function register(subscription: PushSubscription): Promise<void> {
   const { endpoint, keys } = subscription.toJSON();
   const body = { endpoint, p256dh: keys?.p256dh, auth: keys?.auth, language: get(language) };
-  await call('subscriptions', { body });
+  await call('POST subscriptions', { body });
 }
 
 /** Returns false without permission. Call it from a tap, or Safari does not ask for permission. */
@@ -50,7 +50,7 @@ export async function unsubscribe(): Promise<void> {
     const body = { endpoint: subscription.endpoint };
     // If the node is unreachable, it learns of this from the push service.
     await Promise.all([
-      call('subscriptions/removed', { body }).catch(() => {}), subscription.unsubscribe(),
+      call('POST subscriptions/removed', { body }).catch(() => {}), subscription.unsubscribe(),
     ]);
   }
 }

@@ -25,7 +25,7 @@ export function startAccount(): void {
   void company.read();
   driver.on('online', () => {
     markSignedOut(false);
-    call('session', { method: 'PUT' }).catch(ignore);
+    call('PUT session').catch(ignore);
     company.read().then(renewSubscription).catch(ignore);
   });
   language.subscribe(() => {
@@ -39,8 +39,8 @@ export function startAccount(): void {
 export async function restore(): Promise<Credential | null> {
   try {
     return localStorage.getItem(signedOutKey) === 'true'
-      ? await call<null>('session', { method: 'DELETE' })
-      : await call<Credential | null>('session');
+      ? await call('DELETE session')
+      : await call('GET session');
   } catch {
     return null;
   }
@@ -48,6 +48,6 @@ export async function restore(): Promise<Credential | null> {
 
 export async function signOut(): Promise<void> {
   markSignedOut(true);
-  await Promise.allSettled([unsubscribe(), call('session', { method: 'DELETE' })]);
+  await Promise.allSettled([unsubscribe(), call('DELETE session')]);
   driver.signOut();
 }

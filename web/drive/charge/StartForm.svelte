@@ -32,7 +32,7 @@
   let prefersCode = $state(false);
 
   const connector = $derived(chosen
-    ?? (evse.connectors.find((each) => each.standard === standard) ?? evse.connectors[0])?.number);
+    ?? (evse.connectors.find((each) => each.standard === standard) ?? evse.connectors[0])?.number ?? 1);
   const evseId = $derived(evse.id);
 
   const loaded = resource(async (signal) => {
@@ -42,7 +42,7 @@
     }
     await new Promise((resume) => setTimeout(resume, ChargeLimits.settleMs));
     signal.throwIfAborted();
-    const reply = await driver.ask<QuoteReply>('quote', request);
+    const reply = await driver.ask('quote', request);
     if (reply.body && !tariffOf(reply.body)) {
       await network.readTariffs();
     }
@@ -51,7 +51,7 @@
   const reply = $derived(loaded.data?.reply);
   const offer = $derived(reply?.body);
   const isCurrent = $derived(loaded.data?.request.connector === connector
-    && loaded.data?.request.energyWh === kwh * 1000 && loaded.error === null);
+    && loaded.data.request.energyWh === kwh * 1000 && loaded.error === null);
   /** Without a quote, the stored tariff is shown for information. */
   const tariff = $derived(offer ? tariffOf(offer) : network.tariffOf(evseId, connector));
   const usesCode = $derived(!offer?.leg && (prefersCode || offer?.canStart === false));
@@ -75,8 +75,7 @@
   async function reserve({ quote }: QuoteReply) {
     const body = { evse: evseId, connector, energyWh: quote.energyWh, tariff: quote.tariff };
     // It reserves from the time of its arrival, so it must not be sent after the driver has left.
-    const reserved =
-      await driver.order<{ trip?: string }>('charge', body, ChargeLimits.startTimeoutMs);
+    const reserved = await driver.order('charge', body, ChargeLimits.startTimeoutMs);
     if (reserved.ok && reserved.body?.trip) {
       go(link(['trips', reserved.body.trip]));
     } else {

@@ -34,7 +34,7 @@ class Sessions {
 
   /** Starts a charger. A reload does not repeat the request, because the driver may have left. */
   async begin(request: StartRequest): Promise<Reply> {
-    const reply = await driver.ask<SessionId>('start', request, ChargeLimits.startTimeoutMs);
+    const reply = await driver.ask('start', request, ChargeLimits.startTimeoutMs);
     const id = idOf(reply.body ?? {});
     if (reply.ok && id !== '' && !this.running.some((each) => idOf(each) === id)) {
       const requestedAt = new Date(driver.now(Date.now())).toISOString();
@@ -84,7 +84,7 @@ class Sessions {
 
   private async read(): Promise<void> {
     const before = this.changes;
-    const { body } = await driver.ask<{ sessions: Progress[]; waiting?: Waiting[] }>('sessions', {});
+    const { body } = await driver.ask('sessions', {});
     if (!body) {
       return;
     }

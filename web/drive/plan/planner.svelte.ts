@@ -20,11 +20,6 @@ export interface Draft {
   date: string;
 }
 
-interface PlanReply {
-  plans: Plan[];
-  snapped?: Snapped[];
-}
-
 export interface Results {
   journey: Journey;
   places: Places;
@@ -82,7 +77,7 @@ class Planner {
       ...(leave !== 0 && !Number.isNaN(leaveMs) && { departure: new Date(leaveMs).toISOString() }),
     };
     this.isSearching = true;
-    const reply = await driver.ask<PlanReply>('plan', request);
+    const reply = await driver.ask('plan', request);
     this.isSearching = false;
     if (!reply.ok || !reply.body) {
       this.failure = reply;
@@ -92,7 +87,7 @@ class Planner {
       journey: { plan: request },
       places: { from, to, vias: vias.map((each) => each.place) },
       plans: distinct(reply.body.plans),
-      snapped: reply.body.snapped ?? [],
+      snapped: (reply.body.snapped ?? []) as Snapped[],
     });
   }
 }

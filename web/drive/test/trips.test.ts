@@ -100,6 +100,7 @@ describe('a plan', () => {
     evse: 'br-bbb/one', location: 'br-bbb/a', place: 'a', standard: 'CCS', powerMaxW: 60_000,
     window: hour(10), arrival: iso(10), departure: iso(11), arrivalSocPermille: 120,
     departureSocPermille: 460, energyWh: 15_200, price: brl(3000), others: [other],
+    powerType: 'DC', chargeUntil: iso(11),
   };
   const plan: Plan = {
     departure: iso(8), arrival: iso(13), arrivalSocPermille: 100, price: brl(3000), drives: [],

@@ -17,8 +17,10 @@
   ]);
 
   function act() {
-    const { until, energyWh } = offers[chosen] ?? {};
-    trips.place('extend', { leg: stop.leg, until, energyWh });
+    const offer = offers[chosen];
+    if (offer) {
+      trips.place('extend', { leg: stop.leg, until: offer.until, energyWh: offer.energyWh });
+    }
     return Promise.resolve();
   }
 </script>

@@ -31,7 +31,7 @@
   }));
 
   function wait({ order }: Result) {
-    trips.place(order.operation, { ...order.body, wait: {} });
+    trips.place('reserve', { legs: [], ...order.body, wait: {} });
     planner.show(null);
     go('#/');
   }

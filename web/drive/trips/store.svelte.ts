@@ -1,14 +1,14 @@
 // The driver's trips. The node has all of them; the browser stores a copy for offline use.
 import { request } from '../../shared/http';
 import { fetchAs } from '../account/api';
-import type { Journey, Leg, Reply, Reservation, ReserveReply } from '../contract';
+import type { Journey, Leg, Operation, Reply, Reservation, ReserveReply, Sent } from '../contract';
 import { driver, type Order } from '../driver.svelte';
 import { Limits } from '../limits';
 import { network } from '../network.svelte';
 import { Stored } from '../stored.svelte';
 import {
   isListed, isLive, journeysOf, merge, tripOf, withRecord,
-  type Itinerary, type PublicLeg, type Trip, type TripReply,
+  type Itinerary, type PublicLeg, type Trip,
 } from './model';
 
 /** The fields of the orders that reserve or change a trip. */
@@ -72,14 +72,14 @@ class Trips {
   }
 
   /** Places an order. Its result arrives in `all` or `rejection`, also after a reload. */
-  place(operation: string, body: object): void {
+  place<O extends Operation>(operation: O, body: Sent<O>): void {
     this.rejection = null;
     void driver.order(operation, body);
   }
 
   /** Reads a trip from the node. While offline, it waits for the connection. */
   async refresh(id: string): Promise<void> {
-    const { ok, body } = await driver.ask<TripReply>('trip', { trip: id });
+    const { ok, body } = await driver.ask('trip', { trip: id });
     if (!ok || !body) {
       return;
     }
@@ -132,7 +132,7 @@ class Trips {
   /** Catches up with what happened while offline, or on the driver's other devices. */
   private async sync(): Promise<void> {
     const reply =
-      await driver.ask<{ trips: Reservation[] }>('history', { limit: Limits.historyMax });
+      await driver.ask('history', { limit: Limits.historyMax });
     const listed = (reply.body?.trips ?? []).filter((each) => isListed(each.state));
     const isOpen = ({ state }: Reservation) => state === 'CONFIRMED' || state === 'WAITING';
     const changed = listed.filter((each, i) => {

@@ -32,7 +32,7 @@ export function pricesOf(hash: string | undefined): Tariff | undefined {
 
 /** Asks the node for the terms of legs, and finds the prices of the tariffs that it names. */
 export async function preview(legs: Leg[]): Promise<Preview> {
-  const reply = await driver.ask<{ legs: Previewed[] }>('preview', { legs });
+  const reply = await driver.ask('preview', { legs });
   if (!reply.ok || !reply.body) {
     return { rejection: reply };
   }
