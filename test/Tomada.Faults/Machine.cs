@@ -61,6 +61,9 @@ public sealed class Machine
 
     public MachineClock Clock { get; }
 
+    /// <summary>The installed program. A running node keeps the one that it started with.</summary>
+    public string Program { get; set; } = TestedProgram.File;
+
     public string DataDirectory => Path.Combine(Disk.Folder, "node");
 
     /// <summary>The output of the node and of every command that ran on this machine.</summary>
@@ -209,7 +212,7 @@ public sealed class Machine
             [
                 "-c", "exec < /dev/null >> \"$0\" 2>&1; echo \"$HEADING\"; exec \"$@\"", LogFile,
                 "nsenter", $"--net=/run/netns/{_namespace.Name}", "env", .. Clock.Variables,
-                .. TestedProgram.Command, .. arguments,
+                .. TestedProgram.CommandOf(Program), .. arguments,
             ]);
         start.Environment["HEADING"] =
             $"--- {DateTime.UtcNow:HH:mm:ss.fff} tomada {string.Join(' ', arguments)}";

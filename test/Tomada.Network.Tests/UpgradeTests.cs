@@ -1,12 +1,13 @@
 using Tomada.Devices;
 using Tomada.Faults.Workloads;
+using Tomada.Testing.Nodes.Outside;
 
 namespace Tomada.Network.Tests;
 
 /// <summary>
 /// Companies replace both of their node processes by handover while drivers reserve and charge.
-/// Their devices use Mosquitto and a separate OCPP gateway. The new processes run the same program,
-/// because no released version has a standby yet.
+/// Their devices use Mosquitto and a separate OCPP gateway. All nodes start with the latest release,
+/// and the standbys run today's program, so the network has both.
 /// </summary>
 [FullCheck]
 public sealed class UpgradeTests
@@ -23,15 +24,22 @@ public sealed class UpgradeTests
         return RunAsync(4, 4);
     }
 
-    private static Task RunAsync(int companies, int upgrading)
+    private static async Task RunAsync(int companies, int upgrading)
     {
         CheckLevel.Require(DeviceServers.Missing is null, DeviceServers.Missing ?? "");
-        return Sandboxed.RunAsync(async stop =>
+        string released = await ReleasedProgram.BuildAsync(
+            ReleasedProgram.Latest, TestContext.Current.CancellationToken);
+        await Sandboxed.RunAsync(async stop =>
         {
             string folder = Directory.CreateTempSubdirectory("tomada-upgrade-").FullName;
             Sandboxed.Log($"If this test fails, its logs stay in {folder}");
             await using (Cluster cluster = new(folder, companies, upgrading, Seed))
             {
+                foreach (Site site in cluster.Sites)
+                {
+                    site.Active.Program = released;
+                }
+
                 DeviceServers[] servers = await Task.WhenAll(cluster.Sites.Take(upgrading)
                     .Select(site => DeviceServers.StartAsync(cluster, site, stop)));
                 await UpgradeAsync(cluster, servers, stop);
@@ -46,8 +54,6 @@ public sealed class UpgradeTests
         Cluster cluster, DeviceServers[] servers, CancellationToken stop)
     {
         await cluster.StartAsync(stop);
-
-        // The standbys stand for nodes that already run the new version.
         await Task.WhenAll(servers.Select(each => Operator.CreateStandbyAsync(each.Site, stop)));
         await using Workload workload = await Workload.StartAsync(
             cluster, Seed, stop, new WorkloadOptions(servers, IsPatient: true));
@@ -90,6 +96,7 @@ public sealed class UpgradeTests
     {
         await standby.StopAsync();
         int before = File.ReadLines(standby.LogFile).Count();
+        standby.Program = TestedProgram.File;
         standby.Start();
         await Wait.UntilAsync(
             $"{standby} to be ready to take over",

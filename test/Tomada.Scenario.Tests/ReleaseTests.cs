@@ -1,6 +1,7 @@
 using System.Net;
 using Tomada.Ledger;
 using Tomada.Scenario.Tests.Outside;
+using Tomada.Testing.Nodes.Outside;
 
 namespace Tomada.Scenario.Tests;
 

@@ -8,12 +8,15 @@ name=${1:?usage: test/golden/build-release.sh COMMIT}
 commit=$(git -C "$root" rev-parse --verify "$name^{commit}")
 folder=$root/artifacts/releases/$name
 
+# Several test projects may ask for the same release at once.
+mkdir -p "$folder"
+exec 9> "$folder.lock"
+flock 9
 if [ ! -e "$folder/built" ]; then
-  mkdir -p "$folder"
   git -C "$root" archive "$commit" | tar -x -C "$folder"
   # Without SourceRevisionId, the program would report the commit of the surrounding checkout.
   "$root/eng/build.sh" "$folder/src/Tomada.Cli" -p:SkipPages=true -p:RunAnalyzers=false \
-    "-p:SourceRevisionId=$commit" >&2
+    "-p:SourceRevisionId=$commit" >&2 9>&-
   touch "$folder/built"
 fi
 echo "$folder"

@@ -1,4 +1,4 @@
-namespace Tomada.Scenario.Tests.Outside;
+namespace Tomada.Testing.Nodes.Outside;
 
 /// <summary>
 /// The programs of earlier releases, built from the history of this checkout. Companies still run
@@ -6,12 +6,10 @@ namespace Tomada.Scenario.Tests.Outside;
 /// </summary>
 internal static class ReleasedProgram
 {
-    private const string Latest = "96e8ce3a";
+    public const string Latest = "96e8ce3a";
 
     /// <summary>The latest release from which an upgrade includes an edition vote.</summary>
     private const string LatestOfEarlierEdition = "80d72838";
-
-    private static readonly SemaphoreSlim s_building = new(1);
 
     /// <summary>The revisions of all releases.</summary>
     public static TheoryData<string> All => ["1f07707", LatestOfEarlierEdition, Latest];
@@ -31,20 +29,12 @@ internal static class ReleasedProgram
         CheckLevel.Require(
             top.ExitCode == 0 && known.ExitCode == 0,
             "Earlier releases are built from the git history. Run 'git fetch --unshallow'.");
-        await s_building.WaitAsync(stop);
-        try
-        {
-            await using OutsideProcess build = OutsideProcess.Start(
-                Path.Combine(top.Output.Trim(), "test", "golden", "build-release.sh"), [release]);
-            Ended built = await build.EndAsync(stop);
-            Assert.True(built.ExitCode == 0, built.Errors);
-            return Path.Combine(
-                built.Output.Trim(), "artifacts", "bin", "Tomada.Cli", "release", "tomada.dll");
-        }
-        finally
-        {
-            s_building.Release();
-        }
+        await using OutsideProcess build = OutsideProcess.Start(
+            Path.Combine(top.Output.Trim(), "test", "golden", "build-release.sh"), [release]);
+        Ended built = await build.EndAsync(stop);
+        Assert.True(built.ExitCode == 0, built.Errors);
+        return Path.Combine(
+            built.Output.Trim(), "artifacts", "bin", "Tomada.Cli", "release", "tomada.dll");
     }
 
     private static async Task<Ended> GitAsync(CancellationToken stop, params string[] arguments)
