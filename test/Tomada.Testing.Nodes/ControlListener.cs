@@ -2,8 +2,10 @@ using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Hosting;
@@ -14,7 +16,8 @@ namespace Tomada.Testing.Nodes;
 /// <summary>The control listener of a node whose features have not started.</summary>
 internal sealed class ControlListener : ILoggerFactory, IAsyncDisposable
 {
-    private readonly NodeTasks _tasks = new(CancellationToken.None);
+    private readonly Supervisor _tasks =
+        new(TimeProvider.System, NullLogger.Instance, CancellationToken.None);
     private readonly ILogger _logger;
     private readonly ServiceProvider _services;
 

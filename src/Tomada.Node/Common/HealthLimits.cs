@@ -14,6 +14,9 @@ public static class HealthLimits
     /// </summary>
     public const int MissedCountsMin = 3;
 
+    /// <summary>Failures in a row from which a background task is reported as failing.</summary>
+    public const int TaskFailuresMin = 3;
+
     /// <summary>Blocks by which a node may stay behind the network without a warning.</summary>
     public const int BehindBlocksMax = 100;
 

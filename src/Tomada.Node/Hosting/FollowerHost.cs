@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting.Features;
@@ -67,7 +68,8 @@ public static class FollowerHost
                 await CheckPostgresAsync(options, genesis, stop);
             }
 
-            using NodeTasks tasks = new(stop);
+            using Supervisor tasks =
+                new(TimeProvider.System, logs.CreateLogger<Supervisor>(), stop);
             IServiceCollection services = FeatureList.Create(tasks, TimeProvider.System, logs)
                 .AddSingleton(options).AddSingleton(sources).AddSingleton(store)
                 .AddSingleton(genesis);
@@ -120,7 +122,7 @@ public static class FollowerHost
             await services.StartFeaturesAsync(stop);
             isStarted = true;
             started?.Invoke(services);
-            await services.GetRequiredService<NodeTasks>().RunAsync();
+            await services.GetRequiredService<Supervisor>().RunAsync();
         }
         catch (OperationCanceledException) when (isStarted && stop.IsCancellationRequested)
         {

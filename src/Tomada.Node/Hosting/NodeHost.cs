@@ -6,6 +6,7 @@ using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Chargers;
@@ -117,7 +118,7 @@ public static class NodeHost
     /// <summary>Creates the container of one start of the features, without starting them.
     /// </summary>
     internal static ServiceProvider Compose(
-        NodeSettings settings, NodeTasks tasks, TimeProvider clock, ILoggerFactory logs) =>
+        NodeSettings settings, Supervisor tasks, TimeProvider clock, ILoggerFactory logs) =>
         FeatureList.Create(tasks, clock, logs)
             .AddSharedServices(settings, clock)
             .AddControlServices(settings.DataDirectory)
@@ -195,7 +196,7 @@ public static class NodeHost
         NodeSettings settings, ILoggerFactory logs, Action<IServiceProvider>? started,
         CancellationToken stop)
     {
-        using NodeTasks tasks = new(stop);
+        using Supervisor tasks = new(TimeProvider.System, logs.CreateLogger<Supervisor>(), stop);
         await using ServiceProvider services = Compose(settings, tasks, TimeProvider.System, logs);
         // This takes the directory's lock. Without it, endpoints.json is another process's file.
         DataDirectoryFeature directory = services.GetRequiredService<DataDirectoryFeature>();

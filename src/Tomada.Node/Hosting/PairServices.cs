@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Following;
@@ -105,7 +106,7 @@ internal sealed class PairServices(
             all.GetRequiredService<HealthSources>(),
             stop => DrainAsync(phase, devices, ledger, stop),
             (path, stop) => GetAsync(new Uri($"http://{http}{path}"), ledger, keys, stop),
-            all.GetRequiredService<NodeTasks>().Stopping);
+            all.GetRequiredService<Supervisor>().Stopping);
     }
 
     /// <summary>The active node signs the reader token, so that a standby signs nothing.</summary>

@@ -121,12 +121,17 @@ internal sealed class Supervisor(TimeProvider clock, ILogger logger, Cancellatio
         _workers.Keys.Where(each => !each.IsIdle).Select(each => each.Name)
             .Concat(_queues.Where(each => !each.IsIdle()).Select(each => each.Name));
 
-    /// <summary>Returns the workers whose latest step failed.</summary>
-    public IEnumerable<(string Name, Worker.Failure Failure)> ListFailing() =>
+    /// <summary>Reports the workers that keep failing. Only the log has the exception's text,
+    /// because it could contain any data.</summary>
+    public IEnumerable<HealthFinding> Check() =>
         from each in _workers
         let failure = each.Key.FindFailure(clock)
-        where failure is not null
-        select (each.Key.Name, failure);
+        where failure?.Count >= HealthLimits.TaskFailuresMin
+        select new HealthFinding(
+            HealthCodes.TaskFailing,
+            each.Key.Name,
+            $"The background task \"{each.Key.Name}\" has failed {failure.Count} times in a row "
+            + $"with {failure.Type}, and is being retried. The node's log has the cause.");
 
     public void Dispose() => _stopping.Dispose();
 

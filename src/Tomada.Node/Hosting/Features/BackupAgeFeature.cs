@@ -1,11 +1,12 @@
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Reports <c>backup-old</c> when the newest backup is older than allowed.</summary>
 internal sealed class BackupAgeFeature(
-    NodeSettings settings, HealthSources health, NodeTasks tasks,
+    NodeSettings settings, HealthSources health, Supervisor tasks,
     TimeProvider clock) : NodeFeature<LastBackup>
 {
     public override Task<LastBackup> StartAsync(CancellationToken cancellationToken)
@@ -15,7 +16,7 @@ internal sealed class BackupAgeFeature(
             settings.Config.Backup?.MaxAge ?? BackupLimits.UsualMaxAge,
             clock);
         health.Add(() => last.Findings);
-        tasks.Add(last.RunAsync);
+        tasks.Add(Worker.Loop("backup age", last.RunAsync));
         return Task.FromResult(last);
     }
 }

@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Keys;
@@ -16,7 +17,7 @@ internal sealed class BootstrapFeature(
     NodeStore store,
     PeerNetwork peers,
     NetworkActions actions,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<FoundingService> logger) : NodeFeature<Genesis>
 {

@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
@@ -11,7 +12,7 @@ internal sealed class CardFeature(
     NodeStore store,
     PeerNetwork peers,
     LedgerClient ledger,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<CardService> logger) : NodeFeature<CardService>
 {
@@ -23,7 +24,7 @@ internal sealed class CardFeature(
                 [.. ledger.State.Members.Keys], ledger.State.Edition.HasVouchers,
                 store.Holds.IsHeld(HoldKind.Cards)),
             clock, logger);
-        tasks.Add(service.RunAsync);
+        tasks.Add(Worker.Loop("cards", service.RunAsync));
         return Task.FromResult(service);
     }
 }

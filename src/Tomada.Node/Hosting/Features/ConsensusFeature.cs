@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Storage;
 
@@ -10,7 +11,7 @@ internal sealed class ConsensusFeature(
     NodeStore store,
     ReplicationLoop loop,
     NetworkActions actions,
-    NodeTasks tasks) : NodeFeature
+    Supervisor tasks) : NodeFeature
 {
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -23,7 +24,7 @@ internal sealed class ConsensusFeature(
         // Otherwise that state would stay in memory for as long as the node runs.
         settings.Warm = null;
         actions.Runs(loop.Desk);
-        tasks.Add(loop.RunAsync);
+        tasks.Add(Worker.Loop("consensus", loop.RunAsync));
         tasks.Watch(store.Failed);
         tasks.Watch(loop.FarAhead, restarts: true);
     }

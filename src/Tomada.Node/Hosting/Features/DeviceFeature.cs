@@ -3,6 +3,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
@@ -27,7 +28,7 @@ internal sealed class DeviceFeature(
     SignedValueService signed,
     EmspService emsp,
     RoadGraph roads,
-    NodeTasks tasks,
+    Supervisor tasks,
     ILoggerFactory logs,
     ILogger<DeviceHandlers> logger) : NodeFeature<DeviceHandlers>
 {
@@ -57,8 +58,9 @@ internal sealed class DeviceFeature(
             tasks.Stopping);
         health.Add(handlers.Broker.CheckHealth);
         health.Add(handlers.Plans.CheckHealth);
-        tasks.Add(handlers.RunAsync);
-        tasks.Add(stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop));
+        tasks.Add(Worker.Loop("device handlers", handlers.RunAsync));
+        tasks.Add(Worker.Loop(
+            "forecasts", stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop)));
         return handlers;
     }
 

@@ -1,5 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
 using Tomada.Node.DriverApp.Push;
@@ -21,7 +22,7 @@ internal sealed class DriverAppFeature(
     CardService cards,
     EmspService emsp,
     DeviceHandlers devices,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<DriverAppService> logger) : NodeFeature<DriverAppService>
 {
@@ -38,9 +39,9 @@ internal sealed class DriverAppFeature(
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
             chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock);
-        tasks.Add(stop => reports.RunAsync(clock, stop));
-        tasks.Add(notices.RunAsync);
-        tasks.Add(push.RunAsync);
+        tasks.Add(Worker.Loop("fault reports", stop => reports.RunAsync(clock, stop)));
+        tasks.Add(Worker.Loop("driver notices", notices.RunAsync));
+        tasks.Add(Worker.Loop("push notifications", push.RunAsync));
         return Task.FromResult(service);
 
         string? DriverOf(TripId trip) => DeviceAddress.TryParseUser(

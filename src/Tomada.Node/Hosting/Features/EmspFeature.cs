@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Keys;
@@ -19,7 +20,7 @@ internal sealed class EmspFeature(
     PeerNetwork peers,
     LedgerClient ledger,
     CardService cards,
-    NodeTasks tasks,
+    Supervisor tasks,
     ILogger<EmspService> logger) : NodeFeature<EmspService>
 {
     public override Task<EmspService> StartAsync(CancellationToken cancellationToken)
@@ -34,7 +35,7 @@ internal sealed class EmspFeature(
                 AreCardsHeld = () => store.Holds.IsHeld(HoldKind.Cards),
             },
             settings.DataDirectory);
-        tasks.Add(service.RunAsync);
+        tasks.Add(Worker.Loop("eMSP", service.RunAsync));
         return Task.FromResult(service);
     }
 }

@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
@@ -10,14 +11,14 @@ internal sealed class EvseMonitorFeature(
     NodeStore store,
     LedgerClient ledger,
     DeviceHandlers devices,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<EvseMonitor> logger) : NodeFeature<EvseMonitor>
 {
     public override Task<EvseMonitor> StartAsync(CancellationToken cancellationToken)
     {
         EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync, clock, logger);
-        tasks.Add(monitor.RunAsync);
+        tasks.Add(Worker.Loop("EVSE monitor", monitor.RunAsync));
         return Task.FromResult(monitor);
     }
 }

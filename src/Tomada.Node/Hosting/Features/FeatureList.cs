@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using static System.Diagnostics.CodeAnalysis.DynamicallyAccessedMemberTypes;
 
 namespace Tomada.Node.Hosting.Features;
@@ -14,7 +15,7 @@ internal static class FeatureList
 
     /// <summary>Creates a list with the services that every feature can ask for.</summary>
     public static IServiceCollection Create(
-        NodeTasks tasks, TimeProvider clock, ILoggerFactory logs) => new ServiceCollection()
+        Supervisor tasks, TimeProvider clock, ILoggerFactory logs) => new ServiceCollection()
         .AddSingleton(tasks)
         .AddSingleton(clock)
         .AddSingleton(logs)

@@ -1,12 +1,15 @@
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Runs the health checks, also before the network exists.</summary>
-internal sealed class HealthFeature(HealthMonitor monitor, NodeTasks tasks) : NodeFeature
+internal sealed class HealthFeature(HealthMonitor monitor, HealthSources health, Supervisor tasks)
+    : NodeFeature
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
+        health.Add(tasks.Check);
         CancellationToken stopping = tasks.Stopping;
         Own(new PeriodicThread(HealthLimits.Period, () =>
         {

@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -14,7 +15,7 @@ internal sealed class MembershipFeature(
     PeerNetwork peers,
     ReplicationLoop loop,
     HealthSources health,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<MembershipService> logger) : NodeFeature<NetworkRecovery>
 {
@@ -24,9 +25,15 @@ internal sealed class MembershipFeature(
         MembershipService membership =
             new(loop.Desk, config, keys, loop.LostKey, peers, clock, logger);
         health.Add(() => membership.Check(loop.NetworkHeight));
-        tasks.Add(membership.RunAsync, restarts: true);
-        tasks.Add(
-            stop => loop.LostKey.RunAsync(loop.Desk, () => loop.NetworkHeight, clock, stop));
+        tasks.Add(new Worker("membership", async stop =>
+        {
+            await membership.RunAsync(stop);
+            return Due.Done;
+        })
+        { Restarts = true });
+        tasks.Add(Worker.Loop(
+            "lost key",
+            stop => loop.LostKey.RunAsync(loop.Desk, () => loop.NetworkHeight, clock, stop)));
         return Task.FromResult(loop.Recovery);
     }
 }

@@ -1,8 +1,10 @@
+using Tomada.Node.Common.Work;
+
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>
 /// One part of a node. It is created when all earlier features have started, so its constructor can
-/// ask for their services. It gives its background work to <see cref="NodeTasks"/>.
+/// ask for their services. It gives its background work to <see cref="Supervisor"/>.
 /// </summary>
 internal abstract class NodeFeature : ResourceOwner
 {

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Chargers;
 using Tomada.Node.Handlers;
@@ -25,7 +26,7 @@ internal sealed class OcpiFeature(
     EmspService emsp,
     DeviceHandlers devices,
     HealthSources health,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<OcpiService> logger) : NodeFeature<OcpiService>
 {
@@ -37,7 +38,7 @@ internal sealed class OcpiFeature(
         parts.Cpo.UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync;
         OcpiService service = new(parts);
         health.Add(service.CheckHealth);
-        tasks.Add(service.RunAsync);
+        tasks.Add(Worker.Loop("OCPI bridge", service.RunAsync));
         return Task.FromResult(service);
     }
 

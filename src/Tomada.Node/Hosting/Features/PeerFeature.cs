@@ -1,4 +1,5 @@
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -13,7 +14,7 @@ internal sealed class PeerFeature(
     NodeKeys keys,
     NodeStore store,
     HealthSources health,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<PeerNetwork> logger) : NodeFeature<PeerNetwork>
 {

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Postgres;
 using Tomada.Node.Storage;
@@ -23,7 +24,7 @@ internal sealed class PostgresFeature(
     NodeStore store,
     HealthSources health,
     DiskWatch disk,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<PostgresWriter> logger) : NodeFeature
 {
@@ -52,7 +53,7 @@ internal sealed class PostgresFeature(
             description: "The last block that has been written to PostgreSQL.");
         _writer = writer;
         health.Add(writer.Check);
-        tasks.Add(writer.RunAsync);
+        tasks.Add(Worker.Loop("PostgreSQL copy", writer.RunAsync));
         return Task.CompletedTask;
     }
 

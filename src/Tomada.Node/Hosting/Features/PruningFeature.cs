@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Storage;
 
@@ -10,7 +11,7 @@ internal sealed class PruningFeature(
     NodeStore store,
     ReplicationLoop loop,
     PostgresFeature postgres,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<OldBlocks> logger) : NodeFeature
 {
@@ -22,7 +23,7 @@ internal sealed class PruningFeature(
             {
                 FirstNeeded = () => postgres.FirstNeeded,
             };
-            tasks.Add(old.RunAsync);
+            tasks.Add(Worker.Loop("pruning", old.RunAsync));
         }
 
         return Task.CompletedTask;

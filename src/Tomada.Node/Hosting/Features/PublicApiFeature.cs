@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.DriverApp;
@@ -32,7 +33,7 @@ internal sealed partial class PublicApiFeature(
     RoadGraph roads,
     UptimeReport uptime,
     OcpiService ocpi,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILoggerFactory logs) : NodeFeature<PublicApiHost>
 {
@@ -62,12 +63,12 @@ internal sealed partial class PublicApiFeature(
                 Plan = planner.Plan,
             },
             stop: cancellationToken);
-        tasks.Add(new PagePublisher(
+        tasks.Add(Worker.Loop("page address", new PagePublisher(
             loop.Desk,
             PageAddress.Published(config, api.Endpoint, peers.EndPoint),
             () => loop.NetworkHeight,
             clock,
-            logs.CreateLogger<PagePublisher>()).RunAsync);
+            logs.CreateLogger<PagePublisher>()).RunAsync));
         return api;
     }
 

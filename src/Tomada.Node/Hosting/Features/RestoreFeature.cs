@@ -1,4 +1,5 @@
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage;
@@ -7,7 +8,7 @@ namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Reports the devices, cards and staff that a restore has suspended.</summary>
 internal sealed class RestoreFeature(
-    NodeStore store, StaffServices staff, HealthSources health, NodeTasks tasks) : NodeFeature
+    NodeStore store, StaffServices staff, HealthSources health, Supervisor tasks) : NodeFeature
 {
     private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
 
@@ -16,7 +17,7 @@ internal sealed class RestoreFeature(
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         health.Add(Check);
-        tasks.Add(CountStaffAsync);
+        tasks.Add(Worker.Loop("restore", CountStaffAsync));
         return Task.CompletedTask;
     }
 

@@ -2,6 +2,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -10,7 +11,7 @@ internal sealed class ShippingFeature(
     NodeSettings settings,
     LedgerClient ledger,
     HealthSources health,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<EventShipper> logger) : NodeFeature<EventShipper?>
 {
@@ -31,7 +32,7 @@ internal sealed class ShippingFeature(
         EventShipper shipper = new(
             target, () => new Shipment(data, target, IsSoleMember, clock), clock, logger);
         health.Add(shipper.Check);
-        tasks.Add(shipper.RunAsync);
+        tasks.Add(Worker.Loop("event shipping", shipper.RunAsync));
         return Task.FromResult<EventShipper?>(shipper);
     }
 

@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
@@ -10,7 +11,7 @@ internal sealed class SignedValueFeature(
     NodeStore store,
     PeerNetwork peers,
     LedgerClient ledger,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<SignedValueService> logger) : NodeFeature<SignedValueService>
 {
@@ -19,7 +20,7 @@ internal sealed class SignedValueFeature(
         SignedValueService service = new(
            new SignedValueStore(store), HandlerLedger.Of(ledger), peers.Calls,
             clock, logger);
-        tasks.Add(service.RunAsync);
+        tasks.Add(Worker.Loop("signed values", service.RunAsync));
         return Task.FromResult(service);
     }
 }

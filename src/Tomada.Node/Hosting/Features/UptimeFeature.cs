@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage.Outages;
@@ -11,17 +12,17 @@ internal sealed class UptimeFeature(
     PeerNetwork peers,
     ReplicationLoop loop,
     DeviceHandlers devices,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock) : NodeFeature<UptimeReport>
 {
     public override Task<UptimeReport> StartAsync(CancellationToken cancellationToken)
     {
-        tasks.Add(new OutageWatch(
+        tasks.Add(Worker.Loop("outages", new OutageWatch(
             loop.Desk,
             outages,
             devices.StationsAsync,
             () => peers.Reachable.Any(each => each != loop.Desk.Self) ? loop.Outlooks.View : null,
-            clock).RunAsync);
+            clock).RunAsync));
         return Task.FromResult(new UptimeReport(outages, clock));
     }
 }

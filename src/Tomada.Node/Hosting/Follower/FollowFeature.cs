@@ -2,6 +2,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Storage;
@@ -18,7 +19,7 @@ internal sealed class FollowFeature(
     HealthSources health,
     HealthMonitor monitor,
     PostgresFeature postgres,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<FollowLoop> logger) : NodeFeature
 {
@@ -47,11 +48,13 @@ internal sealed class FollowFeature(
         Client.ListOutages = () =>
             Loop.IsCurrent ? monitor.ListOutages() : [HealthCodes.FollowerBehind];
         health.Add(Loop.CheckHealth);
-        tasks.Add(FollowAsync);
-        tasks.Add(Chain.Log.RunAsync);
-        tasks.Add(downloads.RepairAsync);
-        tasks.Add(stop => downloads.FetchForecastsAsync(() => Loop.IsCurrent, stop));
-        tasks.Add(new HistoryFill(Client, store, clock, logger).RunAsync);
+        health.Add(tasks.Check);
+        tasks.Add(Worker.Loop("following", FollowAsync));
+        tasks.Add(Worker.Loop("public log", Chain.Log.RunAsync));
+        tasks.Add(Worker.Loop("block repair", downloads.RepairAsync));
+        tasks.Add(Worker.Loop(
+            "forecasts", stop => downloads.FetchForecastsAsync(() => Loop.IsCurrent, stop)));
+        tasks.Add(Worker.Loop("history", new HistoryFill(Client, store, clock, logger).RunAsync));
         tasks.Watch(store.Failed);
         if (options.KeepBlocksFor is { } retention)
         {
@@ -59,7 +62,7 @@ internal sealed class FollowFeature(
             {
                 FirstNeeded = () => postgres.FirstNeeded,
             };
-            tasks.Add(old.RunAsync);
+            tasks.Add(Worker.Loop("pruning", old.RunAsync));
         }
 
         Own(new PeriodicThread(HealthLimits.Period, monitor.Evaluate));

@@ -54,6 +54,7 @@ export const t = texts({
   'check.ocpi-backend-offline': ['Connection to OCPI backends', 'Conexão com os backends OCPI'],
   'check.ocpi-review-needed': ['OCPI billing problems', 'Pendências de cobrança do OCPI'],
   'check.planner-limit': ['Trip planner coverage', 'Cobertura do planejador de viagens'],
+  'check.task-failing': ['Background tasks', 'Tarefas em segundo plano'],
 });
 
 export const label = labelsOf(t);
