@@ -271,11 +271,9 @@ internal sealed class TripWorld : IAsyncDisposable
         FakeCards cards = new(s_company);
         DeviceStore devices = new(_store);
         _emsp = new EmspService(
-            new EmspParts(
-                Ledger.Desk, calls, cards, Ledger.Sign,
-                leg => DriverLegs.Find(devices, s_company, leg), new SessionsConfig(),
-                NullLogger.Instance),
-            _folder);
+            _folder, Ledger.Desk, calls, cards, Ledger.Sign,
+            leg => DriverLegs.Find(devices, s_company, leg), new SessionsConfig(), () => false,
+            TimeProvider.System, NullLogger.Instance);
         _desks = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 using Tomada.Node.Backup;
 using Tomada.Node.Configuration;
@@ -67,7 +68,8 @@ public sealed class OutageTests(Database database)
         await Database.QueryAsync(blocker, "BEGIN; LOCK TABLE blocks");
         using CancellationTokenSource stop = new();
         PostgresWriter writer = chain.Writer(schema with { Url = schema.Url + "?sslmode=disable" });
-        Task writing = writer.RunAsync(stop.Token);
+        Task writing =
+            writer.CreateWorker().RunAsync(TimeProvider.System, NullLogger.Instance, stop.Token);
         await Eventually.UntilAsync(async () => await Database.QueryAsync(
             blocker, "SELECT 1 FROM pg_locks WHERE relation = 'blocks'::regclass AND NOT granted")
             is [_]);

@@ -2,7 +2,6 @@ using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
@@ -16,15 +15,15 @@ namespace Tomada.Testing.Nodes;
 /// <summary>The control listener of a node whose features have not started.</summary>
 internal sealed class ControlListener : ILoggerFactory, IAsyncDisposable
 {
-    private readonly Supervisor _tasks =
-        new(TimeProvider.System, NullLogger.Instance, CancellationToken.None);
+    private readonly Supervisor _tasks;
     private readonly ILogger _logger;
     private readonly ServiceProvider _services;
 
     public ControlListener(string data, NodeConfig config, TimeProvider wall, ILogger logger)
     {
         _logger = logger;
-        _services = NodeHost.Compose(new(data, config, SnapshotLook.Default), _tasks, wall, this);
+        _tasks = new(wall, logger, CancellationToken.None);
+        _services = NodeHost.Compose(new(data, config, wall, SnapshotLook.Default), _tasks, this);
         Server = ControlServer.Build(data, _services);
     }
 

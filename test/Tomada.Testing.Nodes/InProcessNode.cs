@@ -29,7 +29,8 @@ internal class InProcessNode(string data) : TestNode(data)
         _stop = new CancellationTokenSource();
         CancellationToken stop = _stop.Token;
         _running = Task.Run(
-            () => NodeHost.RunAsync(Data, false, OnStarted, stop), CancellationToken.None);
+            () => NodeHost.RunAsync(Data, false, TimeProvider.System, OnStarted, stop),
+            CancellationToken.None);
     }
 
     /// <summary>Stops the node. If it has failed, this throws its exception once.</summary>

@@ -9,6 +9,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
+using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench;
 

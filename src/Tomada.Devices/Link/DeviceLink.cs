@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using MQTTnet;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -99,7 +100,7 @@ public sealed class DeviceLink : IAsyncDisposable
             OnOffline?.Invoke(why);
             await Task.Delay(pause, _options.Wall, ct).ContinueWith(_ => { }, TaskScheduler.Default)
                 .ConfigureAwait(false);
-            pause = pause * 2 < ClientLimits.ReconnectMax ? pause * 2 : ClientLimits.ReconnectMax;
+            pause = new Backoff(ClientLimits.ReconnectMin, ClientLimits.ReconnectMax).Next(pause);
         }
 
         await GoodbyeAsync().ConfigureAwait(false);

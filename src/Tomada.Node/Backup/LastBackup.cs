@@ -30,18 +30,6 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
         BackupManifest.Codec.EncodeJson(manifest),
         isPrivate: false);
 
-    /// <summary>Checks the backup's age until it is stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
-        await Task.Yield();
-        using PeriodicTimer timer = new(BackupLimits.AgeCheckPeriod, wall);
-        do
-        {
-            Check();
-        }
-        while (await timer.WaitForNextTickAsync(stop));
-    }
-
     public void Check()
     {
         DateTimeOffset? last = ReadTime();

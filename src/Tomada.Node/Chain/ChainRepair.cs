@@ -4,6 +4,7 @@ using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -38,33 +39,37 @@ internal sealed partial class ChainRepair(
     /// <summary>Accepts blocks below the tip from a peer, if they were requested.</summary>
     public void Offer(OlderBlocks blocks) => _answers.Writer.TryWrite(blocks);
 
-    /// <summary>Finds and fills gaps until stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    /// <summary>Creates the worker that finds gaps, and fills them while that makes progress.
+    /// </summary>
+    public static Worker CreateWorker(
+        NodeStore store, ILogger logger, Func<MissingBlocks, CancellationToken, Task<bool>> fill,
+        TimeSpan startAfter = default)
     {
-        store.Chain.WriteGovernance(Governance.Of(
-            genesis.Draft.Founders.ToImmutableSortedDictionary(
-                each => each.Member.Company, each => each.Member)));
-        using PeriodicTimer timer = new(NodeLimits.RepairPeriod, wall);
-        bool mayHaveHoles = true;
-        do
+        bool mayHaveGaps = true;
+        return new("block repair", async stop =>
         {
             foreach (long damaged in store.Chain.SetDamagedAside())
             {
                 ChainStart.LogDamaged(logger, damaged);
-                mayHaveHoles = true;
+                mayHaveGaps = true;
             }
 
-            while (mayHaveHoles)
-            {
-                IReadOnlyList<MissingBlocks> holes = store.Chain.ReadMissing();
-                mayHaveHoles = holes.Count > 0;
-                if (mayHaveHoles && !await FillAsync(holes[0], stop))
-                {
-                    break;
-                }
-            }
-        }
-        while (await timer.WaitForNextTickAsync(stop));
+            IReadOnlyList<MissingBlocks> gaps = mayHaveGaps ? store.Chain.ReadMissing() : [];
+            mayHaveGaps = gaps.Count > 0;
+            return mayHaveGaps && await fill(gaps[0], stop)
+                ? Due.Now
+                : Due.In(NodeLimits.RepairPeriod);
+        })
+        { StartAfter = startAfter };
+    }
+
+    /// <summary>Stores the founders' governance, and creates the worker that asks peers.</summary>
+    public Worker Prepare()
+    {
+        store.Chain.WriteGovernance(Governance.Of(
+            genesis.Draft.Founders.ToImmutableSortedDictionary(
+                each => each.Member.Company, each => each.Member)));
+        return CreateWorker(store, logger, FillAsync);
     }
 
     /// <summary>Requests the start of a gap from one peer; returns whether that helped.</summary>
@@ -86,15 +91,12 @@ internal sealed partial class ChainRepair(
         }
 
         peers.Send(peer, PeerMessage.Codec.Encode(new PeerMessage.BlockRequest(hole.From)));
-        using CancellationTokenSource patience =
-            new(NodeLimits.ChainAnswerTimeout, wall);
-        using CancellationTokenSource either =
-            CancellationTokenSource.CreateLinkedTokenSource(stop, patience.Token);
+        using TimeLimit limit = new(NodeLimits.ChainAnswerTimeout, wall, stop);
         try
         {
             while (true)
             {
-                OlderBlocks answer = await _answers.Reader.ReadAsync(either.Token);
+                OlderBlocks answer = await _answers.Reader.ReadAsync(limit.Token);
                 if (answer.From == peer && answer.Blocks[0].Height == hole.From)
                 {
                     return Fill(hole, answer.Blocks, peer.Value) > 0;

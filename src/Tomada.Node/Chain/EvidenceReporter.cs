@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -16,29 +17,21 @@ internal sealed partial class EvidenceReporter(
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
     private readonly SortedDictionary<string, long> _dueMs = new(StringComparer.Ordinal);
 
-    /// <summary>Runs until stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
-        using PeriodicTimer timer = new(s_look, wall);
-        while (await timer.WaitForNextTickAsync(stop))
-        {
-            foreach (Evidence evidence in store.ReadFound())
-            {
-                await LookAsync(
-                    GuiltId.Of(evidence)!.Value,
-                    () => new ReportEquivocation(evidence),
-                    () => store.Drop(evidence),
-                    stop);
-            }
+    public Worker CreateWorker() => Worker.Every("evidence", s_look, ReportAsync);
 
-            foreach (TwoHeads evidence in heads.ReadFound())
-            {
-                await LookAsync(
-                    GuiltId.Of(evidence),
-                    () => Report(evidence),
-                    () => heads.Drop(evidence),
-                    stop);
-            }
+    private async Task ReportAsync(CancellationToken stop)
+    {
+        foreach (Evidence evidence in store.ReadFound())
+        {
+            await LookAsync(
+                GuiltId.Of(evidence)!.Value, () => new ReportEquivocation(evidence),
+                () => store.Drop(evidence), stop);
+        }
+
+        foreach (TwoHeads evidence in heads.ReadFound())
+        {
+            await LookAsync(
+                GuiltId.Of(evidence), () => Report(evidence), () => heads.Drop(evidence), stop);
         }
     }
 

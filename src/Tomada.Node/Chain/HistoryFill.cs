@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -18,33 +18,26 @@ internal sealed partial class HistoryFill(
     LedgerClient desk, NodeStore store, TimeProvider wall, ILogger logger)
 {
     private readonly HistoryIndex _index = store.History;
-    private readonly Stopwatch _worked = new();
+    private long _began;
     private long _said = wall.GetTimestamp();
 
-    /// <summary>Fills until stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    private TimeSpan Worked => wall.GetElapsedTime(_began);
+
+    public Worker CreateWorker() => new("history index", async stop =>
     {
         await Task.Yield();
-        using PeriodicTimer timer = new(HistoryLimits.FillPeriod, wall);
-        bool isWell = true;
-        do
+        try
         {
-            try
-            {
-                if (isWell && _index.Failure is null)
-                {
-                    await FillAsync(stop);
-                }
-            }
-            catch (Exception failed) when (failed is SqliteException or StoreCorruptException)
-            {
-                // The ledger keeps running without the index.
-                isWell = false;
-                LogFailed(logger, failed.Message);
-            }
+            await (_index.Failure is null ? FillAsync(stop) : Task.CompletedTask);
+            return Due.In(HistoryLimits.FillPeriod);
         }
-        while (await timer.WaitForNextTickAsync(stop));
-    }
+        catch (Exception failed) when (failed is SqliteException or StoreCorruptException)
+        {
+            // The ledger keeps running without the index.
+            LogFailed(logger, failed.Message);
+            return Due.Done;
+        }
+    });
 
     /// <summary>Fills the current gaps, as far as their blocks are stored.</summary>
     private async Task FillAsync(CancellationToken stop)
@@ -96,10 +89,10 @@ internal sealed partial class HistoryFill(
     /// <summary>Indexes the first blocks of a gap; returns false if they are not stored.</summary>
     private async Task<bool> ReadAsync(MissingBlocks hole, CancellationToken stop)
     {
-        _worked.Restart();
+        _began = wall.GetTimestamp();
         List<BlockView> blocks = [];
         while (blocks.Count < Math.Min(hole.Count, HistoryLimits.FillBlocksMax)
-            && _worked.Elapsed < HistoryLimits.FillPiece
+            && Worked < HistoryLimits.FillPiece
             && Read(hole.From + blocks.Count) is { } stored)
         {
             blocks.Add(BlockView.Of(stored));
@@ -125,10 +118,10 @@ internal sealed partial class HistoryFill(
         {
             // The file may have been damaged and replaced in the meantime.
             state = state.Height < hole.From ? state : beginning;
-            _worked.Restart();
+            _began = wall.GetTimestamp();
             long from = state.Height;
             List<RetiredRows> retired = [];
-            while (state.Height < hole.To && _worked.Elapsed < HistoryLimits.FillPiece
+            while (state.Height < hole.To && Worked < HistoryLimits.FillPiece
                 && Read(state.Height + 1) is { } stored)
             {
                 AppliedBlock applied = Execute(state, stored);
@@ -185,7 +178,7 @@ internal sealed partial class HistoryFill(
         }
     }
 
-    private Task RestAsync(CancellationToken stop) => Task.Delay(_worked.Elapsed, wall, stop);
+    private Task RestAsync(CancellationToken stop) => Task.Delay(Worked, wall, stop);
 
     private void Report(string how, long height, long last)
     {

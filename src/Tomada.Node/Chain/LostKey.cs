@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -115,31 +116,26 @@ internal sealed partial class LostKey
             ? "the voting key on the ledger is not in keys/; this node is requesting a new one"
             : "";
 
-    /// <summary>Requests a new key until the ledger has replaced the retired one.</summary>
+    /// <summary>Creates the worker that requests a new key until the ledger has replaced the
+    /// retired one.</summary>
     /// <param name="desk">The ledger.</param>
     /// <param name="networkHeight">The newest block that an honest member has.</param>
     /// <param name="wall">The wall clock.</param>
-    /// <param name="stop">Stops it.</param>
-    public async Task RunAsync(
-        LedgerClient desk, Func<long> networkHeight, TimeProvider wall, CancellationToken stop)
+    public Worker CreateWorker(LedgerClient desk, Func<long> networkHeight, TimeProvider wall)
     {
-        using PeriodicTimer timer = new(s_look, wall);
         int unknown = 0;
-        while (await timer.WaitForNextTickAsync(stop))
+        return Worker.Every("lost key", s_look, async stop =>
         {
             // A restored directory can be older than the key on the ledger.
             unknown = IsUnknown(desk) && desk.State.Height >= networkHeight() ? unknown + 1 : 0;
-            if ((!IsNamed(desk) && unknown < UnknownLooks) || desk.WhyPaused() is not null)
+            if ((IsNamed(desk) || unknown >= UnknownLooks) && desk.WhyPaused() is null)
             {
-                continue;
+                RotateKey body = new(
+                    _keys.Prepare(KeyKind.Voting, desk.State.Network, desk.Self, wall));
+                string outcome = (await desk.SubmitAsync(body, stop)).Explain();
+                LogAsked(_logger, outcome);
             }
-
-            RotateKey body = new(
-                _keys.Prepare(KeyKind.Voting, desk.State.Network, desk.Self, wall));
-            TransactionResult result = await desk.SubmitAsync(body, stop);
-            string outcome = result.Explain();
-            LogAsked(_logger, outcome);
-        }
+        });
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -33,6 +34,7 @@ internal sealed partial class MembershipService(
 
     private readonly Dictionary<Digest, long> _refused = [];
     private LedgerState? _seen;
+    private Task<TransactionResult>? _sent;
     private volatile bool _hasOutdatedKeys;
 
     /// <summary>Reports waiting key changes, and keys that the ledger no longer has.</summary>
@@ -51,38 +53,35 @@ internal sealed partial class MembershipService(
             : pending;
     }
 
-    /// <summary>
-    /// Runs until stopped. Returns early only when the services must restart with new keys.
-    /// </summary>
-    public async Task RunAsync(CancellationToken stop)
+    /// <summary>The worker finishes only when the services must restart with new keys.</summary>
+    public Worker CreateWorker() =>
+        new("membership", stop => Task.FromResult(Step(stop))) { Restarts = true };
+
+    private Due Step(CancellationToken stop)
     {
-        Task<TransactionResult>? sent = null;
-        using PeriodicTimer timer = new(Period, wall);
-        do
+        LedgerState state = desk.State;
+        LogKeyChanges(state);
+        if (IsNews(state))
         {
-            LedgerState state = desk.State;
-            LogKeyChanges(state);
-            if (IsNews(state))
+            peers.KnownChanged();
+            MemberRecord? own = state.Members.GetValueOrDefault(desk.Self)
+                ?? state.Parties.GetValueOrDefault(desk.Self)?.Member;
+            if (own is not null && keys.Adopt(own))
             {
-                peers.KnownChanged();
-                MemberRecord? own = state.Members.GetValueOrDefault(desk.Self)
-                    ?? state.Parties.GetValueOrDefault(desk.Self)?.Member;
-                if (own is not null && keys.Adopt(own))
-                {
-                    LogRestarting();
-                    return;
-                }
-
-                _hasOutdatedKeys = own is not null && own.IdentityKey != keys.IdentityKey;
+                LogRestarting();
+                return Due.Done;
             }
 
-            // Submit one at a time, so that each decision sees the result of the previous one.
-            if (sent is null or { IsCompleted: true } && NextDuty(state) is { } duty)
-            {
-                sent = SubmitAsync(duty, stop);
-            }
+            _hasOutdatedKeys = own is not null && own.IdentityKey != keys.IdentityKey;
         }
-        while (await timer.WaitForNextTickAsync(stop));
+
+        // Submit one at a time, so that each decision sees the result of the previous one.
+        if (_sent is null or { IsCompleted: true } && NextDuty(state) is { } duty)
+        {
+            _sent = SubmitAsync(duty, stop);
+        }
+
+        return Due.In(Period);
     }
 
     private void LogKeyChanges(LedgerState state)

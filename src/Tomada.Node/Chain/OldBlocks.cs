@@ -1,7 +1,7 @@
-using System.Diagnostics;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -33,18 +33,13 @@ internal sealed partial class OldBlocks(
     /// <summary>Returns the first block that a reader of the database has yet to read.</summary>
     public Func<long> FirstNeeded { get; init; } = () => long.MaxValue;
 
-    /// <summary>Prunes until stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    public Worker CreateWorker() => new("pruning", async stop =>
     {
         await Task.Yield();
-        using PeriodicTimer timer = new(NodeLimits.OldBlocksPeriod, wall);
-        do
-        {
-            Consider();
-            await RemoveAsync(stop);
-        }
-        while (await timer.WaitForNextTickAsync(stop));
-    }
+        Consider();
+        await RemoveAsync(stop);
+        return Due.In(NodeLimits.OldBlocksPeriod);
+    });
 
     /// <summary>Updates the height of the oldest kept block after a new snapshot.</summary>
     internal void Consider()
@@ -71,14 +66,14 @@ internal sealed partial class OldBlocks(
     {
         SortedSet<long> spared = [.. store.States.PeriodEnds];
         long above = 0;
-        Stopwatch worked = Stopwatch.StartNew();
+        long began = wall.GetTimestamp();
         while (store.Chain.KeptHeight > 1
             && store.Chain.RemoveUnkept(above, spared, NodeLimits.OldBlocksMax) is { } height)
         {
             above = height;
             // Pause, because votes are synced to the same disk.
-            await Task.Delay(NodeLimits.OldBlocksRest * worked.Elapsed, wall, stop);
-            worked.Restart();
+            await Task.Delay(NodeLimits.OldBlocksRest * wall.GetElapsedTime(began), wall, stop);
+            began = wall.GetTimestamp();
         }
     }
 

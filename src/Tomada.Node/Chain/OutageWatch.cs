@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -20,16 +21,15 @@ internal sealed class OutageWatch(
     Func<OutlookView?> others,
     TimeProvider wall)
 {
-    public async Task RunAsync(CancellationToken stop)
+    public Worker CreateWorker()
     {
         Timestamp previous = Now();
-        await Task.Delay(OutageLimits.StartGrace, wall, stop);
-        using PeriodicTimer timer = new(OutageLimits.CheckPeriod, wall);
-        do
+        return new("outages", async stop =>
         {
             previous = await CheckAsync(previous, stop);
-        }
-        while (await timer.WaitForNextTickAsync(stop));
+            return Due.In(OutageLimits.CheckPeriod);
+        })
+        { StartAfter = OutageLimits.StartGrace };
     }
 
     /// <summary>Checks all EVSEs once, and returns the time of the check.</summary>

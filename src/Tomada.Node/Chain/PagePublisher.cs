@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 
 namespace Tomada.Node.Chain;
 
@@ -7,11 +8,9 @@ namespace Tomada.Node.Chain;
 /// <param name="page">The address, or null if other machines cannot reach any.</param>
 /// <param name="networkHeight">The newest block of the peers. Below it, the state may lack an
 /// earlier publication.</param>
-/// <param name="wall">The wall clock.</param>
 /// <param name="logger">Receives each publication's result.</param>
 internal sealed partial class PagePublisher(
-    LedgerClient desk, PageOrigin? page, Func<long> networkHeight, TimeProvider wall,
-    ILogger logger)
+    LedgerClient desk, PageOrigin? page, Func<long> networkHeight, ILogger logger)
 {
     /// <summary>
     /// The retry interval. The rules never reject a member's address, so a transaction that was not
@@ -19,28 +18,22 @@ internal sealed partial class PagePublisher(
     /// </summary>
     public static readonly TimeSpan Again = TimeSpan.FromMinutes(1);
 
-    /// <summary>Runs until stopped.</summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
-        while (true)
-        {
-            // Get the signal before reading, so that a block in between is not missed.
-            Task moved = desk.Followers.Next;
-            LedgerState state = desk.State;
-            if (state.Height < networkHeight() || !IsOwed(state))
-            {
-                await moved.WaitAsync(stop);
-                continue;
-            }
+    public Worker CreateWorker() => new("web address", PublishAsync);
 
-            TransactionResult result = await desk.SubmitAsync(new PublishPage(page), stop);
-            string outcome = result.Explain();
-            LogPublished(logger, page, outcome);
-            if (!result.IsApplied)
-            {
-                await Task.Delay(Again, wall, stop);
-            }
+    private async Task<Due> PublishAsync(CancellationToken stop)
+    {
+        // Get the signal before reading, so that a block in between is not missed.
+        Task moved = desk.Followers.Next;
+        LedgerState state = desk.State;
+        if (state.Height < networkHeight() || !IsOwed(state))
+        {
+            return Due.When(moved);
         }
+
+        TransactionResult result = await desk.SubmitAsync(new PublishPage(page), stop);
+        string outcome = result.Explain();
+        LogPublished(logger, page, outcome);
+        return result.IsApplied ? Due.Now : Due.In(Again);
     }
 
     private bool IsOwed(LedgerState state) => state.Edition.NamesPages

@@ -5,6 +5,7 @@ using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Peers.Bootstrap;
@@ -49,6 +50,9 @@ public sealed partial class ReplicationLoop
 
     private readonly TaskCompletionSource _farAhead =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private volatile bool _isWaiting;
+    private long _tickedAtMs;
 
     private ReplicationLoop(
         Replicator replicator,
@@ -131,6 +135,11 @@ public sealed partial class ReplicationLoop
     /// </summary>
     public Task FarAhead => _farAhead.Task;
 
+    // The queues are read first, so that an input cannot pass unseen from one into a step.
+    private bool IsIdle => _inputs.Reader.Count + _peers.Incoming.Count == 0
+        && _wall.MonotonicMs() - Volatile.Read(ref _tickedAtMs) < TickPeriod.TotalMilliseconds
+        && _isWaiting && !HasWork && !Desk.IsAwaited;
+
     /// <summary>Replays the stored chain and returns a loop that is ready to run.</summary>
     /// <exception cref="StoreCorruptException">A stored block does not follow from its
     /// parent.</exception>
@@ -178,7 +187,7 @@ public sealed partial class ReplicationLoop
 
     /// <summary>
     /// Loads a peer's snapshot if it is far ahead, unless the network is too young to have one.
-    /// Call it before <see cref="RunAsync"/> and before any follower starts.
+    /// Call it before the loop runs and before any follower starts.
     /// </summary>
     public async Task SyncAsync(CancellationToken stop)
     {
@@ -215,17 +224,23 @@ public sealed partial class ReplicationLoop
         }
     }
 
-    /// <summary>
-    /// Runs until stopped; a failed write ends it with an exception, and must end the process.
+    /// <summary>Adds the loop and the workers that serve it. A failed write stops them all.
     /// </summary>
-    public async Task RunAsync(CancellationToken stop)
+    internal void AddWorkers(Supervisor tasks)
+    {
+        tasks.Add(Worker.Loop("consensus", RunAsync, () => IsIdle));
+        tasks.Add(Worker.Loop("consensus ticks", TickAsync));
+        tasks.Add(Worker.Loop("block server", _server.RunAsync));
+        tasks.Add(_repair.Prepare());
+        tasks.Add(Worker.Loop("public log", Log.RunAsync, () => Log.IsIdle));
+        tasks.Add(new HistoryFill(Desk, _store, _wall, _logger).CreateWorker());
+    }
+
+    private async Task RunAsync(CancellationToken stop)
     {
         try
         {
-            // Each task runs until stopped, so the first to end has failed and ends the loop.
-            await Together.RunAsync(
-                stop, StepAsync, TickAsync, _server.RunAsync, _repair.RunAsync, Log.RunAsync,
-                new HistoryFill(Desk, _store, _wall, _logger).RunAsync);
+            await StepAsync(stop);
         }
         finally
         {
@@ -273,10 +288,13 @@ public sealed partial class ReplicationLoop
             WallNow())]);
         CarryOut([.. _start.Kept.Select(_replicator.Step)]);
         List<ReplicatorOutput> outputs = [];
-        while (await inputs.WaitAsync(stop))
+        for (_isWaiting = true; await inputs.WaitAsync(stop); _isWaiting = true)
         {
+            _isWaiting = false;
+
             // Tick first, so that the following inputs are checked against a current clock.
-            outputs.Add(_replicator.Step(new ReplicatorInput.Tick(_wall.MonotonicMs(), WallNow())));
+            Volatile.Write(ref _tickedAtMs, _wall.MonotonicMs());
+            outputs.Add(_replicator.Step(new ReplicatorInput.Tick(_tickedAtMs, WallNow())));
             for (int i = 0; i < StepsPerSyncMax
                 && inputs.TryTake(out ReplicatorInput? input); i++)
             {

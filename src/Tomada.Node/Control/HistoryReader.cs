@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -17,8 +18,7 @@ internal sealed class HistoryReader(LedgerClient ledger, NodeStore store)
     public async Task<T> ReadAsync<T>(Func<HistoryView, T> read, CancellationToken stop)
     {
         HistoryView history = Current;
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_indexTimeout);
+        using TimeLimit limit = new(s_indexTimeout, ledger.Wall, stop);
         try
         {
             await history.Index.ReachAsync(history.State.Height, limit.Token);

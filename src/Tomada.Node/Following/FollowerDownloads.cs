@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -31,50 +32,41 @@ internal sealed partial class FollowerDownloads(
         }
     }
 
-    /// <summary>Fetches damaged blocks and those below a snapshot, until stopped.</summary>
-    public async Task RepairAsync(CancellationToken stop)
+    /// <summary>Creates the worker that fetches damaged blocks and those below a snapshot.
+    /// </summary>
+    public Worker CreateRepairWorker()
     {
-        using PeriodicTimer timer = new(NodeLimits.RepairPeriod, wall);
-        bool mayHaveGaps = true;
-        for (int turn = 0; await timer.WaitForNextTickAsync(stop); turn++)
-        {
-            foreach (long damaged in store.Chain.SetDamagedAside())
+        int turn = 0;
+        return ChainRepair.CreateWorker(
+            store,
+            logger,
+            async (gap, stop) =>
             {
-                ChainStart.LogDamaged(logger, damaged);
-                mayHaveGaps = true;
-            }
-
-            while (mayHaveGaps)
-            {
-                IReadOnlyList<MissingBlocks> gaps = store.Chain.ReadMissing();
-                mayHaveGaps = gaps.Count > 0;
-                if (mayHaveGaps
-                    && !await FillAsync(sources.All[turn % sources.All.Length], gaps[0], stop))
-                {
-                    break;
-                }
-            }
-        }
+                bool isFilled = await FillAsync(sources.All[turn % sources.All.Length], gap, stop);
+                turn += isFilled ? 0 : 1;
+                return isFilled;
+            },
+            NodeLimits.RepairPeriod);
     }
 
-    /// <summary>Fetches the CPOs' signed availability forecasts, until stopped.</summary>
-    public async Task FetchForecastsAsync(Func<bool> isCurrent, CancellationToken stop)
+    /// <summary>Creates the worker that fetches the CPOs' signed availability forecasts.</summary>
+    public Worker CreateForecastWorker(Func<bool> isCurrent)
     {
         (FollowSource? asked, long cursor) = (null, 0);
-        while (true)
+        return new("forecasts", async stop =>
         {
             FollowSource source = sources.Current;
             (asked, cursor) = (source, asked == source ? cursor : 0);
-            TimeSpan pause = FollowLimits.ForecastPeriod;
+            bool hasMore = false;
             try
             {
                 // A forecast is ignored unless its CPO and its EVSEs are on the ledger here.
                 if (isCurrent())
                 {
                     ForecastBatch batch = await source.ForecastsAsync(cursor, stop);
-                    bool hasMore = batch.Forecasts.Count(chain.Outlooks.TakeRelayed)
+                    hasMore = batch.Forecasts.Count(chain.Outlooks.TakeRelayed)
                         == FollowLimits.ForecastsPerResponseMax;
-                    (cursor, pause) = (batch.Cursor, hasMore ? FollowLimits.PollPeriod : pause);
+                    cursor = batch.Cursor;
                 }
             }
             catch (SourceException)
@@ -82,8 +74,8 @@ internal sealed partial class FollowerDownloads(
                 // The follow loop reports a source that fails. Old forecasts expire to UNKNOWN.
             }
 
-            await Task.Delay(pause, wall, stop);
-        }
+            return Due.In(hasMore ? FollowLimits.PollPeriod : FollowLimits.ForecastPeriod);
+        });
     }
 
     private async Task FetchAsync(FollowSource source, SnapshotFetch fetch, CancellationToken stop)

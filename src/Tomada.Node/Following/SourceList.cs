@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using Tomada.Common;
 using Tomada.Node.Common;
 
 namespace Tomada.Node.Following;
@@ -52,8 +53,8 @@ internal sealed partial class SourceList(FollowerOptions options, TimeProvider w
     public void Fail(FollowSource source, SourceException failure)
     {
         Failure? before = _failures.GetValueOrDefault(source);
-        TimeSpan pause = before is null ? FollowLimits.RetryMin : before.Pause * 2;
-        pause = pause < FollowLimits.RetryMax ? pause : FollowLimits.RetryMax;
+        TimeSpan pause = new Backoff(FollowLimits.RetryMin, FollowLimits.RetryMax)
+            .Next(before?.Pause ?? TimeSpan.Zero);
         long nowMs = wall.MonotonicMs();
         _failures[source] = new(
             failure.Message, pause, nowMs + (long)pause.TotalMilliseconds, failure.IsDenied);

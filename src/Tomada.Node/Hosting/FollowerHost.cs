@@ -31,24 +31,24 @@ public static class FollowerHost
         OtlpSignals signals = OtlpSignals.Read(Environment.GetEnvironmentVariable);
         using ILoggerFactory logs = NodeLogging.Create(options.Log);
         using OtlpExport? otlp = signals.IsAny ? new(signals, FollowerAnswer.Self, logs) : null;
-        await RunAsync(options, logs, null, stop);
+        await RunAsync(options, TimeProvider.System, logs, null, stop);
     }
 
     /// <summary>Runs a follower until it is stopped or one of its tasks ends.</summary>
     /// <param name="options">The settings.</param>
+    /// <param name="clock">The clock of all timers.</param>
     /// <param name="logs">Creates its loggers.</param>
     /// <param name="started">Receives the services after the start.</param>
     /// <param name="stop">Stops it.</param>
     /// <returns>The newest state, for <see cref="NodeSettings.Warm"/>; null if there is none. The
     /// databases are closed by then.</returns>
     internal static async Task<StartPoint?> RunAsync(
-        FollowerOptions options, ILoggerFactory logs, Action<IServiceProvider>? started,
-        CancellationToken stop)
+        FollowerOptions options, TimeProvider clock, ILoggerFactory logs,
+        Action<IServiceProvider>? started, CancellationToken stop)
     {
         try
         {
-            using SourceList sources =
-                new(options, TimeProvider.System, logs.CreateLogger<FollowLoop>());
+            using SourceList sources = new(options, clock, logs.CreateLogger<FollowLoop>());
             Genesis? fetched = await FollowerStart.CheckAsync(options, sources, stop);
             bool isNew =
                 !options.IsCompanyDirectory && FollowerMark.Read(options.DataDirectory) is null;
@@ -68,12 +68,11 @@ public static class FollowerHost
                 await CheckPostgresAsync(options, genesis, stop);
             }
 
-            using Supervisor tasks =
-                new(TimeProvider.System, logs.CreateLogger<Supervisor>(), stop);
-            IServiceCollection services = FeatureList.Create(tasks, TimeProvider.System, logs)
+            using Supervisor tasks = new(clock, logs.CreateLogger<Supervisor>(), stop);
+            IServiceCollection services = FeatureList.Create(tasks, logs)
                 .AddSingleton(options).AddSingleton(sources).AddSingleton(store)
                 .AddSingleton(genesis);
-            AddFeatures(services, store);
+            AddFeatures(services, store, clock);
             await using ServiceProvider features = services.BuildServiceProvider();
             return await RunFeaturesAsync(features, options, started, stop);
         }
@@ -94,11 +93,12 @@ public static class FollowerHost
     }
 
     /// <summary>Features start in this order, and are disposed in the reverse order.</summary>
-    private static void AddFeatures(IServiceCollection services, NodeStore store) => services
+    private static void AddFeatures(
+        IServiceCollection services, NodeStore store, TimeProvider clock) => services
         .AddSingleton<NodeMetrics>()
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
-        .AddSingleton(_ => new DiskWatch(store.DataDirectory, store.Syncs, TimeProvider.System))
+        .AddSingleton(_ => new DiskWatch(store.DataDirectory, store.Syncs, clock))
         .AddSingleton(all => new PostgresSource(
             all.GetRequiredService<FollowerOptions>().Postgres,
             () => all.GetRequiredService<FollowFeature>().Client)

@@ -51,11 +51,12 @@ public static class NodeHost
     /// <exception cref="StoreFailedException">A write failed, so the node must stop.</exception>
     public static Task RunAsync(
         string dataDirectory, CancellationToken stop, bool takesOver = false) =>
-        RunAsync(dataDirectory, takesOver, null, stop);
+        RunAsync(dataDirectory, takesOver, TimeProvider.System, null, stop);
 
-    /// <summary>Runs a node, and passes its services to a test after each start.</summary>
+    /// <summary>Runs a node on a clock, and passes its services to a test after each start.
+    /// </summary>
     internal static async Task RunAsync(
-        string dataDirectory, bool takesOver, Action<IServiceProvider>? started,
+        string dataDirectory, bool takesOver, TimeProvider clock, Action<IServiceProvider>? started,
         CancellationToken stop)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
@@ -67,7 +68,7 @@ public static class NodeHost
         using ILoggerFactory logs = NodeLogging.Create(config.Log);
         using OtlpExport? otlp = signals.IsAny ? new(signals, config.Company, logs) : null;
         NodeLogging.LogEnvironment(logs);
-        NodeSettings settings = new(dataDirectory, config, SnapshotLook.Default, takesOver);
+        NodeSettings settings = new(dataDirectory, config, clock, SnapshotLook.Default, takesOver);
         if (config.Standby is { } standby)
         {
             using PairServices pair = new(settings, logs, started);
@@ -99,9 +100,8 @@ public static class NodeHost
             while (await RunFeaturesAsync(settings, logs, started, stop) is { } bound)
             {
                 settings = new(
-                    dataDirectory,
-                    config.ListeningAt(bound),
-                    SnapshotLook.After(TimeProvider.System));
+                    dataDirectory, config.ListeningAt(bound), settings.Clock,
+                    SnapshotLook.After(settings.Clock));
             }
         }
         finally
@@ -118,16 +118,16 @@ public static class NodeHost
     /// <summary>Creates the container of one start of the features, without starting them.
     /// </summary>
     internal static ServiceProvider Compose(
-        NodeSettings settings, Supervisor tasks, TimeProvider clock, ILoggerFactory logs) =>
-        FeatureList.Create(tasks, clock, logs)
-            .AddSharedServices(settings, clock)
+        NodeSettings settings, Supervisor tasks, ILoggerFactory logs) =>
+        FeatureList.Create(tasks, logs)
+            .AddSharedServices(settings)
             .AddControlServices(settings.DataDirectory)
             .AddFeatures()
             .BuildServiceProvider();
 
     /// <summary>Adds the services that are created when something first asks for them.</summary>
     private static IServiceCollection AddSharedServices(
-        this IServiceCollection services, NodeSettings settings, TimeProvider clock) => services
+        this IServiceCollection services, NodeSettings settings) => services
         .AddSingleton(settings)
         .AddSingleton(settings.Config)
         .AddSingleton(_ => NodeKeys.Load(settings.DataDirectory))
@@ -141,7 +141,7 @@ public static class NodeHost
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
         .AddSingleton(all => new DiskWatch(
-            settings.DataDirectory, all.GetRequiredService<NodeStore>().Syncs, clock))
+            settings.DataDirectory, all.GetRequiredService<NodeStore>().Syncs, settings.Clock))
         .AddSingleton(all => new PostgresSource(
             settings.Config.Postgres, all.GetRequiredService<LedgerClient>));
 
@@ -196,8 +196,8 @@ public static class NodeHost
         NodeSettings settings, ILoggerFactory logs, Action<IServiceProvider>? started,
         CancellationToken stop)
     {
-        using Supervisor tasks = new(TimeProvider.System, logs.CreateLogger<Supervisor>(), stop);
-        await using ServiceProvider services = Compose(settings, tasks, TimeProvider.System, logs);
+        using Supervisor tasks = new(settings.Clock, logs.CreateLogger<Supervisor>(), stop);
+        await using ServiceProvider services = Compose(settings, tasks, logs);
         // This takes the directory's lock. Without it, endpoints.json is another process's file.
         DataDirectoryFeature directory = services.GetRequiredService<DataDirectoryFeature>();
         try

@@ -7,10 +7,12 @@ namespace Tomada.Node.Hosting;
 /// <summary>The inputs of one start of the features.</summary>
 /// <param name="DataDirectory">The node's data directory.</param>
 /// <param name="Config">Its configuration; after a restart, with the ports that were bound.</param>
+/// <param name="Clock">The clock of all timers and deadlines.</param>
 /// <param name="Look">When to ask peers for a snapshot.</param>
 /// <param name="TakesOver">Whether to replace any other copy of this node.</param>
 internal sealed record NodeSettings(
-    string DataDirectory, NodeConfig Config, SnapshotLook Look, bool TakesOver = false)
+    string DataDirectory, NodeConfig Config, TimeProvider Clock, SnapshotLook Look,
+    bool TakesOver = false)
 {
     /// <summary>
     /// The state that a follower of this directory just reached. It saves loading the ledger.

@@ -38,13 +38,13 @@ internal sealed class PairServices(
             () => NodeStore.OpenFile(directory, NodeHost.Extensions),
             record => LocalRestore.Finish(directory, record));
         using PairNode node =
-            new(directory, config, host, TimeProvider.System, logs.CreateLogger<PairNode>());
+            new(directory, config, host, settings.Clock, logs.CreateLogger<PairNode>());
         await node.RunAsync(settings.TakesOver, stop);
     }
 
     public void Dispose() => _public.Dispose();
 
-    private static async Task DrainAsync(
+    private async Task DrainAsync(
         NodePhase phase, DeviceHandlers devices, LedgerClient ledger, CancellationToken stop)
     {
         phase.IsHandingOver = true;
@@ -53,7 +53,7 @@ internal sealed class PairServices(
         // One look can fall between a handler's input and its submission.
         for (int idle = 0; idle < 3; idle = devices.IsIdle && !ledger.IsAwaited ? idle + 1 : 0)
         {
-            await Task.Delay(s_drainPoll, stop);
+            await Task.Delay(s_drainPoll, settings.Clock, stop);
         }
     }
 
@@ -89,7 +89,8 @@ internal sealed class PairServices(
         _next = _next with
         {
             Warm = await FollowerHost.RunAsync(
-                options, logs, all => opened(all.GetRequiredService<NodeStore>()), stop),
+                options, settings.Clock, logs, all => opened(all.GetRequiredService<NodeStore>()),
+                stop),
         };
     }
 

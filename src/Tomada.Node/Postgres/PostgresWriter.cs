@@ -1,6 +1,7 @@
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 
@@ -23,6 +24,7 @@ internal sealed partial class PostgresWriter(
     private string? _problem;
     private long _currentAt = clock.GetTimestamp();
     private long _loggedAt = clock.GetTimestamp();
+    private long? _pausedAt;
     private bool _isAnnounced;
 
     // The periods of the last write. It is weak so that an outage keeps no old state in memory.
@@ -60,24 +62,8 @@ internal sealed partial class PostgresWriter(
         return message is null ? [] : [new(HealthCodes.PostgresBehind, "", message)];
     }
 
-    /// <summary>Writes until stopped. A failure never ends it, because that would stop the node.
-    /// </summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
-        await Task.Yield();
-        while (true)
-        {
-            if (!await TryWriteAsync(stop))
-            {
-                await Task.Delay(PostgresLimits.RetryPause, clock, stop);
-            }
-            else if (_status is { } status
-                && (status.Height == status.LedgerHeight || status.LedgerHeight > ledger().Height))
-            {
-                await PauseAsync(status, stop);
-            }
-        }
-    }
+    /// <summary>The worker never fails. It has a health check of its own.</summary>
+    public Worker CreateWorker() => new("PostgreSQL copy", StepAsync);
 
     /// <summary>Writes one batch, if the database is behind. Returns false if that failed.
     /// </summary>
@@ -135,8 +121,7 @@ internal sealed partial class PostgresWriter(
 
     private async Task WaitForIndexAsync(long height, CancellationToken stop)
     {
-        using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        late.CancelAfter(PostgresLimits.StatementTimeout);
+        using TimeLimit late = new(PostgresLimits.StatementTimeout, clock, stop);
         try
         {
             await store.History.ReachAsync(height, late.Token);
@@ -149,16 +134,31 @@ internal sealed partial class PostgresWriter(
         }
     }
 
-    /// <summary>Waits for a new block. It lets several blocks gather for one write.</summary>
-    private async Task PauseAsync(SyncStatus status, CancellationToken stop)
+    /// <summary>When the database is current, it lets several blocks gather for one write.
+    /// </summary>
+    private async Task<Due> StepAsync(CancellationToken stop)
     {
-        long began = clock.GetTimestamp();
-        do
+        await Task.Yield();
+        if (_pausedAt is { } began && ledger().Height <= Height
+            && clock.GetElapsedTime(began) < PostgresLimits.IdlePeriod)
         {
-            await Task.Delay(PostgresLimits.WritePause, clock, stop);
+            return Due.In(PostgresLimits.WritePause);
         }
-        while (ledger().Height <= status.Height
-            && clock.GetElapsedTime(began) < PostgresLimits.IdlePeriod);
+
+        _pausedAt = null;
+        if (!await TryWriteAsync(stop))
+        {
+            return Due.In(PostgresLimits.RetryPause);
+        }
+
+        if (_status is { } status
+            && (status.Height == status.LedgerHeight || status.LedgerHeight > ledger().Height))
+        {
+            _pausedAt = clock.GetTimestamp();
+            return Due.In(PostgresLimits.WritePause);
+        }
+
+        return Due.Now;
     }
 
     private void Report(SyncStatus status, bool wasNodeCurrent)

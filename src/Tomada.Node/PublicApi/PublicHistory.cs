@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage;
@@ -38,9 +39,7 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     /// </summary>
     public async Task<T> ReadAsync<T>(Func<HistoryView, T> read, CancellationToken stop)
     {
-        using CancellationTokenSource late = new(PublicApiLimits.HistoryWait, wall);
-        using CancellationTokenSource limit =
-            CancellationTokenSource.CreateLinkedTokenSource(stop, late.Token);
+        using TimeLimit limit = new(PublicApiLimits.HistoryWait, wall, stop);
         while (true)
         {
             HistoryView current = new(desk.State, store.History);
@@ -55,7 +54,8 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
                 throw new ApiProblemException(StillReading());
             }
             catch (ApiProblemException refusal) when (
-                refusal.Problem.Reason == ApiProblem.UnmadeReason && !late.IsCancellationRequested)
+                refusal.Problem.Reason == ApiProblem.UnmadeReason
+                && !limit.Token.IsCancellationRequested)
             {
                 await moved.WaitAsync(limit.Token)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -144,8 +144,7 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
     public async Task<(BlockView Block, EntryView Entry)?> FindAsync(
         TransactionId id, TimeSpan wait, CancellationToken stop)
     {
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(wait);
+        using TimeLimit limit = new(wait, wall, stop);
         while (true)
         {
             Task moved = Moved;

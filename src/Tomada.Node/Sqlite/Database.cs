@@ -43,6 +43,9 @@ public sealed class Database : IDisposable
     /// <summary>The durations of the writes to this file and of those beside it.</summary>
     internal SyncTimer Syncs { get; } = new(TimeProvider.System);
 
+    /// <summary>Every queue that writes to this file.</summary>
+    internal ConcurrentQueue<WriteQueue> Queues { get; } = [];
+
     /// <summary>Creates the file if it is missing, checks it, and migrates it.</summary>
     /// <exception cref="DataDirectoryException">The file is damaged or too new.</exception>
     /// <exception cref="StoreFailedException">The disk is full or failing.</exception>

@@ -15,6 +15,7 @@ internal sealed class WriteQueue
     private readonly Action<SqliteConnection>? _everyBatch;
     private readonly Channel<PendingWrite> _writes;
     private readonly Task _writing;
+    private volatile bool _isWriting;
 
     /// <param name="database">The database.</param>
     /// <param name="waitingMax">The most writes in the queue.</param>
@@ -31,7 +32,10 @@ internal sealed class WriteQueue
         _writes = Channel.CreateBounded<PendingWrite>(
             new BoundedChannelOptions(waitingMax) { AllowSynchronousContinuations = runsInline });
         _writing = WriteAllAsync(runsInline);
+        database.Queues.Enqueue(this);
     }
+
+    public bool IsIdle => _writes.Reader.Count == 0 && !_isWriting;
 
     /// <summary>Queues a write, waiting for room if necessary.</summary>
     /// <param name="work">The statements. It must not wait for another write.</param>
@@ -90,6 +94,7 @@ internal sealed class WriteQueue
                 await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             }
 
+            _isWriting = true;
             List<PendingWrite> batch = [];
             while (batch.Count < _batchMax && _writes.Reader.TryRead(out PendingWrite? write))
             {
@@ -97,6 +102,7 @@ internal sealed class WriteQueue
             }
 
             WriteBatch(batch);
+            _isWriting = false;
             if (runsInline && _writes.Reader.Count > 0)
             {
                 // A caller writes only the batch that holds its own write.

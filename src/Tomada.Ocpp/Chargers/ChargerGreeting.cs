@@ -1,3 +1,5 @@
+using Tomada.Common;
+
 namespace Tomada.Ocpp;
 
 /// <summary>
@@ -94,7 +96,7 @@ internal sealed class ChargerGreeting(
                 return;
             }
 
-            pause = pause * 2 < ManagementLimits.RetryMax ? pause * 2 : ManagementLimits.RetryMax;
+            pause = new Backoff(parts.Patience.RetryFirst, ManagementLimits.RetryMax).Next(pause);
             await RequestStatusAsync(IsInDoubt).ConfigureAwait(false);
         }
     }

@@ -126,14 +126,8 @@ internal sealed class EmspWorld : IAsyncDisposable
     private Digest NewId() => Digest.Of(BitConverter.GetBytes(Interlocked.Increment(ref _ids)));
 
     private EmspService Open() => new(
-        new EmspParts(
-            Ledger.Desk, _calls, Cards, Ledger.Sign, Legs.GetValueOrDefault, _config,
-            _log)
-        {
-            Wall = Wall,
-            UnbilledPerCpoMax = UnbilledMax,
-        },
-        _folder);
+        _folder, Ledger.Desk, _calls, Cards, Ledger.Sign, Legs.GetValueOrDefault, _config,
+        () => false, Wall, _log, UnbilledMax);
 
     private async Task CloseAsync()
     {

@@ -1,5 +1,8 @@
 using System.Text;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Control;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.Cards;
 using static Tomada.Node.Tests.Cards.CardWorld;
 
@@ -285,11 +288,13 @@ public sealed class CardListTests : IAsyncDisposable
         _world.Calls.LosesReply = (_, _, _) =>
             cpo.Cards.Find(Ana) is not null && arrived.TrySetResult();
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
-        Task running = A.RunAsync(stop.Token);
+        using Supervisor tasks = new(new FakeTimeProvider(), NullLogger.Instance, stop.Token);
+        A.AddWorkers(tasks);
+        Task<bool> running = tasks.RunAsync(stop.Token);
         A.Add(new(Ana));
         await arrived.Task.WaitAsync(TimeSpan.FromSeconds(60), Stop);
         await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+        Assert.False(await running);
     }
 
     private static string Many(int count) =>

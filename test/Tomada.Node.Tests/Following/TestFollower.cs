@@ -36,8 +36,8 @@ internal sealed class TestFollower : IAsyncDisposable, ILoggerFactory, ILogger
         TaskCompletionSource<IServiceProvider> started =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         follower._running = Task.Run(() => FollowerHost.RunAsync(
-            options with { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, follower,
-            started.SetResult, follower._stop.Token));
+            options with { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, TimeProvider.System,
+            follower, started.SetResult, follower._stop.Token));
         await await Task.WhenAny(started.Task, follower._running);
         follower._services = await started.Task;
         return follower;

@@ -49,9 +49,8 @@ public sealed class PagePublisherTests : IDisposable
     {
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(
             TestContext.Current.CancellationToken);
-        Task running = new PagePublisher(
-            node.Desk, page, () => 0, TimeProvider.System, NullLogger.Instance)
-            .RunAsync(stop.Token);
+        Task running = new PagePublisher(node.Desk, page, () => 0, NullLogger.Instance)
+            .CreateWorker().RunAsync(TimeProvider.System, NullLogger.Instance, stop.Token);
         while (true)
         {
             Task moved = node.Desk.Moved;

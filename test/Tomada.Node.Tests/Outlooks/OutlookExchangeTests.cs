@@ -6,6 +6,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -177,10 +178,13 @@ public sealed class OutlookExchangeTests : IAsyncDisposable
     private sealed class Side : IPeerChannel, ILogger
     {
         private readonly Channel<PeerMessage> _sent = Channel.CreateBounded<PeerMessage>(100);
+        private readonly FakeTimeProvider _wall;
+        private Worker? _worker;
 
         public Side(CompanyId self, LedgerState state, Ed25519Key key, FakeTimeProvider wall)
         {
             Channel<OwnInput> inputs = Channel.CreateBounded<OwnInput>(1);
+            _wall = wall;
             Desk = new OutlookExchange(
                 new LedgerClient(self, key.Sign, inputs.Writer, wall, state, lastNumber: 0),
                 key.Sign, this, wall, this);
@@ -194,8 +198,11 @@ public sealed class OutlookExchangeTests : IAsyncDisposable
 
         public ChannelReader<PeerEvent> Incoming => throw new NotSupportedException();
 
-        public void Run(Func<IReadOnlyList<StationShown>> stations, CancellationToken stop) =>
-            Running = Desk.RunAsync(_ => Task.FromResult(stations()), stop);
+        public void Run(Func<IReadOnlyList<StationShown>> stations, CancellationToken stop)
+        {
+            _worker = Desk.CreateWorker(_ => Task.FromResult(stations()));
+            Running = _worker.RunAsync(_wall, this, stop);
+        }
 
         public void Send(CompanyId? to, ReadOnlyMemory<byte> message) =>
             Assert.True(_sent.Writer.TryWrite(PeerMessage.Codec.Decode(message)));
@@ -205,6 +212,9 @@ public sealed class OutlookExchangeTests : IAsyncDisposable
             Task<PeerMessage> said =
                 _sent.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask();
             await StillRunsAsync(said);
+
+            // The test may advance the clock only after the worker has set its timer.
+            await Eventually.UntilAsync(() => _worker?.IsIdle != false);
             return await said;
         }
 

@@ -79,7 +79,7 @@ public sealed class MendingTests
         {
             Reachable = [LoneNode.Peer, LoneNode.Third],
         };
-        Task running = repair.RunAsync(stop.Token);
+        Task running = repair.Prepare().RunAsync(new FakeTimeProvider(), node, stop.Token);
         Assert.Equal(
             (LoneNode.Peer, new PeerMessage.BlockRequest(3)),
             await node.Sent.ReadAsync(stop.Token));

@@ -57,11 +57,8 @@ internal sealed class EmspNode : IAsyncDisposable
             Home, _folder, _calls, () => new([Home, Operator], true), Wall, NullLogger.Instance,
             cardsMax);
         Service = new EmspService(
-            new EmspParts(
-                Ledger.Desk, _calls, Cards.Cards, Ledger.Sign, _ => null, new SessionsConfig(),
-                NullLogger.Instance)
-            { Wall = Wall },
-            _folder);
+            _folder, Ledger.Desk, _calls, Cards.Cards, Ledger.Sign, _ => null, new SessionsConfig(),
+            () => false, Wall, NullLogger.Instance);
         _running = Service.RunAsync(_stop.Token);
         Open();
     }

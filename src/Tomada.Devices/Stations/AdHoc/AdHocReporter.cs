@@ -1,3 +1,4 @@
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 
@@ -48,7 +49,7 @@ internal sealed class AdHocReporter(AdHocJournal journal, NodeRequests node, Act
     }
 
     private static TimeSpan Longer(TimeSpan pause) =>
-        pause * 2 < ClientLimits.ReconnectMax ? pause * 2 : ClientLimits.ReconnectMax;
+        new Backoff(ClientLimits.ReconnectMin, ClientLimits.ReconnectMax).Next(pause);
 
     private async Task<bool> DeliverAsync(AdHocRecord record, CancellationToken ct)
     {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -46,11 +47,10 @@ internal sealed partial class LogKeeper
             return View;
         }
 
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(timeout);
+        using TimeLimit limit = new(timeout, _desk.Wall, stop);
         _desk.Followers.Raise();
         for (Task grown = Volatile.Read(ref _grown).Task;
-            View.Size < size && !limit.IsCancellationRequested;
+            View.Size < size && !limit.Token.IsCancellationRequested;
             grown = Volatile.Read(ref _grown).Task)
         {
             await grown.WaitAsync(limit.Token)
@@ -193,7 +193,7 @@ internal sealed partial class LogKeeper
             if (View.Height == from)
             {
                 // A gap. Peers will send the missing blocks.
-                await Task.Delay(NodeLimits.RepairPeriod, stop);
+                await Task.Delay(NodeLimits.RepairPeriod, _desk.Wall, stop);
             }
         }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -39,6 +40,7 @@ public sealed partial class PublicLog
     private CosignedHead? _newest;
     private CosignedHead? _unkept;
     private TaskCompletionSource _moved = NewSignal();
+    private Task _awaitedAlarm = Task.CompletedTask;
     private long _keptAtMs;
     private (long Height, long AtMs) _stood;
     private bool _saidBlocked;
@@ -77,6 +79,10 @@ public sealed partial class PublicLog
     /// <summary>Why this company has stopped cosigning; null if it has not.</summary>
     public string? Blocked => _heads.Blocked;
 
+    /// <summary>Whether the log has every block, and no message or timer to handle.</summary>
+    internal bool IsIdle => !IsBehind && _heard.Reader.Count + _asked.Reader.Count == 0
+        && !Volatile.Read(ref _awaitedAlarm).IsCompleted;
+
     /// <summary>The tree.</summary>
     internal LogView View => _keeper.View;
 
@@ -97,8 +103,7 @@ public sealed partial class PublicLog
     internal async Task<CosignedHead?> CosignedAsync(
         long index, TimeSpan wait, CancellationToken stop)
     {
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(wait);
+        using TimeLimit limit = new(wait, _wall, stop);
         while (true)
         {
             Task moved = Moved;
@@ -144,21 +149,13 @@ public sealed partial class PublicLog
     /// <summary>Runs until stopped.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        using CancellationTokenSource ending =
-            CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task[] work =
-        [
-            _keeper.RunAsync(_stands.Writer.WriteAsync, ending.Token),
-            StepAsync(ending.Token),
-        ];
         try
         {
-            await await Task.WhenAny(work);
+            await Together.RunAsync(
+                stop, ct => _keeper.RunAsync(_stands.Writer.WriteAsync, ct), StepAsync);
         }
         finally
         {
-            await ending.CancelAsync();
-            await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (stop.IsCancellationRequested && _unkept is { } head)
             {
                 Store.Keep(head);
@@ -188,7 +185,9 @@ public sealed partial class PublicLog
                     Task.Delay(TimeSpan.FromMilliseconds(waitMs), _wall, stop), nowMs + waitMs);
             }
 
+            Volatile.Write(ref _awaitedAlarm, alarm.Rings);
             await Task.WhenAny(stands, heard, asked, alarm.Rings);
+            Volatile.Write(ref _awaitedAlarm, Task.CompletedTask);
             stop.ThrowIfCancellationRequested();
             Step();
         }

@@ -1,4 +1,5 @@
 using System.Text;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -37,8 +38,7 @@ internal sealed class TripReceipts(LedgerClient desk, PublicLog log, NodeStore s
     private async Task<long?> ConfirmedAtAsync(TripId id, CancellationToken stop)
     {
         HistoryView history = new(desk.State, store.History);
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(Patience);
+        using TimeLimit limit = new(Patience, desk.Wall, stop);
         try
         {
             await history.Index.ReachAsync(history.State.Height, limit.Token);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -44,6 +45,7 @@ internal sealed partial class OutlookExchange
     private readonly TimeProvider _wall;
     private readonly ILogger _logger;
     private readonly OwnForecast _own;
+    private readonly Wakeup _wakeup = new();
     private readonly SortedDictionary<CompanyId, PeerSecond> _seconds = [];
     private readonly Channel<OutlookInput> _inputs = Channel.CreateBounded<OutlookInput>(
         new BoundedChannelOptions(InputsMax) { SingleReader = true });
@@ -86,6 +88,7 @@ internal sealed partial class OutlookExchange
             if (SecondOf(input.From).Allows(NowMs()))
             {
                 _inputs.Writer.TryWrite(input);
+                _wakeup.Set();
             }
         }
     }
@@ -126,35 +129,31 @@ internal sealed partial class OutlookExchange
         }
     }
 
-    /// <summary>Runs until stopped.</summary>
     /// <param name="stations">Reads this company's stations.</param>
-    /// <param name="stop">Stops it.</param>
-    public async Task RunAsync(ReadStations stations, CancellationToken stop)
+    public Worker CreateWorker(ReadStations stations)
     {
-        Task heard = Task.CompletedTask;
-        using PeriodicTimer timer = new(LookPeriod, _wall);
-        Task tick = timer.WaitForNextTickAsync(stop).AsTask();
-        while (true)
+        long lookedAt = _wall.GetTimestamp();
+        return new("forecasts", async stop =>
         {
-            heard = heard.IsCompleted ? _inputs.Reader.WaitToReadAsync(stop).AsTask() : heard;
-            await Task.WhenAny(heard, tick);
-            stop.ThrowIfCancellationRequested();
-            if (tick.IsCompleted)
+            if (_wall.GetElapsedTime(lookedAt) >= LookPeriod)
             {
+                lookedAt = _wall.GetTimestamp();
                 await LookAsync(stations, stop);
-                tick = timer.WaitForNextTickAsync(stop).AsTask();
             }
 
             while (_inputs.Reader.TryRead(out OutlookInput? input))
             {
                 await TakeAsync(input, stations, stop);
             }
-        }
+
+            return Due.In(LookPeriod - _wall.GetElapsedTime(lookedAt));
+        })
+        { Wakeup = _wakeup };
     }
 
     /// <summary>
     /// Accepts a forecast from a follower's source, on one thread and instead of
-    /// <see cref="RunAsync"/>. The source could replay an old one, so its age counts too.
+    /// <see cref="CreateWorker"/>. The source could replay an old one, so its age counts too.
     /// </summary>
     /// <returns>Whether its CPO signed it and it has not expired.</returns>
     public bool TakeRelayed(SignedOutlook forecast)

@@ -69,6 +69,16 @@ internal sealed partial class Worker(string name, Func<CancellationToken, Task<D
         })
         { IsLoop = true, HasNoInput = isIdle, Retry = retry };
 
+    /// <summary>Creates a worker that pauses for a period before each run of its work.</summary>
+    public static Worker Every(
+        string name, TimeSpan period, Func<CancellationToken, Task> work, Backoff? retry = null) =>
+        new(name, async ct =>
+        {
+            await work(ct);
+            return Due.In(period);
+        })
+        { StartAfter = period, Retry = retry };
+
     /// <summary>Creates a worker that handles the items of a channel, one at a time.</summary>
     public static Worker Reader<T>(
         string name, ChannelReader<T> reader, Func<T, CancellationToken, Task> handle,

@@ -7,6 +7,9 @@ public static class EvseLimits
     /// </summary>
     public static readonly TimeSpan RecordInterval = TimeSpan.FromSeconds(2);
 
+    /// <summary>Longest delay before statuses are recorded again after a failed write.</summary>
+    public static readonly TimeSpan RecordRetryMax = TimeSpan.FromMinutes(1);
+
     /// <summary>Status changes that are kept for each EVSE. The oldest are deleted.</summary>
     public const int HistoryMax = 500;
 

@@ -1,5 +1,6 @@
-using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -7,13 +8,11 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control.Evses;
 
 /// <summary>Provides the live status of this company's EVSEs, and records its changes.</summary>
-internal sealed partial class EvseMonitor(
+internal sealed class EvseMonitor(
     CompanyId company,
     LedgerClient ledger,
     NodeStore store,
-    Func<CancellationToken, Task<IReadOnlyList<StationShown>>> stationsAsync,
-    TimeProvider wall,
-    ILogger logger) : IAsyncDisposable
+    Func<CancellationToken, Task<IReadOnlyList<StationShown>>> stationsAsync) : IAsyncDisposable
 {
     public StatusHistory History { get; } = new(store.DataDirectory);
 
@@ -26,31 +25,9 @@ internal sealed partial class EvseMonitor(
         return new EvseSnapshot(company, ledger.State, ledger.Now(), stations);
     }
 
-    public async Task RunAsync(CancellationToken stop)
-    {
-        using PeriodicTimer timer = new(EvseLimits.RecordInterval, wall);
-        bool isFailing = false;
-        while (await timer.WaitForNextTickAsync(stop))
-        {
-            EvseSnapshot seen = await ReadAsync(stop);
-            try
-            {
-                History.Record(
-                    seen.Evses.ToDictionary(each => each.Published.Evse.Name, seen.StatusOf),
-                    seen.Now);
-                isFailing = false;
-            }
-            catch (Exception failure) when (failure is SqliteException or IOException)
-            {
-                if (!isFailing)
-                {
-                    LogNotRecorded(logger, Databases.EvseStatus.FileName, failure.Message);
-                }
-
-                isFailing = true;
-            }
-        }
-    }
+    public Worker CreateWorker() => Worker.Every(
+        "EVSE status history", EvseLimits.RecordInterval, RecordAsync,
+        new Backoff(EvseLimits.RecordInterval, EvseLimits.RecordRetryMax));
 
     public ValueTask DisposeAsync()
     {
@@ -58,8 +35,10 @@ internal sealed partial class EvseMonitor(
         return ValueTask.CompletedTask;
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Cannot write the status history of EVSEs to {File}: {Error} Check the disk.")]
-    private static partial void LogNotRecorded(ILogger logger, string file, string error);
+    private async Task RecordAsync(CancellationToken stop)
+    {
+        EvseSnapshot seen = await ReadAsync(stop);
+        History.Record(
+            seen.Evses.ToDictionary(each => each.Published.Evse.Name, seen.StatusOf), seen.Now);
+    }
 }

@@ -45,7 +45,7 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
             }
 
             ImportRunAnswer started =
-                new(Running, TimeProvider.System.GetUtcNow(), changes.Length, 0, []);
+                new(Running, ledger.Wall.GetUtcNow(), changes.Length, 0, []);
             if (Save(started with { State = "INTERRUPTED" }) is { } why)
             {
                 throw ControlProblem.NotReady(

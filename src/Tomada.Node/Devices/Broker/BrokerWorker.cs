@@ -6,6 +6,7 @@ using MQTTnet;
 using MQTTnet.Exceptions;
 using MQTTnet.Formatter;
 using MQTTnet.Protocol;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Configuration;
 
@@ -172,7 +173,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
 
     private async Task StayAsync(CancellationToken ct)
     {
-        TimeSpan pause = BrokerLimits.WorkerRetryMin;
+        Backoff backoff = new(BrokerLimits.WorkerRetryMin, BrokerLimits.WorkerRetryMax);
+        TimeSpan pause = backoff.Min;
         while (!ct.IsCancellationRequested)
         {
             try
@@ -200,9 +202,7 @@ internal sealed class BrokerWorker : IAsyncDisposable
             // A half-failed attempt still counts as a connection and would block the next one.
             await LetGoAsync().ConfigureAwait(false);
             await Task.Delay(pause, _wall, ct).ConfigureAwait(false);
-            pause = pause * 2 < BrokerLimits.WorkerRetryMax
-                ? pause * 2
-                : BrokerLimits.WorkerRetryMax;
+            pause = backoff.Next(pause);
         }
     }
 

@@ -1,6 +1,6 @@
-using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -29,7 +29,7 @@ internal sealed class FaultReports
     private static readonly Dictionary<string, FaultProblem> s_problems =
         Enum.GetValues<FaultProblem>().ToDictionary(NameOf, StringComparer.Ordinal);
 
-    private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(1);
+    private readonly Wakeup _wakeup = new();
     private readonly NodeStore _store;
     private readonly HandlerLedger _ledger;
     private readonly IPeerCalls _calls;
@@ -72,7 +72,7 @@ internal sealed class FaultReports
                 $"The limit is {DriverAppLimits.ReportsPerDriverMax} reports per day.");
         }
 
-        _wake.Writer.TryWrite(true);
+        _wakeup.Set();
         return null;
     }
 
@@ -102,20 +102,13 @@ internal sealed class FaultReports
     public int Erase(string driver) =>
         _store.Write(db => db.Execute("DELETE FROM fault_reports WHERE driver = ?1", driver));
 
-    /// <summary>Delivers and prunes reports until it is canceled.</summary>
-    public Task RunAsync(TimeProvider wall, CancellationToken ct) =>
-        Task.Run(
-            async () =>
-            {
-                await using ITimer timer = wall.CreateTimer(
-                    _ => _wake.Writer.TryWrite(true), null, TimeSpan.Zero,
-                    DriverAppLimits.ReportRetry);
-                while (await _wake.Reader.ReadAsync(ct))
-                {
-                    await WorkAsync(ct);
-                }
-            },
-            ct);
+    public Worker CreateWorker() => new("fault reports", async ct =>
+    {
+        await Task.Yield();
+        await WorkAsync(ct);
+        return Due.In(DriverAppLimits.ReportRetry);
+    })
+    { Wakeup = _wakeup };
 
     /// <summary>Makes one attempt to deliver to each CPO, and deletes some old reports.</summary>
     internal async Task WorkAsync(CancellationToken ct)

@@ -16,7 +16,11 @@ internal sealed class BackupAgeFeature(
             settings.Config.Backup?.MaxAge ?? BackupLimits.UsualMaxAge,
             clock);
         health.Add(() => last.Findings);
-        tasks.Add(Worker.Loop("backup age", last.RunAsync));
+        tasks.Add(new Worker("backup age", () =>
+        {
+            last.Check();
+            return Due.In(BackupLimits.AgeCheckPeriod);
+        }));
         return Task.FromResult(last);
     }
 }

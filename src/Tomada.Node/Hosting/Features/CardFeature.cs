@@ -24,7 +24,7 @@ internal sealed class CardFeature(
                 [.. ledger.State.Members.Keys], ledger.State.Edition.HasVouchers,
                 store.Holds.IsHeld(HoldKind.Cards)),
             clock, logger);
-        tasks.Add(Worker.Loop("cards", service.RunAsync));
+        service.AddWorkers(tasks);
         return Task.FromResult(service);
     }
 }

@@ -24,7 +24,8 @@ internal sealed class ConsensusFeature(
         // Otherwise that state would stay in memory for as long as the node runs.
         settings.Warm = null;
         actions.Runs(loop.Desk);
-        tasks.Add(Worker.Loop("consensus", loop.RunAsync));
+        loop.AddWorkers(tasks);
+        tasks.AddQueue("writes to node.db", () => store.Database.Queues.All(each => each.IsIdle));
         tasks.Watch(store.Failed);
         tasks.Watch(loop.FarAhead, restarts: true);
     }

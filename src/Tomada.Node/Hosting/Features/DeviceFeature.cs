@@ -47,6 +47,7 @@ internal sealed class DeviceFeature(
                 ListenWebSocket = mqtt.WebSocket,
                 Names = settings.Config.DeviceNames,
                 Logger = logger,
+                Wall = tasks.Clock,
                 OnBlock = new LedgerLog(settings.Config.Company, logs).Write,
                 Receipts = new TripReceipts(loop.Desk, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
@@ -58,16 +59,15 @@ internal sealed class DeviceFeature(
             tasks.Stopping);
         health.Add(handlers.Broker.CheckHealth);
         health.Add(handlers.Plans.CheckHealth);
-        tasks.Add(Worker.Loop("device handlers", handlers.RunAsync));
-        tasks.Add(Worker.Loop(
-            "forecasts", stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop)));
+        tasks.Add(Worker.Loop("device handlers", handlers.RunAsync, () => handlers.IsIdle));
+        tasks.Add(loop.Outlooks.CreateWorker(handlers.StationsAsync));
         return handlers;
     }
 
     private CpoService CreateCpo(ICpoStations stations) => new(
         new CpoParts(
             HandlerLedger.Of(loop.Desk), peers.Calls, cards.Cards, stations,
-            TimeProvider.System, logger)
+            tasks.Clock, logger)
         {
             CheckSigned = (evse, wh, values) => signed.Check(evse, wh, values).Failure,
             KeepSigned = signed.Keep,

@@ -39,7 +39,7 @@ internal sealed class DriverAppFeature(
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
             chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock);
-        tasks.Add(Worker.Loop("fault reports", stop => reports.RunAsync(clock, stop)));
+        tasks.Add(reports.CreateWorker());
         tasks.Add(Worker.Loop("driver notices", notices.RunAsync));
         tasks.Add(Worker.Loop("push notifications", push.RunAsync));
         return Task.FromResult(service);

@@ -21,20 +21,17 @@ internal sealed class EmspFeature(
     LedgerClient ledger,
     CardService cards,
     Supervisor tasks,
+    TimeProvider clock,
     ILogger<EmspService> logger) : NodeFeature<EmspService>
 {
     public override Task<EmspService> StartAsync(CancellationToken cancellationToken)
     {
         DeviceStore devices = new(store);
         EmspService service = new(
-            new EmspParts(
-                HandlerLedger.Of(ledger), peers.Calls, cards.Cards,
-                keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
-                settings.Config.Sessions ?? new SessionsConfig(), logger)
-            {
-                AreCardsHeld = () => store.Holds.IsHeld(HoldKind.Cards),
-            },
-            settings.DataDirectory);
+            settings.DataDirectory, HandlerLedger.Of(ledger), peers.Calls, cards.Cards,
+            keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
+            settings.Config.Sessions ?? new SessionsConfig(),
+            () => store.Holds.IsHeld(HoldKind.Cards), clock, logger);
         tasks.Add(Worker.Loop("eMSP", service.RunAsync));
         return Task.FromResult(service);
     }

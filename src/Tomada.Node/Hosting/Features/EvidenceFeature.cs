@@ -10,8 +10,8 @@ internal sealed class EvidenceFeature(
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        tasks.Add(Worker.Loop("evidence", new EvidenceReporter(
-            loop.Desk, loop.Evidence, loop.Log.Store, clock, logger).RunAsync));
+        tasks.Add(new EvidenceReporter(
+            loop.Desk, loop.Evidence, loop.Log.Store, clock, logger).CreateWorker());
         return Task.CompletedTask;
     }
 }

@@ -11,14 +11,12 @@ internal sealed class EvseMonitorFeature(
     NodeStore store,
     LedgerClient ledger,
     DeviceHandlers devices,
-    Supervisor tasks,
-    TimeProvider clock,
-    ILogger<EvseMonitor> logger) : NodeFeature<EvseMonitor>
+    Supervisor tasks) : NodeFeature<EvseMonitor>
 {
     public override Task<EvseMonitor> StartAsync(CancellationToken cancellationToken)
     {
-        EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync, clock, logger);
-        tasks.Add(Worker.Loop("EVSE monitor", monitor.RunAsync));
+        EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync);
+        tasks.Add(monitor.CreateWorker());
         return Task.FromResult(monitor);
     }
 }

@@ -15,9 +15,9 @@ internal static class FeatureList
 
     /// <summary>Creates a list with the services that every feature can ask for.</summary>
     public static IServiceCollection Create(
-        Supervisor tasks, TimeProvider clock, ILoggerFactory logs) => new ServiceCollection()
+        Supervisor tasks, ILoggerFactory logs) => new ServiceCollection()
         .AddSingleton(tasks)
-        .AddSingleton(clock)
+        .AddSingleton(tasks.Clock)
         .AddSingleton(logs)
         .AddSingleton(typeof(ILogger<>), typeof(Logger<>));
 

@@ -25,15 +25,8 @@ internal sealed class MembershipFeature(
         MembershipService membership =
             new(loop.Desk, config, keys, loop.LostKey, peers, clock, logger);
         health.Add(() => membership.Check(loop.NetworkHeight));
-        tasks.Add(new Worker("membership", async stop =>
-        {
-            await membership.RunAsync(stop);
-            return Due.Done;
-        })
-        { Restarts = true });
-        tasks.Add(Worker.Loop(
-            "lost key",
-            stop => loop.LostKey.RunAsync(loop.Desk, () => loop.NetworkHeight, clock, stop)));
+        tasks.Add(membership.CreateWorker());
+        tasks.Add(loop.LostKey.CreateWorker(loop.Desk, () => loop.NetworkHeight, clock));
         return Task.FromResult(loop.Recovery);
     }
 }

@@ -53,7 +53,7 @@ internal sealed class PostgresFeature(
             description: "The last block that has been written to PostgreSQL.");
         _writer = writer;
         health.Add(writer.Check);
-        tasks.Add(Worker.Loop("PostgreSQL copy", writer.RunAsync));
+        tasks.Add(writer.CreateWorker());
         return Task.CompletedTask;
     }
 

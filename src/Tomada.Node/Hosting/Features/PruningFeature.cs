@@ -23,7 +23,7 @@ internal sealed class PruningFeature(
             {
                 FirstNeeded = () => postgres.FirstNeeded,
             };
-            tasks.Add(Worker.Loop("pruning", old.RunAsync));
+            tasks.Add(old.CreateWorker());
         }
 
         return Task.CompletedTask;

@@ -63,12 +63,11 @@ internal sealed partial class PublicApiFeature(
                 Plan = planner.Plan,
             },
             stop: cancellationToken);
-        tasks.Add(Worker.Loop("page address", new PagePublisher(
+        tasks.Add(new PagePublisher(
             loop.Desk,
             PageAddress.Published(config, api.Endpoint, peers.EndPoint),
             () => loop.NetworkHeight,
-            clock,
-            logs.CreateLogger<PagePublisher>()).RunAsync));
+            logs.CreateLogger<PagePublisher>()).CreateWorker());
         return api;
     }
 

@@ -17,27 +17,27 @@ internal sealed class RestoreFeature(
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         health.Add(Check);
-        tasks.Add(Worker.Loop("restore", CountStaffAsync));
+        if (store.Holds.Restore is not null)
+        {
+            tasks.Add(new Worker("restored staff", CountStaffAsync));
+        }
+
         return Task.CompletedTask;
     }
 
     /// <summary>Reads the database for the health check, until nobody is suspended.</summary>
-    private async Task CountStaffAsync(CancellationToken stop)
+    private async Task<Due> CountStaffAsync(CancellationToken stop)
     {
-        for (bool isDone = store.Holds.Restore is null; !isDone; await Task.Delay(s_period, stop))
+        try
         {
-            try
-            {
-                _staff = (await StaffRestore.UnconfirmedAsync(staff.Database)).Length;
-                isDone = _staff == 0;
-            }
-            catch (ControlProblemException)
-            {
-                // The routes report a database that cannot be read.
-            }
+            _staff = (await StaffRestore.UnconfirmedAsync(staff.Database)).Length;
+            return _staff == 0 ? Due.Done : Due.In(s_period);
         }
-
-        await Task.Delay(Timeout.Infinite, stop);
+        catch (ControlProblemException)
+        {
+            // The routes report a database that cannot be read.
+            return Due.In(s_period);
+        }
     }
 
     private IEnumerable<HealthFinding> Check()

@@ -20,7 +20,8 @@ internal sealed class SignedValueFeature(
         SignedValueService service = new(
            new SignedValueStore(store), HandlerLedger.Of(ledger), peers.Calls,
             clock, logger);
-        tasks.Add(Worker.Loop("signed values", service.RunAsync));
+        tasks.Add(
+            Worker.Every("signed values", SignedValueLimits.RoundInterval, service.WorkAsync));
         return Task.FromResult(service);
     }
 }

@@ -17,12 +17,12 @@ internal sealed class UptimeFeature(
 {
     public override Task<UptimeReport> StartAsync(CancellationToken cancellationToken)
     {
-        tasks.Add(Worker.Loop("outages", new OutageWatch(
+        tasks.Add(new OutageWatch(
             loop.Desk,
             outages,
             devices.StationsAsync,
             () => peers.Reachable.Any(each => each != loop.Desk.Self) ? loop.Outlooks.View : null,
-            clock).RunAsync));
+            clock).CreateWorker());
         return Task.FromResult(new UptimeReport(outages, clock));
     }
 }

@@ -51,10 +51,9 @@ internal sealed class FollowFeature(
         health.Add(tasks.Check);
         tasks.Add(Worker.Loop("following", FollowAsync));
         tasks.Add(Worker.Loop("public log", Chain.Log.RunAsync));
-        tasks.Add(Worker.Loop("block repair", downloads.RepairAsync));
-        tasks.Add(Worker.Loop(
-            "forecasts", stop => downloads.FetchForecastsAsync(() => Loop.IsCurrent, stop)));
-        tasks.Add(Worker.Loop("history", new HistoryFill(Client, store, clock, logger).RunAsync));
+        tasks.Add(downloads.CreateRepairWorker());
+        tasks.Add(downloads.CreateForecastWorker(() => Loop.IsCurrent));
+        tasks.Add(new HistoryFill(Client, store, clock, logger).CreateWorker());
         tasks.Watch(store.Failed);
         if (options.KeepBlocksFor is { } retention)
         {
@@ -62,7 +61,7 @@ internal sealed class FollowFeature(
             {
                 FirstNeeded = () => postgres.FirstNeeded,
             };
-            tasks.Add(Worker.Loop("pruning", old.RunAsync));
+            tasks.Add(old.CreateWorker());
         }
 
         Own(new PeriodicThread(HealthLimits.Period, monitor.Evaluate));

@@ -21,6 +21,11 @@ internal sealed class IncomingQueues : ChannelReader<PeerEvent>
     private PeerEvent.ReachableChanged? _reachable;
     private bool _isEnded;
 
+    public override bool CanCount => true;
+
+    /// <summary>The number of peers whose frames wait. It may be slightly stale.</summary>
+    public override int Count => _ready.Count;
+
     /// <summary>
     /// A queue for a stream of a company: the one where frames of an earlier stream wait, so that
     /// nobody gets more turns or more room by connecting again.

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Tomada.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Discovery;
@@ -31,7 +32,7 @@ internal sealed partial class PeerConnector(
     public async Task KeepConnectedAsync(KnownPeer peer)
     {
         bool waitsForThem = !links.DialsFirst(peer.Company);
-        Backoff backoff = new();
+        TimeSpan pause = TimeSpan.Zero;
         try
         {
             while (!peer.IsForgotten)
@@ -50,12 +51,10 @@ internal sealed partial class PeerConnector(
                     await TryDialAsync(peer.EndPoint, stopping).ConfigureAwait(false);
                 }
 
-                bool moved = await peer
-                    .WaitOrMoveAsync(backoff.Next(wall.GetElapsedTime(started)), stopping)
-                    .ConfigureAwait(false);
-                if (moved)
+                pause = NextPause(pause, started);
+                if (await peer.WaitOrMoveAsync(Jittered(pause), stopping).ConfigureAwait(false))
                 {
-                    backoff.Restart();
+                    pause = TimeSpan.Zero;
                 }
             }
         }
@@ -69,7 +68,7 @@ internal sealed partial class PeerConnector(
     public async Task KeepSeedAsync(HostPort seed)
     {
         CompanyId? who = null;
-        Backoff backoff = new();
+        TimeSpan pause = TimeSpan.Zero;
         try
         {
             while (true)
@@ -80,11 +79,9 @@ internal sealed partial class PeerConnector(
                     who = await DialSeedAsync(seed).ConfigureAwait(false);
                 }
 
-                TimeSpan wait = who == self
-                    // A shared seed list includes this node, but the name may point elsewhere
-                    // later.
-                    ? PeerLimits.ResolvePeriod
-                    : backoff.Next(wall.GetElapsedTime(started));
+                // A shared seed list includes this node, but the name may point elsewhere later.
+                pause = NextPause(pause, started);
+                TimeSpan wait = who == self ? PeerLimits.ResolvePeriod : Jittered(pause);
                 await Task.Delay(wait, wall, stopping).ConfigureAwait(false);
             }
         }
@@ -166,21 +163,8 @@ internal sealed partial class PeerConnector(
     internal static partial void LogUnresolved(
         ILogger logger, string setting, HostPort name, string problem);
 
-    /// <summary>Waits between attempts: doubled each time, up to a bound.</summary>
-    private sealed class Backoff
-    {
-        private TimeSpan _next = PeerLimits.BackoffMin;
-
-        public void Restart() => _next = PeerLimits.BackoffMin;
-
-        /// <summary>The next wait, drawn from half of it to all.</summary>
-        /// <param name="lasted">How long the last connection lasted. A long one resets the
-        /// backoff.</param>
-        public TimeSpan Next(TimeSpan lasted)
-        {
-            TimeSpan now = lasted > PeerLimits.BackoffMax ? PeerLimits.BackoffMin : _next;
-            _next = now * 2 < PeerLimits.BackoffMax ? now * 2 : PeerLimits.BackoffMax;
-            return Jittered(now);
-        }
-    }
+    /// <summary>Returns the next pause. A connection that lasted long resets the backoff.</summary>
+    private TimeSpan NextPause(TimeSpan pause, long started) =>
+        new Backoff(PeerLimits.BackoffMin, PeerLimits.BackoffMax)
+            .Next(wall.GetElapsedTime(started) > PeerLimits.BackoffMax ? TimeSpan.Zero : pause);
 }

@@ -5,6 +5,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
+using Tomada.Node.Common.Work;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -103,8 +104,7 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         }
 
         long height = asked ?? newest;
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(PublicApiLimits.StateWait);
+        using TimeLimit limit = new(PublicApiLimits.StateWait, desk.Wall, stop);
         while (true)
         {
             Task moved = store.States.Moved;

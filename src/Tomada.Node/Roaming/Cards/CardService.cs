@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
@@ -15,9 +17,13 @@ internal sealed record CardNetwork(
     IReadOnlyCollection<CompanyId> Members, bool HasLists, bool IsHeld = false);
 
 /// <summary>Holds the company's cards, and exchanges card lists with the other members.</summary>
-internal sealed partial class CardService : IAsyncDisposable
+internal sealed class CardService : IAsyncDisposable
 {
+    private static readonly Backoff s_retry =
+        new(CardLimits.ConfirmPeriod, CardLimits.ConfirmPeriod);
+
     private readonly ConcurrentDictionary<CompanyId, ListSender> _senders = [];
+    private readonly ConcurrentDictionary<CompanyId, bool> _sending = [];
     private readonly Database _database;
     private readonly CardAliases _aliases;
     private readonly IPeerCalls _calls;
@@ -122,26 +128,23 @@ internal sealed partial class CardService : IAsyncDisposable
         new CardStatus(this, _aliases, _network().HasLists, _wall).Read();
 
     /// <summary>Sends the list to every member, and erases the data of those that leave.</summary>
-    public async Task RunAsync(CancellationToken stop)
+    public void AddWorkers(Supervisor tasks) => tasks.Add(new Worker("card lists", async stop =>
     {
-        Dictionary<CompanyId, Task> sending = [];
-        using CancellationTokenSource ending =
-            CancellationTokenSource.CreateLinkedTokenSource(stop);
-        try
+        foreach (CompanyId cpo in _network() is { HasLists: true, IsHeld: false } ? Others : [])
         {
-            while (true)
+            if (_sending.TryAdd(cpo, true))
             {
-                await StartSendersAsync(sending, ending.Token);
-                await Task.Delay(await TryTidyAsync(stop), _wall, stop);
+                tasks.Add(new Worker($"card list for {cpo}", ct => SendAsync(cpo, ct))
+                {
+                    Retry = s_retry,
+                });
             }
         }
-        finally
-        {
-            await ending.CancelAsync();
-            await Task.WhenAll(sending.Values)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+
+        await TidyAsync(stop);
+        return Due.In(CardLimits.MembersPeriod);
+    })
+    { Retry = s_retry });
 
     /// <summary>Erases the lists of former members and the IDs of removed cards.</summary>
     public async Task TidyAsync(CancellationToken stop)
@@ -162,39 +165,16 @@ internal sealed partial class CardService : IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>Gives each member a running sender. A sender ends when its member leaves.</summary>
-    private async Task StartSendersAsync(
-        Dictionary<CompanyId, Task> sending, CancellationToken stop)
+    /// <summary>A sender finishes when its member leaves.</summary>
+    private async Task<Due> SendAsync(CompanyId cpo, CancellationToken stop)
     {
-        foreach ((CompanyId cpo, Task ended) in sending.Where(x => x.Value.IsCompleted).ToArray())
+        if (Others.Contains(cpo))
         {
-            await ended;
-            sending.Remove(cpo);
-            _senders.TryRemove(cpo, out _);
+            return await SenderTo(cpo).StepAsync(Own.Changed, stop);
         }
 
-        bool sends = _network() is { HasLists: true, IsHeld: false };
-        foreach (CompanyId cpo in sends ? Others.Except(sending.Keys).ToArray() : [])
-        {
-            sending[cpo] = SenderTo(cpo).RunAsync(Own, () => Others.Contains(cpo), stop);
-        }
+        _senders.TryRemove(cpo, out _);
+        _sending.TryRemove(cpo, out _);
+        return Due.Done;
     }
-
-    /// <summary>Returns the time until the next attempt.</summary>
-    private async Task<TimeSpan> TryTidyAsync(CancellationToken stop)
-    {
-        try
-        {
-            await TidyAsync(stop);
-            return CardLimits.MembersPeriod;
-        }
-        catch (StoreFailedException failure)
-        {
-            LogFailed(_log, failure.Message);
-            return CardLimits.ConfirmPeriod;
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot erase old card data. {Why}")]
-    private static partial void LogFailed(ILogger logger, string why);
 }

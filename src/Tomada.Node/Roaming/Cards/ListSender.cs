@@ -1,4 +1,5 @@
 using Tomada.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
@@ -36,34 +37,16 @@ internal sealed partial class ListSender(
 
     public bool IsResponding { get; private set; }
 
-    /// <summary>Sends until it is stopped or the CPO leaves the network.</summary>
-    /// <param name="cards">Announces changes.</param>
-    /// <param name="isMember">Returns whether the CPO is still a member.</param>
+    /// <summary>Sends once, and returns when to send again.</summary>
+    /// <param name="changed">Completes at the next change of the company's cards.</param>
     /// <param name="stop">Stops it.</param>
-    public async Task RunAsync(OwnCards cards, Func<bool> isMember, CancellationToken stop)
-    {
-        while (!stop.IsCancellationRequested && isMember())
+    public async Task<Due> StepAsync(Task changed, CancellationToken stop) =>
+        await SendAsync(stop) switch
         {
-            Task changed = cards.Changed;
-            Task wait;
-            try
-            {
-                wait = await SendAsync(stop) switch
-                {
-                    SendResult.More => Task.CompletedTask,
-                    SendResult.Idle => changed.WaitAsync(CardLimits.ConfirmPeriod, wall, stop),
-                    _ => Task.Delay(CardLimits.RetryPeriod, wall, stop),
-                };
-            }
-            catch (StoreFailedException failure)
-            {
-                LogFailed(log, cpo, failure.Message);
-                wait = Task.Delay(CardLimits.ConfirmPeriod, wall, stop);
-            }
-
-            await wait.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
-    }
+            SendResult.More => Due.Now,
+            SendResult.Idle => Due.In(CardLimits.ConfirmPeriod).Or(changed),
+            _ => Due.In(CardLimits.RetryPeriod),
+        };
 
     /// <summary>Makes one call to the CPO.</summary>
     public async Task<SendResult> SendAsync(CancellationToken stop)
@@ -170,7 +153,4 @@ internal sealed partial class ListSender(
         Level = LogLevel.Warning,
         Message = "{Cpo} rejected the card list: {Why}. Run 'tomada card status'.")]
     private static partial void LogRejected(ILogger logger, CompanyId cpo, ListRejection why);
-
-    [LoggerMessage(Level = LogLevel.Error, Message = "Cannot send the card list to {Cpo}. {Why}")]
-    private static partial void LogFailed(ILogger logger, CompanyId cpo, string why);
 }

@@ -1,5 +1,7 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;
@@ -8,7 +10,9 @@ namespace Tomada.Node.Roaming.Emsp;
 /// The part of <see cref="EmspService"/> that serves the company's OCPI backends. It is safe on any
 /// thread.
 /// </summary>
-internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherIssuer issuer)
+internal sealed class BackendSessions(
+    HandlerLedger ledger, ICards cards, Func<LegId, DriverLeg?> findLeg, Func<bool> areCardsHeld,
+    EmspStore store, VoucherIssuer issuer)
 {
     /// <summary>Null while no backend is connected.</summary>
     public AskBackend? Ask { get; set; }
@@ -24,11 +28,11 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
     /// after blocks were skipped.</summary>
     public Task NoteAllAsync(CancellationToken ct)
     {
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         return NoteAsync(
             state.Of(Tables.BrokenLegs).Keys.Concat(
                 from cdr in state.Cdrs.Values
-                where cdr.Voucher is null && cdr.Home == parts.Ledger.Self
+                where cdr.Voucher is null && cdr.Home == ledger.Self
                 select cdr.Session.Leg),
             ct);
     }
@@ -55,14 +59,14 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
     public async Task<BackendVerdict?> DecideAsync(
         CompanyId owner, AuthorizeCall call, CancellationToken ct)
     {
-        LedgerState state = parts.Ledger.State();
-        if (parts.Cards.Resolve(owner, call.Alias) is not { Token: { } token } card
+        LedgerState state = ledger.State();
+        if (cards.Resolve(owner, call.Alias) is not { Token: { } token } card
             || issuer.RejectPlace(state, owner, call.Evses) is not null)
         {
             return null;
         }
 
-        LegId leg = Voucher.LegOf(parts.Ledger.Self, owner, call.Authorization);
+        LegId leg = Voucher.LegOf(ledger.Self, owner, call.Authorization);
         if (store.Read(rows => rows.Find(leg)) is { Backend: { } known, Stop: null })
         {
             return new BackendVerdict(known);
@@ -75,19 +79,19 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
         }
 
         // The backend's present opinion does not apply to a session that began offline.
-        Timestamp now = parts.Ledger.Now();
-        bool isSettled = parts.AreCardsHeld() || parts.HasPassed(card.InvalidFrom, now)
+        Timestamp now = ledger.Now();
+        bool isSettled = areCardsHeld() || issuer.HasPassed(card.InvalidFrom, now)
             || now.Since(call.StartedAt ?? now) > ChargingLimits.ClockSlack * state.Clock.Factor;
         return await ask(token, isSettled ? null : call.Evses, ct).ConfigureAwait(false);
     }
 
     private bool IsOwn(LegId leg) =>
-        parts.Ledger.State().Trips.GetValueOrDefault(leg.Trip)?.Home == parts.Ledger.Self;
+        ledger.State().Trips.GetValueOrDefault(leg.Trip)?.Home == ledger.Self;
 
     private bool Note(SessionRows rows, LegId id, EvseId? unusedAt)
     {
-        LedgerState state = parts.Ledger.State();
-        Timestamp now = parts.Ledger.Now();
+        LedgerState state = ledger.State();
+        Timestamp now = ledger.Now();
         DriverSession? session = rows.Find(id);
         unusedAt ??= state.Of(Tables.BrokenLegs).ContainsKey(id)
             ? state.Trips[id.Trip].Legs[id.Number - 1].Request.Evse
@@ -97,7 +101,7 @@ internal sealed class BackendSessions(EmspParts parts, EmspStore store, VoucherI
             session = new DriverSession(id, [evse], 0, now, Stop: "the reservation has ended");
         }
 
-        if (session is null || (session.Backend ?? parts.FindLeg(id)?.Backend) is not { } use)
+        if (session is null || (session.Backend ?? findLeg(id)?.Backend) is not { } use)
         {
             return false;
         }

@@ -5,6 +5,9 @@ using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;
@@ -29,7 +32,9 @@ internal sealed record RemoteStart(
 /// </summary>
 internal sealed partial class EmspService : IAsyncDisposable
 {
-    private readonly EmspParts _parts;
+    private readonly HandlerLedger _ledger;
+    private readonly IPeerCalls _calls;
+    private readonly ICards _cards;
     private readonly EmspStore _store;
     private readonly VoucherIssuer _issuer;
     private readonly ProgressTracker _tracker;
@@ -41,18 +46,22 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
     /// </summary>
-    public EmspService(EmspParts parts, string dataDirectory)
+    public EmspService(
+        string dataDirectory, HandlerLedger ledger, IPeerCalls calls, ICards cards,
+        SignMessage sign, Func<LegId, DriverLeg?> findLeg, SessionsConfig config,
+        Func<bool> areCardsHeld, TimeProvider wall, ILogger logger,
+        int unbilledPerCpoMax = EmspLimits.UnbilledPerCpoMax)
     {
-        _legSources = [parts.FindLeg];
-        _parts = parts with { FindLeg = FindLeg };
-        _store = new EmspStore(dataDirectory, rows => rows.Prune(parts.Ledger.Now()));
-        _issuer = new VoucherIssuer(_parts);
-        _tracker = new ProgressTracker(_parts);
-        Backends = new BackendSessions(_parts, _store, _issuer);
-        _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, parts.Wall);
-        parts.Calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
-        parts.Calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
-        parts.Cards.Blocked += OnBlocked;
+        (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
+        _legSources = [findLeg];
+        _store = new EmspStore(dataDirectory, rows => rows.Prune(ledger.Now()));
+        _issuer = new(ledger, cards, sign, FindLeg, config, areCardsHeld, unbilledPerCpoMax);
+        _tracker = new ProgressTracker(ledger, cards, FindLeg, config, _issuer);
+        Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);
+        _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, wall);
+        calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
+        calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
+        cards.Blocked += OnBlocked;
     }
 
     /// <summary>Raised when a session's new progress is on disk.</summary>
@@ -60,9 +69,9 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public BackendSessions Backends { get; }
 
-    public SessionsConfig Config => _parts.Config;
+    public SessionsConfig Config { get; }
 
-    public ILogger Logger => _parts.Logger;
+    public ILogger Logger { get; }
 
     /// <summary>The number of makers of reservations. It grows when OCPI starts.</summary>
     public int LegSourceCount => _legSources.Length;
@@ -103,7 +112,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Finds one of a driver's latest ad hoc sessions, started or not.</summary>
     public DriverSession? Find(string driver, Digest authorization) => _store.Read(rows => rows
-        .OpenOfDriver(driver, _parts.Ledger.Now())
+        .OpenOfDriver(driver, _ledger.Now())
         .Concat(rows.OfDriver(driver, DeviceLimits.SessionsListedMax, isStarted: false))
         .FirstOrDefault(each => each.Authorization == authorization));
 
@@ -113,7 +122,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Returns a driver's ad hoc remote starts that may still be used.</summary>
     public List<DriverSession> WaitingOf(string driver) => _store.Read(rows =>
-        rows.OpenOfDriver(driver, _parts.Ledger.Now()).FindAll(each =>
+        rows.OpenOfDriver(driver, _ledger.Now()).FindAll(each =>
             each is { HasStarted: false, Stop: null, Card: null, Voucher: not null }));
 
     /// <summary>Returns whether a driver's request to start already has a voucher.</summary>
@@ -129,15 +138,15 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Finds the driver's reservation that is due at an EVSE.</summary>
     public LegSecret? FindDueLeg(string driver, EvseId evse) =>
-        _issuer.FindDueLeg(_parts.Ledger.State(), driver, [evse], null);
+        _issuer.FindDueLeg(_ledger.State(), driver, [evse], null);
 
     /// <summary>Returns whether the driver allowed a leg to pass its planned energy.</summary>
     public bool IsUntilFull(LegId leg) =>
-        _parts.FindLeg(leg)?.IsUntilFull == true || Find(leg)?.IsUntilFull == true;
+        FindLeg(leg)?.IsUntilFull == true || Find(leg)?.IsUntilFull == true;
 
     /// <summary>Returns whether one of the driver's sessions is running.</summary>
     public bool IsCharging(string driver) => _store.Read(rows =>
-        rows.OpenOfDriver(driver, _parts.Ledger.Now()).Exists(each => each.HasStarted));
+        rows.OpenOfDriver(driver, _ledger.Now()).Exists(each => each.HasStarted));
 
     /// <summary>Removes the driver from all sessions, and returns whether there were any.</summary>
     public Task<bool> ForgetAsync(string driver, CancellationToken ct) =>
@@ -149,7 +158,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         RemoteStart start, CancellationToken ct)
     {
         CompanyId owner = start.Evse.Company;
-        if (_issuer.RejectPlace(_parts.Ledger.State(), owner, [start.Evse]) is { Why: var why })
+        if (_issuer.RejectPlace(_ledger.State(), owner, [start.Evse]) is { Why: var why })
         {
             return (Failed(ReplyCode.Unavailable, why!), null);
         }
@@ -171,7 +180,7 @@ internal sealed partial class EmspService : IAsyncDisposable
             await _store.WriteAsync(rows => PrepareLeg(rows, start), ct).ConfigureAwait(false);
         }
 
-        OrderResult? result = await _parts.Calls.CallAsync(
+        OrderResult? result = await _calls.CallAsync(
             owner, RoamingCalls.Start,
             new StartCall(start.Evse, start.Connector, voucher, start.Leg),
             EmspLimits.OrderTimeout, ct).ConfigureAwait(false);
@@ -202,7 +211,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Asks the CPO to release the cable of the company's latest session there.</summary>
     public async Task<OrderResult> UnlockAsync(UnlockCall call, CancellationToken ct) =>
-        await _parts.Calls.CallAsync(
+        await _calls.CallAsync(
             call.Evse.Company, RoamingCalls.Unlock, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(call.Evse.Company, "unlock the connector");
 
@@ -212,7 +221,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public ValueTask DisposeAsync()
     {
-        _parts.Cards.Blocked -= OnBlocked;
+        _cards.Blocked -= OnBlocked;
         _store.Dispose();
         return ValueTask.CompletedTask;
     }
@@ -237,7 +246,7 @@ internal sealed partial class EmspService : IAsyncDisposable
             rows => _issuer.Authorize(rows, owner, call, backend), ct).ConfigureAwait(false);
         if (result.Why is { } why && _logs.TryTake(owner))
         {
-            LogRejected(_parts.Logger, call.Evses[0], why);
+            LogRejected(Logger, call.Evses[0], why);
         }
 
         return result;
@@ -268,7 +277,7 @@ internal sealed partial class EmspService : IAsyncDisposable
                 return (known, new OrderResult(ReplyCode.Ok, null, null, null));
             }
 
-            if (known.Stop is null && known.Voucher!.Voucher.Start.Contains(_parts.Ledger.Now()))
+            if (known.Stop is null && known.Voucher!.Voucher.Start.Contains(_ledger.Now()))
             {
                 return (known, null);
             }
@@ -291,11 +300,11 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// </summary>
     private bool IsDuplicate(DriverSession known)
     {
-        Timestamp now = _parts.Ledger.Now();
+        Timestamp now = _ledger.Now();
         if (known.HasEnded)
         {
             return now.Since(known.CreatedAt)
-                < EmspLimits.DuplicateWithin * _parts.Ledger.State().Clock.Factor;
+                < EmspLimits.DuplicateWithin * _ledger.State().Clock.Factor;
         }
 
         return known.HasStarted
@@ -305,7 +314,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <summary>Notes that the driver, and not a card, starts a reserved session.</summary>
     private bool PrepareLeg(SessionRows rows, RemoteStart start)
     {
-        Timestamp now = _parts.Ledger.Now();
+        Timestamp now = _ledger.Now();
         DriverSession session = rows.Find(start.Leg!.Leg)
             ?? new DriverSession(start.Leg.Leg, [start.Evse], 0, now) { Driver = start.Driver };
         rows.Put(
@@ -322,13 +331,13 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     private bool Note(SessionRows rows, SessionId id)
     {
-        LedgerState state = _parts.Ledger.State();
+        LedgerState state = _ledger.State();
         if (!state.Cdrs.TryGetValue(id, out Cdr? cdr))
         {
             return false;
         }
 
-        Timestamp now = _parts.Ledger.Now();
+        Timestamp now = _ledger.Now();
         BilledSession billed = BilledSession.Of(state, cdr);
         DriverSession? session = rows.Find(id.Leg);
         if (session?.Cdr == billed || session?.Cdr?.Session.Attempt > id.Attempt)
@@ -358,14 +367,14 @@ internal sealed partial class EmspService : IAsyncDisposable
                     return false;
                 }
 
-                rows.Put(session with { Stop = why }, _parts.Ledger.Now());
+                rows.Put(session with { Stop = why }, _ledger.Now());
                 return true;
             },
             ct);
 
     private async Task<OrderResult> CallStopAsync(
         CompanyId owner, StopCall call, CancellationToken ct) =>
-        await _parts.Calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
+        await _calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
 
     private void OnBlocked(long card) => _blocked.Writer.TryWrite(card);
@@ -386,7 +395,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     {
         // As a write, this also sees an authorization that is being stored right now.
         List<DriverSession> open = await _store.WriteAsync(
-            rows => rows.OpenOfCard(card, _parts.Ledger.Now()), ct).ConfigureAwait(false);
+            rows => rows.OpenOfCard(card, _ledger.Now()), ct).ConfigureAwait(false);
         await Task.WhenAll(open.Select(each => StopAsync(each, VoucherIssuer.CardInvalid, ct)))
             .ConfigureAwait(false);
     }

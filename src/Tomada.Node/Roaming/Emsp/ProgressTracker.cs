@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
@@ -9,13 +10,15 @@ namespace Tomada.Node.Roaming.Emsp;
 /// Stores the progress that CPOs report, raises caps, and decides when a session must stop. It runs
 /// inside the store's writes.
 /// </summary>
-internal sealed class ProgressTracker(EmspParts parts)
+internal sealed class ProgressTracker(
+    HandlerLedger ledger, ICards cards, Func<LegId, DriverLeg?> findLeg, SessionsConfig config,
+    VoucherIssuer issuer)
 {
     /// <summary>Returns the reply for the CPO, and the session if its state changed.</summary>
     public (ProgressResult Result, DriverSession? Changed) Take(
         SessionRows rows, CompanyId owner, ProgressCall call)
     {
-        Timestamp now = parts.Ledger.Now();
+        Timestamp now = ledger.Now();
         if (Find(rows, owner, call, now) is not { } before)
         {
             // A reservation is paid through the ledger, whatever this node knows of it.
@@ -65,13 +68,13 @@ internal sealed class ProgressTracker(EmspParts parts)
     {
         if (call.Authorization is { } id)
         {
-            return rows.Find(Voucher.LegOf(parts.Ledger.Self, owner, id));
+            return rows.Find(Voucher.LegOf(ledger.Self, owner, id));
         }
 
         if (call.Leg is not { } leg
-            || parts.Ledger.State().FindLeg(leg)?.Request.Evse != call.Evse
+            || ledger.State().FindLeg(leg)?.Request.Evse != call.Evse
             || call.Evse.Company != owner
-            || parts.FindLeg(leg) is not { } own)
+            || findLeg(leg) is not { } own)
         {
             return null;
         }
@@ -90,8 +93,8 @@ internal sealed class ProgressTracker(EmspParts parts)
 
     private string? WhyCardStops(DriverSession session, Timestamp now) =>
         session.Card is { } card
-        && (parts.Cards.Resolve(session.Owner, card.Alias) is not OwnCard own
-            || parts.HasPassed(own.InvalidFrom, now))
+        && (cards.Resolve(session.Owner, card.Alias) is not OwnCard own
+            || issuer.HasPassed(own.InvalidFrom, now))
             ? VoucherIssuer.CardInvalid
             : null;
 
@@ -100,8 +103,8 @@ internal sealed class ProgressTracker(EmspParts parts)
         SessionRows rows, DriverSession session, Voucher voucher, ProgressCall call, Timestamp now)
     {
         CapPolicy policy = new(
-            [.. voucher.Tariffs.Select(rows.ReadTariff)], session.PowerW, parts.Config,
-            parts.Ledger.State().Clock.Factor, session.Quote);
+            [.. voucher.Tariffs.Select(rows.ReadTariff)], session.PowerW, config,
+            ledger.State().Clock.Factor, session.Quote);
         string? stop = session.Stop ?? policy.WhyStop(call);
 
         // The energy until the station has stopped is still paid for.
@@ -116,7 +119,7 @@ internal sealed class ProgressTracker(EmspParts parts)
             EnergyPaidUntil = paidUntil,
             Voucher = cap == voucher.Cap
                 ? session.Voucher
-                : parts.SignVoucher(Vouchers.Raise(voucher, cap, now)),
+                : issuer.SignVoucher(Vouchers.Raise(voucher, cap, now)),
         };
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
@@ -24,23 +25,32 @@ internal sealed record VoucherRequest(
 
 /// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
 /// </summary>
-internal sealed class VoucherIssuer(EmspParts parts)
+internal sealed class VoucherIssuer(
+    HandlerLedger ledger, ICards cards, SignMessage sign, Func<LegId, DriverLeg?> findLeg,
+    SessionsConfig config, Func<bool> areCardsHeld, int unbilledPerCpoMax)
 {
     public const string CardInvalid = "the card is blocked or has expired";
 
     private const string CardsHeld =
         "the card's provider was restored from a backup and has not confirmed its cards yet";
 
-    private readonly RecordQuota _unbilled = new(parts.UnbilledPerCpoMax);
+    private readonly RecordQuota _unbilled = new(unbilledPerCpoMax);
 
-    private CompanyId Self => parts.Ledger.Self;
+    private CompanyId Self => ledger.Self;
+
+    public SignedVoucher SignVoucher(Voucher voucher) =>
+        new(voucher, sign(voucher.SignedMessage(ledger.State().Network)));
+
+    /// <summary>Returns whether a wall time, if there is one, is over at a ledger time.</summary>
+    public bool HasPassed(DateTimeOffset? wall, Timestamp at) =>
+        wall?.ToUnixTimeMilliseconds() <= ledger.State().Clock.ToWall(at).UnixMs;
 
     /// <summary>Handles a CPO's request to pay for a card.</summary>
     public AuthorizeResult Authorize(
         SessionRows rows, CompanyId owner, AuthorizeCall call, BackendVerdict? backend)
     {
-        LedgerState state = parts.Ledger.State();
-        Timestamp now = parts.Ledger.Now();
+        LedgerState state = ledger.State();
+        Timestamp now = ledger.Now();
         if (RejectPlace(state, owner, call.Evses) is { } misplaced)
         {
             return misplaced;
@@ -57,13 +67,13 @@ internal sealed class VoucherIssuer(EmspParts parts)
             return new AuthorizeResult(signed, null, null);
         }
 
-        if (parts.AreCardsHeld())
+        if (areCardsHeld())
         {
             // Temporary, so that a session that began offline is billed after the confirmation.
             return Rejected(CardsHeld) with { IsTemporary = true };
         }
 
-        if (parts.Cards.Resolve(owner, call.Alias) is not { } card)
+        if (cards.Resolve(owner, call.Alias) is not { } card)
         {
             return Rejected("the card is unknown to its provider");
         }
@@ -95,8 +105,8 @@ internal sealed class VoucherIssuer(EmspParts parts)
     public AuthorizeResult Issue(
         SessionRows rows, VoucherRequest request, DriverSession? unused = null)
     {
-        LedgerState state = parts.Ledger.State();
-        Timestamp now = parts.Ledger.Now();
+        LedgerState state = ledger.State();
+        Timestamp now = ledger.Now();
         if (unused is null && WhyTooMany(rows, request, now) is { } why)
         {
             return Rejected(why) with { IsTemporary = true };
@@ -127,11 +137,11 @@ internal sealed class VoucherIssuer(EmspParts parts)
                     0,
                     start.UnixMs - ((long)ChargingLimits.ClockSlack.TotalMilliseconds * factor))),
                 start.Plus(ChargingLimits.Scaled(EmspLimits.StartWithin, factor))),
-            new CapPolicy(tariffs, powerW, parts.Config, factor, request.Quote).First(now),
+            new CapPolicy(tariffs, powerW, config, factor, request.Quote).First(now),
             now,
             // All vouchers with one id expire together, so that the ledger bills only one of them.
             unused?.Voucher!.Voucher.ReportBy ?? Vouchers.ReportBy(state.Rules, now));
-        SignedVoucher signed = parts.SignVoucher(voucher);
+        SignedVoucher signed = SignVoucher(voucher);
         foreach ((Digest hash, TariffContent tariff) in hashes.Zip(tariffs))
         {
             rows.KeepTariff(hash, tariff);
@@ -158,7 +168,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
     public LegSecret? FindDueLeg(
         LedgerState state, string driver, ImmutableArray<EvseId> evses, Timestamp? startedAt)
     {
-        Timestamp at = startedAt ?? parts.Ledger.Now();
+        Timestamp at = startedAt ?? ledger.Now();
 
         // At the reserved EVSE itself, an early driver gets the station's reason, which names the
         // start. If the EVSE is not known, the driver may want another one.
@@ -177,7 +187,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
             where leg.GivenUpAt is null || (isAtBackend && startedAt < leg.GivenUpAt)
             where leg.State == LegState.Confirmed || (leg.State == LegState.Charging && !isAtBackend
                 && (isAtEvse || MayHaveFailed(state, new SessionId(booking.Leg, leg.Attempt))))
-            let own = parts.FindLeg(booking.Leg)
+            let own = findLeg(booking.Leg)
             where own?.Driver == driver
             select new LegSecret(booking.Leg, evse, own.Secret)).FirstOrDefault();
     }
@@ -268,15 +278,15 @@ internal sealed class VoucherIssuer(EmspParts parts)
     private AuthorizeResult? OpenReservation(SessionRows rows, VoucherRequest request)
     {
         if (request is not { Driver: { } holder, Stop: null } || FindDueLeg(
-            parts.Ledger.State(), holder, request.Evses, request.StartedAt) is not { } due)
+            ledger.State(), holder, request.Evses, request.StartedAt) is not { } due)
         {
             return null;
         }
 
-        Timestamp now = parts.Ledger.Now();
+        Timestamp now = ledger.Now();
         DriverSession reserved = rows.Find(due.Leg)
             ?? new DriverSession(due.Leg, [due.Evse], 0, now) { Driver = holder };
-        BackendUse? backend = request.Backend?.Opening(parts.FindLeg(due.Leg)?.Backend);
+        BackendUse? backend = request.Backend?.Opening(findLeg(due.Leg)?.Backend);
         rows.Put(reserved with { Card = request.Card, Stop = null, Backend = backend }, now);
         return new AuthorizeResult(null, due, null);
     }
@@ -285,7 +295,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
     private string? WhyNot(
         LedgerState state, CompanyId owner, OwnCard card, Timestamp? startedAt, Timestamp now)
     {
-        bool isInvalid = parts.HasPassed(card.InvalidFrom, now);
+        bool isInvalid = HasPassed(card.InvalidFrom, now);
         if (startedAt is not { } start)
         {
             return isInvalid ? CardInvalid : null;
@@ -305,7 +315,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
         }
 
         // The eMSP pays for a blocked card until the CPO could know of the block.
-        return isInvalid && parts.HasPassed(card.LiableUntil ?? card.InvalidFrom, start)
+        return isInvalid && HasPassed(card.LiableUntil ?? card.InvalidFrom, start)
             ? CardInvalid
             : null;
     }
@@ -328,7 +338,7 @@ internal sealed class VoucherIssuer(EmspParts parts)
 
         return owner == Self || _unbilled.TryTake(owner, now, () => rows.CountUnbilledAt(owner))
             ? null
-            : $"{owner} has {parts.UnbilledPerCpoMax} vouchers of {Self} without a CDR, which is "
+            : $"{owner} has {unbilledPerCpoMax} vouchers of {Self} without a CDR, which is "
                 + "the limit";
     }
 }

@@ -105,17 +105,7 @@ internal sealed partial class SignedValueService
         return new SignedReview(IsPending: true);
     }
 
-    /// <summary>Fetches wanted values and deletes expired ones, until it is canceled.</summary>
-    public async Task RunAsync(CancellationToken ct)
-    {
-        using PeriodicTimer timer = new(SignedValueLimits.RoundInterval, _wall);
-        while (await timer.WaitForNextTickAsync(ct))
-        {
-            await WorkAsync(ct);
-        }
-    }
-
-    /// <summary>Does one round of <see cref="RunAsync"/>.</summary>
+    /// <summary>Fetches the wanted values, and deletes expired ones.</summary>
     public async Task WorkAsync(CancellationToken ct)
     {
         await Task.WhenAll(_queues.Values.Select(queue => DrainAsync(queue, ct)));
