@@ -1,11 +1,12 @@
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Hosting;
 
 namespace Tomada.Testing.Nodes;
 
 /// <summary>A node in the test process. It logs to the standard output of the tests.</summary>
-internal class InProcessNode(string data) : TestNode(data)
+internal class InProcessNode(string data, TimeProvider? clock = null) : TestNode(data)
 {
     private CancellationTokenSource? _stop;
     private Task _running = Task.CompletedTask;
@@ -18,6 +19,14 @@ internal class InProcessNode(string data) : TestNode(data)
     /// <summary>The ledger of the latest start. Its state stays readable after a stop.</summary>
     public LedgerClient Ledger { get; private set; } = null!;
 
+    /// <summary>The background work of the latest start.</summary>
+    public Supervisor Tasks { get; private set; } = null!;
+
+    /// <summary>Whether its features have started, and the test has not stopped it.</summary>
+    public bool IsStarted => _services is not null && _stop is not null;
+
+    public Exception? Failure => _running.Exception?.InnerException;
+
     public override bool HasExited => _running.IsCompleted;
 
     protected override bool IsRunning => _services is not null && base.IsRunning;
@@ -29,7 +38,7 @@ internal class InProcessNode(string data) : TestNode(data)
         _stop = new CancellationTokenSource();
         CancellationToken stop = _stop.Token;
         _running = Task.Run(
-            () => NodeHost.RunAsync(Data, false, TimeProvider.System, OnStarted, stop),
+            () => NodeHost.RunAsync(Data, false, clock ?? TimeProvider.System, OnStarted, stop),
             CancellationToken.None);
     }
 
@@ -46,12 +55,12 @@ internal class InProcessNode(string data) : TestNode(data)
 
     public override async ValueTask DisposeAsync() => await StopAsync();
 
-    protected override Task<string> DescribeExitAsync() =>
-        Task.FromResult($"{_running.Exception?.InnerException}");
+    protected override Task<string> DescribeExitAsync() => Task.FromResult($"{Failure}");
 
     private void OnStarted(IServiceProvider services)
     {
         Ledger = services.GetRequiredService<LedgerClient>();
+        Tasks = services.GetRequiredService<Supervisor>();
         _services = services;
     }
 }

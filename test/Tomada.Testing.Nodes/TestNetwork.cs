@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -7,9 +8,13 @@ namespace Tomada.Testing.Nodes;
 
 /// <summary>The one way to start a network. It owns its nodes and their data directories.</summary>
 /// <param name="founders">The number of companies that create the network.</param>
-internal sealed class TestNetwork(int founders) : IAsyncDisposable
+/// <param name="clock">The clock of the nodes in the test process; null for the machine's.</param>
+internal sealed class TestNetwork(int founders, TestClock? clock = null) : IAsyncDisposable
 {
     private const string Name = "test";
+
+    // Busy nodes that begin no step for this many polls are waiting for the clock.
+    private const int StalledPolls = 7;
 
     // The hash is slow by design, so all networks share it. Without multicast they never meet.
     private static readonly Lazy<InvitationHash> s_code =
@@ -49,11 +54,70 @@ internal sealed class TestNetwork(int founders) : IAsyncDisposable
             "the nodes to be ready", stop);
 
     /// <summary>Starts all added nodes, and waits until they are ready.</summary>
-    public Task StartAsync(CancellationToken stop) => StartAsync(_nodes, stop);
+    public Task StartAsync(CancellationToken stop) => TickDuringAsync(StartAsync(_nodes, stop));
+
+    /// <summary>
+    /// Waits until the running nodes have the same blocks and nothing to do: no busy worker, queued
+    /// input, queued write or pending transaction. The test clock moves only if work waits for it.
+    /// </summary>
+    public Task SettleAsync()
+    {
+        (long steps, int unchanged, bool wasIdle) = (-1, 0, false);
+        return Eventually.UntilAsync(Poll, busy => busy is null, "the nodes to become idle");
+
+        // Two idle polls are needed, because a message between nodes is in no queue.
+        string? Poll()
+        {
+            InProcessNode[] nodes = [.. _nodes.OfType<InProcessNode>().Where(x => x.IsStarted)];
+            Assert.All(nodes, each => Assert.Null(each.Failure));
+            string[] busy = [.. nodes.SelectMany(each => each.Tasks.ListBusy())];
+            bool isIdle = busy is [] && nodes.DistinctBy(x => x.Ledger.State.Height).Count() <= 1;
+            long now = nodes.Sum(each => each.Tasks.Steps + each.Ledger.State.Height);
+            (unchanged, steps) = (now == steps ? unchanged + 1 : 0, now);
+            if (isIdle && wasIdle && unchanged > 0)
+            {
+                return null;
+            }
+
+            wasIdle = isIdle;
+            if (!isIdle && unchanged >= StalledPolls)
+            {
+                clock?.Advance(ReplicationLoop.TickPeriod);
+            }
+
+            return $"busy: {string.Join(", ", busy)}";
+        }
+    }
+
+    /// <summary>Moves the test clock in one jump, and settles before and after.</summary>
+    public async Task AdvanceAsync(TimeSpan by)
+    {
+        await SettleAsync();
+        clock!.Advance(by);
+        await SettleAsync();
+    }
+
+    /// <summary>
+    /// Lets the test clock run at about real speed until a task ends. A start needs that, and so
+    /// does any request that waits for a timer.
+    /// </summary>
+    public async Task TickDuringAsync(Task task)
+    {
+        if (clock is not null)
+        {
+            await Eventually.UntilAsync(() =>
+            {
+                clock.Advance(task.IsCompleted ? TimeSpan.Zero : ReplicationLoop.TickPeriod);
+                return task.IsCompleted;
+            });
+        }
+
+        await task;
+    }
 
     /// <summary>Adds the next company with a node in the test process.</summary>
     public InProcessNode Add(Func<NodeConfig, NodeConfig>? configure = null) =>
-        Own(new InProcessNode(CreateData(configure)));
+        Own(new InProcessNode(CreateData(configure), clock));
 
     /// <summary>Adds any kind of node, to be started and disposed with the others.</summary>
     public T Own<T>(T node)
