@@ -13,7 +13,7 @@ public sealed class CarTests : IAsyncLifetime
 {
     private const int DriveFactor = 600;
 
-    private readonly OutsideNetwork _network = new() { IsSimulated = true };
+    private readonly OutsideNetwork _network = new() { IsSimulated = true, IsInProcess = true };
     private int _rulesVersion = 1;
 
     private Company A => _network.A;

@@ -14,7 +14,7 @@ public sealed class ConflictTests
     {
         CheckLevel.RequireTool("mosquitto-clients", MosquittoCar.CanRun);
         CancellationToken stop = TestContext.Current.CancellationToken;
-        await using OutsideNetwork network = new();
+        await using OutsideNetwork network = new() { IsInProcess = true };
         await network.UpAsync();
         await using MosquittoStation station = await MosquittoStation.OpenAsync(
             network.B, OutsideNetwork.SiteOf(1), "raw", 2, stop);

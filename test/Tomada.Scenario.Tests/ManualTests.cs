@@ -14,6 +14,7 @@ public sealed class ManualTests(OutsideNetwork network)
         await using Company company = new("br-zzz", folder);
         await using OutsideNetwork alone = new();
         await company.InitAsync(stop, alone.InitOptions(founders: 1));
+        company.RunInProcess();
         await company.StartAsync(stop);
         Directory.CreateSymbolicLink(Path.Combine(folder, "aratu"), company.Data);
 

@@ -24,6 +24,7 @@ public sealed class ProxyTests
         await company.InitAsync(
             stop, [.. network.InitOptions(founders: 1), "--trusted-proxy", "127.0.0.1"]);
         StaffHost.Configure(company);
+        company.RunInProcess();
         await company.StartAsync(stop);
         string secret = await company.EnrolAsync("car", "ana", stop);
 

@@ -3,8 +3,8 @@ using Tomada.Scenario.Tests.Outside;
 namespace Tomada.Scenario.Tests;
 
 /// <summary>
-/// A feed becomes sites that cars plan with, and they are what is left when another company dies.
-/// One dies, so the network is this test's own.
+/// A feed becomes sites that cars plan with, and they are what is left when another company stops.
+/// One stops, so the network is this test's own.
 /// </summary>
 [FullCheck]
 public sealed class PublishTests : IAsyncLifetime
@@ -25,7 +25,7 @@ public sealed class PublishTests : IAsyncLifetime
             {"price_components": [{"type": "ENERGY", "price": 1.99, "step_size": 1}]}]}]
         """;
 
-    private readonly OutsideNetwork _network = new();
+    private readonly OutsideNetwork _network = new() { IsInProcess = true };
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
@@ -74,7 +74,7 @@ public sealed class PublishTests : IAsyncLifetime
     private async Task SilentAsync(CancellationToken stop)
     {
         DriverCar car = await DriverCar.EnrolAsync(_network, _network.A, "patient", stop);
-        await _network.C.KillAsync();
+        await _network.C.StopAsync();
         ScriptEnded ended = await car.ScriptAsync([
             "plan salvador recife --reserve 12% --prefer br-ccc --plans 1",
             "expect owners = 3",

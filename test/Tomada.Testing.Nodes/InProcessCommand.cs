@@ -26,7 +26,8 @@ internal static class InProcessCommand
             "cdrs" or "money" or "set-rules" or "set-credit-limit" or "set-availability"
                 or "withdraw-evse" or "close-period" or "dispute-cdr" or "credit-cdr"
                 or "vote-dispute" or "withdraw-dispute" or "report-payment" or "confirm-payment"
-                or "withdraw-payment-report" or "vote-payment" or "vote-write-off",
+                or "withdraw-payment-report" or "vote-payment" or "vote-write-off"
+                or "uphold-cdr" or "deny-payment" or "payments",
             ..]
         && !arguments.Contains("-");
 

@@ -15,7 +15,7 @@ public sealed class OutsideNetwork : IAsyncLifetime
     private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(Waiting.TestMs);
 
     private readonly TestNetwork _network = new(founders: 3);
-    private readonly List<OutsideProcess> _stations = [];
+    private readonly List<IAsyncDisposable> _stations = [];
     private readonly Lazy<Task> _up;
 
     public OutsideNetwork()
@@ -28,6 +28,12 @@ public sealed class OutsideNetwork : IAsyncLifetime
 
     /// <summary>Whether its ledger clock may run faster than the world's.</summary>
     internal bool IsSimulated { get; init; }
+
+    /// <summary>
+    /// Runs the nodes in the test process, which saves about two CPU seconds each. Use it unless
+    /// the test kills a node, or reads its log or counters.
+    /// </summary>
+    internal bool IsInProcess { get; init; }
 
     /// <summary>The program that its nodes begin with.</summary>
     internal string Nodes { get; init; } = OutsideProcess.Today;
@@ -115,7 +121,7 @@ public sealed class OutsideNetwork : IAsyncLifetime
             await _up.Value.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        foreach (OutsideProcess station in _stations)
+        foreach (IAsyncDisposable station in _stations)
         {
             await station.DisposeAsync();
         }
@@ -131,6 +137,10 @@ public sealed class OutsideNetwork : IAsyncLifetime
         foreach (Company company in All)
         {
             company.Program = Nodes;
+            if (IsInProcess)
+            {
+                company.RunInProcess();
+            }
         }
 
         await Task.WhenAll(All.Select(each => each.InitAsync(stop, InitOptions(founders: 3))));

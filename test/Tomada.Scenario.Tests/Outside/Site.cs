@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Tomada.Devices;
 
 namespace Tomada.Scenario.Tests.Outside;
@@ -24,8 +25,9 @@ internal sealed record Site(
 
     public string Evse(Company owner, int number) => $"{owner.Id}/{Name}-{number}";
 
-    /// <summary>Puts the site on the ledger and starts its station.</summary>
-    public async Task<OutsideProcess> OpenAsync(
+    /// <summary>Puts the site on the ledger and starts its station. Only the station of another
+    /// program gets a process.</summary>
+    public async Task<IAsyncDisposable> OpenAsync(
         Company owner, string cables, CancellationToken stop, string? program = null)
     {
         string tariff = $"{owner.Id}/dc";
@@ -40,11 +42,17 @@ internal sealed record Site(
             await owner.PublishAsync("SetEvseAvailability", OfferOf(owner, number), stop);
         }));
         string secret = await owner.EnrolAsync("station", Name, stop);
+        string fleet = Fleet(owner, cables, stationFolder, secret).ToJsonString();
+        program ??= OutsideProcess.Today;
+        if (program == OutsideProcess.Today && TestedProgram.Chosen is null)
+        {
+            return new InProcessStations(
+                FleetConfig.Codec.ReadJson(JsonElement.Parse(fleet)).ToOptions());
+        }
+
         string file = Path.Combine(owner.Folder, "stations.json");
-        await File.WriteAllTextAsync(
-            file, Fleet(owner, cables, stationFolder, secret).ToJsonString(), stop);
-        return OutsideProcess.TomadaOf(
-            program ?? OutsideProcess.Today, "station", "--config", file);
+        await File.WriteAllTextAsync(file, fleet, stop);
+        return OutsideProcess.TomadaOf(program, "station", "--config", file);
     }
 
     public static JsonObject TariffOf(string id) => new()

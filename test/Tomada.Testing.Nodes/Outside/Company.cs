@@ -16,7 +16,11 @@ internal sealed class Company(string id, string folder)
     private readonly HttpClient _http =
         new() { Timeout = TimeSpan.FromMilliseconds(Waiting.TestMs) };
 
+    private InProcessNode? _inProcess;
+
     public string Id => id;
+
+    public override bool HasExited => _inProcess?.HasExited ?? base.HasExited;
 
     public string Folder { get; } = Path.Combine(folder, id);
 
@@ -40,6 +44,24 @@ internal sealed class Company(string id, string folder)
     public string Token => File.ReadAllText(Path.Combine(Data, "control.token")).Trim();
 
     public string Configuration => Path.Combine(Data, "tomada.json");
+
+    /// <summary>Runs its node in the test process, where it cannot be killed. A program
+    /// that TOMADA_PROGRAM names still gets its process.</summary>
+    public void RunInProcess() =>
+        _inProcess = TestedProgram.Chosen is null ? new InProcessNode(Data) : null;
+
+    public override void Launch()
+    {
+        if (_inProcess is null)
+        {
+            base.Launch();
+            return;
+        }
+
+        _inProcess.Launch();
+    }
+
+    public override Task StopAsync() => _inProcess?.StopAsync() ?? base.StopAsync();
 
     /// <summary>What init prints.</summary>
     public async Task<string> InitAsync(CancellationToken stop, params string[] network)
@@ -167,9 +189,12 @@ internal sealed class Company(string id, string folder)
 
     public override async ValueTask DisposeAsync()
     {
-        await base.DisposeAsync();
+        await (_inProcess?.DisposeAsync() ?? base.DisposeAsync());
         _http.Dispose();
     }
+
+    protected override Task<string> DescribeExitAsync() =>
+        _inProcess is null ? base.DescribeExitAsync() : Task.FromResult($"{_inProcess.Failure}");
 }
 
 /// <summary>What an HTTP request came to.</summary>
