@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Hosting;
@@ -14,14 +15,15 @@ namespace Tomada.Testing.Nodes;
 /// <summary>The control listener of a node whose features have not started.</summary>
 internal sealed class ControlListener : ILoggerFactory, IAsyncDisposable
 {
-    private readonly NodeTasks _tasks = new(CancellationToken.None);
+    private readonly Supervisor _tasks;
     private readonly ILogger _logger;
     private readonly ServiceProvider _services;
 
     public ControlListener(string data, NodeConfig config, TimeProvider wall, ILogger logger)
     {
         _logger = logger;
-        _services = NodeHost.Compose(new(data, config, SnapshotLook.Default), _tasks, wall, this);
+        _tasks = new(wall, logger, CancellationToken.None);
+        _services = NodeHost.Compose(new(data, config, wall, SnapshotLook.Default), _tasks, this);
         Server = ControlServer.Build(data, _services);
     }
 

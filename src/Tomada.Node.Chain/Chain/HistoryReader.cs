@@ -1,4 +1,5 @@
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 
@@ -16,8 +17,7 @@ internal sealed class HistoryReader(LedgerClient ledger, NodeStore store)
     public async Task<T> ReadAsync<T>(Func<HistoryView, T> read, CancellationToken stop)
     {
         HistoryView history = Current;
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        limit.CancelAfter(s_indexTimeout);
+        using TimeLimit limit = new(s_indexTimeout, ledger.Wall, stop);
         try
         {
             await history.Index.ReachAsync(history.State.Height, limit.Token);

@@ -3,6 +3,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
 using Tomada.Node.Following;
@@ -37,13 +38,13 @@ internal sealed class PairServices(
             () => NodeStore.OpenFile(directory, NodeHost.Extensions),
             record => LocalRestore.Finish(directory, record));
         using PairNode node =
-            new(directory, config, host, TimeProvider.System, logs.CreateLogger<PairNode>());
+            new(directory, config, host, settings.Clock, logs.CreateLogger<PairNode>());
         await node.RunAsync(settings.TakesOver, stop);
     }
 
     public void Dispose() => _public.Dispose();
 
-    private static async Task DrainAsync(
+    private async Task DrainAsync(
         NodePhase phase, DeviceHandlers devices, LedgerClient ledger, CancellationToken stop)
     {
         phase.IsHandingOver = true;
@@ -52,7 +53,7 @@ internal sealed class PairServices(
         // One look can fall between a handler's input and its submission.
         for (int idle = 0; idle < 3; idle = devices.IsIdle && !ledger.IsAwaited ? idle + 1 : 0)
         {
-            await Task.Delay(s_drainPoll, stop);
+            await Task.Delay(s_drainPoll, settings.Clock, stop);
         }
     }
 
@@ -88,7 +89,8 @@ internal sealed class PairServices(
         _next = _next with
         {
             Warm = await FollowerHost.RunAsync(
-                options, logs, all => opened(all.GetRequiredService<NodeStore>()), stop),
+                options, settings.Clock, logs, all => opened(all.GetRequiredService<NodeStore>()),
+                stop),
         };
     }
 
@@ -105,7 +107,7 @@ internal sealed class PairServices(
             all.GetRequiredService<HealthSources>(),
             stop => DrainAsync(phase, devices, ledger, stop),
             (path, stop) => GetAsync(new Uri($"http://{http}{path}"), ledger, keys, stop),
-            all.GetRequiredService<NodeTasks>().Stopping);
+            all.GetRequiredService<Supervisor>().Stopping);
     }
 
     /// <summary>The active node signs the reader token, so that a standby signs nothing.</summary>

@@ -1,5 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -16,7 +17,7 @@ internal sealed class BootstrapFeature(
     NodeStore store,
     PeerNetwork peers,
     NetworkActions actions,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<FoundingService> logger) : NodeFeature<Genesis>
 {

@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -9,7 +10,7 @@ internal sealed class ConsensusFeature(
     NodeStore store,
     ReplicationLoop loop,
     NetworkActions actions,
-    NodeTasks tasks) : NodeFeature
+    Supervisor tasks) : NodeFeature
 {
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -22,7 +23,8 @@ internal sealed class ConsensusFeature(
         // Otherwise that state would stay in memory for as long as the node runs.
         settings.Warm = null;
         actions.Runs(loop.Desk);
-        tasks.Add(loop.RunAsync);
+        loop.AddWorkers(tasks);
+        tasks.AddQueue("writes to node.db", () => store.Database.Queues.All(each => each.IsIdle));
         tasks.Watch(store.Failed);
         tasks.Watch(loop.FarAhead, restarts: true);
     }

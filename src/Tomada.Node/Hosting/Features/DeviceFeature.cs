@@ -3,6 +3,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
@@ -27,7 +28,7 @@ internal sealed class DeviceFeature(
     SignedValueService signed,
     EmspService emsp,
     RoadGraph roads,
-    NodeTasks tasks,
+    Supervisor tasks,
     ILoggerFactory logs,
     ILogger<DeviceHandlers> logger) : NodeFeature<DeviceHandlers>
 {
@@ -46,6 +47,7 @@ internal sealed class DeviceFeature(
                 ListenWebSocket = mqtt.WebSocket,
                 Names = settings.Config.DeviceNames,
                 Logger = logger,
+                Wall = tasks.Clock,
                 OnBlock = new LedgerLog(settings.Config.Company, logs).Write,
                 Receipts = new TripReceipts(loop.Desk, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
@@ -57,15 +59,15 @@ internal sealed class DeviceFeature(
             tasks.Stopping);
         health.Add(handlers.Broker.CheckHealth);
         health.Add(handlers.Plans.CheckHealth);
-        tasks.Add(handlers.RunAsync);
-        tasks.Add(stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop));
+        tasks.Add(Worker.Loop("device handlers", handlers.RunAsync, () => handlers.IsIdle));
+        tasks.Add(loop.Outlooks.CreateWorker(handlers.StationsAsync));
         return handlers;
     }
 
     private CpoService CreateCpo(ICpoStations stations) => new(
         new CpoParts(
             HandlerLedger.Of(loop.Desk), peers.Calls, cards.Cards, stations,
-            TimeProvider.System, logger)
+            tasks.Clock, logger)
         {
             CheckSigned = (evse, wh, values) => signed.Check(evse, wh, values).Failure,
             KeepSigned = signed.Keep,

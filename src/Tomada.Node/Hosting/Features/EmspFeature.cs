@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Keys;
@@ -19,22 +20,19 @@ internal sealed class EmspFeature(
     PeerNetwork peers,
     LedgerClient ledger,
     CardService cards,
-    NodeTasks tasks,
+    Supervisor tasks,
+    TimeProvider clock,
     ILogger<EmspService> logger) : NodeFeature<EmspService>
 {
     public override Task<EmspService> StartAsync(CancellationToken cancellationToken)
     {
         DeviceStore devices = new(store);
         EmspService service = new(
-            new EmspParts(
-                HandlerLedger.Of(ledger), peers.Calls, cards.Cards,
-                keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
-                settings.Config.Sessions ?? new SessionsConfig(), logger)
-            {
-                AreCardsHeld = () => store.Holds.IsHeld(HoldKind.Cards),
-            },
-            settings.DataDirectory);
-        tasks.Add(service.RunAsync);
+            settings.DataDirectory, HandlerLedger.Of(ledger), peers.Calls, cards.Cards,
+            keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
+            settings.Config.Sessions ?? new SessionsConfig(),
+            () => store.Holds.IsHeld(HoldKind.Cards), clock, logger);
+        tasks.Add(Worker.Loop("eMSP", service.RunAsync));
         return Task.FromResult(service);
     }
 }

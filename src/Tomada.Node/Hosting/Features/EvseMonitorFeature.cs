@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
@@ -10,14 +11,12 @@ internal sealed class EvseMonitorFeature(
     NodeStore store,
     LedgerClient ledger,
     DeviceHandlers devices,
-    NodeTasks tasks,
-    TimeProvider clock,
-    ILogger<EvseMonitor> logger) : NodeFeature<EvseMonitor>
+    Supervisor tasks) : NodeFeature<EvseMonitor>
 {
     public override Task<EvseMonitor> StartAsync(CancellationToken cancellationToken)
     {
-        EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync, clock, logger);
-        tasks.Add(monitor.RunAsync);
+        EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync);
+        tasks.Add(monitor.CreateWorker());
         return Task.FromResult(monitor);
     }
 }

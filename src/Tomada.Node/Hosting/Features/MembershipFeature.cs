@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -14,7 +15,7 @@ internal sealed class MembershipFeature(
     PeerNetwork peers,
     ReplicationLoop loop,
     HealthSources health,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<MembershipService> logger) : NodeFeature<NetworkRecovery>
 {
@@ -24,9 +25,8 @@ internal sealed class MembershipFeature(
         MembershipService membership =
             new(loop.Desk, config, keys, loop.LostKey, peers, clock, logger);
         health.Add(() => membership.Check(loop.NetworkHeight));
-        tasks.Add(membership.RunAsync, restarts: true);
-        tasks.Add(
-            stop => loop.LostKey.RunAsync(loop.Desk, () => loop.NetworkHeight, clock, stop));
+        tasks.Add(membership.CreateWorker());
+        tasks.Add(loop.LostKey.CreateWorker(loop.Desk, () => loop.NetworkHeight, clock));
         return Task.FromResult(loop.Recovery);
     }
 }

@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Handlers;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Feed;
@@ -24,7 +25,7 @@ internal sealed class OcpiFeature(
     EmspService emsp,
     DeviceHandlers devices,
     HealthSources health,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILogger<OcpiService> logger) : NodeFeature<OcpiService>
 {
@@ -36,7 +37,7 @@ internal sealed class OcpiFeature(
         parts.Cpo.UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync;
         OcpiService service = new(parts);
         health.Add(service.CheckHealth);
-        tasks.Add(service.RunAsync);
+        tasks.Add(Worker.Loop("OCPI bridge", service.RunAsync));
         return Task.FromResult(service);
     }
 

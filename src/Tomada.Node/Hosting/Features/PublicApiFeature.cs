@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.DriverApp;
@@ -32,7 +33,7 @@ internal sealed partial class PublicApiFeature(
     RoadGraph roads,
     UptimeReport uptime,
     OcpiService ocpi,
-    NodeTasks tasks,
+    Supervisor tasks,
     TimeProvider clock,
     ILoggerFactory logs) : NodeFeature<PublicApiHost>
 {
@@ -66,8 +67,7 @@ internal sealed partial class PublicApiFeature(
             loop.Desk,
             PageAddress.Published(config, api.Endpoint, peers.EndPoint),
             () => loop.NetworkHeight,
-            clock,
-            logs.CreateLogger<PagePublisher>()).RunAsync);
+            logs.CreateLogger<PagePublisher>()).CreateWorker());
         return api;
     }
 

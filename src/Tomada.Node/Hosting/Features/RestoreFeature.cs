@@ -1,4 +1,5 @@
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage;
 
@@ -6,7 +7,7 @@ namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Reports the devices, cards and staff that a restore has suspended.</summary>
 internal sealed class RestoreFeature(
-    NodeStore store, StaffServices staff, HealthSources health, NodeTasks tasks) : NodeFeature
+    NodeStore store, StaffServices staff, HealthSources health, Supervisor tasks) : NodeFeature
 {
     private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
 
@@ -15,27 +16,27 @@ internal sealed class RestoreFeature(
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         health.Add(Check);
-        tasks.Add(CountStaffAsync);
+        if (store.Holds.Restore is not null)
+        {
+            tasks.Add(new Worker("restored staff", CountStaffAsync));
+        }
+
         return Task.CompletedTask;
     }
 
     /// <summary>Reads the database for the health check, until nobody is suspended.</summary>
-    private async Task CountStaffAsync(CancellationToken stop)
+    private async Task<Due> CountStaffAsync(CancellationToken stop)
     {
-        for (bool isDone = store.Holds.Restore is null; !isDone; await Task.Delay(s_period, stop))
+        try
         {
-            try
-            {
-                _staff = (await StaffRestore.UnconfirmedAsync(staff.Database)).Length;
-                isDone = _staff == 0;
-            }
-            catch (ControlProblemException)
-            {
-                // The routes report a database that cannot be read.
-            }
+            _staff = (await StaffRestore.UnconfirmedAsync(staff.Database)).Length;
+            return _staff == 0 ? Due.Done : Due.In(s_period);
         }
-
-        await Task.Delay(Timeout.Infinite, stop);
+        catch (ControlProblemException)
+        {
+            // The routes report a database that cannot be read.
+            return Due.In(s_period);
+        }
     }
 
     private IEnumerable<HealthFinding> Check()
