@@ -27,6 +27,9 @@ public sealed record HandlerLedger(
     Func<Body, CancellationToken, Task<Submission>> Submit,
     Func<long, CancellationToken, IAsyncEnumerable<AppliedBlock>> Follow)
 {
+    /// <summary>Delivers the blocks that wait for their batch to all followers now.</summary>
+    public Action WakeFollowers { get; init; } = () => { };
+
     /// <summary>Wraps the node's ledger client.</summary>
     public static HandlerLedger Of(LedgerClient client) => new(
         client.Self,
@@ -44,7 +47,8 @@ public sealed record HandlerLedger(
                 HasFailed = end.HasFailed,
             };
         },
-        client.FollowAsync);
+        client.FollowAsync)
+    { WakeFollowers = client.Followers.Raise };
 
     /// <summary>Every effect of a block, in the log's order.</summary>
     public static IEnumerable<Effect> EffectsOf(AppliedBlock block) =>
@@ -56,5 +60,28 @@ public sealed record HandlerLedger(
         TransactionEntry transaction => transaction.Effects,
         RuleEntry rules => rules.Effects,
         _ => [],
+    };
+
+    /// <summary>Lists the trips that a block changed, also if it then retired them.</summary>
+    public static IEnumerable<Trip> ListChangedTrips(AppliedBlock block) =>
+        EffectsOf(block).Select(TripOf).OfType<TripId>().Distinct()
+            .Select(id => block.After.Trips.GetValueOrDefault(id)
+                ?? block.Retired.Trips.FirstOrDefault(each => each.Trip.Id == id)?.Trip)
+            .OfType<Trip>();
+
+    private static TripId? TripOf(Effect effect) => effect switch
+    {
+        TripHeld each => each.Trip,
+        TripConfirmed each => each.Trip,
+        TripRefused each => each.Leg.Trip,
+        TripExpired each => each.Trip,
+        TripEnded each => each.Trip,
+        LegEnded each => each.Leg.Trip,
+        LegExtended each => each.Leg.Trip,
+        LegGivenUp each => each.Leg.Trip,
+        LegMoved each => each.Leg.Trip,
+        SessionStarted each => each.Session.Leg.Trip,
+        AttemptFailed each => each.Session.Leg.Trip,
+        _ => null,
     };
 }

@@ -74,6 +74,7 @@ public sealed class LedgerClient
         _lastNumber = lastNumber;
         MovedAtMs = wall.MonotonicMs();
         Times = new DecisionTimes(wall);
+        Followers = new FollowerSignal(wall);
     }
 
     /// <summary>The company whose node this is.</summary>
@@ -130,7 +131,7 @@ public sealed class LedgerClient
     public Task Moved => Volatile.Read(ref _moved).Task;
 
     /// <summary>Wakes the readers of <see cref="FollowAsync"/>.</summary>
-    internal FollowerSignal Followers { get; init; } = new(TimeProvider.System);
+    internal FollowerSignal Followers { get; }
 
     /// <summary>The monotonic time at which the newest block was published.</summary>
     internal long MovedAtMs

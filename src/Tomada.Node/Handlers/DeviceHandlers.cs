@@ -46,6 +46,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly HandlerLoop _loop;
     private readonly DriverHandler? _drivers;
     private readonly AdHocHandler? _adHoc;
+    private bool _hasStarted;
 
     private DeviceHandlers(
         DeviceHandlersOptions options, DeviceStore store, DeviceRegistry registry, DeviceLog log,
@@ -167,16 +168,12 @@ public sealed class DeviceHandlers : IAsyncDisposable
     /// </summary>
     public async Task RunAsync(CancellationToken ct)
     {
-        LedgerState state = _ledger.State();
-        Start(state, ct);
-        _charging.Recover(_store);
-        _adHoc?.Recover(ct);
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
         Task[] work =
         [
+            new LedgerFollower(_ledger, ResetAsync, ApplyAsync).RunAsync(stop.Token),
             WorkAsync(stop.Token),
             FollowDevicesAsync(stop.Token),
-            FollowBlocksAsync(state.Height, stop.Token),
             TickAsync(stop.Token),
             Cpo?.RunAsync(stop.Token) ?? Task.Delay(Timeout.Infinite, stop.Token),
         ];
@@ -226,31 +223,23 @@ public sealed class DeviceHandlers : IAsyncDisposable
         }
     }
 
-    private async Task FollowBlocksAsync(long height, CancellationToken ct)
+    /// <summary>The first state is taken before the loop starts, and so before any input.</summary>
+    private Task ResetAsync(LedgerState state, CancellationToken ct)
     {
-        long known = height;
-        while (true)
+        if (_hasStarted)
         {
-            try
-            {
-                await foreach (AppliedBlock block in
-                    _ledger.Follow(known, ct).ConfigureAwait(false))
-                {
-                    known = block.Seal.Height;
-                    await _inputs.Writer.WriteAsync(new HandlerInput.Block(block), ct)
-                        .ConfigureAwait(false);
-                }
-            }
-            catch (FollowerTooSlowException)
-            {
-                // As after an outage, when thousands come at once. The state has what is owed.
-                LedgerState state = _ledger.State();
-                known = state.Height;
-                await _inputs.Writer.WriteAsync(new HandlerInput.Skipped(state), ct)
-                    .ConfigureAwait(false);
-            }
+            return _inputs.Writer.WriteAsync(new HandlerInput.Skipped(state), ct).AsTask();
         }
+
+        _hasStarted = true;
+        Start(state, ct);
+        _charging.Recover(_store);
+        _adHoc?.Recover(ct);
+        return Task.CompletedTask;
     }
+
+    private Task ApplyAsync(AppliedBlock block, CancellationToken ct) =>
+        _inputs.Writer.WriteAsync(new HandlerInput.Block(block), ct).AsTask();
 
     private async Task TickAsync(CancellationToken ct)
     {

@@ -33,10 +33,7 @@ public sealed class FollowerSignalTests : IDisposable
         _ledger = new LedgerClient(
             s_self, _identity.Sign, Channel.CreateBounded<OwnInput>(1).Writer, _time,
             LedgerState.FromGenesis(new Genesis(draft, [_identity.Sign(draft.SignedMessage())])),
-            lastNumber: 0)
-        {
-            Followers = new FollowerSignal(_time),
-        };
+            lastNumber: 0);
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

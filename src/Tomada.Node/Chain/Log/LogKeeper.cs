@@ -25,6 +25,7 @@ internal sealed partial class LogKeeper
     private LogView _view;
     private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _keptSize;
+    private volatile LedgerFollower? _follower;
 
     public LogKeeper(LedgerClient desk, NodeStore store, ILogger logger)
     {
@@ -65,38 +66,36 @@ internal sealed partial class LogKeeper
     /// <param name="stand">Receives each state whose entries are in the tree, starting with the
     /// newest at startup.</param>
     /// <param name="stop">Stops it.</param>
-    public async Task RunAsync(
+    public Task RunAsync(
         Func<LedgerState, CancellationToken, ValueTask> stand, CancellationToken stop)
     {
-        while (true)
+        _follower = new LedgerFollower(HandlerLedger.Of(_desk), ResetAsync, ApplyAsync);
+        return _follower.RunAsync(stop);
+
+        // Blocks that have left memory are in the database.
+        async Task ResetAsync(LedgerState state, CancellationToken ct)
         {
-            LedgerState state = _desk.State;
-            await CatchUpAsync(state.Height, stop);
+            await CatchUpAsync(state.Height, ct);
             if (state.Height > 0)
             {
-                await stand(state, stop);
-            }
-
-            try
-            {
-                // Follow from the ledger's height, because the stored blocks may have taken the
-                // tree further.
-                await foreach (AppliedBlock block in _desk.FollowAsync(state.Height, stop))
-                {
-                    if (block.Seal.Height > View.Height)
-                    {
-                        Append(block.Block, block.Seal, block.Digest);
-                    }
-
-                    await stand(block.After, stop);
-                }
-            }
-            catch (FollowerTooSlowException)
-            {
-                // Blocks that have left memory are in the database.
+                await stand(state, ct);
             }
         }
+
+        async Task ApplyAsync(AppliedBlock block, CancellationToken ct)
+        {
+            // The stored blocks may have taken the tree further than the ledger's height.
+            if (block.Seal.Height > View.Height)
+            {
+                Append(block.Block, block.Seal, block.Digest);
+            }
+
+            await stand(block.After, ct);
+        }
     }
+
+    /// <inheritdoc cref="LedgerFollower.CheckCaughtUp"/>
+    public bool CheckCaughtUp() => _follower?.CheckCaughtUp() == true;
 
     /// <summary>
     /// Reads the canonical bytes of a range of log entries; null if a block is missing.

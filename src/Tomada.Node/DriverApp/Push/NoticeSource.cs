@@ -1,5 +1,6 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 
@@ -15,26 +16,11 @@ internal sealed class NoticeSource(
     /// <summary>Trips from the waiting list that the CPOs have yet to accept.</summary>
     private readonly HashSet<TripId> _served = [];
 
-    public async Task RunAsync(CancellationToken ct)
+    /// <summary>Skipped blocks cause no notification. The app shows their results.</summary>
+    public Worker CreateWorker()
     {
-        while (true)
-        {
-            try
-            {
-                await foreach (AppliedBlock block in ledger.Follow(ledger.State().Height, ct))
-                {
-                    foreach (Effect effect in HandlerLedger.EffectsOf(block))
-                    {
-                        Take(effect, block.After);
-                    }
-                }
-            }
-            catch (FollowerTooSlowException)
-            {
-                // The node is catching up. The app shows the result when it is opened.
-                _served.Clear();
-            }
-        }
+        LedgerFollower follower = new(ledger, _ => _served.Clear(), Take);
+        return Worker.Loop("driver notifications", follower.RunAsync, follower.CheckCaughtUp);
     }
 
     public void Take(DriverSession session)
@@ -82,6 +68,14 @@ internal sealed class NoticeSource(
                 break;
             default:
                 break;
+        }
+    }
+
+    private void Take(AppliedBlock block)
+    {
+        foreach (Effect effect in HandlerLedger.EffectsOf(block))
+        {
+            Take(effect, block.After);
         }
     }
 

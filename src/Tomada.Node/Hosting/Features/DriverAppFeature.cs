@@ -40,7 +40,7 @@ internal sealed class DriverAppFeature(
         DriverAppService service = new(
             chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock);
         tasks.Add(Worker.Loop("fault reports", stop => reports.RunAsync(clock, stop)));
-        tasks.Add(Worker.Loop("driver notices", notices.RunAsync));
+        tasks.Add(notices.CreateWorker());
         tasks.Add(Worker.Loop("push notifications", push.RunAsync));
         return Task.FromResult(service);
 

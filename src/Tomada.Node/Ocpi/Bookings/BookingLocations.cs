@@ -56,7 +56,7 @@ internal sealed class BookingLocations(OcpiContext context)
         await _wanted.Task.WaitAsync(ct);
         await BlockFollower.RunTogetherAsync(
             [
-                stop => BlockFollower.RunAsync(Ledger, _ => ScanAsync(), FollowAsync, stop),
+                new LedgerFollower(Ledger, (_, _) => ScanAsync(), FollowAsync).RunAsync,
                 async stop =>
                 {
                     using PeriodicTimer timer = new(BookingLimits.LocationScan, context.Clock);
@@ -237,7 +237,7 @@ internal sealed class BookingLocations(OcpiContext context)
         _ready.TrySetResult();
     }
 
-    private Task FollowAsync(AppliedBlock block)
+    private Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
         Body[] bodies = [.. block.Transactions.Select(each => each?.Content.Body).OfType<Body>()];
         HashSet<LocationId> sites = [.. bodies.OfType<PutLocation>().Select(x => x.Location)];
@@ -248,7 +248,7 @@ internal sealed class BookingLocations(OcpiContext context)
             .. bodies.OfType<WithdrawEvse>().Select(each => each.Evse),
             .. bodies.OfType<SetEvseAvailability>().Select(each => each.Evse),
             .. HandlerLedger.EffectsOf(block).OfType<LegMoved>().Select(each => each.From),
-            .. BlockFollower.ListChangedTrips(block).SelectMany(trip => trip.Legs)
+            .. HandlerLedger.ListChangedTrips(block).SelectMany(trip => trip.Legs)
                 .Select(leg => leg.Request.Evse),
             .. (sites.Count == 0 ? [] : block.After.Evses.Values)
                 .Where(each => sites.Contains(each.Published.Location))

@@ -70,7 +70,7 @@ internal sealed class ReservationService(OcpiContext context)
     /// <summary>Follows the ledger and submits transactions until it is canceled.</summary>
     public Task RunAsync(CancellationToken ct) => BlockFollower.RunTogetherAsync(
         [
-            stop => BlockFollower.RunAsync(context.Ledger, CatchUpAsync, FollowAsync, stop),
+            new LedgerFollower(context.Ledger, CatchUpAsync, FollowAsync).RunAsync,
             TickAsync,
             stop => Parallel.ForEachAsync(
                 _jobs.Reader.ReadAllAsync(stop),
@@ -216,7 +216,7 @@ internal sealed class ReservationService(OcpiContext context)
     }
 
     /// <summary>Takes up a state whose blocks were not seen one by one.</summary>
-    private async Task CatchUpAsync(LedgerState state)
+    private async Task CatchUpAsync(LedgerState state, CancellationToken ct)
     {
         _state = null;
         foreach (Trip[] trips in
@@ -237,9 +237,9 @@ internal sealed class ReservationService(OcpiContext context)
         }
     }
 
-    private async Task FollowAsync(AppliedBlock block)
+    private async Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
-        Trip[] trips = [.. BlockFollower.ListChangedTrips(block).Where(IsBooked)];
+        Trip[] trips = [.. HandlerLedger.ListChangedTrips(block).Where(IsBooked)];
         if (trips.Length == 0)
         {
             _state = block.After;

@@ -44,7 +44,8 @@ internal sealed class FeedUpdater
     public async Task RunAsync(Action filled, CancellationToken ct)
     {
         using CancellationTokenSource running = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task[] tasks = [FollowAsync(running.Token), WriteAsync(filled, running.Token)];
+        LedgerFollower follower = new(_context.Ledger, Reset, Apply);
+        Task[] tasks = [follower.RunAsync(running.Token), WriteAsync(filled, running.Token)];
         Task first = await Task.WhenAny(tasks);
         await running.CancelAsync();
         await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -56,36 +57,25 @@ internal sealed class FeedUpdater
         await first;
     }
 
-    private async Task FollowAsync(CancellationToken ct)
+    private void Reset(LedgerState state)
     {
-        while (true)
+        _state = state;
+        CompareAllSoon();
+    }
+
+    private void Apply(AppliedBlock block)
+    {
+        // The state comes first, so that no object is updated from an older one.
+        LedgerState before = _state;
+        _state = block.After;
+        foreach (SignedTransaction each in block.Transactions.OfType<SignedTransaction>())
         {
-            try
-            {
-                await foreach (AppliedBlock block in _context.Ledger.Follow(_state.Height, ct))
-                {
-                    // The state comes first, so that no object is updated from an older one.
-                    LedgerState before = _state;
-                    _state = block.After;
-                    foreach (SignedTransaction each in
-                        block.Transactions.OfType<SignedTransaction>())
-                    {
-                        _queue.Add(each.Content.Body);
-                    }
+            _queue.Add(each.Content.Body);
+        }
 
-                    if (before.Members != block.After.Members || before.Clock != block.After.Clock)
-                    {
-                        CompareAllSoon();
-                    }
-                }
-
-                return;
-            }
-            catch (FollowerTooSlowException)
-            {
-                _state = _context.Ledger.State();
-                CompareAllSoon();
-            }
+        if (before.Members != block.After.Members || before.Clock != block.After.Clock)
+        {
+            CompareAllSoon();
         }
     }
 

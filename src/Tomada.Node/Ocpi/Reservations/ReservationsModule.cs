@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Sites;
@@ -36,9 +35,8 @@ internal sealed class ReservationsModule : OcpiModule
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
         try
         {
-            await BlockFollower.RunAsync(
-                _context.Ledger, state => CatchUpAsync(state, stop.Token),
-                block => FollowAsync(block, stop.Token), ct);
+            await new LedgerFollower(_context.Ledger, CatchUpAsync, FollowAsync)
+                .RunAsync(stop.Token);
         }
         finally
         {
@@ -105,7 +103,7 @@ internal sealed class ReservationsModule : OcpiModule
 
     private Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
-        foreach (Trip trip in BlockFollower.ListChangedTrips(block))
+        foreach (Trip trip in HandlerLedger.ListChangedTrips(block))
         {
             Take(block.After, trip, ct);
         }

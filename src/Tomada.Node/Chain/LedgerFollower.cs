@@ -1,0 +1,70 @@
+using Tomada.Ledger;
+
+namespace Tomada.Node.Chain;
+
+/// <summary>
+/// Passes on the ledger's state, and then each later block. If blocks have left memory before it
+/// read them, as after an outage, it passes on the newest state instead.
+/// </summary>
+/// <param name="ledger">The ledger.</param>
+/// <param name="reset">Takes a state whose blocks it has not seen.</param>
+/// <param name="apply">Takes the block that follows the previous block or state.</param>
+internal sealed class LedgerFollower(
+    HandlerLedger ledger, Func<LedgerState, CancellationToken, Task> reset,
+    Func<AppliedBlock, CancellationToken, Task> apply)
+{
+    private long _height = -1;
+
+    /// <summary>Creates a follower whose callbacks are synchronous.</summary>
+    public LedgerFollower(
+        HandlerLedger ledger, Action<LedgerState> reset, Action<AppliedBlock> apply)
+        : this(ledger, ToAsync(reset), ToAsync(apply))
+    {
+    }
+
+    /// <summary>
+    /// Returns whether it has passed on the newest block. If not, it ends the delay with which
+    /// some blocks are delivered, so that it catches up on a stopped clock too. Thread-safe.
+    /// </summary>
+    public bool CheckCaughtUp()
+    {
+        bool isCaughtUp = Volatile.Read(ref _height) >= ledger.State().Height;
+        if (!isCaughtUp)
+        {
+            ledger.WakeFollowers();
+        }
+
+        return isCaughtUp;
+    }
+
+    /// <summary>Runs until it is canceled or a callback throws. It can then be run again.</summary>
+    public async Task RunAsync(CancellationToken ct)
+    {
+        while (true)
+        {
+            ct.ThrowIfCancellationRequested();
+            Volatile.Write(ref _height, -1);
+            LedgerState state = ledger.State();
+            await reset(state, ct);
+            Volatile.Write(ref _height, state.Height);
+            try
+            {
+                await foreach (AppliedBlock block in ledger.Follow(state.Height, ct))
+                {
+                    await apply(block, ct);
+                    Volatile.Write(ref _height, block.Seal.Height);
+                }
+            }
+            catch (FollowerTooSlowException)
+            {
+                // The next state has the results of the skipped blocks.
+            }
+        }
+    }
+
+    private static Func<T, CancellationToken, Task> ToAsync<T>(Action<T> take) => (value, _) =>
+    {
+        take(value);
+        return Task.CompletedTask;
+    };
+}
