@@ -80,10 +80,7 @@ public sealed class LegAnswersTests : IDisposable
             Accept([legs[0], .. fresh]);
             Assert.Equal(fresh, Acceptances.LegsOf(Assert.Single(_onTheirWay).Body));
             await EndAllAsync();
-            for (int tick = 0; tick < HandlerLimits.RestTicks; tick++)
-            {
-                _submitter.Tick();
-            }
+            ((FakeTimeProvider)_ledger.Desk.Wall).Advance(SubmitLimits.UndecidedMax);
         }
 
         Accept(legs);

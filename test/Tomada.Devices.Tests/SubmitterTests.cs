@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
@@ -8,6 +9,10 @@ namespace Tomada.Devices.Tests;
 public class SubmitterTests
 {
     private static readonly CancellationToken s_never = CancellationToken.None;
+    private static readonly int s_firstRejectionTicks =
+        (int)(SubmitLimits.RejectedMin / HandlerLimits.Tick);
+
+    private readonly FakeTimeProvider _clock = new();
     private readonly List<HandlerInput> _told = [];
     private int _submitted;
 
@@ -17,14 +22,14 @@ public class SubmitterTests
         Submitter submitter = Submitter(() => new Submission(default, null, "busy"));
         submitter.Submit("duty", new ClosePeriod(1), s_never);
         submitter.Ended(Assert.IsType<HandlerInput.Submitted>(Assert.Single(_told)));
-        for (int i = 1; i < HandlerLimits.RestTicks; i++)
+        for (int i = 1; i < SubmitLimits.UndecidedMin / HandlerLimits.Tick; i++)
         {
-            submitter.Tick();
+            _clock.Advance(HandlerLimits.Tick);
             submitter.Submit("duty", new ClosePeriod(1), s_never);
         }
 
         Assert.Equal(1, _submitted);
-        submitter.Tick();
+        _clock.Advance(HandlerLimits.Tick);
         submitter.Submit("duty", new ClosePeriod(1), s_never);
         Assert.Equal(2, _submitted);
     }
@@ -35,17 +40,17 @@ public class SubmitterTests
         Submitter submitter = Submitter(() => new Submission(
             default, Outcome.Refused(OutcomeCode.WrongState, "not open"), "refused"));
         List<int> triedAt = [];
-        for (int tick = 0; tick < 10 * HandlerLimits.RefusedTicksMin; tick++)
+        for (int tick = 0; tick < 10 * s_firstRejectionTicks; tick++)
         {
             int before = _submitted;
             submitter.Submit("duty", new ClosePeriod(1), s_never);
             if (_submitted > before)
             {
-                triedAt.Add(tick / HandlerLimits.RefusedTicksMin);
+                triedAt.Add(tick / s_firstRejectionTicks);
                 submitter.Ended((HandlerInput.Submitted)_told[^1]);
             }
 
-            submitter.Tick();
+            _clock.Advance(HandlerLimits.Tick);
         }
 
         Assert.Equal([0, 1, 3, 7], triedAt);
@@ -56,12 +61,12 @@ public class SubmitterTests
     {
         Submitter submitter = Submitter(
             () => new Submission(default, null, "a rule failed") { HasFailed = true });
-        for (int tick = 0; tick < 10 * HandlerLimits.RefusedTicksMin; tick++)
+        for (int tick = 0; tick < 10 * s_firstRejectionTicks; tick++)
         {
             submitter.Submit("duty", new ClosePeriod(1), s_never);
             _told.ForEach(ended => submitter.Ended((HandlerInput.Submitted)ended));
             _told.Clear();
-            submitter.Tick();
+            _clock.Advance(HandlerLimits.Tick);
         }
 
         Assert.Equal(4, _submitted);
@@ -107,7 +112,8 @@ public class SubmitterTests
                 _submitted++;
                 return Task.FromResult(end());
             },
-            (_, _) => throw new InvalidOperationException("not needed")),
+            (_, _) => throw new InvalidOperationException("not needed"),
+            _clock),
         (input, _) =>
         {
             _told.Add(input);

@@ -49,7 +49,7 @@ internal sealed class LocalLedger : IDisposable
             rules, WallNow, Simulated: true);
         State = LedgerState.FromGenesis(
             new Genesis(draft, [.. founders.Select(each => each.Key.Sign(draft.SignedMessage()))]));
-        Desk = new HandlerLedger(company, () => State, Now, SubmitOfDeskAsync, FollowAsync);
+        Desk = new(company, () => State, Now, SubmitOfDeskAsync, FollowAsync, _wall);
     }
 
     public LedgerState State { get; private set; }

@@ -20,12 +20,14 @@ public sealed record Submission(TransactionId Id, Outcome? Outcome, string? Why)
 /// <param name="Now">The ledger clock.</param>
 /// <param name="Submit">Signs, queues and waits for the end.</param>
 /// <param name="Follow">Every applied block above a height, in order, while it is read.</param>
+/// <param name="Wall">The wall clock, which spaces out retries.</param>
 public sealed record HandlerLedger(
     CompanyId Self,
     Func<LedgerState> State,
     Func<Timestamp> Now,
     Func<Body, CancellationToken, Task<Submission>> Submit,
-    Func<long, CancellationToken, IAsyncEnumerable<AppliedBlock>> Follow)
+    Func<long, CancellationToken, IAsyncEnumerable<AppliedBlock>> Follow,
+    TimeProvider Wall)
 {
     /// <summary>Delivers the blocks that wait for their batch to all followers now.</summary>
     public Action WakeFollowers { get; init; } = () => { };
@@ -47,7 +49,8 @@ public sealed record HandlerLedger(
                 HasFailed = end.HasFailed,
             };
         },
-        client.FollowAsync)
+        client.FollowAsync,
+        client.Wall)
     { WakeFollowers = client.Followers.Raise };
 
     /// <summary>Every effect of a block, in the log's order.</summary>

@@ -130,6 +130,8 @@ public sealed class LedgerClient
     /// </summary>
     public Task Moved => Volatile.Read(ref _moved).Task;
 
+    internal TimeProvider Wall => _wall;
+
     /// <summary>Wakes the readers of <see cref="FollowAsync"/>.</summary>
     internal FollowerSignal Followers { get; }
 

@@ -311,7 +311,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
     {
         Take(_order.Overdue(WallMs), ct);
         _missing.Ask(WallMs);
-        _submitter.Tick();
         _stations.Tick();
         _own.Tick(ct);
         _availability.Work(ct);

@@ -3,7 +3,6 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers;
 
@@ -42,91 +41,38 @@ internal abstract record HandlerInput
     public sealed record Submitted(string Key, Body Body, Submission End) : HandlerInput;
 }
 
-/// <summary>Submits each thing once at a time and tells the desks how it ended.</summary>
+/// <summary>
+/// Submits the handlers' transactions beside their loop, and reports each end to it as an input. A
+/// transaction counts as running until the loop has taken that input.
+/// </summary>
 internal sealed class Submitter(
     HandlerLedger ledger, Func<HandlerInput, CancellationToken, ValueTask> tell)
 {
-    private readonly SortedSet<string> _running = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, int> _resting = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, Refused> _refused = new(StringComparer.Ordinal);
+    private readonly LedgerSubmitter _retries = new(ledger);
 
-    /// <summary>
-    /// Submits unless the same is on its way, or a rule has refused it lately. Every refusal is
-    /// public, so what was refused rests, twice as long each time; but the state that refused it
-    /// may be another one by then, so it is not given up while a desk still owes it. Another body
-    /// under the key was never refused. A body that made a rule throw rests in the same way.
+    /// <inheritdoc cref="LedgerSubmitter.IsIdle"/>
+    public bool IsIdle => _retries.IsIdle;
+
+    /// <summary>Submits a transaction, unless <see cref="LedgerSubmitter"/> makes it wait.
     /// </summary>
     public void Submit(string key, Body body, CancellationToken ct)
     {
-        bool isRefused = _refused.TryGetValue(key, out Refused? refused)
-            && refused.TicksLeft > 0 && refused.Body == HashOf(body);
-        if (isRefused || _resting.ContainsKey(key) || !_running.Add(key))
+        if (_retries.Begin(key, body) is null)
         {
-            return;
-        }
-
-        _ = RunAsync(key, body, ct);
-    }
-
-    /// <summary>Whether something is on its way under the key.</summary>
-    public bool IsRunning(string key) => _running.Contains(key);
-
-    /// <summary>Whether nothing is submitted under the key for a while.</summary>
-    public bool Rests(string key) => _resting.ContainsKey(key);
-
-    /// <summary>Whether a rule refused what was last submitted under the key.</summary>
-    public bool WasRefused(string key) => _refused.ContainsKey(key);
-
-    /// <summary>What was refused, or got into no block, has rested after some ticks.</summary>
-    public void Tick()
-    {
-        foreach (Refused each in _refused.Values)
-        {
-            each.TicksLeft = Math.Max(each.TicksLeft - 1, 0);
-        }
-
-        foreach (string key in _resting.Keys.ToArray())
-        {
-            if (--_resting[key] == 0)
-            {
-                _resting.Remove(key);
-            }
+            _ = RunAsync(key, body, ct);
         }
     }
 
-    public void Ended(HandlerInput.Submitted ended)
-    {
-        _running.Remove(ended.Key);
-        if (ended.End.Outcome is null)
-        {
-            _resting[ended.Key] = HandlerLimits.RestTicks;
-        }
+    public bool IsRunning(string key) => _retries.IsRunning(key);
 
-        if (ended.End.Outcome is { IsApplied: false } || ended.End.HasFailed)
-        {
-            if (_refused.Count >= HandlerLimits.RefusedKept)
-            {
-                _refused.Clear();
-            }
+    /// <inheritdoc cref="LedgerSubmitter.IsPaused"/>
+    public bool Rests(string key) => _retries.IsPaused(key);
 
-            Digest body = HashOf(ended.Body);
-            int rest = _refused.TryGetValue(ended.Key, out Refused? before) && before.Body == body
-                ? Math.Min(2 * before.Rest, HandlerLimits.RefusedTicksMax)
-                : HandlerLimits.RefusedTicksMin;
-            _refused[ended.Key] = new Refused(body, rest) { TicksLeft = rest };
-        }
-        else if (ended.End.Outcome is not null)
-        {
-            _refused.Remove(ended.Key);
-        }
-    }
+    /// <inheritdoc cref="LedgerSubmitter.WasRejected"/>
+    public bool WasRefused(string key) => _retries.WasRejected(key);
 
-    private static Digest HashOf(Body body) => Digest.Of(Body.Codec.Encode(body));
-
-    private sealed record Refused(Digest Body, int Rest)
-    {
-        public int TicksLeft { get; set; }
-    }
+    public void Ended(HandlerInput.Submitted ended) =>
+        _retries.End(ended.Key, ended.Body, ended.End);
 
     private async Task RunAsync(string key, Body body, CancellationToken ct)
     {

@@ -58,21 +58,6 @@ public static class HandlerLimits
     /// </summary>
     public static TimeSpan StationAhead { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Ticks before a transaction that entered no block is submitted again.</summary>
-    public const int RestTicks = 4;
-
-    /// <summary>
-    /// Ticks before a rejected transaction is retried for the first time. The delay doubles with
-    /// each rejection.
-    /// </summary>
-    public const int RefusedTicksMin = 32;
-
-    /// <summary>
-    /// Maximum number of ticks between retries of a rejected transaction, about an hour. A
-    /// transaction that can never succeed causes about 24 rejections a day.
-    /// </summary>
-    public const int RefusedTicksMax = 14_400;
-
     /// <summary>Delay before an unacknowledged command is sent to a station again.</summary>
     public static TimeSpan CommandRetry { get; } = TimeSpan.FromSeconds(2);
 

@@ -11,6 +11,7 @@ internal sealed class OcpiContext : IDisposable
     public OcpiContext(OcpiParts parts, Database database)
     {
         (Parts, Database) = (parts, database);
+        Submitter = new LedgerSubmitter(Ledger);
         Partners = new OcpiPartners(database, Clock, Logger, parts.Http);
         Problems = new OcpiProblems(database, Clock);
         Outbox = new OcpiOutbox(database, Problems, Clock, Logger);
@@ -24,6 +25,8 @@ internal sealed class OcpiContext : IDisposable
 
     /// <summary>The wall clock. The ledger's clock can run faster.</summary>
     public TimeProvider Clock => Parts.Clock;
+
+    public LedgerSubmitter Submitter { get; }
 
     public ILogger Logger => Parts.Logger;
 

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Control.Evses;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Storage.History;
@@ -73,6 +74,42 @@ public sealed class BillingTests : IAsyncDisposable
         await _world.UntilAsync(report, session => session.State == CpoState.Billed);
         Assert.Single(_world.Reports);
         Assert.Equal(height + (reachedTheLedger ? 0 : 1), _world.Ledger.State.Height);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_report_without_a_result_is_billed_once(bool isLateInABlock)
+    {
+        int sent = 0;
+        _world.Fail = body =>
+        {
+            _ = ++sent == 3 && isLateInABlock ? _world.Ledger.Submit(body) : null;
+            return sent <= 3 ? new Submission(default, null, "timed out") : null;
+        };
+
+        CpoSession billed =
+            await _world.FinishAsync(_world.Charge(await _world.BeginAsync(), 10, 5_000));
+
+        Assert.Equal((CpoState.Billed, isLateInABlock ? 3 : 4), (billed.State, sent));
+        Assert.Single(_world.Reports);
+    }
+
+    [Fact]
+    public async Task A_report_on_which_a_rule_failed_waits_longer_each_time_and_is_then_billed()
+    {
+        List<Timestamp> sentAt = [];
+        _world.Fail = _ =>
+        {
+            sentAt.Add(_world.Ledger.Now());
+            return sentAt.Count <= 3 ? new(default, null, "a bug") { HasFailed = true } : null;
+        };
+
+        await _world.FinishAsync(_world.Charge(await _world.BeginAsync(), 10, 5_000));
+
+        Assert.Single(_world.Reports);
+        Assert.All([0, 1, 2], at => Assert.True(
+            sentAt[at + 1].Since(sentAt[at]) >= SubmitLimits.RejectedMin * (1 << at)));
     }
 
     [Fact]

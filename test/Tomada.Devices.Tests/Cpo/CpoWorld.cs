@@ -4,6 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -57,6 +58,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     /// <summary>Why signed meter values fail; null if they pass.</summary>
     public string? SignedFault { get; set; }
+
+    /// <summary>Returns how a submission ends instead of reaching the ledger, or null.</summary>
+    public Func<Body, Submission?> Fail { get; set; } = _ => null;
 
     /// <summary>The eMSP of the signed values that were stored last.</summary>
     public CompanyId? SignedFor { get; private set; }
@@ -175,7 +179,12 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     private void Start()
     {
-        CpoParts parts = new(Ledger.Desk, Emsp, Emsp, this, _clock, NullLogger.Instance)
+        HandlerLedger ledger = Ledger.Desk with
+        {
+            Submit = (body, ct) =>
+                Fail(body) is { } end ? Task.FromResult(end) : Ledger.Desk.Submit(body, ct),
+        };
+        CpoParts parts = new(ledger, Emsp, Emsp, this, _clock, NullLogger.Instance)
         {
             CheckSigned = (_, _, _) => SignedFault,
             KeepSigned = (_, home, _, _, _) =>

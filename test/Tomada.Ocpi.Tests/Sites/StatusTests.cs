@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Primitives;
@@ -132,7 +133,7 @@ public sealed class StatusTests
         Assert.Contains("rejected", Assert.Single(rig.Problems()).Text, StringComparison.Ordinal);
 
         rig.Ledger.Delay = _ => Task.CompletedTask;
-        await rig.PassAsync(SiteLimits.RetryAfter);
+        await rig.PassAsync(SubmitLimits.RejectedMin);
 
         Assert.True(rig.Published("e1")!.IsInService(rig.Ledger.Now()));
         Assert.Empty(rig.Problems());

@@ -26,6 +26,7 @@ public partial class LimitReferenceTests
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Admission, reservations, faults and billing", "Charging", "ChargingLimits"),
         ("Reservations and sessions in a node", "Node", "HandlerLimits"),
+        ("Retries of transactions", "Node", "SubmitLimits"),
         ("Ad hoc charging at your EVSEs", "Node", "CpoLimits"),
         ("OCPI: charging at a CPO backend", "Node", "BackendChargingLimits"),
         ("OCPI: reservations at a CPO backend", "Node", "BackendReservationLimits"),

@@ -14,9 +14,7 @@ namespace Tomada.Node.Handlers.Drivers;
 /// </summary>
 internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp, TimeProvider wall)
 {
-    /// <summary>The pause after a rejection stops doubling after this many.</summary>
-    private const int DoublingsMax = 6;
-
+    private readonly LedgerSubmitter _submitter = new(ledger);
     private readonly ConcurrentDictionary<LegId, Watched> _legs = [];
 
     /// <summary>Starts to watch a leg if it charges and its driver allowed more.</summary>
@@ -142,16 +140,13 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
 
     private async Task SubmitAsync(Watched watched, ExtendLeg more, CancellationToken ct)
     {
-        Submission end = await ledger.Submit(more, ct).ConfigureAwait(false);
-        if (end.Outcome is { IsApplied: true })
+        SubmitResult result =
+            await _submitter.SubmitAsync($"{more.Leg}", more, ct).ConfigureAwait(false);
+        watched.RetryAt = wall.GetUtcNow() + result.RetryIn;
+        if (result is { WasSent: true, Outcome: not { IsApplied: true } })
         {
-            watched.Rejections = 0;
-            return;
+            LogRejected(emsp.Logger, more.Leg, result.End.Why);
         }
-
-        int doublings = Math.Min(watched.Rejections++, DoublingsMax);
-        watched.RetryAt = wall.GetUtcNow() + (EmspLimits.ExtendRetry * (1 << doublings));
-        LogRejected(emsp.Logger, more.Leg, end.Why);
     }
 
     [LoggerMessage(
@@ -164,8 +159,6 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
         private long _energyWh;
 
         public Task Submitted { get; set; } = Task.CompletedTask;
-
-        public int Rejections { get; set; }
 
         public DateTimeOffset RetryAt { get; set; }
 

@@ -57,9 +57,6 @@ public static class BookingLimits
     /// </summary>
     public static TimeSpan SubmissionExpiry { get; } = LedgerClient.Validity * 1.5;
 
-    /// <summary>Delay before a change that entered no block is submitted again.</summary>
-    public static TimeSpan Retry { get; } = TimeSpan.FromSeconds(2);
-
     /// <summary>Interval at which the node looks for no-show fees that it missed while it was down.
     /// </summary>
     public static TimeSpan MissedFeesEvery { get; } = TimeSpan.FromMinutes(1);

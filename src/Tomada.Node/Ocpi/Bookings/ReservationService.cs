@@ -16,6 +16,10 @@ namespace Tomada.Node.Ocpi.Bookings;
 /// </summary>
 internal sealed class ReservationService(OcpiContext context)
 {
+    private static readonly SubmitResult s_overloaded = new(
+        new Submission(default, null, "too many transactions are waiting"),
+        SubmitLimits.UndecidedMin, WasSent: false);
+
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(BookingLimits.SubmissionsMax);
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _waiters = [];
     private readonly long _startedAtMs = context.Clock.GetUtcNow().ToUnixTimeMilliseconds();
@@ -306,14 +310,26 @@ internal sealed class ReservationService(OcpiContext context)
 
     private async ValueTask SubmitAsync(Job job, CancellationToken ct)
     {
-        Submission end = WallNow.Since(job.QueuedAt) < BookingLimits.QueueTime
-            ? await context.Ledger.Submit(job.Body, ct)
-            : new Submission(default, null, "too many transactions are waiting");
-        if (end.Outcome is not { IsApplied: true })
+        // A proposal is sent only once, so it never waits for another one.
+        string key = job.Body is ProposeTrip trip
+            ? $"propose {trip.Legs[0].SecretHash}"
+            : $"{job.Body.Kind} booking {job.Numbers[0]}";
+        SubmitResult result = WallNow.Since(job.QueuedAt) < BookingLimits.QueueTime
+            ? await context.Submitter.SubmitAsync(key, job.Body, ct)
+            : s_overloaded;
+
+        // The backend gets these failures, and its next request is a new one.
+        if (job.Body is ProposeTrip
+            || (result.Outcome is not null && job.Body is not CancelTrip { Leg: null }))
+        {
+            context.Submitter.Forget(key);
+        }
+
+        if (result.Outcome is not { IsApplied: true })
         {
             await ChangeAsync(job.Numbers, (value, index) => job.Body is ProposeTrip proposal
-                ? RejectProposal(value, proposal.Legs[index], index + 1, end)
-                : RejectChange(value, job.Body, end.Outcome));
+                ? RejectProposal(value, proposal.Legs[index], index + 1, result.End)
+                : RejectChange(value, job.Body, result));
         }
     }
 
@@ -333,16 +349,16 @@ internal sealed class ReservationService(OcpiContext context)
     }
 
     /// <summary>A repeated transaction is rejected although the first one had its effect.</summary>
-    private Reservation RejectChange(Reservation value, Body body, Outcome? outcome)
+    private Reservation RejectChange(Reservation value, Body body, SubmitResult result)
     {
         if (body != NextTransaction(value))
         {
             return value;
         }
 
-        if (outcome is null || body is CancelTrip { Leg: null })
+        if (result.Outcome is not { } outcome || body is CancelTrip { Leg: null })
         {
-            return value with { RetryAt = WallNow.Plus(BookingLimits.Retry) };
+            return value with { RetryAt = WallNow.Plus(result.RetryIn) };
         }
 
         LegId id = value.Stop.Leg!.Value;

@@ -22,10 +22,6 @@ internal static class BackendReservationLimits
     /// <summary>The delay before a failed lock, booking or pull is tried again.</summary>
     public static TimeSpan RetryAfter { get; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The first delay before a transaction that was not applied is sent again. It
-    /// doubles each time, up to the longest time between two checks.</summary>
-    public static TimeSpan SubmitPause { get; } = TimeSpan.FromSeconds(1);
-
     /// <summary>How often the node pulls a backend's booking locations.</summary>
     public static TimeSpan BookingLocationsEvery { get; } = TimeSpan.FromHours(1);
 }

@@ -27,7 +27,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     private readonly HashSet<EvseId> _rejecting = [];
     private LegWatch? _stored;
     private LegWatch? _watch;
-    private TimeSpan _pause = BackendReservationLimits.SubmitPause;
+    private TimeSpan _retryIn;
 
     private LedgerState State => _context.Ledger.State();
 
@@ -47,7 +47,9 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     {
         while (await StepAsync(ct) is { } wait)
         {
-            await _wakeup.WaitAsync(wait, ct);
+            await _wakeup.WaitAsync(
+                _retryIn > TimeSpan.Zero && _retryIn < wait ? _retryIn : wait, ct);
+            _retryIn = TimeSpan.Zero;
         }
     }
 
@@ -117,7 +119,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
             await SubmitAsync(new AnswerLeg(id, refusal), ct);
         }
 
-        return TimeSpan.Zero;
+        return _retryIn;
     }
 
     private async Task<RefusalReason?> DecideAsync(
@@ -288,21 +290,8 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
                 : null;
     }
 
-    /// <summary>Every rejected transaction is public, so the pause after one keeps growing.
-    /// </summary>
-    private async Task SubmitAsync(Body body, CancellationToken ct)
-    {
-        Leg? before = State.FindLeg(id);
-        if ((await _context.Ledger.Submit(body, ct)).Outcome?.IsApplied == true
-            || State.FindLeg(id) != before)
-        {
-            _pause = BackendReservationLimits.SubmitPause;
-            return;
-        }
-
-        await Task.Delay(_pause, _context.Clock, ct);
-        _pause = new[] { _pause * 2, BackendReservationLimits.CheckEveryMax }.Min();
-    }
+    private async Task SubmitAsync(Body body, CancellationToken ct) =>
+        _retryIn = (await _context.Submitter.SubmitAsync($"{body.Kind} {id}", body, ct)).RetryIn;
 
     /// <summary>Converts a ledger duration to a time to wait. Null is the longest one.</summary>
     private TimeSpan ToWall(TimeSpan? duration) => TimeSpan.FromTicks(Math.Clamp(

@@ -58,13 +58,11 @@ internal sealed class ReservationsModule : OcpiModule
         while (ListAhead(partner) is { Count: > 0 } legs)
         {
             LedgerState state = _context.Ledger.State();
-            Submission[] ends = await Task.WhenAll(legs.Select(leg =>
-                _context.Ledger.Submit(
-                    ReservationPolicy.Break(state, leg, BreakReason.Inoperative), ct)));
-            if (ends.Any(each => each.Why is not null))
-            {
-                await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
-            }
+            SubmitResult[] results = await Task.WhenAll(
+                from leg in legs
+                let body = ReservationPolicy.Break(state, leg, BreakReason.Inoperative)
+                select _context.Submitter.SubmitAsync($"{body.Kind} {leg}", body, ct));
+            await Task.Delay(results.Min(each => each.RetryIn), _context.Clock, ct);
         }
 
         _parts.Locks.Bookings.Forget(partner.Name);

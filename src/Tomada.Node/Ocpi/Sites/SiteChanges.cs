@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Primitives;
 
@@ -21,14 +22,29 @@ internal sealed class SiteChanges(SitePlan plan, OcpiConnection connection, Faul
         && connection.State != ConnectionState.Removing;
 
     /// <summary>Whether a transaction failed, so that the location must be tried again.</summary>
-    public bool HasFailed { get; private set; }
+    public bool HasFailed => RetryIn is not null;
+
+    /// <summary>The time until the first failed transaction can be sent again.</summary>
+    public TimeSpan? RetryIn { get; private set; }
+
+    /// <summary>The submitter's keys of the failed transactions.</summary>
+    public List<string> FailedKeys { get; } = [];
 
     public static bool IsUnused(LedgerState state, TariffId tariff) =>
         state.TariffHashes.ContainsKey(tariff)
         && !state.Of(Tables.TariffEvses).ContainsKey(tariff);
 
-    /// <summary>Notes a failed transaction, with the reason if the ledger rejected it.</summary>
-    public void Fail(string? rejection) => (HasFailed, _failure) = (true, _failure ?? rejection);
+    /// <summary>Notes a result. A transaction that must still wait keeps its earlier one.</summary>
+    public void Note(string key, SubmitResult result)
+    {
+        Outcome? outcome = result.End.Outcome;
+        if (outcome is not { IsApplied: true })
+        {
+            FailedKeys.Add(key);
+            RetryIn = RetryIn < result.RetryIn ? RetryIn : result.RetryIn;
+            _failure ??= outcome is null ? null : ReasonMessages.Of(outcome);
+        }
+    }
 
     public IEnumerable<Body> TariffsAndLocation(LedgerState state) =>
         plan.First.Where(body => IsLive && body switch

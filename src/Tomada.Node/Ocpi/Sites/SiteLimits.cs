@@ -46,9 +46,6 @@ public static class SiteLimits
     /// <summary>How often each location is compared with the ledger without a change.</summary>
     public static readonly TimeSpan CompareEvery = TimeSpan.FromHours(1);
 
-    /// <summary>The wait after a transaction was rejected or did not reach a block.</summary>
-    public static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(30);
-
     /// <summary>How often the node checks for faults and tariffs that have become due.</summary>
     public static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 

@@ -84,7 +84,7 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
             .Where(each => SiteChanges.IsUnused(Ledger.State(), each.Id))
             .Chunk(SiteLimits.InFlightMax))
         {
-            await Task.WhenAll(part.Select(each => Ledger.Submit(new WithdrawTariff(each.Id), ct)));
+            await Task.WhenAll(part.Select(each => SubmitAsync(new WithdrawTariff(each.Id), ct)));
         }
     }
 
@@ -175,12 +175,17 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
         // Other members fetch the details when they see the location on the ledger.
         await Task.WhenAll(batch.Select(
             each => context.Database.WriteAsync(db => SaveDetails(db, each))));
-        List<LocationId> known = [.. batch.Select(each => each.Plan.Location.Id).Where(IsOnLedger)];
+        List<SiteChanges> known = batch.FindAll(each => IsOnLedger(each.Plan.Location.Id));
         await SubmitAsync(batch, each => each.TariffsAndLocation(Ledger.State()), ct);
         await SubmitAsync(batch, each => each.Evses(Ledger.State()), ct);
 
         // The ledger removes a location some blocks after its last EVSE, which may have been now.
-        Mark([.. known.Where(each => !IsOnLedger(each))], []);
+        foreach (SiteChanges site in known.Where(each => !IsOnLedger(each.Plan.Location.Id)))
+        {
+            site.FailedKeys.ForEach(context.Submitter.Forget);
+            Mark(site.Plan.Location.Id);
+        }
+
         await SubmitAsync(batch, each => each.Offers(Ledger.State(), Ledger.Now()), ct);
         await context.Database.WriteAsync(db => batch.ForEach(each => Report(db, each)));
         batch.ForEach(Schedule);
@@ -192,23 +197,35 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
         List<SiteChanges> batch, Func<SiteChanges, IEnumerable<Body>> step, CancellationToken ct)
     {
         // Many locations share a tariff, which is submitted once.
-        foreach (IGrouping<object, (SiteChanges Site, Body Body)>[] part in batch
+        foreach (IGrouping<string, (SiteChanges Site, Body Body)>[] part in batch
             .SelectMany(step, (site, body) => (Site: site, Body: body))
-            .GroupBy(each => each.Body is PutOcpiTariff tariff ? tariff.Id : (object)each.Body)
+            .GroupBy(each => KeyOf(each.Body))
             .Chunk(SiteLimits.InFlightMax))
         {
-            Submission[] ends =
-                await Task.WhenAll(part.Select(same => Ledger.Submit(same.Last().Body, ct)));
+            SubmitResult[] results =
+                await Task.WhenAll(part.Select(same => SubmitAsync(same.Last().Body, ct)));
             for (int i = 0; i < part.Length; i++)
             {
-                Outcome? outcome = ends[i].Outcome;
-                foreach ((SiteChanges site, _) in part[i].Where(_ => outcome?.IsApplied != true))
+                foreach ((SiteChanges site, _) in part[i])
                 {
-                    site.Fail(outcome is null ? null : ReasonMessages.Of(outcome));
+                    site.Note(part[i].Key, results[i]);
                 }
             }
         }
     }
+
+    private Task<SubmitResult> SubmitAsync(Body body, CancellationToken ct) =>
+        context.Submitter.SubmitAsync(KeyOf(body), body, ct);
+
+    private static string KeyOf(Body body) => $"{body.Kind} " + body switch
+    {
+        PutOcpiTariff each => $"{each.Id}",
+        PutTariff each => $"{each.Id}",
+        PutLocation each => $"{each.Location}",
+        PutEvse each => $"{each.Evse}",
+        SetEvseAvailability each => $"{each.Evse}",
+        _ => $"{Digest.Of(Body.Codec.Encode(body))}",
+    };
 
     private static void SaveDetails(SqliteConnection db, SiteChanges changes)
     {
@@ -243,7 +260,7 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
         // On a fast ledger clock, an offer could expire between two regular comparisons.
         TimeSpan[] waits =
         [
-            changes.HasFailed ? SiteLimits.RetryAfter : SiteLimits.CompareEvery,
+            changes.RetryIn ?? SiteLimits.CompareEvery,
             SiteLimits.OfferLife / 4 / Ledger.State().Clock.Factor,
         ];
         DateTimeOffset due = context.Clock.GetUtcNow() + waits.Min();

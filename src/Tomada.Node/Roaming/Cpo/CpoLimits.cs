@@ -69,11 +69,11 @@ internal static class CpoLimits
     /// <summary>The least time between two progress messages, unless the cap is near.</summary>
     public static TimeSpan ProgressPause { get; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The first delay before a failed call or submission is retried. It doubles.
-    /// </summary>
+    /// <summary>The first delay before a failed call is retried, or a session that could not be
+    /// billed yet is checked again. It doubles.</summary>
     public static TimeSpan RetryMin { get; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>The longest delay before a failed call or submission is retried.</summary>
+    /// <summary>The longest such delay.</summary>
     public static TimeSpan RetryMax { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How often a backend's running session is checked against the next reservation, in

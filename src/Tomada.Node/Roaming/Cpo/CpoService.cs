@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -28,8 +29,10 @@ internal sealed class CpoService
         SessionPricing pricing = new(Store);
         VoucherChecks checks = new(parts, _book, pricing);
         EmspCalls emsp = new(parts, _book, pricing, checks);
-        LegUse legs = new(parts, _book, pricing);
-        SessionBilling billing = new(parts, _book, pricing, legs, new(CpoLimits.SubmissionsMax));
+        LedgerSubmitter submitter = new(parts.Ledger);
+        LegUse legs = new(parts, _book, pricing, submitter);
+        SessionBilling billing =
+            new(parts, _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
         RemoteOrders orders = new(parts, Store, _book, pricing, checks);
         Cards = new CardAuthorizer(parts, Store, pricing, checks);
         Reports = new ReportIntake(parts, Store, _book, pricing);

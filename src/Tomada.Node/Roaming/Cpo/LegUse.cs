@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -8,7 +9,8 @@ namespace Tomada.Node.Roaming.Cpo;
 /// Lets a reservation pay for a session at a backend's EVSE. The ledger lets a leg be used only
 /// once, so the node waits until energy flows. A driver can then retry after a failed start.
 /// </summary>
-internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pricing)
+internal sealed class LegUse(
+    CpoParts parts, SessionBook book, SessionPricing pricing, LedgerSubmitter submitter)
 {
     /// <summary>Returns the session with the reservation as its payer.</summary>
     public CpoSession Claim(CpoSession session, LegSecret key, Grant? fallback)
@@ -58,7 +60,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
             : LegMoves.Find(state, use.Leg, [session.Report.Evse], at);
         if (outcome is null && body is not null)
         {
-            outcome = (await parts.Ledger.Submit(body, ct)).Outcome;
+            outcome = (await submitter.SubmitAsync($"{session.Id}", body, ct)).Outcome;
             return outcome?.IsApplied == true;
         }
 

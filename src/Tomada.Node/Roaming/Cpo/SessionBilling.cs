@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -8,7 +9,8 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>Carries out what <see cref="EndPolicy"/> and <see cref="BillingPolicy"/> decide.
 /// </summary>
 internal sealed class SessionBilling(
-    CpoParts parts, SessionBook book, SessionPricing pricing, LegUse legs, SemaphoreSlim slots)
+    CpoParts parts, SessionBook book, SessionPricing pricing, LegUse legs,
+    LedgerSubmitter submitter, SemaphoreSlim slots)
 {
     private readonly EarlierReports _earlier = new(parts.Ledger);
 
@@ -69,7 +71,7 @@ internal sealed class SessionBilling(
             ReportLeg report => LegReports.Check(state, report, parts.Ledger.Now()),
             _ => null,
         };
-        outcome ??= (await parts.Ledger.Submit(body, ct)).Outcome;
+        outcome ??= (await submitter.SubmitAsync($"{session.Id}", body, ct)).Outcome;
         if (outcome is null || BillingPolicy.IsTemporary(outcome))
         {
             return false;
@@ -89,6 +91,7 @@ internal sealed class SessionBilling(
     // Nothing else changes the state of a session that is being reported or revoked.
     private async Task<bool> FinishAsync(CpoSession session, BillingResult result)
     {
+        submitter.Forget($"{session.Id}");
         await book.UpdateAsync(session.Id, now => result.ApplyTo(now!));
         return true;
     }

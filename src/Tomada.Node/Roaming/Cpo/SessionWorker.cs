@@ -15,7 +15,7 @@ internal sealed class SessionWorker(
 {
     private readonly Backoff _calls = new(parts.Wall);
     private readonly Backoff _stops = new(parts.Wall);
-    private readonly Backoff _submissions = new(parts.Wall);
+    private readonly Backoff _billing = new(parts.Wall);
     private ReportRequest? _tried;
     private ReportRequest? _sent;
     private Timestamp? _failingSince;
@@ -217,14 +217,18 @@ internal sealed class SessionWorker(
             : _calls.Left;
     }
 
+    /// <summary>
+    /// An unfinished step is checked again soon, because the ledger may have changed. The submitter
+    /// decides whether a check may send a transaction.
+    /// </summary>
     private async Task<TimeSpan> SubmitAsync(CpoSession session, CancellationToken ct)
     {
-        if (_submissions.IsDue)
+        if (_billing.IsDue)
         {
-            _submissions.Note(await billing.SubmitAsync(session, ct));
+            _billing.Note(await billing.SubmitAsync(session, ct));
         }
 
-        return _submissions.Left;
+        return _billing.Left;
     }
 
     /// <summary>Sends the final cost, until the cap covers it or stops rising.</summary>

@@ -65,7 +65,4 @@ internal static class EmspLimits
 
     /// <summary>For this long after a reading with power, a car counts as charging.</summary>
     public static TimeSpan ChargingFor { get; } = TimeSpan.FromMinutes(20);
-
-    /// <summary>The first pause after a rejected extension. It doubles each time.</summary>
-    public static TimeSpan ExtendRetry { get; } = TimeSpan.FromSeconds(5);
 }
