@@ -5,6 +5,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Charging;
@@ -46,7 +47,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly HandlerLoop _loop;
     private readonly DriverHandler? _drivers;
     private readonly AdHocHandler? _adHoc;
+    private readonly Wakeup _tick = new();
     private bool _hasStarted;
+    private int _inputsSinceLook;
 
     private DeviceHandlers(
         DeviceHandlersOptions options, DeviceStore store, DeviceRegistry registry, DeviceLog log,
@@ -122,7 +125,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     /// <exception cref="InvalidCastException">It is run elsewhere.</exception>
     public EmbeddedBroker Embedded => (EmbeddedBroker)Broker;
 
-    /// <summary>Starts the broker; <see cref="RunAsync"/> then does the work.</summary>
+    /// <summary>Starts the broker; its workers then do the work.</summary>
     /// <exception cref="DataDirectoryException">The address is in use.</exception>
     public static async Task<DeviceHandlers> StartAsync(
         DeviceHandlersOptions options, CancellationToken ct)
@@ -163,33 +166,34 @@ public sealed class DeviceHandlers : IAsyncDisposable
         }
     }
 
-    /// <summary>
-    /// Works until cancelled; a failure is a defect or a failed disk, and stops the node.
+    /// <summary>Runs the handlers and their CPO service outside a node, until it is canceled.
     /// </summary>
     public async Task RunAsync(CancellationToken ct)
     {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task[] work =
-        [
-            new LedgerFollower(_ledger, ResetAsync, ApplyAsync).RunAsync(stop.Token),
-            WorkAsync(stop.Token),
-            FollowDevicesAsync(stop.Token),
-            TickAsync(stop.Token),
-            Cpo?.RunAsync(stop.Token) ?? Task.Delay(Timeout.Infinite, stop.Token),
-        ];
-        try
+        using Supervisor tasks = new(_options.Wall, _options.Logger, ct);
+        AddWorkers(tasks);
+        Cpo?.AddWorkers(tasks);
+        await tasks.RunAsync(CancellationToken.None).ConfigureAwait(false);
+    }
+
+    /// <summary>Adds the handlers' workers. A failure is a defect or a failed disk.</summary>
+    internal void AddWorkers(Supervisor tasks)
+    {
+        // The follower starts first, because the other workers need its first state.
+        LedgerFollower follower = new(_ledger, ResetAsync, ApplyAsync);
+        tasks.Add(Worker.Loop("blocks for devices", follower.RunAsync, follower.CheckCaughtUp));
+        tasks.Add(Worker.Reader("device handlers", _inputs.Reader, (input, ct) =>
         {
-            await await Task.WhenAny(work).ConfigureAwait(false);
-        }
-        catch (OperationCanceledException) when (ct.IsCancellationRequested)
-        {
-            // Stopping is how the desks end.
-        }
-        finally
-        {
-            await stop.CancelAsync().ConfigureAwait(false);
-            await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+            Handle(input, ct);
+            return Task.CompletedTask;
+        }));
+        tasks.Add(Worker.Reader(
+            "device messages", Broker.Inbox,
+            (message, ct) => PostAsync(new HandlerInput.Device(message), ct)));
+        tasks.Add(Worker.Loop("device timers", TickAsync, () => _tick.IsIdle));
+        tasks.AddQueue(
+            "device requests", () => IsIdle && _submitter.IsIdle && _loop.IsIdle
+                && _drivers?.Extender.IsIdle != false);
     }
 
     /// <summary>Lists the company's stations and backends with their statuses.</summary>
@@ -214,21 +218,15 @@ public sealed class DeviceHandlers : IAsyncDisposable
         return last + 1;
     }
 
-    private async Task FollowDevicesAsync(CancellationToken ct)
-    {
-        await foreach (Received message in Broker.Inbox.ReadAllAsync(ct).ConfigureAwait(false))
-        {
-            await _inputs.Writer.WriteAsync(
-                new HandlerInput.Device(message), ct).ConfigureAwait(false);
-        }
-    }
+    private Task PostAsync(HandlerInput input, CancellationToken ct) =>
+        _inputs.Writer.WriteAsync(input, ct).AsTask();
 
     /// <summary>The first state is taken before the loop starts, and so before any input.</summary>
     private Task ResetAsync(LedgerState state, CancellationToken ct)
     {
         if (_hasStarted)
         {
-            return _inputs.Writer.WriteAsync(new HandlerInput.Skipped(state), ct).AsTask();
+            return PostAsync(new HandlerInput.Skipped(state), ct);
         }
 
         _hasStarted = true;
@@ -239,71 +237,69 @@ public sealed class DeviceHandlers : IAsyncDisposable
     }
 
     private Task ApplyAsync(AppliedBlock block, CancellationToken ct) =>
-        _inputs.Writer.WriteAsync(new HandlerInput.Block(block), ct).AsTask();
+        PostAsync(new HandlerInput.Block(block), ct);
 
     private async Task TickAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(HandlerLimits.Tick, _options.Wall);
-        while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false))
+        using ITimer timer = _options.Wall.CreateTimer(
+            _ => _tick.Set(), null, HandlerLimits.Tick, HandlerLimits.Tick);
+        while (true)
         {
-            await _inputs.Writer.WriteAsync(new HandlerInput.Tick(), ct).ConfigureAwait(false);
+            await _tick.WaitAsync(Due.WhenWoken, _options.Wall, ct).ConfigureAwait(false);
+            await PostAsync(new HandlerInput.Tick(), ct).ConfigureAwait(false);
+            await (_drivers?.Extender.StepAsync(ct) ?? Task.CompletedTask).ConfigureAwait(false);
         }
     }
 
-    private async Task WorkAsync(CancellationToken ct)
+    private void Handle(HandlerInput input, CancellationToken ct)
     {
-        int taken = 0;
-        await foreach (HandlerInput input in _inputs.Reader.ReadAllAsync(ct).ConfigureAwait(false))
+        switch (input)
         {
-            switch (input)
-            {
-                case HandlerInput.Device device:
-                    Take(_order.Take(device.Message, WallMs), ct);
-                    break;
-                case HandlerInput.Block block:
-                    Take(block.Applied, ct);
-                    break;
-                case HandlerInput.Replanned replanned:
-                    _trips.On(replanned);
-                    break;
-                case HandlerInput.Skipped skipped:
-                    Start(skipped.State, ct);
-                    _trips.OnSkipped();
-                    Broker.AnnounceNode();
-                    break;
-                case HandlerInput.EndsFound found:
-                    _own.On(found);
-                    _trips.OnEndsFound();
-                    break;
-                case HandlerInput.Submitted ended:
-                    _submitter.Ended(ended);
-                    _stations.On(ended);
-                    _trips.On(ended);
-                    _changes.On(ended);
-                    break;
-                case HandlerInput.Run run:
-                    run.Work();
-                    break;
-                case HandlerInput.Failed failed:
-                    throw new InvalidOperationException(
-                        "A handler's background work failed.", failed.Why);
-                case HandlerInput.Tick:
-                    Tick(ct);
-                    break;
-                default:
-                    throw new System.Diagnostics.UnreachableException(input.GetType().Name);
-            }
+            case HandlerInput.Device device:
+                Take(_order.Take(device.Message, WallMs), ct);
+                break;
+            case HandlerInput.Block block:
+                Take(block.Applied, ct);
+                break;
+            case HandlerInput.Replanned replanned:
+                _trips.On(replanned);
+                break;
+            case HandlerInput.Skipped skipped:
+                Start(skipped.State, ct);
+                _trips.OnSkipped();
+                Broker.AnnounceNode();
+                break;
+            case HandlerInput.EndsFound found:
+                _own.On(found);
+                _trips.OnEndsFound();
+                break;
+            case HandlerInput.Submitted ended:
+                _submitter.Ended(ended);
+                _stations.On(ended);
+                _trips.On(ended);
+                _changes.On(ended);
+                break;
+            case HandlerInput.Run run:
+                run.Work();
+                break;
+            case HandlerInput.Failed failed:
+                throw new InvalidOperationException(
+                    "A handler's background work failed.", failed.Why);
+            case HandlerInput.Tick:
+                Tick(ct);
+                break;
+            default:
+                throw new System.Diagnostics.UnreachableException(input.GetType().Name);
+        }
 
-            // To look at what is owed costs as much as there is of it: under a flood of inputs that
-            // is not done for each of them.
-            taken++;
-            if (taken >= HandlerLimits.InputsPerLook || !_inputs.Reader.TryPeek(out _))
-            {
-                taken = 0;
-                _stations.Work(ct);
-                _charging.Work(ct);
-                _clearing.Work(ct);
-            }
+        // To look at what is owed costs as much as there is of it: under a flood of inputs that
+        // is not done for each of them.
+        if (++_inputsSinceLook >= HandlerLimits.InputsPerLook || !_inputs.Reader.TryPeek(out _))
+        {
+            _inputsSinceLook = 0;
+            _stations.Work(ct);
+            _charging.Work(ct);
+            _clearing.Work(ct);
         }
     }
 

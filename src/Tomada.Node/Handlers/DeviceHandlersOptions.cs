@@ -74,8 +74,12 @@ public sealed record DeviceHandlersOptions
     /// <summary>Receives each block before the handlers do. Default: nothing.</summary>
     internal Action<Ledger.AppliedBlock>? OnBlock { get; init; }
 
-    /// <summary>The wall clock.</summary>
-    public TimeProvider Wall { get; init; } = TimeProvider.System;
+    /// <summary>The wall clock. Default: that of <see cref="Ledger"/>.</summary>
+    public TimeProvider Wall
+    {
+        get => field ?? Ledger.Wall;
+        init;
+    }
 
     /// <summary>What an operator should know of.</summary>
     public ILogger Logger { get; init; } = Microsoft.Extensions.Logging.Abstractions.NullLogger

@@ -5,6 +5,11 @@ namespace Tomada.Node.Handlers;
 /// <summary>Lets other threads run short pieces of code on the handlers' loop.</summary>
 internal sealed class HandlerLoop(ChannelWriter<HandlerInput> inputs)
 {
+    private int _spawned;
+
+    /// <summary>Whether no work runs beside the loop.</summary>
+    public bool IsIdle => Volatile.Read(ref _spawned) == 0;
+
     /// <summary>Runs a function on the loop and returns its result.</summary>
     public async Task<T> RunAsync<T>(Func<T> work, CancellationToken ct)
     {
@@ -15,8 +20,12 @@ internal sealed class HandlerLoop(ChannelWriter<HandlerInput> inputs)
     }
 
     /// <summary>Starts work beside the loop. An exception is a defect and stops the node.</summary>
-    public void Spawn(Func<Task> work, CancellationToken ct) => _ = Task.Run(
-        async () =>
+    public void Spawn(Func<Task> work, CancellationToken ct)
+    {
+        Interlocked.Increment(ref _spawned);
+        _ = Task.Run(RunAsync, ct);
+
+        async Task RunAsync()
         {
             try
             {
@@ -26,6 +35,10 @@ internal sealed class HandlerLoop(ChannelWriter<HandlerInput> inputs)
             {
                 await inputs.WriteAsync(new HandlerInput.Failed(defect), ct).ConfigureAwait(false);
             }
-        },
-        ct);
+            finally
+            {
+                Interlocked.Decrement(ref _spawned);
+            }
+        }
+    }
 }

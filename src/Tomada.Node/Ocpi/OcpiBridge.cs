@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Storage;
@@ -12,15 +12,14 @@ internal sealed class OcpiBridge : IAsyncDisposable
     private static readonly TimeSpan s_unregisterTimeout = TimeSpan.FromSeconds(5);
 
     private readonly CancellationTokenSource _stopping = new();
-    private readonly ConcurrentDictionary<OcpiPartner, Wakeup> _restarts = [];
     private readonly List<OcpiModule> _modules;
     private readonly OcpiServer _server;
-    private readonly Wakeup _added;
+    private readonly Wakeup _added = new();
 
     /// <summary>Takes ownership of the context and the modules.</summary>
     public OcpiBridge(OcpiContext context, List<OcpiModule> modules)
     {
-        (Context, _modules, _added) = (context, modules, new Wakeup(context.Clock));
+        (Context, _modules) = (context, modules);
         OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger)
         {
             AreCardsHeld = () => context.Parts.Store?.Holds.IsHeld(HoldKind.Cards) == true,
@@ -36,6 +35,9 @@ internal sealed class OcpiBridge : IAsyncDisposable
 
     public OcpiListener Listener { get; }
 
+    /// <summary>Whether every connection's work has been started.</summary>
+    public bool IsIdle => _added.IsIdle;
+
     public T Module<T>()
         where T : OcpiModule => _modules.OfType<T>().Single();
 
@@ -46,7 +48,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
         string? why = await Handshake.BeginAsync(partner, start, _stopping.Token);
         if (partner.Connection.Tokens.Offered is not null)
         {
-            Restart(partner);
+            partner.Restart.Set();
         }
 
         return why;
@@ -74,17 +76,20 @@ internal sealed class OcpiBridge : IAsyncDisposable
     {
         await Context.Partners.UpdateAsync(
             partner, each => each with { State = ConnectionState.Removing });
-        Restart(partner);
+        partner.Restart.Set();
     }
 
     public async Task RunAsync(CancellationToken ct)
     {
         await using CancellationTokenRegistration stop = ct.Register(_stopping.Cancel);
+
+        // The first steps can read much, and must not delay the node's start.
+        await Task.Yield();
         List<Task> work =
         [
-            KeepAsync("The listener", Listener.RunAsync, ct),
-            KeepAsync("Counting problems", ReviewAsync, ct),
-            .. _modules.Select(each => KeepAsync(each.GetType().Name, each.RunAsync, ct)),
+            Listener.RunAsync(ct),
+            Context.Work.RunAsync("problem counts", _ => ReviewAsync(), ct),
+            .. _modules.Select(each => each.RunAsync(ct)),
         ];
         Dictionary<OcpiPartner, Task> served = [];
         try
@@ -96,7 +101,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
                     served[partner] = ServeAsync(partner, ct);
                 }
 
-                await _added.WaitAsync(Timeout.InfiniteTimeSpan, ct);
+                await _added.WaitAsync(Due.WhenWoken, Context.Clock, ct);
                 served = served.Where(each => !each.Value.IsCompleted).ToDictionary();
             }
         }
@@ -131,40 +136,35 @@ internal sealed class OcpiBridge : IAsyncDisposable
         else if (change is PartnerChange.Registered or PartnerChange.Unregistered
             or PartnerChange.Configured)
         {
-            Restart(partner);
+            partner.Restart.Set();
         }
     }
-
-    private void Restart(OcpiPartner partner) => _restarts.GetValueOrDefault(partner)?.Set();
 
     /// <summary>Runs the work for a backend's state, and again whenever that changes.</summary>
     private async Task ServeAsync(OcpiPartner partner, CancellationToken ct)
     {
-        Wakeup restart = _restarts[partner] = new Wakeup(Context.Clock);
-        while (partner.Connection.State != ConnectionState.Removing)
-        {
-            using CancellationTokenSource run = CancellationTokenSource.CreateLinkedTokenSource(ct);
-            Task[] work = [.. WorkFor(partner).Select(x => KeepAsync(x.Name, x.Run, run.Token))];
-            try
-            {
-                await restart.WaitAsync(Timeout.InfiniteTimeSpan, ct);
-            }
-            finally
-            {
-                await run.CancelAsync();
-                await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
-        }
+        await using ChildWork work = new();
+        await Context.Work.RunAsync($"connection {partner.Name}", StepAsync, partner.Restart, ct);
 
-        await KeepAsync("A removal", stop => RemoveAsync(partner, stop), ct);
+        async Task<Due> StepAsync(CancellationToken stop)
+        {
+            await work.StopAsync();
+            if (partner.Connection.State == ConnectionState.Removing)
+            {
+                await RemoveAsync(partner, stop);
+                return Due.Done;
+            }
+
+            work.Start(run => Task.WhenAll(StartWork(partner, run)), stop);
+            return Due.WhenWoken;
+        }
     }
 
-    private IEnumerable<(string Name, Func<CancellationToken, Task> Run)> WorkFor(
-        OcpiPartner partner)
+    private IEnumerable<Task> StartWork(OcpiPartner partner, CancellationToken ct)
     {
         if (partner.Connection.Tokens.Offered is not null)
         {
-            yield return ("A handshake", ct => Handshake.ResumeAsync(partner, ct));
+            yield return Handshake.ResumeAsync(partner, ct);
         }
 
         if (!partner.IsRegistered)
@@ -172,13 +172,13 @@ internal sealed class OcpiBridge : IAsyncDisposable
             yield break;
         }
 
-        yield return ("The ping", partner.WatchAsync);
-        yield return ("The outbox", ct => Context.Outbox.RunAsync(partner, ct));
-        yield return ("A pull", ct => Context.Pulls.RunAsync(partner, OcpiRole.Cpo, ct));
-        yield return ("A pull", ct => Context.Pulls.RunAsync(partner, OcpiRole.Emsp, ct));
+        yield return partner.WatchAsync(ct);
+        yield return Context.Outbox.RunAsync(partner, ct);
+        yield return Context.Pulls.RunAsync(partner, OcpiRole.Cpo, ct);
+        yield return Context.Pulls.RunAsync(partner, OcpiRole.Emsp, ct);
         foreach (OcpiModule module in _modules)
         {
-            yield return (module.GetType().Name, ct => module.RunAsync(partner, ct));
+            yield return module.RunAsync(partner, ct);
         }
     }
 
@@ -202,50 +202,24 @@ internal sealed class OcpiBridge : IAsyncDisposable
 
         await Context.Partners.DeleteAsync(partner);
         Context.Pulls.Forget(partner);
-        _restarts.TryRemove(partner, out _);
         Context.Logger.ConnectionChanged(partner.Name, "The connection was removed.");
     }
 
     /// <summary>Health checks and metrics read only memory, so this counts for them.</summary>
-    private async Task ReviewAsync(CancellationToken ct)
+    private async Task<Due> ReviewAsync()
     {
-        using PeriodicTimer timer = new(s_reviewEvery, Context.Clock);
-        do
+        foreach (OcpiPartner partner in Context.Partners.All)
         {
-            foreach (OcpiPartner partner in Context.Partners.All)
-            {
-                partner.Backlog = new OcpiBacklog(
-                    Context.Outbox.Count(partner.Name), Context.Problems.Count(partner.Name),
-                    Context.Problems.Count(partner.Name, onlyMoney: true));
-            }
-
-            if (Context.Partners.All.Any(x => x.Backlog.Problems > OcpiLimits.ProblemsPerKindMax))
-            {
-                await Context.Problems.TrimAsync();
-            }
+            partner.Backlog = new OcpiBacklog(
+                Context.Outbox.Count(partner.Name), Context.Problems.Count(partner.Name),
+                Context.Problems.Count(partner.Name, onlyMoney: true));
         }
-        while (await timer.WaitForNextTickAsync(ct));
-    }
 
-    /// <summary>Runs work until it returns. Nothing that a backend causes stops the node.</summary>
-    private async Task KeepAsync(
-        string name, Func<CancellationToken, Task> work, CancellationToken ct)
-    {
-        for (int failures = 1; ; failures++)
+        if (Context.Partners.All.Any(x => x.Backlog.Problems > OcpiLimits.ProblemsPerKindMax))
         {
-            long started = Context.Clock.GetTimestamp();
-            try
-            {
-                await Task.Run(() => work(ct), ct);
-                return;
-            }
-            catch (Exception failure) when (!ct.IsCancellationRequested)
-            {
-                Context.Logger.WorkFailed(name, failure);
-            }
-
-            failures = Context.Clock.GetElapsedTime(started) > OcpiLimits.RetryMax ? 1 : failures;
-            await Task.Delay(OcpiLimits.RetryAfter(failures), Context.Clock, ct);
+            await Context.Problems.TrimAsync();
         }
+
+        return Due.In(s_reviewEvery);
     }
 }

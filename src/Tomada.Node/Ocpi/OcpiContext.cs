@@ -12,10 +12,11 @@ internal sealed class OcpiContext : IDisposable
     {
         (Parts, Database) = (parts, database);
         Submitter = new LedgerSubmitter(Ledger);
-        Partners = new OcpiPartners(database, Clock, Logger, parts.Http);
+        Work = new OcpiWork(parts.Tasks);
+        Partners = new OcpiPartners(database, Work, Clock, Logger, parts.Http);
         Problems = new OcpiProblems(database, Clock);
-        Outbox = new OcpiOutbox(database, Problems, Clock, Logger);
-        Pulls = new OcpiPulls(database, Problems, Clock, Logger);
+        Outbox = new OcpiOutbox(database, Problems, Work, Clock, Logger);
+        Pulls = new OcpiPulls(database, Problems, Work, Clock, Logger);
         Handshake = new OcpiHandshake(Partners, Routes, () => Ledger.State().Members.Values);
     }
 
@@ -25,6 +26,8 @@ internal sealed class OcpiContext : IDisposable
 
     /// <summary>The wall clock. The ledger's clock can run faster.</summary>
     public TimeProvider Clock => Parts.Clock;
+
+    public OcpiWork Work { get; }
 
     public LedgerSubmitter Submitter { get; }
 

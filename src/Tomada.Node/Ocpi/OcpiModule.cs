@@ -5,7 +5,7 @@ namespace Tomada.Node.Ocpi;
 /// <summary>
 /// One part of the bridge. Its constructor adds its routes, senders and pulls. It is constructed
 /// when the node starts with a connection, or when the first connection is added to a running
-/// node. Background work that throws is logged and started again. A disposable module is disposed.
+/// node. All its background work runs through <see cref="OcpiWork"/>. A disposable one is disposed.
 /// </summary>
 internal abstract class OcpiModule
 {

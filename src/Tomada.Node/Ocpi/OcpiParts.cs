@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
@@ -20,6 +21,8 @@ namespace Tomada.Node.Ocpi;
 /// <param name="Logger">The node's log.</param>
 internal sealed record OcpiParts(string DataDirectory, TimeProvider Clock, ILogger Logger)
 {
+    public Supervisor Tasks { get; init; } = new(Clock, Logger, CancellationToken.None);
+
     public HandlerLedger Ledger { get; init; } = null!;
 
     public IPeerCalls Calls { get; init; } = null!;

@@ -1,4 +1,5 @@
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Sqlite;
 
@@ -51,15 +52,14 @@ internal sealed class OcpiService : IAsyncDisposable
                 ObjectDisposedException.ThrowIf(_opened.Task.IsCanceled, this);
                 OcpiContext context =
                     new(Parts, OcpiDatabase.Open(Parts.DataDirectory, OcpiModules.Tables));
-                _opened.SetResult(new OcpiBridge(context, OcpiModules.Create(context)));
+                OcpiBridge bridge = new(context, OcpiModules.Create(context));
+                _opened.SetResult(bridge);
+                Parts.Tasks.Add(Worker.Loop("OCPI bridge", bridge.RunAsync, () => bridge.IsIdle));
             }
 
             return Bridge!;
         }
     }
-
-    public async Task RunAsync(CancellationToken ct) =>
-        await (await _opened.Task.WaitAsync(ct)).RunAsync(ct);
 
     public IEnumerable<HealthFinding> CheckHealth()
     {

@@ -5,6 +5,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -28,6 +29,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     private readonly WatchedClock _clock = new();
     private readonly NodeStore _database;
     private CancellationTokenSource _stop = null!;
+    private Supervisor _tasks = null!;
     private Task _running = null!;
 
     public CpoWorld()
@@ -196,13 +198,16 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         };
         _stop = new CancellationTokenSource();
         Cpo = new CpoService(parts, _database);
-        _running = Cpo.RunAsync(_stop.Token);
+        _tasks = new Supervisor(_clock, NullLogger.Instance, _stop.Token);
+        Cpo.AddWorkers(_tasks);
+        _running = _tasks.RunAsync(CancellationToken.None);
     }
 
     private async Task StopAsync()
     {
         await _stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running);
+        await _running;
+        _tasks.Dispose();
         _stop.Dispose();
     }
 

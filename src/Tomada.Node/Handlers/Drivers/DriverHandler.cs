@@ -23,7 +23,6 @@ internal sealed class DriverHandler
 
     private readonly DriverParts _parts;
     private readonly EmspService _emsp;
-    private readonly LegExtender _extender;
 
     /// <summary>The requests that wait for a CPO.</summary>
     private readonly HashSet<(string Car, MessageId Id)> _open = [];
@@ -35,9 +34,11 @@ internal sealed class DriverHandler
     {
         _parts = parts;
         _emsp = emsp;
-        _extender = new LegExtender(parts.Ledger, emsp, parts.Wall);
+        Extender = new LegExtender(parts.Ledger, emsp, parts.Wall);
         emsp.Progressed += SendProgress;
     }
+
+    public LegExtender Extender { get; }
 
     private CancellationToken Stop => _running!.Value;
 
@@ -80,7 +81,7 @@ internal sealed class DriverHandler
         {
             if (effect is SessionStarted started)
             {
-                _extender.Watch(block.After, started.Session.Leg);
+                Extender.Watch(block.After, started.Session.Leg);
             }
 
             if (_emsp.Backends.Ask is not null && BilledEffects.LegOf(effect) is { } leg)
@@ -120,15 +121,10 @@ internal sealed class DriverHandler
     /// <summary>Loads a state whose blocks were not seen, at startup and after a gap.</summary>
     public void Start(LedgerState state, CancellationToken ct)
     {
-        if (_running is null)
-        {
-            _running = ct;
-            _parts.Loop.Spawn(() => _extender.RunAsync(ct), ct);
-        }
-
+        _running ??= ct;
         foreach (Session session in state.Sessions.Values)
         {
-            _extender.Watch(state, session.Id.Leg);
+            Extender.Watch(state, session.Id.Leg);
         }
 
         _parts.Loop.Spawn(

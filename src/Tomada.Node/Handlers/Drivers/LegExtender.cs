@@ -16,6 +16,10 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
 {
     private readonly LedgerSubmitter _submitter = new(ledger);
     private readonly ConcurrentDictionary<LegId, Watched> _legs = [];
+    private int _sources = 1;
+
+    /// <inheritdoc cref="LedgerSubmitter.IsIdle"/>
+    public bool IsIdle => _submitter.IsIdle;
 
     /// <summary>Starts to watch a leg if it charges and its driver allowed more.</summary>
     public void Watch(LedgerState state, LegId id)
@@ -27,30 +31,26 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
         }
     }
 
-    public async Task RunAsync(CancellationToken ct)
+    /// <summary>Submits the extensions that are due, without waiting for them.</summary>
+    public async Task StepAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(HandlerLimits.Tick, wall);
-        int sources = 1;
-        while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false))
+        // After a restart, a backend's legs become known later than their running sessions.
+        if (_sources != emsp.LegSourceCount)
         {
-            // After a restart, a backend's legs become known later than their running sessions.
-            if (sources != emsp.LegSourceCount)
+            _sources = emsp.LegSourceCount;
+            LedgerState state = ledger.State();
+            foreach (SessionId session in state.Sessions.Keys)
             {
-                sources = emsp.LegSourceCount;
-                LedgerState state = ledger.State();
-                foreach (SessionId session in state.Sessions.Keys)
-                {
-                    Watch(state, session.Leg);
-                }
+                Watch(state, session.Leg);
             }
+        }
 
-            foreach ((LegId id, Watched watched) in _legs)
+        foreach ((LegId id, Watched watched) in _legs)
+        {
+            if (watched.Submitted.IsCompleted)
             {
-                if (watched.Submitted.IsCompleted)
-                {
-                    await watched.Submitted.ConfigureAwait(false);
-                    Look(id, watched, ct);
-                }
+                await watched.Submitted.ConfigureAwait(false);
+                Look(id, watched, ct);
             }
         }
     }

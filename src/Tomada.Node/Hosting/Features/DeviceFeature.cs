@@ -58,7 +58,8 @@ internal sealed class DeviceFeature(
             tasks.Stopping);
         health.Add(handlers.Broker.CheckHealth);
         health.Add(handlers.Plans.CheckHealth);
-        tasks.Add(Worker.Loop("device handlers", handlers.RunAsync));
+        handlers.AddWorkers(tasks);
+        handlers.Cpo!.AddWorkers(tasks);
         tasks.Add(Worker.Loop(
             "forecasts", stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop)));
         return handlers;
@@ -67,7 +68,7 @@ internal sealed class DeviceFeature(
     private CpoService CreateCpo(ICpoStations stations) => new(
         new CpoParts(
             HandlerLedger.Of(loop.Desk), peers.Calls, cards.Cards, stations,
-            TimeProvider.System, logger)
+            tasks.Clock, logger)
         {
             CheckSigned = (evse, wh, values) => signed.Check(evse, wh, values).Failure,
             KeepSigned = signed.Keep,

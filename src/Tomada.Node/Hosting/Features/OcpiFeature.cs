@@ -38,12 +38,12 @@ internal sealed class OcpiFeature(
         parts.Cpo.UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync;
         OcpiService service = new(parts);
         health.Add(service.CheckHealth);
-        tasks.Add(Worker.Loop("OCPI bridge", service.RunAsync));
         return Task.FromResult(service);
     }
 
     private OcpiParts CreateParts() => new(settings.DataDirectory, clock, logger)
     {
+        Tasks = tasks,
         Ledger = HandlerLedger.Of(ledger),
         IsAlwaysOn = settings.Config.PublicOcpiFeed == true,
         Calls = peers.Calls,

@@ -54,19 +54,12 @@ internal sealed class BookingLocations(OcpiContext context)
     public async Task RunAsync(CancellationToken ct)
     {
         await _wanted.Task.WaitAsync(ct);
-        await BlockFollower.RunTogetherAsync(
-            [
-                new LedgerFollower(Ledger, (_, _) => ScanAsync(), FollowAsync).RunAsync,
-                async stop =>
-                {
-                    using PeriodicTimer timer = new(BookingLimits.LocationScan, context.Clock);
-                    while (await timer.WaitForNextTickAsync(stop))
-                    {
-                        await ScanAsync();
-                    }
-                },
-            ],
-            ct);
+        LedgerFollower follower = new(Ledger, (_, _) => ScanAsync(), FollowAsync);
+        await Task.WhenAll(
+            context.Work.RunLoopAsync(
+                "booking locations", follower.RunAsync, follower.CheckCaughtUp, ct),
+            context.Work.RunEveryAsync(
+                "booking calendars", BookingLimits.LocationScan, _ => ScanAsync(), ct));
     }
 
     /// <summary>Pushes all booking locations to a backend that is new or has new settings.

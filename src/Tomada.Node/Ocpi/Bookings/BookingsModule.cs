@@ -84,8 +84,12 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
             ? new DriverLeg(stop.Use.Driver, stop.Secret, stop.IsUntilFull) { Backend = stop.Use }
             : null;
 
-    public override Task RunAsync(CancellationToken ct) =>
-        BlockFollower.RunTogetherAsync([Service.RunAsync, _locations.RunAsync, WatchFeesAsync], ct);
+    public override Task RunAsync(CancellationToken ct) => Task.WhenAll(
+        Service.RunAsync(ct),
+        _locations.RunAsync(ct),
+        _context.Work.RunEveryAsync(
+            "no-show fees", BookingLimits.MissedFeesEvery,
+            stop => _emsp is null ? Task.CompletedTask : NoteMissedFeesAsync(stop), ct));
 
     /// <summary>
     /// Finds the no-show fees of trips that have left the state. The node may have been down for
@@ -124,7 +128,9 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
     }
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
-        _locations.IntroduceAsync(partner, ct);
+        _context.Work.RunOnceAsync(
+            $"booking locations for {partner.Name}",
+            stop => _locations.IntroduceAsync(partner, stop), ct);
 
     public override string? WhyNotRemove(OcpiPartner partner) =>
         _context.Database.Read(db => ReservationRows.ListOpen(db, partner.Name)).Count
@@ -163,15 +169,6 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
         version >= OcpiVersion.V221 && connection.IsOn(OcpiSettings.Trips);
 
     private static bool IsSettled(Reservation value) => !value.IsOpen || value.Cancellation is null;
-
-    private async Task WatchFeesAsync(CancellationToken ct)
-    {
-        using PeriodicTimer timer = new(BookingLimits.MissedFeesEvery, _context.Clock);
-        while (await timer.WaitForNextTickAsync(ct))
-        {
-            await (_emsp is null ? Task.CompletedTask : NoteMissedFeesAsync(ct));
-        }
-    }
 
     private void Cancel(SqliteConnection db, long number)
     {

@@ -26,6 +26,7 @@ internal sealed class ReservationService(OcpiContext context)
 
     // The newest state whose trips have been matched with their reservations.
     private volatile LedgerState? _state;
+    private int _openJobs;
 
     /// <summary>Raised inside a write, with the row before and after a visible change.</summary>
     public event Action<SqliteConnection, Reservation, ReservationRow>? Changed;
@@ -41,7 +42,8 @@ internal sealed class ReservationService(OcpiContext context)
 
     /// <summary>Submits the proposal of stored reservations once the write is on disk.</summary>
     public void Submit(Body body, params ImmutableArray<long> numbers) =>
-        Database.AfterSync(() => _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)));
+        Database.AfterSync(() => Interlocked.Add(
+            ref _openJobs, _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)) ? 1 : 0));
 
     /// <summary>Waits until a reservation meets a condition, or until a wall time.</summary>
     public async Task<ReservationRow?> WaitAsync(
@@ -72,20 +74,16 @@ internal sealed class ReservationService(OcpiContext context)
     }
 
     /// <summary>Follows the ledger and submits transactions until it is canceled.</summary>
-    public Task RunAsync(CancellationToken ct) => BlockFollower.RunTogetherAsync(
-        [
-            new LedgerFollower(context.Ledger, CatchUpAsync, FollowAsync).RunAsync,
-            TickAsync,
-            stop => Parallel.ForEachAsync(
-                _jobs.Reader.ReadAllAsync(stop),
-                new ParallelOptions
-                {
-                    MaxDegreeOfParallelism = BookingLimits.SubmissionsMax,
-                    CancellationToken = stop,
-                },
-                SubmitAsync),
-        ],
-        ct);
+    public Task RunAsync(CancellationToken ct)
+    {
+        LedgerFollower follower = new(context.Ledger, CatchUpAsync, FollowAsync);
+        return Task.WhenAll(
+            context.Work.RunLoopAsync("bookings", follower.RunAsync, follower.CheckCaughtUp, ct),
+            context.Work.RunEveryAsync("booking timers", BookingLimits.Tick, _ => WorkAsync(), ct),
+            context.Work.RunLoopAsync(
+                "booking transactions", SubmitAllAsync, () => Volatile.Read(ref _openJobs) <= 0,
+                ct));
+    }
 
     /// <summary>Takes the steps that are due, and deletes old reservations.</summary>
     private async Task WorkAsync()
@@ -299,16 +297,20 @@ internal sealed class ReservationService(OcpiContext context)
         return numbers;
     }
 
-    private async Task TickAsync(CancellationToken ct)
+    private async Task SubmitAllAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(BookingLimits.Tick, context.Clock);
-        while (await timer.WaitForNextTickAsync(ct))
+        // A failure has dropped the jobs that were in progress. Their stored retry time remains.
+        Volatile.Write(ref _openJobs, _jobs.Reader.Count);
+        ParallelOptions options =
+            new() { MaxDegreeOfParallelism = BookingLimits.SubmissionsMax, CancellationToken = ct };
+        await Parallel.ForEachAsync(_jobs.Reader.ReadAllAsync(ct), options, async (job, stop) =>
         {
-            await WorkAsync();
-        }
+            await SubmitAsync(job, stop);
+            Interlocked.Decrement(ref _openJobs);
+        });
     }
 
-    private async ValueTask SubmitAsync(Job job, CancellationToken ct)
+    private async Task SubmitAsync(Job job, CancellationToken ct)
     {
         // A proposal is sent only once, so it never waits for another one.
         string key = job.Body is ProposeTrip trip

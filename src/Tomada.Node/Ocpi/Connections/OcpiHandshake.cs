@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 
@@ -41,19 +42,18 @@ internal sealed class OcpiHandshake(
     }
 
     /// <summary>Repeats a handshake whose response never arrived, until one succeeds.</summary>
-    public async Task ResumeAsync(OcpiPartner partner, CancellationToken ct)
+    public Task ResumeAsync(OcpiPartner partner, CancellationToken ct)
     {
-        for (int failures = 0; ; failures++)
+        int failures = 0;
+        return partners.Work.RunAsync($"handshake with {partner.Name}", TryAsync, ct);
+
+        async Task<Due> TryAsync(CancellationToken stop)
         {
             // A handshake that is in progress may still succeed.
-            await partner.WaitForHandshakeAsync(ct);
-            if (partner.Connection.Tokens.Offered is null
-                || await BeginAsync(partner, null, ct) is null)
-            {
-                return;
-            }
-
-            await Task.Delay(OcpiLimits.RetryAfter(failures + 1), partners.Clock, ct);
+            await partner.WaitForHandshakeAsync(stop);
+            bool isDone = partner.Connection.Tokens.Offered is null
+                || await BeginAsync(partner, null, stop) is null;
+            return isDone ? Due.Done : Due.In(OcpiWork.Retry.After(++failures));
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
@@ -81,23 +82,27 @@ internal sealed class OcpiListener : IAsyncDisposable
     }
 
     /// <summary>Keeps trying to listen on the stored address until that succeeds.</summary>
-    public async Task RunAsync(CancellationToken ct)
+    public Task RunAsync(CancellationToken ct)
     {
         // Adding a connection starts the listener, so a bridge that only prunes opens no port.
-        if (_partners.All.IsEmpty)
-        {
-            return;
-        }
+        int failures = 0;
+        return _partners.All.IsEmpty
+            ? Task.CompletedTask
+            : _partners.Work.RunAsync("listener", TryAsync, ct);
 
-        for (int failures = 1; Listen is not null && await StartAsync(null, null, ct) is { } why;
-            failures++)
+        async Task<Due> TryAsync(CancellationToken stop)
         {
-            if (failures == 1)
+            if (Listen is null || await StartAsync(null, null, stop) is not { } why)
+            {
+                return Due.Done;
+            }
+
+            if (++failures == 1)
             {
                 _partners.Logger.ListenFailed(why);
             }
 
-            await Task.Delay(OcpiLimits.RetryAfter(Math.Min(failures, 5)), _partners.Clock, ct);
+            return Due.In(OcpiWork.Retry.After(Math.Min(failures, 5)));
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
 
@@ -45,13 +46,14 @@ internal sealed class OcpiOutbox
     private readonly ConcurrentDictionary<string, Wakeup> _wakeups = [];
     private readonly Database _database;
     private readonly OcpiProblems _problems;
+    private readonly OcpiWork _work;
     private readonly TimeProvider _clock;
     private readonly ILogger _logger;
 
     public OcpiOutbox(
-        Database database, OcpiProblems problems, TimeProvider clock, ILogger logger)
+        Database database, OcpiProblems problems, OcpiWork work, TimeProvider clock, ILogger logger)
     {
-        (_database, _problems, _clock, _logger) = (database, problems, clock, logger);
+        (_database, _problems, _work, _clock, _logger) = (database, problems, work, clock, logger);
         problems.Handle(RejectedProblem, (problem, _, _) => RetryAsync(problem));
     }
 
@@ -101,10 +103,19 @@ internal sealed class OcpiOutbox
         row => row.GetInt64(0), connection, (int)OutboxPriority.Money))[0];
 
     /// <summary>Sends a backend's marked objects until it is canceled.</summary>
-    public async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    public Task RunAsync(OcpiPartner partner, CancellationToken ct)
     {
         Wakeup wakeup = WakeupOf(partner.Name);
         Dictionary<(string, string), Task> sending = [];
+        return _work.RunLoopAsync(
+            $"outbox of {partner.Name}", stop => SendAllAsync(partner, wakeup, sending, stop),
+            () => wakeup.IsIdle && sending.Count == 0, ct);
+    }
+
+    private async Task SendAllAsync(
+        OcpiPartner partner, Wakeup wakeup, Dictionary<(string, string), Task> sending,
+        CancellationToken ct)
+    {
         long recoveries = -1;
         partner.Recovered += wakeup.Set;
         try
@@ -128,8 +139,8 @@ internal sealed class OcpiOutbox
 
                 // After a failed request, only the partner's ping probes the backend.
                 await wakeup.WaitAsync(
-                    partner.IsResponding ? Start(partner, sending, ct) : Timeout.InfiniteTimeSpan,
-                    ct);
+                    partner.IsResponding ? Due.In(Start(partner, sending, ct)) : Due.WhenWoken,
+                    _clock, ct);
             }
         }
         finally
@@ -137,6 +148,7 @@ internal sealed class OcpiOutbox
             partner.Recovered -= wakeup.Set;
             await Task.WhenAll(sending.Values)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            sending.Clear();
         }
     }
 
@@ -229,7 +241,7 @@ internal sealed class OcpiOutbox
             "UPDATE outbox SET failures = failures + 1, rejections = ?4, "
             + "due = iif(serial = ?5, ?6, ?7)" + Row,
             connection, mark.Kind, mark.Key, rejections, mark.Serial,
-            Now + (long)OcpiLimits.RetryAfter(mark.Failures + 1).TotalMilliseconds, Now);
+            Now + (long)OcpiWork.Retry.After(mark.Failures + 1).TotalMilliseconds, Now);
         if (rejections >= OcpiLimits.RejectionsUntilListed
             || mark.Failures + 1 >= OcpiLimits.FailuresUntilListed)
         {
@@ -254,7 +266,7 @@ internal sealed class OcpiOutbox
     });
 
     private Wakeup WakeupOf(string connection) =>
-        _wakeups.GetOrAdd(connection, _ => new Wakeup(_clock));
+        _wakeups.GetOrAdd(connection, _ => new Wakeup());
 
     private sealed record StoredMark(
         string Kind, string Key, OutboxPriority Priority, long Serial, long Due, int Failures,

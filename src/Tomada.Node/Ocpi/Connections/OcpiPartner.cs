@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Tomada.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 
@@ -17,8 +18,8 @@ internal sealed class OcpiPartner
 {
     private readonly OcpiPartners _partners;
     private readonly ConcurrentDictionary<string, long> _pushedAt = [];
-    private readonly Wakeup _ping;
-    private readonly Wakeup _left;
+    private readonly Wakeup _ping = new();
+    private readonly Wakeup _left = new();
     private readonly TokenBucket _rate;
     private volatile OcpiConnection _connection;
     private volatile bool _isResponding;
@@ -30,8 +31,6 @@ internal sealed class OcpiPartner
     public OcpiPartner(OcpiPartners partners, OcpiConnection connection)
     {
         (_partners, _connection) = (partners, connection);
-        _ping = new Wakeup(partners.Clock);
-        _left = new Wakeup(partners.Clock);
         _rate = new TokenBucket(
             OcpiLimits.RequestsPerSecondMax, OcpiLimits.RequestsPerSecondMax, partners.Clock);
         Trace = new OcpiTrace(partners.Clock);
@@ -77,6 +76,9 @@ internal sealed class OcpiPartner
     public OcpiTrace Trace { get; }
 
     public OcpiClient Client { get; }
+
+    /// <summary>Restarts the work for this backend after its state has changed.</summary>
+    public Wakeup Restart { get; } = new();
 
     /// <summary>Held during a handshake.</summary>
     public SemaphoreSlim Handshake { get; } = new(1);
@@ -181,9 +183,13 @@ internal sealed class OcpiPartner
     {
         while (Volatile.Read(ref _openRequests) > 0)
         {
-            await _left.WaitAsync(Timeout.InfiniteTimeSpan, ct);
+            await _left.WaitAsync(Due.WhenWoken, _partners.Clock, ct);
         }
     }
+
+    /// <summary>Waits between two tries of a removal, whose worker is idle meanwhile.</summary>
+    public Task PauseRemovalAsync(TimeSpan delay, CancellationToken ct) =>
+        Restart.WaitAsync(Due.In(delay), _partners.Clock, ct);
 
     public async Task WaitForHandshakeAsync(CancellationToken ct)
     {
@@ -216,11 +222,21 @@ internal sealed class OcpiPartner
             _ => NoteOffline(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         int failures = 0;
         bool wasUp = false;
+        long? startedAt = null;
         _isResponding = false;
-        while (true)
+        await _partners.Work.RunAsync($"ping of {Name}", PingAsync, _ping, ct);
+
+        async Task<Due> PingAsync(CancellationToken stop)
         {
-            long started = clock.GetTimestamp();
-            OcpiResponse response = await Client.PingAsync(ct);
+            // Requests that fail while pings succeed must not cause a busy loop.
+            if (startedAt is { } last
+                && OcpiLimits.RetryMin - clock.GetElapsedTime(last) is { Ticks: > 0 } rest)
+            {
+                return Due.In(rest);
+            }
+
+            startedAt = clock.GetTimestamp();
+            OcpiResponse response = await Client.PingAsync(stop);
             failures = response.IsSuccess ? 0 : failures + 1;
             if (response.IsSuccess)
             {
@@ -233,16 +249,9 @@ internal sealed class OcpiPartner
             }
 
             wasUp = response.IsSuccess;
-            await _ping.WaitAsync(
-                failures == 0 || OcpiLimits.RetryAfter(failures) > OcpiLimits.PingEvery
-                    ? OcpiLimits.PingEvery
-                    : OcpiLimits.RetryAfter(failures),
-                ct);
-            // Requests that fail while pings succeed must not cause a busy loop.
-            if (OcpiLimits.RetryMin - clock.GetElapsedTime(started) is { Ticks: > 0 } rest)
-            {
-                await Task.Delay(rest, clock, ct);
-            }
+            return Due.In(failures == 0
+                ? OcpiLimits.PingEvery
+                : (OcpiWork.Retry with { Max = OcpiLimits.PingEvery }).After(failures));
         }
     }
 

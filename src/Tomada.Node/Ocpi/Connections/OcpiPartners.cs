@@ -34,14 +34,15 @@ internal sealed class OcpiPartners : IDisposable
     private ImmutableList<OcpiPartner> _all;
 
     /// <param name="database">The bridge's database.</param>
+    /// <param name="work">Runs the work for the backends.</param>
     /// <param name="clock">The wall clock.</param>
     /// <param name="logger">The node's log.</param>
     /// <param name="handler">Replaces the network in tests.</param>
     public OcpiPartners(
-        Database database, TimeProvider clock, ILogger logger,
+        Database database, OcpiWork work, TimeProvider clock, ILogger logger,
         HttpMessageHandler? handler = null)
     {
-        (_database, Clock, Logger) = (database, clock, logger);
+        (_database, Work, Clock, Logger) = (database, work, clock, logger);
         Http = new HttpClient(handler ?? OcpiClient.CreateHandler())
         {
             Timeout = Timeout.InfiniteTimeSpan,
@@ -67,6 +68,8 @@ internal sealed class OcpiPartners : IDisposable
     public string PublicUrl { get; set; } = "http://127.0.0.1/ocpi";
 
     public HttpClient Http { get; }
+
+    public OcpiWork Work { get; }
 
     public TimeProvider Clock { get; }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
 
@@ -34,7 +35,7 @@ internal sealed record OcpiPull(
 /// modules of one role are pulled one at a time, in the order in which they were added.
 /// </summary>
 internal sealed class OcpiPulls(
-    Database database, OcpiProblems problems, TimeProvider clock, ILogger logger)
+    Database database, OcpiProblems problems, OcpiWork work, TimeProvider clock, ILogger logger)
 {
     /// <summary>The problem of a list that the node cannot read to its end.</summary>
     public const string FailedProblem = "pull-failed";
@@ -73,30 +74,32 @@ internal sealed class OcpiPulls(
     /// <summary>Keeps pulling the modules of one of a backend's roles.</summary>
     public async Task RunAsync(OcpiPartner partner, OcpiRole role, CancellationToken ct)
     {
-        Wakeup wakeup = new(clock);
+        Wakeup wakeup = new();
         partner.Recovered += wakeup.Set;
         try
         {
-            while (true)
-            {
-                TimeSpan wait = OcpiLimits.PollEvery;
-                foreach (OcpiPull pull in Offered(partner).Where(each =>
-                    ModuleIds.RoleOf(each.Module, OcpiSide.Sender) == role && partner.IsResponding))
-                {
-                    if (UntilDue(partner, pull) <= TimeSpan.Zero)
-                    {
-                        await PullOneAsync(partner, pull, isFull: false, ct);
-                    }
-
-                    wait = TimeSpan.FromTicks(Math.Min(wait.Ticks, UntilDue(partner, pull).Ticks));
-                }
-
-                await wakeup.WaitAsync(wait < TimeSpan.Zero ? TimeSpan.Zero : wait, ct);
-            }
+            await work.RunAsync($"{role} pulls from {partner.Name}", StepAsync, wakeup, ct);
         }
         finally
         {
             partner.Recovered -= wakeup.Set;
+        }
+
+        async Task<Due> StepAsync(CancellationToken stop)
+        {
+            TimeSpan wait = OcpiLimits.PollEvery;
+            foreach (OcpiPull pull in Offered(partner).Where(each =>
+                ModuleIds.RoleOf(each.Module, OcpiSide.Sender) == role && partner.IsResponding))
+            {
+                if (UntilDue(partner, pull) <= TimeSpan.Zero)
+                {
+                    await PullOneAsync(partner, pull, isFull: false, stop);
+                }
+
+                wait = TimeSpan.FromTicks(Math.Min(wait.Ticks, UntilDue(partner, pull).Ticks));
+            }
+
+            return Due.In(wait);
         }
     }
 
@@ -115,7 +118,7 @@ internal sealed class OcpiPulls(
         Schedule last = ScheduleOf(partner, pull);
         TimeSpan rest = last switch
         {
-            { Failures: > 0 } => OcpiLimits.RetryAfter(last.Failures),
+            { Failures: > 0 } => OcpiWork.Retry.After(last.Failures),
             _ when partner.HasPushed(pull.Module, OcpiLimits.PullEvery) => OcpiLimits.PullEvery,
             _ => TimeSpan.FromTicks(Math.Clamp(
                 RestFactor * last.Duration.Ticks, OcpiLimits.PollEvery.Ticks,

@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
@@ -84,22 +85,12 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     /// <summary>Returns whether a leg's driver has presented a card or used the app.</summary>
     public bool HasTried(LegId leg) => _tickets.HasKey(leg);
 
-    public override async Task RunAsync(CancellationToken ct)
-    {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task[] work =
-        [
-            Task.Run(() => _tokens.RunAsync(stop.Token), CancellationToken.None),
-            Task.Run(() => RunRoundsAsync(stop.Token), CancellationToken.None),
-        ];
-        Task first = await Task.WhenAny(work);
-        await stop.CancelAsync();
-        await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await first;
-    }
+    public override Task RunAsync(CancellationToken ct) => Task.WhenAll(
+        _tokens.RunAsync(ct), _context.Work.RunAsync("waiting sessions", StepAsync, ct));
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
-        _sender.MarkAllAsync(partner, ct);
+        _context.Work.RunOnceAsync(
+            $"cards of {partner.Name}", stop => _sender.MarkAllAsync(partner, stop), ct);
 
     public override string? WhyNotRemove(OcpiPartner partner)
     {
@@ -171,13 +162,10 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         _tokens.Dispose();
     }
 
-    private async Task RunRoundsAsync(CancellationToken ct)
+    private async Task<Due> StepAsync(CancellationToken ct)
     {
-        while (true)
-        {
-            await RunRoundAsync(ct);
-            await Task.Delay(BackendChargingLimits.RoundInterval, _context.Clock, ct);
-        }
+        await RunRoundAsync(ct);
+        return Due.In(BackendChargingLimits.RoundInterval);
     }
 
     private async Task<string?> WriteOffAsync(

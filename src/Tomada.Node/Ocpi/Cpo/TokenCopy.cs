@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
@@ -35,7 +36,7 @@ internal sealed class TokenCopy : IDisposable
     private readonly Lock _gate = new();
     private readonly OcpiContext _context;
     private readonly CardService _cards;
-    private readonly Wakeup _wakeup;
+    private readonly Wakeup _wakeup = new();
     private HashSet<string> _changed = [];
     private bool _isAllChanged = true;
     private long _ownChange;
@@ -43,7 +44,6 @@ internal sealed class TokenCopy : IDisposable
     public TokenCopy(OcpiContext context)
     {
         (_context, _cards) = (context, context.Parts.Cards);
-        _wakeup = new Wakeup(context.Clock);
         _cards.Received.Changed += Note;
         context.Partners.Changed += OnPartner;
     }
@@ -66,34 +66,37 @@ internal sealed class TokenCopy : IDisposable
         Find("alias = ?1", contract.ToUpperInvariant());
 
     /// <summary>Follows the card lists until it is canceled, while a CPO backend exists.</summary>
-    public async Task RunAsync(CancellationToken ct)
+    public Task RunAsync(CancellationToken ct)
     {
-        string? scanned = null;
-        long scanAt = 0;
-        while (true)
+        (string? From, long NextAt) scan = default;
+        return _context.Work.RunAsync("cards", _ => StepAsync(), _wakeup, ct);
+
+        async Task<Due> StepAsync()
         {
-            await Task.Yield();
-            ct.ThrowIfCancellationRequested();
             Task ownChanged = _cards.Own.Changed;
-            bool isNeeded = _context.Partners.All.Any(
-                each => each.IsCpo && each.Connection.State != ConnectionState.Removing);
-            if (isNeeded)
+            Due nextRound = Due.In(BackendChargingLimits.RoundInterval);
+            if (!_context.Partners.All.Any(
+                each => each.IsCpo && each.Connection.State != ConnectionState.Removing))
             {
-                // Single changes go first, so that a block does not wait for a long comparison.
-                await CompareChangedAsync();
-                if (scanned is null && (TakeAllChanged() || Now >= scanAt))
-                {
-                    scanned = "";
-                    scanAt = Now + (long)BackendChargingLimits.CompareAllEvery.TotalMilliseconds;
-                }
-
-                scanned = scanned is null ? null : await CompareRangeAsync(scanned);
+                return nextRound;
             }
 
-            if (!isNeeded || (scanned is null && !await CompareDueAsync()))
+            // If this step fails, the next one compares all cards.
+            (string? from, long nextAt) = scan;
+            scan = default;
+
+            // Single changes go first, so that a block does not wait for a long comparison.
+            await CompareChangedAsync();
+            if (from is null && (TakeAllChanged() || Now >= nextAt))
             {
-                await WaitAsync(isNeeded ? ownChanged : null, ct);
+                from = "";
+                nextAt = Now + (long)BackendChargingLimits.CompareAllEvery.TotalMilliseconds;
             }
+
+            from = from is null ? null : await CompareRangeAsync(from);
+            bool hasMore = from is not null || await CompareDueAsync();
+            scan = (from, nextAt);
+            return hasMore ? Due.Now : nextRound.Or(ownChanged);
         }
     }
 
@@ -101,17 +104,6 @@ internal sealed class TokenCopy : IDisposable
     {
         _cards.Received.Changed -= Note;
         _context.Partners.Changed -= OnPartner;
-    }
-
-    private async Task WaitAsync(Task? ownChanged, CancellationToken ct)
-    {
-        Task woken = _wakeup.WaitAsync(BackendChargingLimits.RoundInterval, ct);
-        if (await Task.WhenAny(woken, ownChanged ?? woken) != woken)
-        {
-            _wakeup.Set();
-        }
-
-        await woken;
     }
 
     private StoredToken? Find(string where, object value) =>

@@ -225,7 +225,7 @@ internal sealed class BackendCommands
                 return;
             }
 
-            await Task.Delay(OcpiLimits.RetryAfter(attempt), _context.Clock, ct);
+            await Task.Delay(OcpiWork.Retry.After(attempt), _context.Clock, ct);
         }
     }
 }

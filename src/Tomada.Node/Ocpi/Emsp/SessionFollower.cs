@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
@@ -32,17 +33,15 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
 
     public async Task RunAsync(CancellationToken ct)
     {
-        await Emsp.Backends.NoteAllAsync(ct);
-        while (true)
-        {
-            Task written = Emsp.Backends.Written;
-            if (await StepAsync() is { } pause)
-            {
-                await written.WaitAsync(pause, context.Clock, ct)
-                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
+        bool isNoted = false;
+        await context.Work.RunAsync("sessions and CDRs", FollowAsync, ct);
 
-            ct.ThrowIfCancellationRequested();
+        async Task<Due> FollowAsync(CancellationToken stop)
+        {
+            await (isNoted ? Task.CompletedTask : Emsp.Backends.NoteAllAsync(stop));
+            isNoted = true;
+            Task written = Emsp.Backends.Written;
+            return await StepAsync() is { } pause ? Due.In(pause).Or(written) : Due.Now;
         }
     }
 

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
@@ -14,7 +15,7 @@ internal sealed class FeedModule : OcpiModule
 {
     private readonly OcpiContext _context;
     private readonly FeedPusher _pusher;
-    private readonly Wakeup _partnersChanged;
+    private readonly Wakeup _partnersChanged = new();
     private readonly TaskCompletionSource _networkFilled =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -22,7 +23,6 @@ internal sealed class FeedModule : OcpiModule
     {
         _context = context;
         _pusher = new FeedPusher(context);
-        _partnersChanged = new Wakeup(context.Clock);
         Directory = new FeedDirectory(context);
         context.Partners.Changed += (_, _) => _partnersChanged.Set();
         FeedSource.Serve(context.Parts, context.Database);
@@ -55,30 +55,39 @@ internal sealed class FeedModule : OcpiModule
 
     public override async Task RunAsync(CancellationToken ct)
     {
-        while (true)
+        await using ChildWork updater = new();
+        Scope running = Scope.None;
+        await _context.Work.RunAsync("feed", StepAsync, _partnersChanged, ct);
+
+        async Task<Due> StepAsync(CancellationToken stop)
         {
-            Scope scope = Needed;
-            using CancellationTokenSource running =
-                CancellationTokenSource.CreateLinkedTokenSource(ct);
-            Task[] tasks =
-                [UpdateAsync(scope, running.Token), WaitForChangeAsync(scope, running.Token)];
-            Task first = await Task.WhenAny(tasks);
-            await running.CancelAsync();
-            await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await first;
-            ct.ThrowIfCancellationRequested();
+            if (Needed == running)
+            {
+                return Due.WhenWoken;
+            }
+
+            bool hadNetwork = running == Scope.Network;
+            running = Scope.None;
+            await updater.StopAsync();
 
             // A backend that has unregistered may come back.
-            if (scope == Scope.Network
+            if (hadNetwork
                 && _context.Partners.All.All(each => each is { IsRegistered: true, IsEmsp: false }))
             {
                 await _context.Database.WriteAsync(DeleteNetwork);
             }
+
+            running = Needed;
+            updater.Start(run => UpdateAsync(running, run), stop);
+            return Due.WhenWoken;
         }
     }
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
-        partner.IsEmsp ? _pusher.StartAsync(partner, ct) : Task.CompletedTask;
+        partner.IsEmsp
+            ? _context.Work.RunOnceAsync(
+                $"feed for {partner.Name}", stop => _pusher.StartAsync(partner, stop), ct)
+            : Task.CompletedTask;
 
     public override Task RemoveAsync(OcpiPartner partner, CancellationToken ct) =>
         _context.Database.WriteAsync(db => FeedPusher.Forget(db, partner));
@@ -104,16 +113,8 @@ internal sealed class FeedModule : OcpiModule
             .RunAsync(() => _networkFilled.TrySetResult(), ct),
         Scope.Own => new FeedUpdater(_context, _pusher, _context.Ledger.Self, IsBackendTariff)
             .RunAsync(() => { }, ct),
-        _ => Task.Delay(Timeout.Infinite, ct),
+        _ => Task.CompletedTask,
     };
-
-    private async Task WaitForChangeAsync(Scope scope, CancellationToken ct)
-    {
-        while (Needed == scope)
-        {
-            await _partnersChanged.WaitAsync(Timeout.InfiniteTimeSpan, ct);
-        }
-    }
 
     private void MapList(
         string module, ObjectKind kind,

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
@@ -17,11 +18,12 @@ internal sealed class FeedUpdater
     private readonly OcpiContext _context;
     private readonly FeedPusher _pusher;
     private readonly Func<TariffId, bool> _isBackendTariff;
-    private readonly Wakeup _wakeup;
+    private readonly Wakeup _wakeup = new();
     private readonly FeedQueue _queue;
     private readonly ConcurrentDictionary<CompanyId, Member> _members = [];
     private volatile LedgerState _state;
     private int _mustCompareAll = 1;
+    private long? _purgedAt;
 
     /// <param name="context">The bridge.</param>
     /// <param name="pusher">Marks changed objects.</param>
@@ -33,7 +35,6 @@ internal sealed class FeedUpdater
         Func<TariffId, bool> isBackendTariff)
     {
         (_context, _pusher, _isBackendTariff) = (context, pusher, isBackendTariff);
-        _wakeup = new Wakeup(context.Clock);
         _queue = new FeedQueue(only, _wakeup);
         _state = context.Ledger.State();
     }
@@ -43,18 +44,35 @@ internal sealed class FeedUpdater
     /// <param name="ct">Cancels it.</param>
     public async Task RunAsync(Action filled, CancellationToken ct)
     {
-        using CancellationTokenSource running = CancellationTokenSource.CreateLinkedTokenSource(ct);
         LedgerFollower follower = new(_context.Ledger, Reset, Apply);
-        Task[] tasks = [follower.RunAsync(running.Token), WriteAsync(filled, running.Token)];
-        Task first = await Task.WhenAny(tasks);
-        await running.CancelAsync();
-        await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        foreach (CompanyId company in _members.Keys)
+        try
         {
-            await StopReadingAsync(company);
+            await Task.WhenAll(
+                _context.Work.RunLoopAsync(
+                    "feed blocks", follower.RunAsync, follower.CheckCaughtUp, ct),
+                _context.Work.RunAsync("feed updates", StepAsync, _wakeup, ct));
+        }
+        finally
+        {
+            foreach (CompanyId company in _members.Keys)
+            {
+                await StopReadingAsync(company);
+            }
         }
 
-        await first;
+        async Task<Due> StepAsync(CancellationToken stop)
+        {
+            try
+            {
+                return await WriteAsync(filled, stop);
+            }
+            catch
+            {
+                // The batch that failed is no longer in the queue.
+                CompareAllSoon();
+                throw;
+            }
+        }
     }
 
     private void Reset(LedgerState state)
@@ -85,35 +103,34 @@ internal sealed class FeedUpdater
         _wakeup.Set();
     }
 
-    private async Task WriteAsync(Action filled, CancellationToken ct)
+    private async Task<Due> WriteAsync(Action filled, CancellationToken ct)
     {
-        long? purgedAt = null;
-        while (true)
+        if (Interlocked.Exchange(ref _mustCompareAll, 0) == 1)
         {
-            ct.ThrowIfCancellationRequested();
-            if (Interlocked.Exchange(ref _mustCompareAll, 0) == 1)
-            {
-                await ReadMembersAsync(ct);
-                QueueAll();
-            }
-
-            if (purgedAt is not { } at
-                || _context.Clock.GetElapsedTime(at) >= FeedLimits.PurgeInterval)
-            {
-                await _context.Database.WriteAsync(Purge);
-                purgedAt = _context.Clock.GetTimestamp();
-            }
-
-            FeedBatch? batch = _queue.Take();
-            if (batch is not ({ Tariffs.Count: > 0 } or { Locations.Count: > 0 }))
-            {
-                filled();
-            }
-
-            await (batch is null
-                ? _wakeup.WaitAsync(FeedLimits.PurgeInterval, ct)
-                : _context.Database.WriteAsync(db => Write(db, batch)));
+            await ReadMembersAsync(ct);
+            QueueAll();
         }
+
+        if (_purgedAt is not { } at
+            || _context.Clock.GetElapsedTime(at) >= FeedLimits.PurgeInterval)
+        {
+            await _context.Database.WriteAsync(Purge);
+            _purgedAt = _context.Clock.GetTimestamp();
+        }
+
+        FeedBatch? batch = _queue.Take();
+        if (batch is not ({ Tariffs.Count: > 0 } or { Locations.Count: > 0 }))
+        {
+            filled();
+        }
+
+        if (batch is null)
+        {
+            return Due.In(FeedLimits.PurgeInterval);
+        }
+
+        await _context.Database.WriteAsync(db => Write(db, batch));
+        return Due.Now;
     }
 
     private void Write(SqliteConnection db, FeedBatch batch)
@@ -151,7 +168,8 @@ internal sealed class FeedUpdater
         foreach (CompanyId company in
             state.Members.Keys.Where(each => _queue.Covers(each) && !_members.ContainsKey(each)))
         {
-            _members[company] = new Member(new MemberReader(company, _context, _queue));
+            Member member = _members[company] = new(new(company, _context, _queue), new());
+            member.Work.Start(member.Reader.RunAsync, ct);
         }
 
         // Otherwise each location would be sent twice: first with defaults, then with its details.
@@ -164,7 +182,7 @@ internal sealed class FeedUpdater
     {
         if (_members.TryRemove(company, out Member? member))
         {
-            await member.DisposeAsync();
+            await member.Work.StopAsync();
         }
     }
 
@@ -198,24 +216,5 @@ internal sealed class FeedUpdater
         }
     }
 
-    private sealed class Member : IAsyncDisposable
-    {
-        private readonly CancellationTokenSource _stop = new();
-        private readonly Task _reading;
-
-        public Member(MemberReader reader)
-        {
-            Reader = reader;
-            _reading = Task.Run(() => reader.RunAsync(_stop.Token));
-        }
-
-        public MemberReader Reader { get; }
-
-        public async ValueTask DisposeAsync()
-        {
-            await _stop.CancelAsync();
-            await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _stop.Dispose();
-        }
-    }
+    private sealed record Member(MemberReader Reader, ChildWork Work);
 }

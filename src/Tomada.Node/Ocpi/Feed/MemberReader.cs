@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Primitives;
@@ -15,6 +16,7 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
         TimeSpan.FromSeconds(2.0 / FeedLimits.CallsPerSecondMax);
 
     private readonly Lock _gate = new();
+    private readonly Wakeup _wakeup = new();
     private readonly TaskCompletionSource _started =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -58,29 +60,23 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
         }
     }
 
-    public async Task RunAsync(CancellationToken ct)
-    {
-        while (true)
-        {
-            bool isRead = false;
-            try
-            {
-                isRead = await ReadAsync(ct);
-            }
-            catch (Exception failure) when (!ct.IsCancellationRequested)
-            {
-                context.Logger.WorkFailed($"Reading the statuses and details of {member}", failure);
-            }
-
-            await Task.Delay(isRead ? s_pause : FeedLimits.RetryInterval, context.Clock, ct);
-        }
-    }
+    public Task RunAsync(CancellationToken ct) => context.Work.RunAsync(
+        $"statuses of {member}",
+        async stop => Due.In(await ReadAsync(stop) ? s_pause : FeedLimits.RetryInterval),
+        _wakeup, ct);
 
     /// <summary>Reads the next changes. Returns false if a call failed.</summary>
-    public async Task<bool> ReadAsync(CancellationToken ct)
+    private async Task<bool> ReadAsync(CancellationToken ct)
     {
-        FeedChanges? changes = await context.Parts.Calls.CallAsync(
+        Task<FeedChanges?> call = context.Parts.Calls.CallAsync(
             member, FeedCalls.Changes, _position, FeedLimits.CallTimeout, ct);
+        if (Started.IsCompleted)
+        {
+            // The member holds the call until something changes, and this worker is idle meanwhile.
+            await _wakeup.WaitAsync(Due.When(call), context.Clock, ct);
+        }
+
+        FeedChanges? changes = await call;
         if (changes is null)
         {
             ExpireIfOverdue();
@@ -184,7 +180,7 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
         {
             LocationId[] wanted =
                 [.. changes.Skip(done).Take(FeedLimits.DetailsPerCallMax).Select(IdOf)];
-            await Task.Delay(done == 0 ? TimeSpan.Zero : s_pause, context.Clock, ct);
+            await _wakeup.WaitAsync(done == 0 ? Due.Now : Due.In(s_pause), context.Clock, ct);
             if (await context.Parts.Calls.CallAsync(
                 member, FeedCalls.Details, new DetailRequest([.. wanted.Select(each => each.Name)]),
                 FeedLimits.CallTimeout, ct) is not { } reply)

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
@@ -46,22 +47,22 @@ internal sealed class HubModule : OcpiModule
         """,
     ]);
 
-    public override async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct)
     {
-        if (!partner.Connection.IsHub)
-        {
-            return;
-        }
-
         // After a handshake, the backend may have lost its list.
-        await UpdateAsync(partner, sendsAll: true);
-        for (int failures = 0; ;)
+        bool sendsAll = true;
+        int failures = 0;
+        return partner.Connection.IsHub
+            ? _context.Work.RunAsync($"parties for {partner.Name}", StepAsync, ct)
+            : Task.CompletedTask;
+
+        async Task<Due> StepAsync(CancellationToken stop)
         {
-            failures = await SendRolesAsync(partner, ct) ? 0 : failures + 1;
-            await Task.Delay(
-                failures == 0 ? OcpiLimits.HubMembersEvery : OcpiLimits.RetryAfter(failures),
-                _context.Clock, ct);
-            await UpdateAsync(partner, sendsAll: false);
+            await UpdateAsync(partner, sendsAll);
+            sendsAll = false;
+            failures = await SendRolesAsync(partner, stop) ? 0 : failures + 1;
+            return Due.In(
+                failures == 0 ? OcpiLimits.HubMembersEvery : OcpiWork.Retry.After(failures));
         }
     }
 

@@ -107,8 +107,4 @@ internal static class OcpiLimits
 
     /// <summary>How long the trace records bodies after it was last read with them.</summary>
     public static readonly TimeSpan TraceBodiesFor = TimeSpan.FromMinutes(15);
-
-    /// <summary>Returns the delay after a number of failures in a row.</summary>
-    public static TimeSpan RetryAfter(int failures) => TimeSpan.FromTicks(
-        Math.Min(RetryMax.Ticks, RetryMin.Ticks << Math.Clamp(failures - 1, 0, 16)));
 }

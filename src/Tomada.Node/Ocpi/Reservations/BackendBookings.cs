@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
@@ -59,10 +60,18 @@ internal sealed class BackendBookings(OcpiContext context, BackendStations stati
             : null;
 
     /// <summary>Keeps a backend's booking locations current.</summary>
-    public async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    public Task RunAsync(OcpiPartner partner, CancellationToken ct)
     {
-        while (partner.Offers(ModuleIds.Bookings, OcpiSide.Sender))
+        return context.Work.RunAsync($"booking locations of {partner.Name}", PullAsync, ct);
+
+        async Task<Due> PullAsync(CancellationToken stop)
         {
+            if (!partner.Offers(ModuleIds.Bookings, OcpiSide.Sender))
+            {
+                Forget(partner.Name);
+                return Due.Done;
+            }
+
             ConcurrentDictionary<string, string> pulled = [];
             string? why = await OcpiCrawler.CrawlAsync(
                 partner, ModuleIds.Bookings, ObjectKind.BookingLocation, null,
@@ -71,16 +80,12 @@ internal sealed class BackendBookings(OcpiContext context, BackendStations stati
                     AddValid(pulled, page);
                     return Task.CompletedTask;
                 },
-                ct, LocationsPath);
+                stop, LocationsPath);
             _places.AddOrUpdate(partner.Name, pulled, (_, known) => why is null ? pulled : known);
-            await Task.Delay(
-                why is null
-                    ? BackendReservationLimits.BookingLocationsEvery
-                    : BackendReservationLimits.RetryAfter,
-                context.Clock, ct);
+            return Due.In(why is null
+                ? BackendReservationLimits.BookingLocationsEvery
+                : BackendReservationLimits.RetryAfter);
         }
-
-        Forget(partner.Name);
     }
 
     public void Forget(string connection) => _places.TryRemove(connection, out _);

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
@@ -21,7 +22,7 @@ internal sealed record KeeperParts(
 internal sealed class LegKeeper(KeeperParts parts, LegId id)
 {
     private readonly OcpiContext _context = parts.Context;
-    private readonly Wakeup _wakeup = new(parts.Context.Clock);
+    private readonly Wakeup _wakeup = new();
     private readonly LegLock _lock = new(parts.Context, parts.Locks, id);
     private readonly long _startedAt = parts.Context.Clock.GetTimestamp();
     private readonly HashSet<EvseId> _rejecting = [];
@@ -43,13 +44,18 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     public void Wake() => _wakeup.Set();
 
     /// <summary>Runs until the leg has ended and its locks are released.</summary>
-    public async Task RunAsync(CancellationToken ct)
+    public Task RunAsync(CancellationToken ct)
     {
-        while (await StepAsync(ct) is { } wait)
+        return _context.Work.RunAsync($"reservation {id}", NextAsync, _wakeup, ct);
+
+        async Task<Due> NextAsync(CancellationToken stop)
         {
-            await _wakeup.WaitAsync(
-                _retryIn > TimeSpan.Zero && _retryIn < wait ? _retryIn : wait, ct);
+            // The first step must not hold up the follower that starts it.
+            await Task.Yield();
             _retryIn = TimeSpan.Zero;
+            return await StepAsync(stop) is { } wait
+                ? Due.In(_retryIn > TimeSpan.Zero && _retryIn < wait ? _retryIn : wait)
+                : Due.Done;
         }
     }
 

@@ -32,15 +32,14 @@ internal sealed class ReservationsModule : OcpiModule
 
     public override async Task RunAsync(CancellationToken ct)
     {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        LedgerFollower follower = new(_context.Ledger, CatchUpAsync, FollowAsync);
         try
         {
-            await new LedgerFollower(_context.Ledger, CatchUpAsync, FollowAsync)
-                .RunAsync(stop.Token);
+            await _context.Work.RunLoopAsync(
+                "reservations", follower.RunAsync, follower.CheckCaughtUp, ct);
         }
         finally
         {
-            await stop.CancelAsync();
             await Task.WhenAll(_running.Keys)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -62,7 +61,7 @@ internal sealed class ReservationsModule : OcpiModule
                 from leg in legs
                 let body = ReservationPolicy.Break(state, leg, BreakReason.Inoperative)
                 select _context.Submitter.SubmitAsync($"{body.Kind} {leg}", body, ct));
-            await Task.Delay(results.Min(each => each.RetryIn), _context.Clock, ct);
+            await partner.PauseRemovalAsync(results.Min(each => each.RetryIn), ct);
         }
 
         _parts.Locks.Bookings.Forget(partner.Name);
@@ -143,31 +142,18 @@ internal sealed class ReservationsModule : OcpiModule
         LegKeeper keeper = new(_parts, leg);
         if (_keepers.TryAdd(leg, keeper))
         {
-            Task running = Task.Run(() => KeepAsync(leg, keeper, ct), CancellationToken.None);
+            Task running = KeepAsync(leg, keeper, ct);
             _running[running] = true;
             _ = running.ContinueWith(
                 done => _running.TryRemove(done, out _), TaskScheduler.Default);
         }
     }
 
-    /// <summary>A failure of one leg must not stop the others.</summary>
     private async Task KeepAsync(LegId leg, LegKeeper keeper, CancellationToken ct)
     {
         try
         {
-            while (true)
-            {
-                try
-                {
-                    await keeper.RunAsync(ct);
-                    return;
-                }
-                catch (Exception failure) when (!ct.IsCancellationRequested)
-                {
-                    _context.Logger.WorkFailed($"The reservation {leg}", failure);
-                    await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
-                }
-            }
+            await keeper.RunAsync(ct);
         }
         finally
         {

@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Primitives;
@@ -17,7 +18,7 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
     private readonly Lock _lock = new();
     private readonly SortedSet<LocationId> _changed = [];
     private readonly HashSet<BackendKey> _changedTariffs = [];
-    private readonly Wakeup _wakeup = new(context.Clock);
+    private readonly Wakeup _wakeup = new();
 
     // The semaphore guards the fields below it.
     private readonly SemaphoreSlim _working = new(1);
@@ -36,14 +37,23 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
 
     public void MarkAll(string? connection) => Mark(evses.Locations(connection), []);
 
-    public async Task RunAsync(CancellationToken ct)
+    public Task RunAsync(CancellationToken ct)
     {
-        // A failure may have dropped the locations that were being published.
-        MarkAll(null);
-        while (true)
+        bool isComplete = false;
+        return context.Work.RunAsync("locations", StepAsync, _wakeup, ct);
+
+        async Task<Due> StepAsync(CancellationToken stop)
         {
-            await PublishAsync(ct);
-            await _wakeup.WaitAsync(SiteLimits.Tick, ct);
+            // A failure may have dropped the locations that were being published.
+            if (!isComplete)
+            {
+                MarkAll(null);
+            }
+
+            isComplete = false;
+            await PublishAsync(stop);
+            isComplete = true;
+            return Due.In(SiteLimits.Tick);
         }
     }
 

@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Primitives;
@@ -60,14 +61,17 @@ internal sealed class SitesModule : OcpiModule, IDisposable
 
     /// <summary>Tariffs of OCPI 2.1.1 are stored with a tax that the operator may have changed.
     /// </summary>
-    public override async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct)
     {
         int failures = 0;
-        while (partner.Connection.Version == OcpiVersion.V211 && (!partner.IsResponding
-            || await _context.Pulls.PullAsync(partner, ModuleIds.Tariffs, true, ct) is not null))
-        {
-            await Task.Delay(OcpiLimits.RetryAfter(++failures), _context.Clock, ct);
-        }
+        return partner.Connection.Version == OcpiVersion.V211
+            ? _context.Work.RunAsync($"tariffs of {partner.Name}", PullAsync, ct)
+            : Task.CompletedTask;
+
+        async Task<Due> PullAsync(CancellationToken stop) => partner.IsResponding
+            && await _context.Pulls.PullAsync(partner, ModuleIds.Tariffs, true, stop) is null
+                ? Due.Done
+                : Due.In(OcpiWork.Retry.After(++failures));
     }
 
     public override string? WhyNotRemove(OcpiPartner partner)
@@ -87,7 +91,7 @@ internal sealed class SitesModule : OcpiModule, IDisposable
         Publisher.MarkAll(partner.Name);
         while (!await Publisher.PublishAsync(ct) || HasPublished(partner))
         {
-            await Task.Delay(SiteLimits.Tick, _context.Clock, ct);
+            await partner.PauseRemovalAsync(SiteLimits.Tick, ct);
             Publisher.MarkAll(partner.Name);
         }
 

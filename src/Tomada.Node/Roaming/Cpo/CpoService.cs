@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -71,27 +72,19 @@ internal sealed class CpoService
     /// <summary>Sends the commands for a backend's EVSEs to it; null ends that.</summary>
     public void Attach(ICpoBackend? backend) => _stations.Backend = backend;
 
-    /// <summary>Works until it is canceled. An exception is a defect or a failed disk.</summary>
-    public async Task RunAsync(CancellationToken ct)
+    /// <summary>Adds the service's workers. A failure is a defect or a failed disk.</summary>
+    public void AddWorkers(Supervisor tasks)
     {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        TaskCompletionSource failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Task[] work =
-        [
-            Task.Run(() => Store.RunAsync(stop.Token), CancellationToken.None),
-            Task.Run(() => PruneAsync(stop.Token), CancellationToken.None),
-            StartWorkersAsync(failed, stop.Token),
-        ];
-        try
+        tasks.Add(Worker.Loop("CPO database", WriteAsync));
+        tasks.Add(new Worker("CPO pruning", async _ => Due.In(
+            await Task.Run(() => Store.Prune(_parts.Ledger.Now()), CancellationToken.None)
+                ? CpoLimits.RetryMin
+                : CpoLimits.PruneInterval)));
+        tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>
         {
-            await await Task.WhenAny([.. work, failed.Task]);
-        }
-        finally
-        {
-            await stop.CancelAsync();
-            await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _book.Stop();
-        }
+            tasks.Add(new Worker($"CPO session {id.ToShortString()}", _createWorker(id).StepAsync));
+            return Task.CompletedTask;
+        }));
     }
 
     private async Task<OrderResult> UnlockAsync(
@@ -119,33 +112,15 @@ internal sealed class CpoService
             ReplyCode.Invalid, $"{call.Evse} cannot be unlocked remotely; call its operator");
     }
 
-    private async Task StartWorkersAsync(TaskCompletionSource failed, CancellationToken ct)
+    private async Task WriteAsync(CancellationToken ct)
     {
-        await foreach (Digest id in _book.Opened.ReadAllAsync(ct))
+        try
         {
-            _ = Task.Run(() => WorkAsync(id), ct);
+            await Store.RunAsync(ct);
         }
-
-        async Task WorkAsync(Digest id)
+        finally
         {
-            try
-            {
-                await _createWorker(id).RunAsync(ct);
-            }
-            catch (Exception defect) when (defect is not OperationCanceledException)
-            {
-                failed.TrySetException(defect);
-            }
-        }
-    }
-
-    private async Task PruneAsync(CancellationToken ct)
-    {
-        while (true)
-        {
-            bool hasMore = Store.Prune(_parts.Ledger.Now());
-            await Task.Delay(
-                hasMore ? CpoLimits.RetryMin : CpoLimits.PruneInterval, _parts.Wall, ct);
+            _book.Stop();
         }
     }
 }

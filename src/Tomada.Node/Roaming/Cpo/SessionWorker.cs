@@ -1,6 +1,8 @@
 using Tomada.Charging;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -13,25 +15,26 @@ internal sealed class SessionWorker(
     Digest id, CpoParts parts, SessionBook book, SessionPricing pricing, EmspCalls emsp,
     SessionBilling billing, BackendIntake backend, StationRouter stations)
 {
-    private readonly Backoff _calls = new(parts.Wall);
-    private readonly Backoff _stops = new(parts.Wall);
-    private readonly Backoff _billing = new(parts.Wall);
+    private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
+
+    private readonly RetryTimer _calls = new(s_retry, parts.Wall);
+    private readonly RetryTimer _stops = new(s_retry, parts.Wall);
+    private readonly RetryTimer _billing = new(s_retry, parts.Wall);
     private ReportRequest? _tried;
     private ReportRequest? _sent;
     private Timestamp? _failingSince;
     private bool _isStopAcknowledged;
     private int _finalRaises;
 
-    /// <summary>Runs until the session needs nothing more.</summary>
-    public async Task RunAsync(CancellationToken ct)
+    /// <summary>Takes the next step. It is done when the session needs nothing more.</summary>
+    public async Task<Due> StepAsync(CancellationToken ct)
     {
-        while (true)
+        try
         {
-            ct.ThrowIfCancellationRequested();
             (CpoSession session, Task changed) = await book.WatchAsync(id);
             if (!session.IsOpen && book.TryClose(session))
             {
-                return;
+                return Due.Done;
             }
 
             TimeSpan wait = BillingPolicy.NextTask(session) switch
@@ -43,8 +46,12 @@ internal sealed class SessionWorker(
                 SessionTask.End => await EndAsync(session),
                 _ => TimeSpan.Zero,
             };
-            await changed.WaitAsync(wait, parts.Wall, ct)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return Due.In(wait).Or(changed);
+        }
+        catch (OperationCanceledException)
+        {
+            // The node is stopping. If a write has failed, the store reports the cause.
+            return Due.Done;
         }
     }
 
