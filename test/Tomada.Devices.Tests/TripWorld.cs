@@ -286,11 +286,8 @@ internal sealed class TripWorld : IAsyncDisposable
                 Receipts = (trip, _) => Task.FromResult<string?>($"receipt of {trip}"),
                 Wall = wall,
                 Emsp = _emsp,
-                Cpo = stations => new CpoService(
-                    new CpoParts(
-                        Ledger.Desk, calls, cards, stations, new PatientClock(),
-                        NullLogger.Instance),
-                    _store),
+                Cpo = new CpoService(
+                    _store, Ledger.Desk, calls, cards, new PatientClock(), NullLogger.Instance),
             },
             TestContext.Current.CancellationToken);
     }

@@ -6,6 +6,7 @@ using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
@@ -40,6 +41,8 @@ internal sealed class WorldNode(CompanyId company, InProcessNode node, OcpiWorld
     public CpoService Cpo => Services.GetRequiredService<CpoService>();
 
     public EmspService Emsp => Services.GetRequiredService<EmspService>();
+
+    public PeerNetwork Peers => Services.GetRequiredService<PeerNetwork>();
 
     public OcpiService Ocpi => Services.GetRequiredService<OcpiService>();
 

@@ -48,6 +48,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private CancellationTokenSource _stop = new();
     private readonly NodeStore _store;
+    private CpoService _cpo = null!;
     private DeviceHandlers _desks = null!;
     private Task _deskWork = Task.CompletedTask;
     private CancellationTokenSource _stopGateway = new();
@@ -237,7 +238,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     /// <summary>Waits until the node has processed the end of so many ad hoc sessions.</summary>
     public Task<CpoSession[]> AdHocAsync(int count) => Eventually.UntilAsync(
-        () => _desks.Cpo!.Store.List(new(), long.MaxValue, count + 1).Select(each => each.Session)
+        () => _cpo.Store.List(new(), long.MaxValue, count + 1).Select(each => each.Session)
             .Where(each => each.State != CpoState.Charging).ToArray(),
         ended => ended.Length >= count);
 
@@ -288,6 +289,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     private async Task StartNodeAsync()
     {
+        _cpo = new CpoService(_store, Ledger.Desk, Cards, Cards, Wall, NullLogger.Instance);
         _desks = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {
@@ -296,9 +298,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
                 DataDirectory = Folder,
                 Listen = _broker,
                 Wall = Wall,
-                Cpo = stations => new CpoService(
-                    new CpoParts(Ledger.Desk, Cards, Cards, stations, Wall, NullLogger.Instance),
-                    _store),
+                Cpo = _cpo,
             },
             Ct);
         _deskWork = _desks.RunAsync(_stop.Token);

@@ -89,10 +89,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
         _news = new CarNews(_ledger, broker, store, _trips);
         _drivers = options.Emsp is not { } emsp ? null : new DriverHandler(
-            new DriverParts(_ledger, broker, store, _own, _loop, options.Wall), emsp);
-        _adHoc = options.Cpo is null
-            ? null
-            : new AdHocHandler(options, broker, store, _stations, _conflicts, _charging, _loop);
+            _ledger, broker, store, _own, _loop, options.Wall, emsp);
+        _adHoc = options.Cpo is not { } cpo ? null : new AdHocHandler(
+            _ledger, cpo, broker, store, _stations, _conflicts, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
             receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
@@ -103,9 +102,6 @@ public sealed class DeviceHandlers : IAsyncDisposable
 
     /// <summary>Everything that is known of one trip, in one order.</summary>
     internal TripTimeline Timeline => new(_ledger, _options.Store, _store);
-
-    /// <summary>The CPO's side of ad hoc charging.</summary>
-    internal Roaming.Cpo.CpoService? Cpo => _adHoc?.Cpo;
 
     /// <summary>The statuses of the company's EVSEs.</summary>
     internal EvseStatuses Statuses { get; }
@@ -172,7 +168,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
     {
         using Supervisor tasks = new(_options.Wall, _options.Logger, ct);
         AddWorkers(tasks);
-        Cpo?.AddWorkers(tasks);
+        _options.Cpo?.AddWorkers(tasks);
         await tasks.RunAsync(CancellationToken.None).ConfigureAwait(false);
     }
 

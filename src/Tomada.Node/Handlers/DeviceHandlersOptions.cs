@@ -65,8 +65,8 @@ public sealed record DeviceHandlersOptions
     /// <summary>The sessions of the company's drivers. Default: none at other companies.</summary>
     internal EmspService? Emsp { get; init; }
 
-    /// <summary>Creates the CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
-    internal Func<ICpoStations, CpoService>? Cpo { get; init; }
+    /// <summary>The CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
+    internal CpoService? Cpo { get; init; }
 
     /// <summary>Keeps and checks signed meter values. Default: they are ignored.</summary>
     internal SignedValueService? SignedValues { get; init; }

@@ -166,8 +166,8 @@ public static class NodeHost
         .AddStarted(all => ActivatorUtilities.CreateInstance<DisputeStatements>(
             all, all.GetRequiredService<PeerNetwork>().Calls))
         .AddFeature<EmspFeature, EmspService>()
+        .AddFeature<CpoFeature, CpoService>()
         .AddFeature<DeviceFeature, DeviceHandlers>()
-        .AddStarted(all => all.GetRequiredService<DeviceHandlers>().Cpo!)
         .AddFeature<OcpiFeature, OcpiService>()
         .AddFeature<OcpiListenerFeature>()
         .AddFeature<DriverAppFeature, DriverAppService>()

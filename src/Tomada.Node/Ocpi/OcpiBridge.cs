@@ -1,7 +1,6 @@
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Storage;
 
 namespace Tomada.Node.Ocpi;
 
@@ -17,12 +16,12 @@ internal sealed class OcpiBridge : IAsyncDisposable
     private readonly Wakeup _added = new();
 
     /// <summary>Takes ownership of the context and the modules.</summary>
-    public OcpiBridge(OcpiContext context, List<OcpiModule> modules)
+    public OcpiBridge(OcpiContext context, List<OcpiModule> modules, Func<bool> areCardsHeld)
     {
         (Context, _modules) = (context, modules);
         OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger)
         {
-            AreCardsHeld = () => context.Parts.Store?.Holds.IsHeld(HoldKind.Cards) == true,
+            AreCardsHeld = areCardsHeld,
         };
         _server = new OcpiServer(context.Partners, dispatcher, _stopping.Token);
         Listener = new OcpiListener(context.Database, context.Partners, _server);

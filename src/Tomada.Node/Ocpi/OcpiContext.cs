@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Sqlite;
 
@@ -7,31 +8,32 @@ namespace Tomada.Node.Ocpi;
 /// <summary>The services that all OCPI modules share.</summary>
 internal sealed class OcpiContext : IDisposable
 {
-    /// <summary>Takes ownership of the database.</summary>
-    public OcpiContext(OcpiParts parts, Database database)
+    /// <summary>Takes ownership of the database. Tests replace the network with a handler.
+    /// </summary>
+    public OcpiContext(
+        Database database, HandlerLedger ledger, Supervisor tasks, ILogger logger,
+        HttpMessageHandler? http = null)
     {
-        (Parts, Database) = (parts, database);
+        (Database, Ledger, Clock, Logger) = (database, ledger, tasks.Clock, logger);
         Submitter = new LedgerSubmitter(Ledger);
-        Work = new OcpiWork(parts.Tasks);
-        Partners = new OcpiPartners(database, Work, Clock, Logger, parts.Http);
+        Work = new OcpiWork(tasks);
+        Partners = new OcpiPartners(database, Work, Clock, Logger, http);
         Problems = new OcpiProblems(database, Clock);
         Outbox = new OcpiOutbox(database, Problems, Work, Clock, Logger);
         Pulls = new OcpiPulls(database, Problems, Work, Clock, Logger);
         Handshake = new OcpiHandshake(Partners, Routes, () => Ledger.State().Members.Values);
     }
 
-    public OcpiParts Parts { get; }
-
-    public HandlerLedger Ledger => Parts.Ledger;
+    public HandlerLedger Ledger { get; }
 
     /// <summary>The wall clock. The ledger's clock can run faster.</summary>
-    public TimeProvider Clock => Parts.Clock;
+    public TimeProvider Clock { get; }
 
     public OcpiWork Work { get; }
 
     public LedgerSubmitter Submitter { get; }
 
-    public ILogger Logger => Parts.Logger;
+    public ILogger Logger { get; }
 
     public Database Database { get; }
 

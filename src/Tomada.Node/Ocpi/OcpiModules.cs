@@ -7,7 +7,7 @@ using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi;
 
-/// <summary>Lists the modules of the bridge.</summary>
+/// <summary>Lists the tables of the bridge's modules.</summary>
 internal static class OcpiModules
 {
     /// <summary>The modules' tables in <c>ocpi.db</c>.</summary>
@@ -34,38 +34,4 @@ internal static class OcpiModules
         // The members as the parties of a hub.
         Hub.HubModule.Tables,
     ];
-
-    /// <summary>Constructs the modules. A module may use those before it.</summary>
-    public static List<OcpiModule> Create(OcpiContext context)
-    {
-        List<OcpiModule> modules = [];
-
-        // Locations and tariffs for an eMSP backend.
-        FeedModule feed = new(context);
-        modules.Add(feed);
-
-        // Locations, tariffs and statuses of a CPO backend.
-        SitesModule sites = new(context);
-        modules.Add(sites);
-        feed.IsBackendTariff = sites.Evses.Owns;
-
-        // Charging at a CPO backend.
-        Cpo.ChargingModule charging = new(context, sites.Evses);
-        modules.Add(charging);
-
-        // Reservations at a CPO backend.
-        modules.Add(new Reservations.ReservationsModule(context, sites.Evses, charging));
-
-        // Cards and commands of an eMSP backend.
-        EmspModule emsp = new(context, feed.Directory);
-        modules.Add(emsp);
-
-        // Bookings of an eMSP backend.
-        modules.Add(BookingsModule.Create(context, emsp));
-
-        // The members as the parties of a hub.
-        modules.Add(new Hub.HubModule(context));
-
-        return modules;
-    }
 }

@@ -1,6 +1,7 @@
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Ocpi;
@@ -11,21 +12,25 @@ namespace Tomada.Node.Ocpi;
 /// </summary>
 internal sealed class OcpiService : IAsyncDisposable
 {
+    private readonly string _dataDirectory;
+    private readonly CpoService _cpo;
+    private readonly Supervisor _tasks;
+    private readonly Func<Database, OcpiBridge> _createBridge;
     private readonly Lock _opening = new();
     private readonly TaskCompletionSource<OcpiBridge> _opened =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <exception cref="DataDirectoryException">The database is damaged or too new.</exception>
-    public OcpiService(OcpiParts parts)
+    public OcpiService(
+        string dataDirectory, bool isAlwaysOn, CpoService cpo, Supervisor tasks,
+        Func<Database, OcpiBridge> createBridge)
     {
-        Parts = parts;
-        if (parts.IsAlwaysOn || HasWork(parts.DataDirectory))
+        (_dataDirectory, _cpo, _tasks, _createBridge) = (dataDirectory, cpo, tasks, createBridge);
+        if (isAlwaysOn || HasWork(dataDirectory))
         {
             Open();
         }
     }
-
-    public OcpiParts Parts { get; }
 
     /// <summary>Null while OCPI is off.</summary>
     public OcpiBridge? Bridge => _opened.Task.IsCompletedSuccessfully ? _opened.Task.Result : null;
@@ -50,11 +55,10 @@ internal sealed class OcpiService : IAsyncDisposable
             if (Bridge is null)
             {
                 ObjectDisposedException.ThrowIf(_opened.Task.IsCanceled, this);
-                OcpiContext context =
-                    new(Parts, OcpiDatabase.Open(Parts.DataDirectory, OcpiModules.Tables));
-                OcpiBridge bridge = new(context, OcpiModules.Create(context));
+                OcpiBridge bridge =
+                    _createBridge(OcpiDatabase.Open(_dataDirectory, OcpiModules.Tables));
                 _opened.SetResult(bridge);
-                Parts.Tasks.Add(Worker.Loop("OCPI bridge", bridge.RunAsync, () => bridge.IsIdle));
+                _tasks.Add(Worker.Loop("OCPI bridge", bridge.RunAsync, () => bridge.IsIdle));
             }
 
             return Bridge!;
@@ -73,7 +77,7 @@ internal sealed class OcpiService : IAsyncDisposable
             yield return new(HealthCodes.OcpiBackendOffline, "", why);
         }
 
-        if (bridge.Context.Parts.Cpo.Store.CountInReview() is > 0 and var sessions)
+        if (_cpo.Store.CountInReview() is > 0 and var sessions)
         {
             yield return new(
                 HealthCodes.OcpiReviewNeeded, "",

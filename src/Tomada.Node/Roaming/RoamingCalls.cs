@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -130,4 +131,20 @@ internal sealed record OrderResult(ReplyCode Code, string? Why, Timestamp? Leave
         .Optional(2, "why", x => x.Why, RoamingCalls.Text)
         .OptionalValue(3, "leaveBy", x => x.LeaveBy, Timestamp.Codec)
         .OptionalValue(4, "next", x => x.Next, LegId.Codec);
+
+    /// <summary>Makes a reason one line that a device message or a peer call can carry.</summary>
+    public static string Brief(string why)
+    {
+        why = string.Concat(why.EnumerateRunes().Take(DeviceLimits.TextMax)
+            .Select(each => Rune.IsControl(each) ? new Rune(' ') : each));
+        while (Encoding.UTF8.GetByteCount(why) > DeviceLimits.TextMax)
+        {
+            why = why[..^(char.IsLowSurrogate(why[^1]) ? 2 : 1)];
+        }
+
+        return why;
+    }
+
+    public static OrderResult Rejected(ReplyCode code, string why) =>
+        new(code, Brief(why), null, null);
 }

@@ -186,18 +186,16 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
             Submit = (body, ct) =>
                 Fail(body) is { } end ? Task.FromResult(end) : Ledger.Desk.Submit(body, ct),
         };
-        CpoParts parts = new(ledger, Emsp, Emsp, this, _clock, NullLogger.Instance)
-        {
-            CheckSigned = (_, _, _) => SignedFault,
-            KeepSigned = (_, home, _, _, _) =>
+        _stop = new CancellationTokenSource();
+        Cpo = new CpoService(
+            _database, ledger, Emsp, Emsp, _clock, NullLogger.Instance, (_, _, _) => SignedFault,
+            (_, home, _, _, _) =>
             {
                 SignedFor = home;
                 return Digest.Of([7]);
             },
-            UnusedPerEmspMax = UnusedMax,
-        };
-        _stop = new CancellationTokenSource();
-        Cpo = new CpoService(parts, _database);
+            UnusedMax);
+        Cpo.AttachStations(this);
         _tasks = new Supervisor(_clock, NullLogger.Instance, _stop.Token);
         Cpo.AddWorkers(_tasks);
         _running = _tasks.RunAsync(CancellationToken.None);

@@ -34,6 +34,7 @@ public sealed class StationMessageTests : IAsyncLifetime
     private TestClient _client = null!;
     private NodeStore _store = null!;
     private FakeEmsp _emsp = null!;
+    private CpoService _cpo = null!;
     private DeviceHandlers _handlers = null!;
     private Task _running = null!;
     private long _sequence;
@@ -44,15 +45,14 @@ public sealed class StationMessageTests : IAsyncLifetime
         _ledger.Offer(CpoWorld.Evse, _key.Public, _ledger.Now().Plus(TimeSpan.FromDays(1)));
         _emsp = new FakeEmsp(_ledger);
         _emsp.Cards[CpoWorld.Card] = new(CpoWorld.Home, "alias", true, Whitelist.Never, true);
+        _cpo = new(_store, _ledger.Desk, _emsp, _emsp, _still, NullLogger.Instance);
         _handlers = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {
                 Ledger = _ledger.Desk,
                 Store = _store,
                 DataDirectory = _folder,
-                Cpo = stations => new(
-                    new(_ledger.Desk, _emsp, _emsp, stations, _still, NullLogger.Instance),
-                    _store),
+                Cpo = _cpo,
             },
             _stop.Token);
         _running = _handlers.RunAsync(_stop.Token);
@@ -169,10 +169,10 @@ public sealed class StationMessageTests : IAsyncLifetime
 
         await PublishAsync(new UpTopic.Session(session).Path, body);
 
-        await Eventually.UntilAsync(() => _handlers.Cpo!.Store.CountInReview() > 0);
-        CpoSession listed = _handlers.Cpo!.Store.List(new(), long.MaxValue, 9).Single().Session;
+        await Eventually.UntilAsync(() => _cpo.Store.CountInReview() > 0);
+        CpoSession listed = _cpo.Store.List(new(), long.MaxValue, 9).Single().Session;
         Assert.Equal((session, 612_300), (listed.Reservation, listed.Report.Doubt!.ClaimedWh));
-        Assert.Null((await _handlers.Cpo.Review.DismissAsync(listed.Id, null)).Session.Review);
+        Assert.Null((await _cpo.Review.DismissAsync(listed.Id, null)).Session.Review);
     }
 
     [Theory]

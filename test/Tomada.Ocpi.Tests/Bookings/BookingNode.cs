@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Charging;
 using Tomada.Ledger;
@@ -243,15 +242,11 @@ internal sealed class BookingNode : IAsyncDisposable
 
     private void Open()
     {
-        Context = new OcpiContext(
-            new OcpiParts(_folder.FullName, Clock, NullLogger.Instance)
-            {
-                Ledger = Ledger.Desk,
-                History = () => new HistoryView(Ledger.State, _history),
-                Trips = new BackendTrips(Ledger.Desk, null!, null!, null),
-            },
-            OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables));
-        Module = new BookingsModule(Context, new SessionsConfig());
+        Context = TestContexts.Create(
+            OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables), Ledger.Desk);
+        Module = new BookingsModule(
+            Context, new SessionsConfig(), new BackendTrips(Ledger.Desk, null!, null!, null),
+            () => new HistoryView(Ledger.State, _history));
         _stop = new CancellationTokenSource();
         _running = Module.RunAsync(_stop.Token);
     }

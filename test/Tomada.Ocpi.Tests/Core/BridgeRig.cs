@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json.Nodes;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
@@ -47,6 +48,8 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
 
     public OcpiContext Context => Bridge.Context;
 
+    public Supervisor Tasks { get; private set; } = null!;
+
     public OcpiPartner Partner => Context.Partners.Find(Name)!;
 
     public Uri VersionsUrl => new($"{Context.Partners.PublicUrl}/versions");
@@ -55,14 +58,12 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
     public async Task StartAsync(OcpiConnection? add = null, bool listens = false)
     {
         await StopAsync();
-        OcpiParts parts =
-            new(_directory.FullName, clock ?? TimeProvider.System, Log)
-            {
-                Http = http,
-            };
-        OcpiContext context = new(parts, OcpiDatabase.Open(_directory.FullName));
+        Tasks?.Dispose();
+        Tasks = new Supervisor(clock ?? TimeProvider.System, Log, CancellationToken.None);
+        OcpiContext context = new(OcpiDatabase.Open(_directory.FullName), null!, Tasks, Log, http);
         Prepare(context);
-        (Bridge, _stop) = (new OcpiBridge(context, []), new CancellationTokenSource());
+        Bridge = new OcpiBridge(context, [], () => false);
+        _stop = new CancellationTokenSource();
         if (listens || Bridge.Listener.Listen is not null)
         {
             IPEndPoint? listen = listens ? Ports.ReserveAddress() : null;
@@ -76,6 +77,7 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
+        Tasks?.Dispose();
         _directory.Delete(recursive: true);
     }
 

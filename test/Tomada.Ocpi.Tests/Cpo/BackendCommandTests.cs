@@ -127,7 +127,7 @@ public class BackendCommandTests
         TapResult other = await world.Cpo.TapAsync(ChargingWorld.Card, "LOC1", "LOC1-1");
         Assert.Equal("NOT_ALLOWED", other.Allowed);
 
-        OrderResult? started = await world.B.Ocpi.Parts.Calls.CallAsync(
+        OrderResult? started = await world.B.Peers.Calls.CallAsync(
             world.A.Company, RoamingCalls.Start,
             new(ChargingWorld.Evse, null, null, new(leg, ChargingWorld.Evse, secret)),
             Eventually.Timeout, OcpiWorld.Stop);

@@ -113,6 +113,8 @@ internal sealed class EmspNode : IAsyncDisposable
     /// <summary>The CPO's reply to a command; null if it is unreachable.</summary>
     public OrderResult? Order { get; set; } = new(ReplyCode.Ok, null, null, null);
 
+    public HistoryView ReadHistory() => new(Ledger.State, _history);
+
     public static async Task<EmspNode> StartAsync(int cardsMax = CardLimits.CardsMax)
     {
         EmspNode node = new(cardsMax);
@@ -270,17 +272,11 @@ internal sealed class EmspNode : IAsyncDisposable
 
     private void Open()
     {
-        OcpiParts parts = new(_folder, Wall, new FailingLogger())
-        {
-            Ledger = Ledger.Desk,
-            Cards = Cards,
-            Emsp = Service,
-            SignedValues = Signed,
-            History = () => new HistoryView(Ledger.State, _history),
-            Http = new Backend(this),
-        };
-        Context = new OcpiContext(parts, OcpiDatabase.Open(_folder, OcpiModules.Tables));
-        Module = new EmspModule(Context, new FeedDirectory(Context));
+        Context = TestContexts.Create(
+            OcpiDatabase.Open(_folder, OcpiModules.Tables), Ledger.Desk, new Backend(this),
+            new FailingLogger());
+        Module = new EmspModule(
+            Context, new FeedDirectory(Context), Cards, Service, Signed, ReadHistory);
     }
 
     private sealed class FailingLogger : ILogger

@@ -17,7 +17,8 @@ public class MissedFeeTests
     public async Task A_no_show_fee_gets_one_CDR_after_its_trip_has_left_the_state(bool isKnown)
     {
         await using EmspNode node = await StartAsync();
-        using BookingsModule bookings = BookingsModule.Create(node.Context, node.Module);
+        using BookingsModule bookings = BookingsModule.Create(
+            node.Context, node.Module, node.Service, null!, node.ReadHistory);
         LegId leg = await ReserveAsync(node);
         await bookings.NoteMissedFeesAsync(Stop);
         if (isKnown)

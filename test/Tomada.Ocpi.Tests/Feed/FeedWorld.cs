@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Devices;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
@@ -86,23 +87,23 @@ internal sealed class FeedWorld : IAsyncDisposable
 
     public void Unplug(EvseId evse) => _statuses.TryRemove(evse, out _);
 
-    public void RestartBaoba() => FeedSource.Serve(PartsOf(Baoba), BaobaDatabase);
+    public void RestartBaoba() => FeedSource.Serve(
+        Ledger.Desk with { Self = Baoba }, Connect(Baoba), StationsOf(Baoba), BaobaDatabase);
 
     /// <summary>Starts Aratu's bridge, or restarts it without any orderly shutdown work.</summary>
     public async Task StartAsync(
         Func<OcpiConnection, OcpiConnection>? change = null, Action<FeedModule>? prepare = null)
     {
         await StopAsync();
-        Context = new OcpiContext(
-            PartsOf(Aratu) with { Http = _backend },
-            OcpiDatabase.Open(_folder.FullName, FeedModule.Tables));
+        Context = TestContexts.Create(
+            OcpiDatabase.Open(_folder.FullName, FeedModule.Tables), Ledger.Desk, _backend);
         if (Context.Partners.All.IsEmpty)
         {
             await Context.Partners.AddAsync(CreateConnection());
         }
 
         await Context.Partners.UpdateAsync(Partner, change ?? (same => same));
-        Feed = new FeedModule(Context);
+        Feed = new FeedModule(Context, Connect(Aratu), StationsOf(Aratu), isPublic: false);
         prepare?.Invoke(Feed);
         _stop = new CancellationTokenSource();
         await Feed.RunAsync(Partner, _stop.Token);
@@ -208,19 +209,15 @@ internal sealed class FeedWorld : IAsyncDisposable
             Tokens = new ConnectionTokens { Outgoing = "first" },
         };
 
-    private OcpiParts PartsOf(CompanyId company) =>
-        new(_folder.FullName, Clock, NullLogger.Instance)
-        {
-            Ledger = Ledger.Desk with { Self = company },
-            Calls = _nodes[company] = new Calls(this, company),
-            Stations = _ => Task.FromResult<IReadOnlyList<StationShown>>(
-            [
-                new("station", true, [.. _statuses.Where(each => each.Key.Company == company)
-                    .Select(each => new StationEvseShown(
-                        each.Key, new(each.Value, null, default, default, StatusSource.Station),
-                        []))]),
-            ]),
-        };
+    private LocalCalls Connect(CompanyId company) => _nodes[company] = new Calls(this, company);
+
+    private ReadStations StationsOf(CompanyId company) =>
+        _ => Task.FromResult<IReadOnlyList<StationShown>>(
+        [
+            new("station", true, [.. _statuses.Where(each => each.Key.Company == company)
+                .Select(each => new StationEvseShown(
+                    each.Key, new(each.Value, null, default, default, StatusSource.Station), []))]),
+        ]);
 
     // The timeouts use the real clock, so that the fake one cannot outrun a call.
     private sealed class Calls(FeedWorld world, CompanyId company)

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi;
@@ -193,14 +192,10 @@ internal sealed class SiteRig : IDisposable
 
     private void Open()
     {
-        Context = new OcpiContext(
-            new OcpiParts(_folder.FullName, Clock, NullLogger.Instance)
-            {
-                Ledger = Ledger.Desk,
-                Http = new Backend(this),
-            },
-            OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables));
-        Module = new SitesModule(Context);
+        Context = TestContexts.Create(
+            OcpiDatabase.Open(_folder.FullName, OcpiModules.Tables), Ledger.Desk,
+            new Backend(this));
+        Module = new SitesModule(Context, _ => { });
     }
 
     private void Close()

@@ -77,7 +77,7 @@ public class VersionSettingTests
         await Eventually.UntilAsync(() => world.B.State.Evses.Values.Count(
             each => each.IsInService(world.B.Ledger.Now())) == 8);
         await world.A.StopAsync();
-        await Eventually.UntilAsync(() => !world.B.Context.Parts.IsConnected(world.A.Company));
+        await Eventually.UntilAsync(() => !world.B.Peers.Reachable.Contains(world.A.Company));
         SimulatedCommand start = await older.Emsp.StartSessionAsync(
             older.Emsp.CardUid(1), older.Emsp.Locations.All()[0].Text("id")!);
         OcpiReply tap = await older.SendAsync(

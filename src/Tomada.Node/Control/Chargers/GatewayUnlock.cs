@@ -2,7 +2,6 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Roaming;
-using Tomada.Node.Roaming.Cpo;
 using Tomada.Ocpp;
 
 namespace Tomada.Node.Control.Chargers;
@@ -40,5 +39,6 @@ internal sealed class GatewayUnlock(string dataDirectory)
         }
     }
 
-    private static OrderResult Failed(string why) => CpoParts.Rejected(ReplyCode.Unavailable, why);
+    private static OrderResult Failed(string why) =>
+        OrderResult.Rejected(ReplyCode.Unavailable, why);
 }

@@ -21,7 +21,12 @@ internal sealed class DriverHandler
 {
     private const string StoppedByDriver = "the driver stopped it";
 
-    private readonly DriverParts _parts;
+    private readonly HandlerLedger _ledger;
+    private readonly DeviceBroker _broker;
+    private readonly DeviceStore _store;
+    private readonly OwnTrips _own;
+    private readonly HandlerLoop _loop;
+    private readonly TimeProvider _wall;
     private readonly EmspService _emsp;
 
     /// <summary>The requests that wait for a CPO.</summary>
@@ -30,11 +35,13 @@ internal sealed class DriverHandler
     /// <summary>Ends the background work. It is set by the first <see cref="Start"/>.</summary>
     private CancellationToken? _running;
 
-    public DriverHandler(DriverParts parts, EmspService emsp)
+    public DriverHandler(
+        HandlerLedger ledger, DeviceBroker broker, DeviceStore store, OwnTrips own,
+        HandlerLoop loop, TimeProvider wall, EmspService emsp)
     {
-        _parts = parts;
+        (_ledger, _broker, _store, _own, _loop, _wall) = (ledger, broker, store, own, loop, wall);
         _emsp = emsp;
-        Extender = new LegExtender(parts.Ledger, emsp, parts.Wall);
+        Extender = new LegExtender(ledger, emsp, wall);
         emsp.Progressed += SendProgress;
     }
 
@@ -42,7 +49,7 @@ internal sealed class DriverHandler
 
     private CancellationToken Stop => _running!.Value;
 
-    private CompanyId Self => _parts.Ledger.Self;
+    private CompanyId Self => _ledger.Self;
 
     /// <summary>Handles a car's valid request/quote, start, stop or sessions.</summary>
     public void On(Received message, RequestOp op, CancellationToken ct)
@@ -67,7 +74,7 @@ internal sealed class DriverHandler
         else if (message.TryRead(out QuoteRequest? quote))
         {
             Send(message, RejectEvse(id, quote.Evse, quote.Connector) ?? Reply.Done(id, Quotes.Make(
-                _parts.Ledger.State(), _parts.Ledger.Now(), Self, quote,
+                _ledger.State(), _ledger.Now(), Self, quote,
                 _emsp.FindDueLeg(message.From.Id, quote.Evse)?.Leg)));
         }
     }
@@ -109,12 +116,12 @@ internal sealed class DriverHandler
 
         if (changed.Count > 0)
         {
-            _parts.Loop.Spawn(() => NoteAsync(changed, issued), Stop);
+            _loop.Spawn(() => NoteAsync(changed, issued), Stop);
         }
 
         if (legs.Count > 0)
         {
-            _parts.Loop.Spawn(() => _emsp.Backends.NoteAsync(legs, Stop), Stop);
+            _loop.Spawn(() => _emsp.Backends.NoteAsync(legs, Stop), Stop);
         }
     }
 
@@ -127,14 +134,14 @@ internal sealed class DriverHandler
             Extender.Watch(state, session.Id.Leg);
         }
 
-        _parts.Loop.Spawn(
+        _loop.Spawn(
             () => NoteAsync(
                 from cdr in state.Cdrs.Values
                 where cdr.Home == Self
                 select cdr.Session,
                 []),
             Stop);
-        _parts.Loop.Spawn(() => _emsp.Backends.NoteAllAsync(Stop), Stop);
+        _loop.Spawn(() => _emsp.Backends.NoteAllAsync(Stop), Stop);
     }
 
     private static Reply Rejected(MessageId id, OrderResult result)
@@ -222,7 +229,7 @@ internal sealed class DriverHandler
         }
 
         Quote current = Quotes.TermsOf(
-            _parts.Ledger.State(), _parts.Ledger.Now(),
+            _ledger.State(), _ledger.Now(),
             new QuoteRequest(request.Evse, request.Connector!.Value, accepted.EnergyWh));
         if (due is null && current == accepted)
         {
@@ -238,7 +245,7 @@ internal sealed class DriverHandler
 
     private Reply? RejectEvse(MessageId id, EvseId named, int? connector)
     {
-        if (!_parts.Ledger.State().Evses.TryGetValue(named, out Evse? evse))
+        if (!_ledger.State().Evses.TryGetValue(named, out Evse? evse))
         {
             return Reply.Refused(
                 id, ReplyCode.NotFound, $"body.evse: {named} is not on the ledger");
@@ -325,9 +332,9 @@ internal sealed class DriverHandler
     private Reply? RejectLeg(Received message, LegId leg, out Trip? trip)
     {
         MessageId id = message.Envelope.Id;
-        KeptReservation? kept = _parts.Store.FindReservation(leg.Trip);
-        trip = _parts.Ledger.State().Trips.GetValueOrDefault(leg.Trip);
-        if (kept?.Device == message.From.User && _parts.Own.FindEnd(kept) is { } end)
+        KeptReservation? kept = _store.FindReservation(leg.Trip);
+        trip = _ledger.State().Trips.GetValueOrDefault(leg.Trip);
+        if (kept?.Device == message.From.User && _own.FindEnd(kept) is { } end)
         {
             return Reply.Refused(
                 id, ReplyCode.Conflict, $"body.leg: its trip has ended: {end.State}");
@@ -349,11 +356,11 @@ internal sealed class DriverHandler
             Send(message, Reply.Pending(message.Envelope.Id));
         }
 
-        _parts.Loop.Spawn(
+        _loop.Spawn(
             async () =>
             {
                 Reply reply = await call().ConfigureAwait(false);
-                await _parts.Loop.RunAsync(
+                await _loop.RunAsync(
                     () =>
                     {
                         Finish(message, reply);
@@ -370,11 +377,11 @@ internal sealed class DriverHandler
         Send(message, reply);
     }
 
-    private void Keep(Received message, byte[]? reply) => _parts.Store.PutReply(
+    private void Keep(Received message, byte[]? reply) => _store.PutReply(
         message.From.User,
         message.Envelope.Id,
         new KeptReply(message.Envelope.BodyHash, reply),
-        new Timestamp(_parts.Wall.GetUtcNow().ToUnixTimeMilliseconds()));
+        new Timestamp(_wall.GetUtcNow().ToUnixTimeMilliseconds()));
 
     private void SendProgress(DriverSession session) =>
         Send(session.Driver, new DownTopic.ProgressEvent(), session.Describe()!);
@@ -389,7 +396,7 @@ internal sealed class DriverHandler
         if (IdRules.IsName(driver))
         {
             DeviceAddress car = new(Self, DeviceKind.Car, driver!);
-            _parts.Broker.TrySend(car, topic, _parts.Broker.NewId(), body);
+            _broker.TrySend(car, topic, _broker.NewId(), body);
         }
     }
 }

@@ -19,6 +19,7 @@ namespace Tomada.Node.Handlers.Stations;
 internal sealed class AdHocHandler : ICpoStations
 {
     private readonly HandlerLedger _ledger;
+    private readonly CpoService _cpo;
     private readonly DeviceBroker _broker;
     private readonly DeviceStore _store;
     private readonly StationHandler _stations;
@@ -36,16 +37,14 @@ internal sealed class AdHocHandler : ICpoStations
     private int _inProgress;
 
     public AdHocHandler(
-        DeviceHandlersOptions options, DeviceBroker broker, DeviceStore store,
+        HandlerLedger ledger, CpoService cpo, DeviceBroker broker, DeviceStore store,
         StationHandler stations, ConflictHandler conflicts, ChargingHandler charging,
         HandlerLoop loop)
     {
-        (_ledger, _broker, _store) = (options.Ledger, broker, store);
+        (_ledger, _cpo, _broker, _store) = (ledger, cpo, broker, store);
         (_stations, _conflicts, _charging, _loop) = (stations, conflicts, charging, loop);
-        Cpo = options.Cpo!(this);
+        cpo.AttachStations(this);
     }
-
-    public CpoService Cpo { get; }
 
     /// <summary>Handles a station's valid request/authorize or request/report.</summary>
     public void OnRequest(Received message, RequestOp op, CancellationToken ct)
@@ -83,9 +82,9 @@ internal sealed class AdHocHandler : ICpoStations
                 break;
             case UpTopic.Meter at when message.TryRead(out MeterBody? sample):
                 EvseId evse = new(_ledger.Self, at.Evse);
-                if (_stations.StationOf(evse) == message.From && Cpo.Reserved.Note(evse, sample))
+                if (_stations.StationOf(evse) == message.From && _cpo.Reserved.Note(evse, sample))
                 {
-                    _loop.Spawn(() => Cpo.Reserved.SendAsync(sample.Session!.Value, ct), ct);
+                    _loop.Spawn(() => _cpo.Reserved.SendAsync(sample.Session!.Value, ct), ct);
                 }
 
                 break;
@@ -103,13 +102,13 @@ internal sealed class AdHocHandler : ICpoStations
         // Without this, the driver would see no session and no Stop button until the next sample.
         if (effect is SessionStarted started && started.Evse.Company == _ledger.Self)
         {
-            _loop.Spawn(() => Cpo.Reserved.SendAsync(started.Session, ct), ct);
+            _loop.Spawn(() => _cpo.Reserved.SendAsync(started.Session, ct), ct);
         }
 
         if (effect is CdrIssued { Cdr: var cdr } && cdr.Owner == _ledger.Self
             && _ledger.State().Trips.ContainsKey(cdr.Session.Leg.Trip))
         {
-            _loop.Spawn(() => Cpo.Reserved.SendEndAsync(cdr, ct), ct);
+            _loop.Spawn(() => _cpo.Reserved.SendEndAsync(cdr, ct), ct);
         }
     }
 
@@ -153,7 +152,7 @@ internal sealed class AdHocHandler : ICpoStations
                 && shown.Reservation != leg,
             ct);
         return hasEnded
-            ? CpoParts.Rejected(ReplyCode.Conflict, "the leg's session has already ended")
+            ? OrderResult.Rejected(ReplyCode.Conflict, "the leg's session has already ended")
             : await StopAsync(command, ct);
     }
 
@@ -161,7 +160,7 @@ internal sealed class AdHocHandler : ICpoStations
         id, ReplyCode.Busy, "the node has too many sessions in progress; retry", 1_000);
 
     private static OrderResult NotConnected(EvseId evse) =>
-        CpoParts.Rejected(ReplyCode.Unavailable, $"the station of {evse} is not connected");
+        OrderResult.Rejected(ReplyCode.Unavailable, $"the station of {evse} is not connected");
 
     private static Task<Reply> NotOwn(MessageId id, EvseId evse) => Task.FromResult(Reply.Refused(
         id, ReplyCode.NotFound,
@@ -176,7 +175,7 @@ internal sealed class AdHocHandler : ICpoStations
         }
 
         return Task.Run(
-            async () => await Cpo.Reports.ReportAsync(report) is { } stored
+            async () => await _cpo.Reports.ReportAsync(report) is { } stored
                 ? Reply.Done(id, stored)
                 : Busy(id),
             ct);
@@ -218,7 +217,7 @@ internal sealed class AdHocHandler : ICpoStations
 
         async Task<Reply> DecideAsync()
         {
-            CardVerdict decision = await Cpo.Cards.AuthorizeAsync(from.Id, evses, request, ct);
+            CardVerdict decision = await _cpo.Cards.AuthorizeAsync(from.Id, evses, request, ct);
             return decision.Reply is { } accepted
                 ? Reply.Done(id, accepted)
                 : Reply.Refused(id, decision.Code, decision.Why!);
@@ -234,7 +233,7 @@ internal sealed class AdHocHandler : ICpoStations
 
         if (!_stations.ReportsAdHoc(command.Evse))
         {
-            return CpoParts.Rejected(
+            return OrderResult.Rejected(
                 ReplyCode.Unavailable,
                 $"the station of {command.Evse} cannot start remotely; start at the station");
         }
@@ -247,7 +246,7 @@ internal sealed class AdHocHandler : ICpoStations
         Reply walkIn = _conflicts.Decide(_broker.NewId(), command.Evse);
         return walkIn.Ok && walkIn.TryRead(out StartReply? free, out _)
             ? new OrderResult(ReplyCode.Ok, null, free.LeaveBy, free.Next)
-            : CpoParts.Rejected(walkIn.Code, walkIn.Why!);
+            : OrderResult.Rejected(walkIn.Code, walkIn.Why!);
     }
 
     /// <summary>Sends a command and waits for its acknowledgement.</summary>
@@ -270,16 +269,16 @@ internal sealed class AdHocHandler : ICpoStations
                 return NotConnected(evse);
             }
 
-            Reply reply = await ack.Task.WaitAsync(CpoLimits.AckTimeout, Cpo.Wall, ct);
+            Reply reply = await ack.Task.WaitAsync(CpoLimits.AckTimeout, _cpo.Wall, ct);
             return reply.Code == ReplyCode.Ok
                 ? new OrderResult(ReplyCode.Ok, null, null, null)
-                : CpoParts.Rejected(
+                : OrderResult.Rejected(
                     reply.Code is ReplyCode.Unknown ? ReplyCode.Internal : reply.Code,
                     $"the station rejected the command: {reply.Why}");
         }
         catch (TimeoutException)
         {
-            return CpoParts.Rejected(
+            return OrderResult.Rejected(
                 ReplyCode.Unavailable, $"the station of {evse} did not respond; try again");
         }
         finally
@@ -314,7 +313,7 @@ internal sealed class AdHocHandler : ICpoStations
             each => each.Event == SessionEvent.Started && _charging.IsSigned(each));
         if (_charging.MarkIfLate(start, end) is { Doubt: not null } doubtful)
         {
-            await Cpo.Reserved.NoteDoubtAsync(start, doubtful, id);
+            await _cpo.Reserved.NoteDoubtAsync(start, doubtful, id);
         }
     }
 }

@@ -6,8 +6,6 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Handlers;
-using Tomada.Node.Peers;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
@@ -22,9 +20,8 @@ internal sealed class DeviceFeature(
     NodeSettings settings,
     NodeStore store,
     HealthSources health,
-    PeerNetwork peers,
     ReplicationLoop loop,
-    CardService cards,
+    CpoService cpo,
     SignedValueService signed,
     EmspService emsp,
     RoadGraph roads,
@@ -51,7 +48,7 @@ internal sealed class DeviceFeature(
                 Receipts = new TripReceipts(loop.Desk, loop.Log, store).FindAsync,
                 Owners = LiveAvailability.Of(loop.Outlooks),
                 Roads = roads,
-                Cpo = CreateCpo,
+                Cpo = cpo,
                 Emsp = emsp,
                 SignedValues = signed,
             },
@@ -59,21 +56,10 @@ internal sealed class DeviceFeature(
         health.Add(handlers.Broker.CheckHealth);
         health.Add(handlers.Plans.CheckHealth);
         handlers.AddWorkers(tasks);
-        handlers.Cpo!.AddWorkers(tasks);
         tasks.Add(Worker.Loop(
             "forecasts", stop => loop.Outlooks.RunAsync(handlers.StationsAsync, stop)));
         return handlers;
     }
-
-    private CpoService CreateCpo(ICpoStations stations) => new(
-        new CpoParts(
-            HandlerLedger.Of(loop.Desk), peers.Calls, cards.Cards, stations,
-            tasks.Clock, logger)
-        {
-            CheckSigned = (evse, wh, values) => signed.Check(evse, wh, values).Failure,
-            KeepSigned = signed.Keep,
-        },
-        store);
 
     /// <summary>Reads the road graph of a folder, or else returns the built-in one.</summary>
     public static RoadGraph LoadRoads(string folder)

@@ -2,15 +2,24 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
-using Tomada.Node.Control.Chargers;
 using Tomada.Node.Handlers;
 using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Bookings;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Hub;
+using Tomada.Node.Ocpi.Reservations;
+using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -24,40 +33,47 @@ internal sealed class OcpiFeature(
     CardService cards,
     SignedValueService signed,
     EmspService emsp,
+    CpoService cpo,
     DeviceHandlers devices,
     HealthSources health,
     Supervisor tasks,
-    TimeProvider clock,
     ILogger<OcpiService> logger) : NodeFeature<OcpiService>
 {
+    private readonly HandlerLedger _chain = HandlerLedger.Of(ledger);
+
+    private bool IsFeedPublic => settings.Config.PublicOcpiFeed == true;
+
     public override Task<OcpiService> StartAsync(CancellationToken cancellationToken)
     {
         // Other members' backends need this company's statuses, even while its OCPI is off.
-        OcpiParts parts = CreateParts();
-        FeedSource.Serve(parts, null);
-        parts.Cpo.UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync;
-        OcpiService service = new(parts);
+        FeedSource.Serve(_chain, peers.Calls, devices.StationsAsync, null);
+        OcpiService service = new(settings.DataDirectory, IsFeedPublic, cpo, tasks, CreateBridge);
         health.Add(service.CheckHealth);
         return Task.FromResult(service);
     }
 
-    private OcpiParts CreateParts() => new(settings.DataDirectory, clock, logger)
+    /// <summary>Constructs the modules. A module may use those before it.</summary>
+    private OcpiBridge CreateBridge(Database database)
     {
-        Tasks = tasks,
-        Ledger = HandlerLedger.Of(ledger),
-        IsAlwaysOn = settings.Config.PublicOcpiFeed == true,
-        Calls = peers.Calls,
-        IsConnected = each => each == ledger.Self || peers.Reachable.Contains(each),
-        Store = store,
-        History = () => history.Current,
-        Stations = devices.StationsAsync,
-        ShowEvses = evses => devices.Statuses.Backends = evses,
-        Cards = cards,
-        Cpo = devices.Cpo!,
-        Emsp = emsp,
-        SignedValues = signed,
-        Trips = devices.BackendTrips,
-    };
+        OcpiContext context = new(database, _chain, tasks, logger);
+        FeedModule feed = new(context, peers.Calls, devices.StationsAsync, IsFeedPublic);
+        SitesModule sites = new(context, evses => devices.Statuses.Backends = evses);
+        feed.IsBackendTariff = sites.Evses.Owns;
+        ChargingModule charging = new(context, sites.Evses, cpo, cards, IsConnected);
+        ReservationsModule reservations = new(context, sites.Evses, charging);
+        EmspModule drivers = new(context, feed.Directory, cards, emsp, signed, ReadHistory);
+        BookingsModule bookings =
+            BookingsModule.Create(context, drivers, emsp, devices.BackendTrips, ReadHistory);
+        HubModule hub = new(context, IsConnected);
+        return new OcpiBridge(
+            context, [feed, sites, charging, reservations, drivers, bookings, hub],
+            () => store.Holds.IsHeld(HoldKind.Cards));
+    }
+
+    private HistoryView ReadHistory() => history.Current;
+
+    private bool IsConnected(CompanyId company) =>
+        company == _chain.Self || peers.Reachable.Contains(company);
 }
 
 /// <summary>Opens the OCPI listener if it has an address.</summary>

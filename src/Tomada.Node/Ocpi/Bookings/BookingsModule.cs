@@ -21,17 +21,20 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
     private const string OutboxKind = "booking";
 
     private readonly OcpiContext _context;
+    private readonly Func<HistoryView> _readHistory;
     private readonly BookingLocations _locations;
     private EmspService? _emsp;
 
-    public BookingsModule(OcpiContext context, SessionsConfig config)
+    public BookingsModule(
+        OcpiContext context, SessionsConfig config, ITripServices trips,
+        Func<HistoryView> readHistory)
     {
-        _context = context;
+        (_context, _readHistory) = (context, readHistory);
         _locations = new BookingLocations(context);
-        Service = new ReservationService(context);
+        Service = new ReservationService(context, readHistory);
         Service.Changed += Mark;
-        ReservationRequests requests = new(context, Service, config);
-        Commands = new ReserveCommands(context, Service, requests);
+        ReservationRequests requests = new(context, Service, config, trips);
+        Commands = new ReserveCommands(context, Service, requests, trips);
         context.Outbox.Register(OutboxKind, SendAsync);
         context.Outbox.Register(BookingLocations.OutboxKind, _locations.SendAsync);
         context.Outbox.Register(ReserveCommands.OutboxKind, Commands.SendAsync);
@@ -46,7 +49,7 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
         MapBookings(
             HttpMethod.Get, Locations + "/{id}/{calendar_id}", ObjectKind.Calendar,
             _locations.GetAsync);
-        MapTrips(HttpMethod.Post, "plans", new TripPlans(context).PostAsync);
+        MapTrips(HttpMethod.Post, "plans", new TripPlans(context, trips).PostAsync);
         MapTrips(HttpMethod.Post, "trips", routes.PostTripAsync);
         MapTrips(HttpMethod.Get, "trips/{trip_id}", routes.GetTripAsync);
     }
@@ -56,11 +59,13 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
     public ReserveCommands Commands { get; }
 
     /// <summary>Creates the module, and lets the backend's cards and commands reach it.</summary>
-    public static BookingsModule Create(OcpiContext context, EmspModule emsp)
+    public static BookingsModule Create(
+        OcpiContext context, EmspModule emsp, EmspService service, ITripServices trips,
+        Func<HistoryView> readHistory)
     {
-        BookingsModule module = new(context, context.Parts.Emsp.Config);
-        module._emsp = context.Parts.Emsp;
-        module._emsp.AddLegSource(module.FindLeg);
+        BookingsModule module =
+            new(context, service.Config, trips, readHistory) { _emsp = service };
+        service.AddLegSource(module.FindLeg);
         emsp.Commands.Handle("RESERVE_NOW", module.Commands.ReserveAsync);
         emsp.Commands.Handle("CANCEL_RESERVATION", module.Commands.CancelAsync);
         return module;
@@ -100,7 +105,7 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
         List<LegId> legs = _context.Database.Read(ReservationRows.ListUnsettled);
         foreach (LegId[] some in legs.Chunk(BookingLimits.BatchMax))
         {
-            HistoryView history = _context.Parts.History();
+            HistoryView history = _readHistory();
             List<LegId> settled = [];
             foreach (LegId leg in some.Where(each => !history.State.Trips.ContainsKey(each.Trip)))
             {

@@ -41,7 +41,7 @@ internal sealed record WantedStop(
 /// database run inside a write, and return the numbers of the reservations.
 /// </summary>
 internal sealed class ReservationRequests(
-    OcpiContext context, ReservationService service, SessionsConfig config)
+    OcpiContext context, ReservationService service, SessionsConfig config, ITripServices trips)
 {
     public const string NeedsEdition = "Reservations by OCPI need edition 3 of the ledger rules. "
         + "The members must vote for it with 'tomada network upgrade'.";
@@ -159,7 +159,7 @@ internal sealed class ReservationRequests(
         }
 
         LegRequest terms = leg.Request;
-        if (context.Parts.Trips.Extend(state, id, leg, wanted.Window.Until, EnergyOf(wanted))
+        if (trips.Extend(state, id, leg, wanted.Window.Until, EnergyOf(wanted))
             is { } more)
         {
             terms = terms with
@@ -220,7 +220,7 @@ internal sealed class ReservationRequests(
     {
         ImmutableArray<byte[]> secrets =
             [.. wanted.Select(_ => RandomNumberGenerator.GetBytes(Digest.Size))];
-        ProposeTrip proposal = context.Parts.Trips.Propose(
+        ProposeTrip proposal = trips.Propose(
             state,
             [.. wanted.Select(each =>
                 new LegBody(each.Evse.Evse, each.Window, EnergyOf(each), each.Use.Connector))],

@@ -5,6 +5,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
@@ -14,7 +15,7 @@ namespace Tomada.Node.Ocpi.Bookings;
 /// transaction is submitted, and its result is read from the ledger's state, so a restart at any
 /// moment loses nothing. The database's writes serialize all changes.
 /// </summary>
-internal sealed class ReservationService(OcpiContext context)
+internal sealed class ReservationService(OcpiContext context, Func<HistoryView> readHistory)
 {
     private static readonly SubmitResult s_overloaded = new(
         new Submission(default, null, "too many transactions are waiting"),
@@ -197,7 +198,7 @@ internal sealed class ReservationService(OcpiContext context)
         if (!state.Trips.TryGetValue(id, out Trip? trip))
         {
             return block?.Retired.Trips.FirstOrDefault(each => each.Trip.Id == id)
-                ?? context.Parts.History().Trip(id);
+                ?? readHistory().Trip(id);
         }
 
         return new RetiredTrip(

@@ -12,7 +12,8 @@ namespace Tomada.Node.Ocpi.Bookings;
 
 /// <summary>Handles RESERVE_NOW and CANCEL_RESERVATION from an eMSP's backend.</summary>
 internal sealed class ReserveCommands(
-    OcpiContext context, ReservationService service, ReservationRequests requests)
+    OcpiContext context, ReservationService service, ReservationRequests requests,
+    ITripServices trips)
 {
     public const string OutboxKind = "reservation";
 
@@ -197,7 +198,7 @@ internal sealed class ReserveCommands(
             if (state.IsOffered(evse, now))
             {
                 Timestamp longest = new(own.From.UnixMs + state.Rules.WindowMaxMs);
-                Timestamp free = context.Parts.Trips.FindFreeUntil(state, evse, own.Until);
+                Timestamp free = trips.FindFreeUntil(state, evse, own.Until);
                 until = BookingTimes.Later(until, BookingTimes.Floor(
                     BookingTimes.Earlier(wanted, BookingTimes.Earlier(free, longest)), gridMs));
             }

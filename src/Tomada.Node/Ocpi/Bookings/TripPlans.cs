@@ -10,7 +10,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Bookings;
 
 /// <summary>Plans journeys for a backend's app, with stops that it can book as they are.</summary>
-internal sealed class TripPlans(OcpiContext context)
+internal sealed class TripPlans(OcpiContext context, ITripServices trips)
 {
     private const string BodyPrefix = "body.";
 
@@ -34,7 +34,7 @@ internal sealed class TripPlans(OcpiContext context)
             throw fields.Invalid("departure", "must be within the network's reservation horizon");
         }
 
-        Reply reply = await context.Parts.Trips.PlanAsync(
+        Reply reply = await trips.PlanAsync(
             plan with
             {
                 Departure = leaveAt,

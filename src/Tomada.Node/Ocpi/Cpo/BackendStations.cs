@@ -15,7 +15,7 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// <summary>Starts, stops and unlocks at the EVSEs of the company's backends.</summary>
 internal sealed class BackendStations(
     OcpiContext context, BackendEvses evses, Tickets tickets, Charges charges,
-    BackendCommands commands) : ICpoBackend
+    BackendCommands commands, CpoStore grants) : ICpoBackend
 {
     /// <summary>The problem of a session that the backend does not stop.</summary>
     public const string NotStoppedProblem = "not-stopped";
@@ -30,7 +30,7 @@ internal sealed class BackendStations(
     {
         (ReplyCode code, string? why, Timestamp? leaveBy, LegId? next) =
             AdHocPolicy.Decide(state, evse, EvseStatus.Unknown, Capabilities.Backend, now);
-        return why is null ? new(code, null, leaveBy, next) : CpoParts.Rejected(code, why);
+        return why is null ? new(code, null, leaveBy, next) : OrderResult.Rejected(code, why);
     }
 
     public bool Operates(EvseId evse) => evses.Find(evse) is not null
@@ -57,13 +57,13 @@ internal sealed class BackendStations(
                 .FirstOrDefault(each => state.FindLeg(each)?.Request.SecretHash == hash);
             if (state.FindLeg(id) is not { State: LegState.Confirmed } leg)
             {
-                return CpoParts.Rejected(ReplyCode.Conflict, "the reservation is already used");
+                return OrderResult.Rejected(ReplyCode.Conflict, "the reservation is already used");
             }
 
             TimeWindow window = LegReports.StartWindow(state.Rules, leg);
             if (!window.Contains(now))
             {
-                return CpoParts.Rejected(
+                return OrderResult.Rejected(
                     ReplyCode.Conflict, $"the reservation can start only in {window}");
             }
 
@@ -75,7 +75,7 @@ internal sealed class BackendStations(
 
         OrderResult allowed = Admit(state, evse.Id, now);
         if (allowed.Code != ReplyCode.Ok
-            || context.Parts.Cpo.Store.FindGrant(command.Authorization!.Value) is not { } grant)
+            || grants.FindGrant(command.Authorization!.Value) is not { } grant)
         {
             return allowed;
         }
@@ -95,7 +95,7 @@ internal sealed class BackendStations(
         charges.FindByPayer(leg.ToString()) is { IsEnded: false } charge
             ? StopAsync(charge)
             : Task.FromResult(
-                CpoParts.Rejected(ReplyCode.Conflict, "the reservation has no running session"));
+                OrderResult.Rejected(ReplyCode.Conflict, "the reservation has no running session"));
 
     public Task<OrderResult> StopSessionAsync(MessageId session, CancellationToken ct) =>
         charges.Find(session) is { } charge ? StopAsync(charge) : Task.FromResult(s_ok);
@@ -109,13 +109,13 @@ internal sealed class BackendStations(
             || (charge.IsEnded
                 && context.Clock.GetUtcNow() - charge.LastAt > BackendChargingLimits.UnlockWithin))
         {
-            return CpoParts.Rejected(
+            return OrderResult.Rejected(
                 ReplyCode.NotFound, $"{home} has no recent session at {call.Evse}");
         }
 
         if (ConnectorOf(evse, charge.Connector ?? call.Connector) is not { } connector)
         {
-            return CpoParts.Rejected(ReplyCode.NotFound, $"{call.Evse} has no such connector");
+            return OrderResult.Rejected(ReplyCode.NotFound, $"{call.Evse} has no such connector");
         }
 
         JsonObject body = new()
@@ -135,14 +135,15 @@ internal sealed class BackendStations(
     {
         BackendCommands.Accepted => s_ok,
         BackendCommands.Unreachable or BackendCommands.TimedOut =>
-            CpoParts.Rejected(ReplyCode.Unavailable, "the charging station did not respond"),
-        "EVSE_OCCUPIED" => CpoParts.Rejected(ReplyCode.Occupied, "another car is charging"),
-        "EVSE_INOPERATIVE" => CpoParts.Rejected(ReplyCode.Unavailable, "the EVSE is out of order"),
-        "NOT_SUPPORTED" =>
-            CpoParts.Rejected(ReplyCode.Invalid, "the CPO's backend does not support the command"),
+            OrderResult.Rejected(ReplyCode.Unavailable, "the charging station did not respond"),
+        "EVSE_OCCUPIED" => OrderResult.Rejected(ReplyCode.Occupied, "another car is charging"),
+        "EVSE_INOPERATIVE" =>
+            OrderResult.Rejected(ReplyCode.Unavailable, "the EVSE is out of order"),
+        "NOT_SUPPORTED" => OrderResult.Rejected(
+            ReplyCode.Invalid, "the CPO's backend does not support the command"),
         "UNKNOWN_SESSION" =>
-            CpoParts.Rejected(ReplyCode.NotFound, "the CPO's backend does not know the session"),
-        _ => CpoParts.Rejected(ReplyCode.Conflict, $"the CPO's backend responded with {result}"),
+            OrderResult.Rejected(ReplyCode.NotFound, "the CPO's backend does not know the session"),
+        _ => OrderResult.Rejected(ReplyCode.Conflict, $"the CPO's backend responded with {result}"),
     };
 
     private Task<Ticket> SaveTicketAsync(
@@ -170,7 +171,7 @@ internal sealed class BackendStations(
         if (connector is null && evse.Connectors.Length > 1
             && evse.Can("START_SESSION_CONNECTOR_REQUIRED"))
         {
-            return CpoParts.Rejected(ReplyCode.Conflict, "choose a connector of this EVSE");
+            return OrderResult.Rejected(ReplyCode.Conflict, "choose a connector of this EVSE");
         }
 
         if (connector is not null || evse.Connectors.Length == 1)

@@ -6,6 +6,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
@@ -16,7 +17,8 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// and an object counts as applied only after the last one.
 /// </summary>
 internal sealed class ChargeIntake(
-    OcpiContext context, BackendEvses evses, Charges charges, PayerFinder payers)
+    OcpiContext context, BackendEvses evses, Charges charges, PayerFinder payers, CpoService cpo,
+    CardService cards)
 {
     /// <summary>The problem of a session or CDR that cannot be billed yet.</summary>
     public const string WaitingProblem = "not-billed";
@@ -111,7 +113,7 @@ internal sealed class ChargeIntake(
         }
 
         if (given.IsCdr && !isVoid && known is not null && known.Token != token
-            && context.Parts.Cards.Accepted.Find(token) is not null)
+            && cards.Accepted.Find(token) is not null)
         {
             return "it names another card than its session";
         }
@@ -172,7 +174,7 @@ internal sealed class ChargeIntake(
 
     /// <summary>Returns whether asking for a payer again is pointless.</summary>
     private bool IsSettled(Charge charge) =>
-        context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, charge.Key.ToString()))
+        cpo.Store.Find(CpoSession.IdOf(charge.Evse, charge.Key.ToString()))
             is { HasPayer: true } or { Decided: not null };
 
     /// <summary>Bills the first CDR of a session that was not credited, or else nothing.</summary>
@@ -234,7 +236,7 @@ internal sealed class ChargeIntake(
     {
         LedgerState state = context.Ledger.State();
         return session is { HasPayer: true, Offer: { } offer }
-            && context.Parts.Cpo.Store.FindTariff(offer.Tariff) is { } tariff
+            && cpo.Store.FindTariff(offer.Tariff) is { } tariff
                 ? CdrComparison.Of(
                     cdr.Total!, tariff, session.TimeZone,
                     ChargePeriods.Of(cdr, time => ChargePeriods.ToLedger(state, time)))
@@ -264,7 +266,6 @@ internal sealed class ChargeIntake(
                 ? new EnergyDoubt($"the backend reports {claimedWh} Wh", claimedWh)
                 : null,
             SignedValues: given.Signed);
-        CpoService cpo = context.Parts.Cpo;
         Grant? fallback = charge.LegKey is null
             ? null
             : cpo.Cards.CreateOffline(charge.Token, charge.Evse, report.StartedAt);

@@ -19,6 +19,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
     private readonly BackendEvses _evses;
+    private readonly CpoService _cpo;
     private readonly TokenCopy _tokens;
     private readonly TokenSender _sender;
     private readonly Charges _charges;
@@ -26,21 +27,23 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     private readonly ChargeReceiver _receiver;
     private long _retriedThrough;
 
-    public ChargingModule(OcpiContext context, BackendEvses evses)
+    public ChargingModule(
+        OcpiContext context, BackendEvses evses, CpoService cpo, CardService cards,
+        Func<CompanyId, bool> isConnected)
     {
-        (_context, _evses) = (context, evses);
+        (_context, _evses, _cpo) = (context, evses, cpo);
         Tickets tickets = _tickets = new(context);
-        _tokens = new TokenCopy(context);
+        _tokens = new TokenCopy(context, cards);
         _sender = new TokenSender(context, _tokens);
         _charges = new Charges(context);
-        PayerFinder payers = new(context, evses, _tokens, tickets, _charges);
+        PayerFinder payers = new(context, evses, _tokens, tickets, _charges, cpo, cards);
         _receiver = new ChargeReceiver(
-            context, payers, new ChargeIntake(context, evses, _charges, payers));
-        new TokenAuthorizer(context, evses, tickets).Map();
+            context, payers, new ChargeIntake(context, evses, _charges, payers, cpo, cards));
+        new TokenAuthorizer(context, evses, tickets, cpo, cards, isConnected).Map();
         Commands = new BackendCommands(context);
-        Stations = new BackendStations(context, evses, tickets, _charges, Commands);
+        Stations = new BackendStations(context, evses, tickets, _charges, Commands, cpo.Store);
         context.Problems.Handle(ChargeIntake.WaitingProblem, WriteOffAsync);
-        context.Parts.Cpo.Attach(Stations);
+        cpo.Attach(Stations);
     }
 
     public BackendCommands Commands { get; }
@@ -60,7 +63,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     /// has ended with energy.
     /// </summary>
     public bool IsCharging(LegId leg) => _charges.FindByPayer(leg.ToString()) is { } charge
-        && (_context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
+        && (_cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
             ? seen.Backend?.Claim is not null && (!charge.IsEnded || seen.Total.EnergyWh > 0)
             : !charge.IsEnded);
 
@@ -72,7 +75,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     {
         if (_charges.FindByPayer(id.ToString()) is not { LegKey: { } key } charge
             || charge.Evse == leg.Request.Evse
-            || _context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}"))
+            || _cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}"))
                 is not { Backend.Claim: null, Total.EnergyWh: > 0 } session)
         {
             return null;
@@ -158,7 +161,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public void Dispose()
     {
-        _context.Parts.Cpo.Attach(null);
+        _cpo.Attach(null);
         _tokens.Dispose();
     }
 

@@ -11,7 +11,8 @@ namespace Tomada.Node.Ocpi.Cpo;
 
 /// <summary>Finds out whether the network pays for a backend's session, and how.</summary>
 internal sealed class PayerFinder(
-    OcpiContext context, BackendEvses evses, TokenCopy tokens, Tickets tickets, Charges charges)
+    OcpiContext context, BackendEvses evses, TokenCopy tokens, Tickets tickets, Charges charges,
+    CpoService cpo, CardService cards)
 {
     /// <summary>
     /// Returns whether a token came from the node. A backend may also send the sessions of its own
@@ -23,7 +24,7 @@ internal sealed class PayerFinder(
             || tokens.FindByContract(used.Contract) is not null
             || tickets.Of(used.Uid, new(long.MaxValue)) is [{ IsCard: false }, ..]
             || used.Contract.Equals(
-                context.Parts.Cards.Accepted.Find(used.Uid)?.Alias,
+                cards.Accepted.Find(used.Uid)?.Alias,
                 StringComparison.OrdinalIgnoreCase))
         {
             return true;
@@ -89,12 +90,12 @@ internal sealed class PayerFinder(
     private async Task<(Charge Charge, string? Why)> AskAsync(
         Charge charge, Timestamp start, CancellationToken ct)
     {
-        if (context.Parts.Cards.Accepted.Find(charge.Token) is not { } card)
+        if (cards.Accepted.Find(charge.Token) is not { } card)
         {
             return (charge, "its token is unknown, or its authorization had expired");
         }
 
-        CardVerdict verdict = await context.Parts.Cpo.Cards.AuthorizeAsync(
+        CardVerdict verdict = await cpo.Cards.AuthorizeAsync(
             charge.Location.ToString(), ListEvses(charge, card.Home, start),
             new(card.Id, null, start), ct);
         return verdict.Reply is { } reply
@@ -137,6 +138,6 @@ internal sealed class PayerFinder(
         && (ticket.LegKey is not null
             || (Digest.TryParse(ticket.Payer, out Digest id)
                 && charges.FindByPayer(ticket.Payer) is null
-                && context.Parts.Cpo.Store.FindGrant(id) is { } grant
+                && cpo.Store.FindGrant(id) is { } grant
                 && grant.Offers.Any(each => each.Evse == charge.Evse)));
 }

@@ -12,7 +12,9 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Cpo;
 
 /// <summary>Responds to a CPO backend's real-time authorization requests.</summary>
-internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, Tickets tickets)
+internal sealed class TokenAuthorizer(
+    OcpiContext context, BackendEvses evses, Tickets tickets, CpoService cpo, CardService cards,
+    Func<CompanyId, bool> isConnected)
 {
     private const string Allowed = "ALLOWED";
     private const string NotAllowed = "NOT_ALLOWED";
@@ -54,13 +56,13 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
         {
             bool isOpen = now < ticket.StartBy
                 && (ticket.LegKey is not null || (Digest.TryParse(ticket.Payer, out Digest id)
-                    && context.Parts.Cpo.Store.FindGrant(id) is not null));
+                    && cpo.Store.FindGrant(id) is not null));
             return isOpen
                 ? Reply(request, ticket.AdHocCard, Allowed, ticket.Reference)
                 : Reject(request, ticket.AdHocCard, NotAllowed, "start the session in your app");
         }
 
-        AcceptedCard? card = context.Parts.Cards.Accepted.Find(uid);
+        AcceptedCard? card = cards.Accepted.Find(uid);
         if (card is null || request.Partner.Connection.LeavesOut(card.Home))
         {
             return OcpiReply.UnknownToken();
@@ -86,7 +88,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
     /// <summary>A voucher needs a location, so it is requested when the session appears.</summary>
     private OcpiReply DecideWithoutLocation(OcpiRequest request, AcceptedCard card) =>
         card.Whitelist != Whitelist.Never
-        && context.Parts.Cards.Cards.Find(card.Id) is { IsListFresh: true }
+        && cards.Cards.Find(card.Id) is { IsListFresh: true }
             ? Reply(request, card, Allowed, null)
             : OcpiReply.Error(
                 OcpiStatus.NotEnoughInformation, "location_id is needed to authorize this token");
@@ -110,15 +112,14 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
             return Reject(request, card, NotAllowed, "the EVSE is not in service for roaming");
         }
 
-        CardAuthorizer cards = context.Parts.Cpo.Cards;
         List<EvseId> covered = Coverable(state, all.Select(each => each.Id));
         CardVerdict verdict =
-            await cards.AuthorizeAsync($"{location}", covered, new(card.Id), ct);
+            await cpo.Cards.AuthorizeAsync($"{location}", covered, new(card.Id), ct);
         Leg? leg = state.FindLeg(verdict.Leg?.Leg);
         if (leg is { State: not LegState.Confirmed })
         {
             leg = null;
-            verdict = await cards.AuthorizeAdHocAsync($"{location}", covered, new(card.Id), ct);
+            verdict = await cpo.Cards.AuthorizeAdHocAsync($"{location}", covered, new(card.Id), ct);
         }
 
         if (verdict.Reply is not { } reply)
@@ -152,7 +153,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendEvses evses, T
             && request.Partner.Connection.IsHub)
         {
             return OcpiReply.NotForwarded(
-                OcpiParty.Of(card.Home), context.Parts.IsConnected(card.Home));
+                OcpiParty.Of(card.Home), isConnected(card.Home));
         }
 
         return Reject(

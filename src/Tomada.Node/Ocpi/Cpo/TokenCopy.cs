@@ -41,9 +41,9 @@ internal sealed class TokenCopy : IDisposable
     private bool _isAllChanged = true;
     private long _ownChange;
 
-    public TokenCopy(OcpiContext context)
+    public TokenCopy(OcpiContext context, CardService cards)
     {
-        (_context, _cards) = (context, context.Parts.Cards);
+        (_context, _cards) = (context, cards);
         _cards.Received.Changed += Note;
         context.Partners.Changed += OnPartner;
     }

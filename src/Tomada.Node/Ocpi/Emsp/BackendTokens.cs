@@ -22,9 +22,9 @@ internal sealed class BackendTokens : IDisposable
     private readonly SemaphoreSlim _patching = new(1);
     private readonly OcpiContext _context;
 
-    public BackendTokens(OcpiContext context)
+    public BackendTokens(OcpiContext context, BackendCards cards)
     {
-        _context = context;
+        (_context, Cards) = (context, cards);
         context.Routes.Map(
             new(HttpMethod.Get, ModuleIds.Tokens, OcpiSide.Receiver, Template,
                 DataKind: ObjectKind.Token),
@@ -39,7 +39,7 @@ internal sealed class BackendTokens : IDisposable
             PatchAsync);
     }
 
-    private BackendCards Cards => _context.Parts.Cards.Backend;
+    public BackendCards Cards { get; }
 
     /// <summary>Reads the token of a command or a booking. It need not be a stored one.</summary>
     /// <exception cref="OcpiFieldException">It is invalid, or belongs to another party.</exception>

@@ -1,6 +1,10 @@
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage.History;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
@@ -9,18 +13,21 @@ namespace Tomada.Node.Ocpi.Emsp;
 internal sealed class EmspModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
+    private readonly EmspService _emsp;
     private readonly BackendTokens _tokens;
 
-    public EmspModule(OcpiContext context, FeedDirectory directory)
+    public EmspModule(
+        OcpiContext context, FeedDirectory directory, CardService cards, EmspService emsp,
+        SignedValueService signedValues, Func<HistoryView> readHistory)
     {
-        _context = context;
-        _tokens = new BackendTokens(context);
+        (_context, _emsp) = (context, emsp);
+        _tokens = new BackendTokens(context, cards.Backend);
         _ = new TokenPulls(context, _tokens);
-        Follower = new SessionFollower(context, directory);
+        Follower = new SessionFollower(context, directory, emsp, signedValues, readHistory);
         Sender = new SessionSender(context, Follower);
         Commands = new BackendCommands(context);
-        new SessionCommands(context, directory).AddTo(Commands);
-        context.Parts.Emsp?.Backends.Ask = new TokenAuthorizer(context).AskAsync;
+        new SessionCommands(context, directory, emsp).AddTo(Commands);
+        emsp.Backends.Ask = new TokenAuthorizer(context, cards.Backend).AskAsync;
     }
 
     public BackendCommands Commands { get; }
@@ -29,8 +36,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 
     public SessionSender Sender { get; }
 
-    public override Task RunAsync(CancellationToken ct) =>
-        _context.Parts.Emsp is null ? Task.CompletedTask : Follower.RunAsync(ct);
+    public override Task RunAsync(CancellationToken ct) => Follower.RunAsync(ct);
 
     public override string? WhyNotRemove(OcpiPartner partner)
     {
@@ -51,7 +57,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
     {
         await Database.RunLongAsync(() =>
         {
-            _context.Parts.Cards?.Backend.Erase(partner.Name);
+            _tokens.Cards.Erase(partner.Name);
             return true;
         });
         await _context.Database.WriteAsync(db =>
@@ -61,7 +67,7 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 
     public void Dispose()
     {
-        _context.Parts.Emsp?.Backends.Ask = null;
+        _emsp.Backends.Ask = null;
         _tokens.Dispose();
     }
 }

@@ -11,14 +11,13 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Emsp;
 
 /// <summary>Passes a backend's start, stop and unlock commands to the EVSE's CPO.</summary>
-internal sealed class SessionCommands(OcpiContext context, FeedDirectory directory)
+internal sealed class SessionCommands(
+    OcpiContext context, FeedDirectory directory, EmspService emsp)
 {
     private const string StoppedByBackend = "the driver's provider stopped it";
 
     private static readonly CommandReply s_unknown =
         CommandReply.UnknownLocation("The location, EVSE or connector is unknown.");
-
-    private EmspService Emsp => context.Parts.Emsp;
 
     public void AddTo(BackendCommands commands)
     {
@@ -55,7 +54,7 @@ internal sealed class SessionCommands(OcpiContext context, FeedDirectory directo
             return s_unknown;
         }
 
-        LegSecret? leg = evses.Select(each => Emsp.FindDueLeg(use.Driver, each.Published.Evse))
+        LegSecret? leg = evses.Select(each => emsp.FindDueLeg(use.Driver, each.Published.Evse))
             .FirstOrDefault(due => due is not null);
         if (leg is null && evses.Length > 1)
         {
@@ -72,7 +71,7 @@ internal sealed class SessionCommands(OcpiContext context, FeedDirectory directo
             use.Driver, BackendCommands.KeyOf(request), leg?.Evse ?? evses[0].Published.Evse,
             use.Connector, leg, IsUntilFull: false, Backend: use);
         CommandReply reply =
-            CommandReply.Accepted(async ct => ResultOf((await Emsp.StartAsync(start, ct)).Result));
+            CommandReply.Accepted(async ct => ResultOf((await emsp.StartAsync(start, ct)).Result));
         return reply with { IsRemembered = true };
     }
 
@@ -80,14 +79,14 @@ internal sealed class SessionCommands(OcpiContext context, FeedDirectory directo
     {
         string id = request.Fields.Id("session_id");
         if (context.Database.Read(db => SessionTables.FindLeg(db, request.Partner.Name, id))
-            is not { } leg || Emsp.Find(leg) is not { } session)
+            is not { } leg || emsp.Find(leg) is not { } session)
         {
             return new CommandReply("UNKNOWN_SESSION");
         }
 
         return CommandReply.Accepted(async ct => session.HasEnded
             ? new CommandResult("ACCEPTED", "the session has already ended")
-            : ResultOf(await Emsp.StopAsync(session, StoppedByBackend, ct)));
+            : ResultOf(await emsp.StopAsync(session, StoppedByBackend, ct)));
     }
 
     private CommandReply Unlock(OcpiRequest request)
@@ -106,7 +105,7 @@ internal sealed class SessionCommands(OcpiContext context, FeedDirectory directo
         }
 
         UnlockCall call = new(evse, OutgoingIds.FindConnector(connector));
-        return CommandReply.Accepted(async ct => ResultOf(await Emsp.UnlockAsync(call, ct)));
+        return CommandReply.Accepted(async ct => ResultOf(await emsp.UnlockAsync(call, ct)));
     }
 
     /// <summary>Returns the EVSE that a command names, or else all at its location.</summary>

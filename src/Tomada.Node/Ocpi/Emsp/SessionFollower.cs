@@ -19,7 +19,9 @@ namespace Tomada.Node.Ocpi.Emsp;
 /// whole, and derives every ID from the ledger. So a comparison can be repeated or missed: the next
 /// one adds exactly the CDRs that are lacking.
 /// </summary>
-internal sealed class SessionFollower(OcpiContext context, FeedDirectory directory)
+internal sealed class SessionFollower(
+    OcpiContext context, FeedDirectory directory, EmspService emsp, SignedValueService signedValues,
+    Func<HistoryView> readHistory)
 {
     /// <summary>The problem of a CDR for which the node cannot write an OCPI object.</summary>
     public const string UnmatchedProblem = "cdr-unmatched";
@@ -29,8 +31,6 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
     /// <summary>Completes when every object with a past <c>last_updated</c> can be read.</summary>
     public Task Stored => _stored;
 
-    private EmspService Emsp => context.Parts.Emsp;
-
     public async Task RunAsync(CancellationToken ct)
     {
         bool isNoted = false;
@@ -38,9 +38,9 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
 
         async Task<Due> FollowAsync(CancellationToken stop)
         {
-            await (isNoted ? Task.CompletedTask : Emsp.Backends.NoteAllAsync(stop));
+            await (isNoted ? Task.CompletedTask : emsp.Backends.NoteAllAsync(stop));
             isNoted = true;
-            Task written = Emsp.Backends.Written;
+            Task written = emsp.Backends.Written;
             return await StepAsync() is { } pause ? Due.In(pause).Or(written) : Due.Now;
         }
     }
@@ -57,7 +57,7 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
             db.Select(
                 "SELECT leg FROM emsp_sessions WHERE due <= ?1 LIMIT ?2",
                 row => LegId.Parse(row.GetString(0)), now, Most)));
-        List<(long Change, LegId Leg)> changed = Emsp.Backends.ChangedAfter(cursor, Most);
+        List<(long Change, LegId Leg)> changed = emsp.Backends.ChangedAfter(cursor, Most);
         if (changed.Count + due.Count == 0)
         {
             return TimeSpan.FromMilliseconds(
@@ -150,7 +150,7 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
     {
         (FollowedSession? row, List<IssuedCdr> cdrs) = context.Database.Read(
             db => (SessionTables.Find(db, leg), SessionTables.CdrsOf(db, leg)));
-        DriverSession? session = Emsp.Find(leg);
+        DriverSession? session = emsp.Find(leg);
         BackendUse? use = session?.Backend ?? row?.Use;
         if (session is null || use is null
             || context.Partners.Find(use.Connection)?.Connection
@@ -160,7 +160,7 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
         }
 
         session = session with { Backend = use };
-        HistoryView history = context.Parts.History();
+        HistoryView history = readHistory();
         SessionJson json = new(directory, history.State, connection, session, now);
         List<OwedCharge> charges = OwedCharge.OnLedger(history, session);
         OwedCharge? shown = charges.FindLast(each => !each.IsNoShow)
@@ -263,7 +263,7 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
         {
             SignedSession? signed = charge.Cdr.SignedData is null
                 ? null
-                : context.Parts.SignedValues.Store.Find(charge.Cdr.Session);
+                : signedValues.Store.Find(charge.Cdr.Session);
             if (!cdrs.Exists(each => each.Charge == charge.Key))
             {
                 if (signed is null && WaitForSigned(charge.Cdr) is { } wait)
@@ -295,7 +295,7 @@ internal sealed class SessionFollower(OcpiContext context, FeedDirectory directo
     {
         TimeSpan age = context.Ledger.Now().Since(cdr.IssuedAt);
         if (cdr.SignedData is null || cdr.Owner == context.Ledger.Self
-            || !context.Parts.SignedValues.Review(context.Ledger.State(), cdr).IsPending)
+            || !signedValues.Review(context.Ledger.State(), cdr).IsPending)
         {
             return null;
         }

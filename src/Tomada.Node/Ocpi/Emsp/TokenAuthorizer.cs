@@ -9,7 +9,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Emsp;
 
 /// <summary>Asks a backend in real time whether one of its cards may charge.</summary>
-internal sealed class TokenAuthorizer(OcpiContext context)
+internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
 {
     private const string NotHere = "the card's provider does not allow it at this charging point";
 
@@ -17,7 +17,7 @@ internal sealed class TokenAuthorizer(OcpiContext context)
     public async Task<BackendVerdict> AskAsync(
         long token, IReadOnlyList<EvseId>? evses, CancellationToken ct)
     {
-        if (context.Parts.Cards.Backend.Find(token) is not { } stored
+        if (cards.Find(token) is not { } stored
             || context.Partners.Find(stored.Connection) is not { } partner)
         {
             return new BackendVerdict(null);

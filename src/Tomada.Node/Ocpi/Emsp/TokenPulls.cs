@@ -29,7 +29,7 @@ internal sealed class TokenPulls
         context.Problems.Handle(MissingProblem, RemoveDoubtfulAsync);
     }
 
-    private BackendCards Cards => _context.Parts.Cards.Backend;
+    private BackendCards Cards => _tokens.Cards;
 
     private async Task TakeAsync(PullRun run, IReadOnlyList<JsonObject> page, CancellationToken ct)
     {

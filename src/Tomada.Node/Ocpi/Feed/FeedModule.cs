@@ -1,7 +1,9 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -14,18 +16,20 @@ namespace Tomada.Node.Ocpi.Feed;
 internal sealed class FeedModule : OcpiModule
 {
     private readonly OcpiContext _context;
+    private readonly IPeerCalls _calls;
+    private readonly bool _isPublic;
     private readonly FeedPusher _pusher;
     private readonly Wakeup _partnersChanged = new();
     private readonly TaskCompletionSource _networkFilled =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public FeedModule(OcpiContext context)
+    public FeedModule(OcpiContext context, IPeerCalls calls, ReadStations stations, bool isPublic)
     {
-        _context = context;
+        (_context, _calls, _isPublic) = (context, calls, isPublic);
         _pusher = new FeedPusher(context);
         Directory = new FeedDirectory(context);
         context.Partners.Changed += (_, _) => _partnersChanged.Set();
-        FeedSource.Serve(context.Parts, context.Database);
+        FeedSource.Serve(context.Ledger, calls, stations, context.Database);
         MapList(ModuleIds.Locations, ObjectKind.Location, view => view.ListLocations);
         MapList(ModuleIds.Tariffs, ObjectKind.Tariff, view => view.ListTariffs);
         MapObject("{location_id}", ObjectKind.Location);
@@ -50,7 +54,7 @@ internal sealed class FeedModule : OcpiModule
     public Func<TariffId, bool> IsBackendTariff { get; set; } = _ => false;
 
     private Scope Needed => _context.Partners.All.Any(each => each.IsEmsp) ? Scope.Network
-        : _context.Parts.IsAlwaysOn ? Scope.Own
+        : _isPublic ? Scope.Own
         : Scope.None;
 
     public override async Task RunAsync(CancellationToken ct)
@@ -109,10 +113,11 @@ internal sealed class FeedModule : OcpiModule
 
     private Task UpdateAsync(Scope scope, CancellationToken ct) => scope switch
     {
-        Scope.Network => new FeedUpdater(_context, _pusher, null, IsBackendTariff)
+        Scope.Network => new FeedUpdater(_context, _calls, _pusher, null, IsBackendTariff)
             .RunAsync(() => _networkFilled.TrySetResult(), ct),
-        Scope.Own => new FeedUpdater(_context, _pusher, _context.Ledger.Self, IsBackendTariff)
-            .RunAsync(() => { }, ct),
+        Scope.Own =>
+            new FeedUpdater(_context, _calls, _pusher, _context.Ledger.Self, IsBackendTariff)
+                .RunAsync(() => { }, ct),
         _ => Task.CompletedTask,
     };
 

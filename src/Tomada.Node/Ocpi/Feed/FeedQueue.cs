@@ -1,6 +1,5 @@
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
-using Tomada.Node.Ocpi.Connections;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;

@@ -3,6 +3,8 @@ using System.Security.Cryptography;
 using System.Text;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Devices;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
@@ -22,7 +24,8 @@ internal sealed class FeedSource
     private readonly long _epoch =
         (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) & long.MaxValue) | 1;
 
-    private readonly OcpiParts _parts;
+    private readonly HandlerLedger _ledger;
+    private readonly ReadStations _stations;
     private readonly Database? _database;
     private Task? _check;
     private long _checkedAt;
@@ -30,17 +33,17 @@ internal sealed class FeedSource
     private object? _evses;
     private object? _calendar;
 
-    private FeedSource(OcpiParts parts, Database? database) =>
-        (_parts, _database) = (parts, database);
+    private FeedSource(HandlerLedger ledger, ReadStations stations, Database? database) =>
+        (_ledger, _stations, _database) = (ledger, stations, database);
 
-    /// <summary>Starts to handle the calls, in place of any earlier source.</summary>
-    /// <param name="parts">The node.</param>
-    /// <param name="database">The details; null while OCPI is off.</param>
-    public static void Serve(OcpiParts parts, Database? database)
+    /// <summary>Starts to handle the calls, in place of any earlier source. The database with the
+    /// details is null while OCPI is off.</summary>
+    public static void Serve(
+        HandlerLedger ledger, IPeerCalls calls, ReadStations stations, Database? database)
     {
-        FeedSource source = new(parts, database);
-        parts.Calls.Handle(FeedCalls.Changes, source.WaitForChangesAsync);
-        parts.Calls.Handle(
+        FeedSource source = new(ledger, stations, database);
+        calls.Handle(FeedCalls.Changes, source.WaitForChangesAsync);
+        calls.Handle(
             FeedCalls.Details, (from, request, _) => Task.FromResult(source.Read(from, request)));
     }
 
@@ -50,18 +53,18 @@ internal sealed class FeedSource
         Admit(from);
         bool isFirst = known.Epoch != _epoch;
         FeedPosition position = isFirst ? new FeedPosition(_epoch, 0, 0) : known;
-        long begun = _parts.Clock.GetTimestamp();
+        long begun = _ledger.Wall.GetTimestamp();
         while (true)
         {
             await CheckAsync().WaitAsync(ct);
             FeedChanges changes = ChangesAfter(position);
             if (isFirst || changes.Next != position
-                || _parts.Clock.GetElapsedTime(begun) >= FeedLimits.WaitMax)
+                || _ledger.Wall.GetElapsedTime(begun) >= FeedLimits.WaitMax)
             {
                 return changes;
             }
 
-            await Task.Delay(FeedLimits.CheckInterval, _parts.Clock, ct);
+            await Task.Delay(FeedLimits.CheckInterval, _ledger.Wall, ct);
         }
     }
 
@@ -74,7 +77,7 @@ internal sealed class FeedSource
         }
 
         List<(long Number, DetailChange Change)> details = _database?.Read(
-            db => SiteDetails.ChangesOf(db, _parts.Ledger.Self, position.Detail)) ?? [];
+            db => SiteDetails.ChangesOf(db, _ledger.Self, position.Detail)) ?? [];
         return new FeedChanges(
             new FeedPosition(
                 _epoch,
@@ -92,7 +95,7 @@ internal sealed class FeedSource
         long room = CallLimits.CallBytesMax - (2 * FeedLimits.DetailBytesMax);
         foreach (string name in request.Locations.TakeWhile(_ => room > 0))
         {
-            LocationId id = new(_parts.Ledger.Self, name);
+            LocationId id = new(_ledger.Self, name);
             details.Add(
                 Encoding.UTF8.GetBytes(_database?.Read(db => SiteDetails.Find(db, id)) ?? "{}"));
             room -= details[^1].Length;
@@ -106,7 +109,7 @@ internal sealed class FeedSource
     {
         TokenBucket rate = _rates.GetOrAdd(
             from,
-            _ => new(FeedLimits.CallsPerSecondMax, FeedLimits.CallsPerSecondMax, _parts.Clock));
+            _ => new(FeedLimits.CallsPerSecondMax, FeedLimits.CallsPerSecondMax, _ledger.Wall));
         if (!rate.TryTake())
         {
             throw new OperationCanceledException();
@@ -119,9 +122,9 @@ internal sealed class FeedSource
         lock (_gate)
         {
             if (_check is null || (_check.IsCompleted
-                && _parts.Clock.GetElapsedTime(_checkedAt) >= FeedLimits.CheckInterval * 0.9))
+                && _ledger.Wall.GetElapsedTime(_checkedAt) >= FeedLimits.CheckInterval * 0.9))
             {
-                _checkedAt = _parts.Clock.GetTimestamp();
+                _checkedAt = _ledger.Wall.GetTimestamp();
                 _check = Task.Run(UpdateAsync);
             }
 
@@ -131,15 +134,15 @@ internal sealed class FeedSource
 
     private async Task UpdateAsync()
     {
-        IReadOnlyList<StationShown> stations = await _parts.Stations(CancellationToken.None);
-        LedgerState state = _parts.Ledger.State();
+        IReadOnlyList<StationShown> stations = await _stations(CancellationToken.None);
+        LedgerState state = _ledger.State();
         lock (_gate)
         {
             bool isFull = _evses != state.Evses || _calendar != state.Calendar
-                || _parts.Clock.GetElapsedTime(_fullyCheckedAt) >= FeedLimits.FullCheckInterval;
+                || _ledger.Wall.GetElapsedTime(_fullyCheckedAt) >= FeedLimits.FullCheckInterval;
             (_evses, _calendar) = (state.Evses, state.Calendar);
             _fullyCheckedAt = isFull ? _checkedAt : _fullyCheckedAt;
-            _statuses.Update(stations, state, _parts.Ledger.Now(), isFull);
+            _statuses.Update(stations, state, _ledger.Now(), isFull);
         }
     }
 }

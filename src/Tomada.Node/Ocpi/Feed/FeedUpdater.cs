@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -16,6 +17,7 @@ namespace Tomada.Node.Ocpi.Feed;
 internal sealed class FeedUpdater
 {
     private readonly OcpiContext _context;
+    private readonly IPeerCalls _calls;
     private readonly FeedPusher _pusher;
     private readonly Func<TariffId, bool> _isBackendTariff;
     private readonly Wakeup _wakeup = new();
@@ -26,15 +28,16 @@ internal sealed class FeedUpdater
     private long? _purgedAt;
 
     /// <param name="context">The bridge.</param>
+    /// <param name="calls">Calls to the other members.</param>
     /// <param name="pusher">Marks changed objects.</param>
     /// <param name="only">The only company whose objects are needed; null for all.</param>
     /// <param name="isBackendTariff">Whether one of the company's backends publishes a tariff.
     /// </param>
     public FeedUpdater(
-        OcpiContext context, FeedPusher pusher, CompanyId? only,
+        OcpiContext context, IPeerCalls calls, FeedPusher pusher, CompanyId? only,
         Func<TariffId, bool> isBackendTariff)
     {
-        (_context, _pusher, _isBackendTariff) = (context, pusher, isBackendTariff);
+        (_context, _calls, _pusher, _isBackendTariff) = (context, calls, pusher, isBackendTariff);
         _queue = new FeedQueue(only, _wakeup);
         _state = context.Ledger.State();
     }
@@ -168,7 +171,7 @@ internal sealed class FeedUpdater
         foreach (CompanyId company in
             state.Members.Keys.Where(each => _queue.Covers(each) && !_members.ContainsKey(each)))
         {
-            Member member = _members[company] = new(new(company, _context, _queue), new());
+            Member member = _members[company] = new(new(company, _context, _calls, _queue), new());
             member.Work.Start(member.Reader.RunAsync, ct);
         }
 

@@ -2,15 +2,16 @@ using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
-using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Peers.Calls;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;
 
 /// <summary>Keeps one member's statuses and location details current, and queues what changed.
 /// </summary>
-internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQueue queue)
+internal sealed class MemberReader(
+    CompanyId member, OcpiContext context, IPeerCalls calls, FeedQueue queue)
 {
     private static readonly TimeSpan s_pause =
         TimeSpan.FromSeconds(2.0 / FeedLimits.CallsPerSecondMax);
@@ -68,7 +69,7 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
     /// <summary>Reads the next changes. Returns false if a call failed.</summary>
     private async Task<bool> ReadAsync(CancellationToken ct)
     {
-        Task<FeedChanges?> call = context.Parts.Calls.CallAsync(
+        Task<FeedChanges?> call = calls.CallAsync(
             member, FeedCalls.Changes, _position, FeedLimits.CallTimeout, ct);
         if (Started.IsCompleted)
         {
@@ -181,7 +182,7 @@ internal sealed class MemberReader(CompanyId member, OcpiContext context, FeedQu
             LocationId[] wanted =
                 [.. changes.Skip(done).Take(FeedLimits.DetailsPerCallMax).Select(IdOf)];
             await _wakeup.WaitAsync(done == 0 ? Due.Now : Due.In(s_pause), context.Clock, ct);
-            if (await context.Parts.Calls.CallAsync(
+            if (await calls.CallAsync(
                 member, FeedCalls.Details, new DetailRequest([.. wanted.Select(each => each.Name)]),
                 FeedLimits.CallTimeout, ct) is not { } reply)
             {

@@ -6,6 +6,7 @@ using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Hub;
 
@@ -22,10 +23,11 @@ internal sealed class HubModule : OcpiModule
     private const string Kind = "hub-party";
 
     private readonly OcpiContext _context;
+    private readonly Func<CompanyId, bool> _isConnected;
 
-    public HubModule(OcpiContext context)
+    public HubModule(OcpiContext context, Func<CompanyId, bool> isConnected)
     {
-        _context = context;
+        (_context, _isConnected) = (context, isConnected);
         context.Routes.Guard = CheckReceiver;
         context.Outbox.Register(Kind, PushAsync);
         context.Routes.Map(
@@ -225,7 +227,7 @@ internal sealed class HubModule : OcpiModule
         }
 
         return route.BodyKind is ObjectKind.StartSession or ObjectKind.UnlockConnector
-            && !_context.Parts.IsConnected(member)
+            && !_isConnected(member)
                 ? OcpiReply.NotForwarded(request.To!.Value, isConnected: false)
                 : null;
     }

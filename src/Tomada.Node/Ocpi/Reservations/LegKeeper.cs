@@ -2,7 +2,6 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
-using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
@@ -10,29 +9,25 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Reservations;
 
-/// <summary>What the keepers of all legs share.</summary>
-internal sealed record KeeperParts(
-    OcpiContext Context, BackendEvses Evses, ChargingModule Charging, EvseLocks Locks,
-    SessionPulls Sessions);
-
 /// <summary>
 /// Honors one leg at a backend's EVSE, from its hold to its session. Each step reads the ledger and
 /// the database again, so it can continue after a restart.
 /// </summary>
-internal sealed class LegKeeper(KeeperParts parts, LegId id)
+internal sealed class LegKeeper(
+    OcpiContext context, BackendEvses evses, ChargingModule charging, EvseLocks locks,
+    SessionPulls sessions, LegId id)
 {
-    private readonly OcpiContext _context = parts.Context;
     private readonly Wakeup _wakeup = new();
-    private readonly LegLock _lock = new(parts.Context, parts.Locks, id);
-    private readonly long _startedAt = parts.Context.Clock.GetTimestamp();
+    private readonly LegLock _lock = new(context, locks, id);
+    private readonly long _startedAt = context.Clock.GetTimestamp();
     private readonly HashSet<EvseId> _rejecting = [];
     private LegWatch? _stored;
     private LegWatch? _watch;
     private TimeSpan _retryIn;
 
-    private LedgerState State => _context.Ledger.State();
+    private LedgerState State => context.Ledger.State();
 
-    private Timestamp Now => _context.Ledger.Now();
+    private Timestamp Now => context.Ledger.Now();
 
     private TimeSpan CheckEvery => ToWall(BackendReservationLimits.CheckEvery);
 
@@ -46,7 +41,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     /// <summary>Runs until the leg has ended and its locks are released.</summary>
     public Task RunAsync(CancellationToken ct)
     {
-        return _context.Work.RunAsync($"reservation {id}", NextAsync, _wakeup, ct);
+        return context.Work.RunAsync($"reservation {id}", NextAsync, _wakeup, ct);
 
         async Task<Due> NextAsync(CancellationToken stop)
         {
@@ -70,12 +65,12 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         if (leg is null || !IsKept(state, leg))
         {
             await _lock.ReleaseAsync(null, usedAt);
-            await _context.Database.WriteAsync(db => KeptLegRows.DeleteWatch(db, id));
+            await context.Database.WriteAsync(db => KeptLegRows.DeleteWatch(db, id));
             return null;
         }
 
         Trip trip = state.Trips[id.Trip];
-        BackendEvse? evse = parts.Evses.Find(leg.Request.Evse);
+        BackendEvse? evse = evses.Find(leg.Request.Evse);
         if (leg.State == LegState.Held)
         {
             return await AnswerAsync(state, trip, leg, evse, ct);
@@ -103,7 +98,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
 
         bool isBooking = _lock.Booking is { Rejection: null } booking
             && (!booking.IsHeld || booking.Window.Until != leg.Request.Window.Until);
-        return isNear || isBooking || parts.Locks.Bookings.IsLoading(evse?.Connection ?? "")
+        return isNear || isBooking || locks.Bookings.IsLoading(evse?.Connection ?? "")
             ? CheckEvery
             : ToWall(now < leadFrom ? leadFrom.Since(now) : null);
     }
@@ -112,7 +107,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
     {
         RefusalReason? refusal = await DecideAsync(state, trip, leg, evse, ct);
-        TimeSpan waited = _context.Clock.GetElapsedTime(_startedAt);
+        TimeSpan waited = context.Clock.GetElapsedTime(_startedAt);
         if (refusal == RefusalReason.StationUnreachable
             && waited < BackendReservationLimits.HoldWait
             && waited < ToWall(trip.DecideBy.Since(Now)) / 2)
@@ -131,12 +126,12 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
     private async Task<RefusalReason?> DecideAsync(
         LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
     {
-        if (evse is null || _context.Partners.Find(evse.Connection) is not { } partner)
+        if (evse is null || context.Partners.Find(evse.Connection) is not { } partner)
         {
             return RefusalReason.StationUnreachable;
         }
 
-        List<EvseId> location = [.. parts.Evses.At(evse.Location).Select(each => each.Id)];
+        List<EvseId> location = [.. evses.At(evse.Location).Select(each => each.Id)];
         RefusalReason? refusal = HoldPolicy.Decide(
             state, id, StatusOf(evse.Id), location,
             SiteSettings.PromisedMax(partner.Connection, location.Count), Now);
@@ -148,7 +143,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         await _lock.BookAsync(trip, leg, evse, ct);
         return _lock.Booking switch
         {
-            null when parts.Locks.Bookings.IsLoading(evse.Connection) =>
+            null when locks.Bookings.IsLoading(evse.Connection) =>
                 RefusalReason.StationUnreachable,
             null or { IsHeld: true } => null,
             { Rejection: null } => RefusalReason.StationUnreachable,
@@ -162,29 +157,29 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
 
     private async Task WatchAsync(LedgerState state, Trip trip, Leg leg, Timestamp now)
     {
-        _stored ??= _context.Database.Read(db => KeptLegRows.FindWatch(db, id));
+        _stored ??= context.Database.Read(db => KeptLegRows.FindWatch(db, id));
         BreakReason? trouble = ReservationPolicy.FindTrouble(
             state, leg, Observe(leg.Request.Evse), Capabilities.Backend, now);
         LegWatch watch = (_watch ?? _stored).See(
-            trip, leg, trouble, trouble is not null && parts.Charging.HasTried(id), now,
+            trip, leg, trouble, trouble is not null && charging.HasTried(id), now,
             state.Clock.Factor);
         _watch = watch;
         if (watch.DiffersFrom(_stored, leg))
         {
-            await _context.Database.WriteAsync(db => KeptLegRows.Save(db, id, watch));
+            await context.Database.WriteAsync(db => KeptLegRows.Save(db, id, watch));
             _stored = watch;
         }
     }
 
     /// <summary>An EVSE that this leg has locked is available to its driver.</summary>
-    private EvseStatus StatusOf(EvseId evse) => parts.Evses.StatusOf(evse) switch
+    private EvseStatus StatusOf(EvseId evse) => evses.StatusOf(evse) switch
     {
         BackendStatus.Reserved when _lock.MayHold => EvseStatus.Available,
         var status => status.ToStation(),
     };
 
     private EvseObservation Observe(EvseId evse) => new(
-        StatusOf(evse), parts.Charging.IsCharging(id),
+        StatusOf(evse), charging.IsCharging(id),
         _lock.Reservation?.Rejection switch
         {
             EvseLocks.Inoperative => BreakReason.Inoperative,
@@ -202,15 +197,15 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
             await _lock.BookAsync(trip, leg, evse, ct);
         }
 
-        if (leg.State != LegState.Confirmed || parts.Charging.IsCharging(id))
+        if (leg.State != LegState.Confirmed || charging.IsCharging(id))
         {
             return;
         }
 
         if (isLocked && HoldPolicy.IsDue(state, leg, Now)
-            && !parts.Locks.Bookings.IsLoading(evse.Connection))
+            && !locks.Bookings.IsLoading(evse.Connection))
         {
-            await _lock.ReserveAsync(trip, leg, evse, parts.Evses.StatusOf(evse.Id), ct);
+            await _lock.ReserveAsync(trip, leg, evse, evses.StatusOf(evse.Id), ct);
         }
 
         if (_lock.IsRejected)
@@ -224,7 +219,7 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         }
 
         // The car at the EVSE may be the driver's, in a session that the backend has not pushed.
-        await parts.Sessions.PullAsync(evse.Connection, ct);
+        await sessions.PullAsync(evse.Connection, ct);
         if (FindRemedy(evse, isNear) is { } remedy)
         {
             await SubmitAsync(remedy, ct);
@@ -244,9 +239,9 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         bool isWatched = isNear && _watch!.Trouble
             == ReservationPolicy.FindTrouble(state, leg, seen, Capabilities.Backend, now);
         IEnumerable<SpareEvse> spares =
-            from each in parts.Evses.At(evse.Location)
+            from each in evses.At(evse.Location)
             where each.Id != evse.Id
-            let status = parts.Evses.StatusOf(each.Id).ToStation()
+            let status = evses.StatusOf(each.Id).ToStation()
             select new SpareEvse(each.Id, status, _rejecting.Contains(each.Id));
         Body? remedy = ReservationPolicy.Decide(
             state, id, seen, isWatched ? now.Since(_watch!.Since) : TimeSpan.Zero, spares,
@@ -256,17 +251,17 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
 
     /// <summary>A backend without the Sessions module reports a session only with its CDR.
     /// </summary>
-    private bool MayBeCharging(BackendEvse evse) => parts.Charging.IsCharging(id)
-        || (parts.Evses.StatusOf(evse.Id) == BackendStatus.Charging
-            && _context.Partners.Find(evse.Connection)?.Offers(ModuleIds.Sessions, OcpiSide.Sender)
+    private bool MayBeCharging(BackendEvse evse) => charging.IsCharging(id)
+        || (evses.StatusOf(evse.Id) == BackendStatus.Charging
+            && context.Partners.Find(evse.Connection)?.Offers(ModuleIds.Sessions, OcpiSide.Sender)
                 == false
-            && parts.Charging.HasTried(id));
+            && charging.HasTried(id));
 
     /// <summary>Ends a leg that was canceled late, or whose window has passed.</summary>
     private async Task<TimeSpan> CloseAsync(
         LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
     {
-        LegEnding ending = _watch!.FindEnding(state, trip, leg, parts.Charging.HasTried(id), Now);
+        LegEnding ending = _watch!.FindEnding(state, trip, leg, charging.HasTried(id), Now);
         if (FindUse() is { } use)
         {
             await SubmitAsync(use, ct);
@@ -280,8 +275,8 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
 
         // The pull can bring the CDR of a session at another EVSE.
         bool isUnused = ending.IsLastChance || (ending.MayVerify && evse is not null
-            && !MayBeCharging(evse) && await parts.Sessions.PullAsync(evse.Connection, ct));
-        if (isUnused && !parts.Charging.IsCharging(id) && FindUse() is null
+            && !MayBeCharging(evse) && await sessions.PullAsync(evse.Connection, ct));
+        if (isUnused && !charging.IsCharging(id) && FindUse() is null
             && State.FindLeg(id) == leg)
         {
             await SubmitAsync(ReservationPolicy.Break(State, id, reason), ct);
@@ -290,14 +285,14 @@ internal sealed class LegKeeper(KeeperParts parts, LegId id)
         return CheckEvery;
 
         UseLeg? FindUse() =>
-            ending.CountsOtherEvse && parts.Charging.FindUseElsewhere(id, leg) is { } found
+            ending.CountsOtherEvse && charging.FindUseElsewhere(id, leg) is { } found
             && LegReports.Check(State, found, Now) is null
                 ? found
                 : null;
     }
 
     private async Task SubmitAsync(Body body, CancellationToken ct) =>
-        _retryIn = (await _context.Submitter.SubmitAsync($"{body.Kind} {id}", body, ct)).RetryIn;
+        _retryIn = (await context.Submitter.SubmitAsync($"{body.Kind} {id}", body, ct)).RetryIn;
 
     /// <summary>Converts a ledger duration to a time to wait. Null is the longest one.</summary>
     private TimeSpan ToWall(TimeSpan? duration) => TimeSpan.FromTicks(Math.Clamp(

@@ -18,15 +18,16 @@ internal sealed class ReservationsModule : OcpiModule
     private readonly ConcurrentDictionary<LegId, LegKeeper> _keepers = [];
     private readonly ConcurrentDictionary<Task, bool> _running = [];
     private readonly OcpiContext _context;
-    private readonly KeeperParts _parts;
+    private readonly BackendEvses _evses;
+    private readonly EvseLocks _locks;
+    private readonly Func<LegId, LegKeeper> _createKeeper;
 
     public ReservationsModule(OcpiContext context, BackendEvses evses, ChargingModule charging)
     {
-        _context = context;
-        _parts = new KeeperParts(
-            context, evses, charging, new EvseLocks(context, evses, charging),
-            new SessionPulls(context));
-        _parts.Locks.Bookings.Changed += Wake;
+        (_context, _evses, _locks) = (context, evses, new EvseLocks(context, evses, charging));
+        SessionPulls sessions = new(context);
+        _createKeeper = leg => new LegKeeper(context, evses, charging, _locks, sessions, leg);
+        _locks.Bookings.Changed += Wake;
         evses.StatusChanged += evse => WakeAt(context.Ledger.State(), evse);
     }
 
@@ -46,7 +47,7 @@ internal sealed class ReservationsModule : OcpiModule
     }
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
-        _parts.Locks.Bookings.RunAsync(partner, ct);
+        _locks.Bookings.RunAsync(partner, ct);
 
     /// <summary>Checks a leg now instead of at its next regular time.</summary>
     public void Wake(LegId leg) => _keepers.GetValueOrDefault(leg)?.Wake();
@@ -64,7 +65,7 @@ internal sealed class ReservationsModule : OcpiModule
             await partner.PauseRemovalAsync(results.Min(each => each.RetryIn), ct);
         }
 
-        _parts.Locks.Bookings.Forget(partner.Name);
+        _locks.Bookings.Forget(partner.Name);
         await _context.Database.WriteAsync(db => KeptLegRows.DeleteLocks(db, partner.Name));
     }
 
@@ -77,7 +78,7 @@ internal sealed class ReservationsModule : OcpiModule
             .. from row in state.Calendar
                where row.Key.Company == _context.Ledger.Self
                let evse = state.Evses[row.Key]
-               where evse.Published.IsAtBackend && (_parts.Evses.Find(row.Key) is { } known
+               where evse.Published.IsAtBackend && (_evses.Find(row.Key) is { } known
                    ? known.Connection == partner.Name
                    : evse.IsWithdrawn)
                from booking in row.Value
@@ -139,7 +140,7 @@ internal sealed class ReservationsModule : OcpiModule
 
     private void Start(LegId leg, CancellationToken ct)
     {
-        LegKeeper keeper = new(_parts, leg);
+        LegKeeper keeper = _createKeeper(leg);
         if (_keepers.TryAdd(leg, keeper))
         {
             Task running = KeepAsync(leg, keeper, ct);

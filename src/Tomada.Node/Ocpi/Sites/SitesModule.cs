@@ -11,13 +11,17 @@ namespace Tomada.Node.Ocpi.Sites;
 internal sealed class SitesModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
+    private readonly Action<BackendEvses?> _show;
     private readonly SiteRows _rows;
     private readonly TariffStore _tariffs;
     private readonly Sightings _sightings = new();
 
-    public SitesModule(OcpiContext context)
+    /// <param name="context">The bridge.</param>
+    /// <param name="show">Adds the backends' EVSEs to the company's stations; null removes them.
+    /// </param>
+    public SitesModule(OcpiContext context, Action<BackendEvses?> show)
     {
-        _context = context;
+        (_context, _show) = (context, show);
         _rows = new SiteRows(context.Ledger.Self);
         Evses = new BackendEvses(context.Ledger, context.Clock);
         Publisher = new SitePublisher(context, _rows, Evses);
@@ -39,7 +43,7 @@ internal sealed class SitesModule : OcpiModule, IDisposable
         Load();
         Evses.StatusChanged += Publisher.Faults.Note;
         context.Partners.Changed += OnChanged;
-        context.Parts.ShowEvses(Evses);
+        show(Evses);
     }
 
     public BackendEvses Evses { get; }
@@ -109,7 +113,7 @@ internal sealed class SitesModule : OcpiModule, IDisposable
     public void Dispose()
     {
         _context.Partners.Changed -= OnChanged;
-        _context.Parts.ShowEvses(null);
+        _show(null);
         Publisher.Dispose();
     }
 

@@ -1,6 +1,8 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -17,7 +19,8 @@ internal sealed record BackendPayer(
 /// values to bill later, and it can replace those values with a credit and a new CDR.
 /// </summary>
 internal sealed class BackendIntake(
-    CpoParts parts, SessionBook book, SessionPricing pricing, ReportIntake reports, LegUse legs)
+    HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
+    ReportIntake reports, LegUse legs)
 {
     /// <summary>Stores a report. The same report again changes nothing.</summary>
     /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
@@ -49,11 +52,11 @@ internal sealed class BackendIntake(
         CpoSession session = known with
         {
             Report = next.Report,
-            HeardAt = parts.WallNow,
+            HeardAt = wall.Now(),
             Backend = known.Backend! with { Stage = next.Stage, Cdr = next.Cdr },
             Next = null,
         };
-        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(parts.Ledger.State(), known);
+        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(ledger.State(), known);
         if (next.Stage == BackendStage.Void && known.State == CpoState.Billed && cdr is null)
         {
             return session with

@@ -6,6 +6,8 @@ using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
@@ -23,10 +25,11 @@ internal sealed record CardVerdict(
 
 /// <summary>Decides whether a card may charge, by asking its eMSP.</summary>
 internal sealed class CardAuthorizer(
-    CpoParts parts, CpoStore store, SessionPricing pricing, VoucherChecks checks)
+    HandlerLedger ledger, IPeerCalls calls, ICards cards, TimeProvider wall, CpoStore store,
+    SessionPricing pricing, VoucherChecks checks)
 {
     private readonly TokenBuckets<string> _unknown =
-        new(CpoLimits.UnknownCardsPerSecond, CpoLimits.UnknownCardsBurst, parts.Wall);
+        new(CpoLimits.UnknownCardsPerSecond, CpoLimits.UnknownCardsBurst, wall);
 
     private readonly ConcurrentDictionary<string, long> _pausedAt = new(StringComparer.Ordinal);
 
@@ -47,8 +50,8 @@ internal sealed class CardAuthorizer(
     /// <summary>Creates the authorization of a session that has started, without asking or storing.
     /// </summary>
     public Grant? CreateOffline(string cardId, EvseId evse, Timestamp startedAt) =>
-        parts.Cards.Find(cardId) is { } card
-            ? CreateGrant(parts.Ledger.State(), card, [evse], startedAt)
+        cards.Find(cardId) is { } card
+            ? CreateGrant(ledger.State(), card, [evse], startedAt)
             : null;
 
     private static async Task<CardVerdict> CountAsync(Task<CardVerdict> deciding)
@@ -59,7 +62,7 @@ internal sealed class CardAuthorizer(
     }
 
     private static CardVerdict Rejected(string result, ReplyCode code, string why) =>
-        new(result, null, code, CpoParts.Brief(why));
+        new(result, null, code, OrderResult.Brief(why));
 
     private async Task<CardVerdict> DecideAsync(
         string station, IReadOnlyList<EvseId> evses, AuthorizeRequest request, bool? isAdHoc,
@@ -71,7 +74,7 @@ internal sealed class CardAuthorizer(
                 "rate-limited", ReplyCode.Busy, "too many unknown cards; try again in a moment");
         }
 
-        if (parts.Cards.Find(request.Card) is not { } card)
+        if (cards.Find(request.Card) is not { } card)
         {
             CountUnknown(station);
             return Rejected("unknown", ReplyCode.Unauthorized, "the card is unknown");
@@ -83,7 +86,7 @@ internal sealed class CardAuthorizer(
             return Rejected("blocked", ReplyCode.Unauthorized, "the card is blocked or expired");
         }
 
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         if (checks.WhyNoRoaming(state, card.Home) is { } why)
         {
             return Rejected("no-roaming", ReplyCode.Unauthorized, why);
@@ -103,10 +106,10 @@ internal sealed class CardAuthorizer(
         ListedCard card, Grant grant, Timestamp? startedAt, bool? isAdHoc, CancellationToken ct)
     {
         ImmutableArray<EvseId> evses = [.. grant.Offers.Select(each => each.Evse).Distinct()];
-        AuthorizeResult? result = await parts.Calls.CallAsync(
+        AuthorizeResult? result = await calls.CallAsync(
             card.Home, RoamingCalls.Authorize, new(grant.Id, card.Alias, evses, startedAt, isAdHoc),
             CpoLimits.CallTimeout, ct);
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         string? wrong = result switch
         {
             { Leg: { } given } => VoucherChecks.WhyNot(state, card.Home, given, evses),
@@ -227,20 +230,20 @@ internal sealed class CardAuthorizer(
             card.Home,
             [.. at.Take(DeviceLimits.EvsesMax).SelectMany(each => pricing.Pin(state, each))],
             state.Locations[at.Key].TimeZone,
-            parts.Ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
+            ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
             Alias: card.Alias);
     }
 
     // Known cards are rejected too during the pause. Otherwise it would not slow down guessing.
     private bool IsPaused(string station) =>
         _pausedAt.TryGetValue(station, out long since)
-        && parts.Wall.GetElapsedTime(since) < CpoLimits.UnknownCardsPause;
+        && wall.GetElapsedTime(since) < CpoLimits.UnknownCardsPause;
 
     private void CountUnknown(string station)
     {
         if (!_unknown.TryTake(station))
         {
-            _pausedAt[station] = parts.Wall.GetTimestamp();
+            _pausedAt[station] = wall.GetTimestamp();
         }
     }
 }

@@ -3,6 +3,8 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -14,48 +16,55 @@ namespace Tomada.Node.Roaming.Cpo;
 /// </summary>
 internal sealed class CpoService
 {
-    private readonly CpoParts _parts;
+    private readonly HandlerLedger _ledger;
     private readonly SessionBook _book;
-    private readonly StationRouter _stations;
+    private readonly StationRouter _stations = new();
     private readonly Func<Digest, SessionWorker> _createWorker;
 
-    /// <param name="parts">The rest of the node.</param>
-    /// <param name="database">Opened with <see cref="CpoStore.Extension"/>.</param>
-    public CpoService(CpoParts parts, NodeStore database)
+    /// <summary>Opens the sessions in a database that has <see cref="CpoStore.Extension"/>.
+    /// Without the two functions for signed meter values, those values are ignored.</summary>
+    public CpoService(
+        NodeStore database, HandlerLedger ledger, IPeerCalls calls, ICards cards,
+        TimeProvider wall, ILogger logger, CheckSignedValues? checkSigned = null,
+        KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax)
     {
-        _stations = new StationRouter(parts.Stations);
-        _parts = parts = parts with { Stations = _stations };
-        Store = new CpoStore(database, parts.Wall);
-        _book = new SessionBook(Store, parts.Logger);
+        (_ledger, Wall) = (ledger, wall);
+        Store = new CpoStore(database, wall);
+        _book = new SessionBook(Store, logger);
         SessionPricing pricing = new(Store);
-        VoucherChecks checks = new(parts, _book, pricing);
-        EmspCalls emsp = new(parts, _book, pricing, checks);
-        LedgerSubmitter submitter = new(parts.Ledger);
-        LegUse legs = new(parts, _book, pricing, submitter);
-        SessionBilling billing =
-            new(parts, _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
-        RemoteOrders orders = new(parts, Store, _book, pricing, checks);
-        Cards = new CardAuthorizer(parts, Store, pricing, checks);
-        Reports = new ReportIntake(parts, Store, _book, pricing);
-        BackendReports = new BackendIntake(parts, _book, pricing, Reports, legs);
+        VoucherChecks checks = new(ledger, wall, logger, _book, pricing);
+        EmspCalls emsp = new(ledger, calls, wall, _book, pricing, checks);
+        LedgerSubmitter submitter = new(ledger);
+        LegUse legs = new(ledger, _book, pricing, submitter);
+        SessionBilling billing = new(
+            ledger, checkSigned ?? ((_, _, _) => null), keepSigned ?? ((_, _, _, _, _) => null),
+            _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
+        RemoteOrders orders =
+            new(ledger, _stations, wall, unusedPerEmspMax, Store, _book, pricing, checks);
+        Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks);
+        Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
+        BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _createWorker = id => new SessionWorker(
-            id, parts, _book, pricing, emsp, billing, BackendReports, _stations);
-        Reserved = new ReservedSessions(parts, _book, emsp);
-        Review = new SessionReview(parts, _book, pricing);
-        parts.Calls.Handle(RoamingCalls.Start, orders.StartAsync);
-        parts.Calls.Handle(RoamingCalls.Stop, orders.StopAsync);
-        parts.Calls.Handle(
+            id, ledger, wall, _book, pricing, emsp, billing, BackendReports, _stations);
+        Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
+        Review = new SessionReview(ledger, _book, pricing);
+        calls.Handle(RoamingCalls.Start, orders.StartAsync);
+        calls.Handle(RoamingCalls.Stop, orders.StopAsync);
+        calls.Handle(
             RoamingCalls.Unlock,
             (home, call, ct) => orders.MayOrder(home)
                 ? UnlockAsync(home, call, ct)
                 : Task.FromResult(RemoteOrders.Busy));
     }
 
-    public TimeProvider Wall => _parts.Wall;
+    public TimeProvider Wall { get; }
 
     /// <summary>Unlocks a connector at the OCPP gateway. It returns null for other EVSEs.</summary>
-    public Func<UnlockCall, CancellationToken, Task<OrderResult?>> UnlockAtGateway { get; set; } =
-        (_, _) => Task.FromResult<OrderResult?>(null);
+    public Func<UnlockCall, CancellationToken, Task<OrderResult?>> UnlockAtGateway
+    {
+        get;
+        init;
+    } = (_, _) => Task.FromResult<OrderResult?>(null);
 
     public CpoStore Store { get; }
 
@@ -69,6 +78,9 @@ internal sealed class CpoService
 
     public SessionReview Review { get; }
 
+    /// <summary>Sends the commands for all other EVSEs to the company's stations.</summary>
+    public void AttachStations(ICpoStations stations) => _stations.Stations = stations;
+
     /// <summary>Sends the commands for a backend's EVSEs to it; null ends that.</summary>
     public void Attach(ICpoBackend? backend) => _stations.Backend = backend;
 
@@ -77,7 +89,7 @@ internal sealed class CpoService
     {
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
-            await Task.Run(() => Store.Prune(_parts.Ledger.Now()), CancellationToken.None)
+            await Task.Run(() => Store.Prune(_ledger.Now()), CancellationToken.None)
                 ? CpoLimits.RetryMin
                 : CpoLimits.PruneInterval)));
         tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>
@@ -96,7 +108,7 @@ internal sealed class CpoService
         }
 
         // An eMSP must not release the cable of another company's driver.
-        LedgerState state = _parts.Ledger.State();
+        LedgerState state = _ledger.State();
         CpoSession? adHoc = Store.FindLatest(call.Evse);
         Session? reserved = state.Of(Tables.NewestSessions).TryGetValue(call.Evse, out SessionId id)
             ? state.Sessions.GetValueOrDefault(id)
@@ -104,11 +116,11 @@ internal sealed class CpoService
         bool isReserved = adHoc is null || reserved?.Start.At > adHoc.Report.StartedAt;
         if ((isReserved ? reserved?.Home : adHoc!.Home) != home)
         {
-            return CpoParts.Rejected(
+            return OrderResult.Rejected(
                 ReplyCode.Unauthorized, $"the latest session at {call.Evse} is not one of {home}");
         }
 
-        return await UnlockAtGateway(call, ct) ?? CpoParts.Rejected(
+        return await UnlockAtGateway(call, ct) ?? OrderResult.Rejected(
             ReplyCode.Invalid, $"{call.Evse} cannot be unlocked remotely; call its operator");
     }
 

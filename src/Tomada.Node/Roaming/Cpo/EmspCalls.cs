@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Peers.Calls;
 using Tomada.Primitives;
 
@@ -9,7 +10,8 @@ namespace Tomada.Node.Roaming.Cpo;
 
 /// <summary>Calls the eMSP of a session, and stores what it responds.</summary>
 internal sealed class EmspCalls(
-    CpoParts parts, SessionBook book, SessionPricing pricing, VoucherChecks checks)
+    HandlerLedger ledger, IPeerCalls calls, TimeProvider wall, SessionBook book,
+    SessionPricing pricing, VoucherChecks checks)
 {
     // One eMSP that does not respond must not delay the calls to another.
     private readonly ConcurrentDictionary<CompanyId, SemaphoreSlim> _slots = [];
@@ -20,7 +22,7 @@ internal sealed class EmspCalls(
     {
         Grant grant = session.Grant!;
         ReportRequest report = session.Report;
-        if (parts.Ledger.Now() > grant.ReportBy)
+        if (ledger.Now() > grant.ReportBy)
         {
             return await RejectAsync(session, $"{grant.Home} never responded");
         }
@@ -40,7 +42,7 @@ internal sealed class EmspCalls(
         }
 
         // The eMSP accepts today's tariffs, which may have replaced those of the offline start.
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         if (!grant.Offers.All(each => voucher.Voucher.Tariffs.Contains(each.Tariff))
             && pricing.Pin(state, report.Evse) is { IsEmpty: false } current)
         {
@@ -99,7 +101,7 @@ internal sealed class EmspCalls(
         where TReply : class
     {
         SemaphoreSlim slots = _slots.GetOrAdd(home, _ => new SemaphoreSlim(CpoLimits.CallsMax));
-        using CancellationTokenSource late = new(CpoLimits.CallTimeout, parts.Wall);
+        using CancellationTokenSource late = new(CpoLimits.CallTimeout, wall);
         using CancellationTokenSource either =
             CancellationTokenSource.CreateLinkedTokenSource(ct, late.Token);
         try
@@ -113,7 +115,7 @@ internal sealed class EmspCalls(
 
         try
         {
-            return await parts.Calls.CallAsync(home, call, request, CpoLimits.CallTimeout, ct);
+            return await calls.CallAsync(home, call, request, CpoLimits.CallTimeout, ct);
         }
         finally
         {
@@ -131,7 +133,7 @@ internal sealed class EmspCalls(
 
         string? why = offered.Voucher.ReportBy < held.ReportBy
             ? "the voucher with the higher cap expires earlier"
-            : checks.WhyNot(parts.Ledger.State(), session.Grant!, offered, session.Start);
+            : checks.WhyNot(ledger.State(), session.Grant!, offered, session.Start);
         if (why is not null)
         {
             checks.LogInvalid(held.Home, why);
@@ -147,7 +149,7 @@ internal sealed class EmspCalls(
             CpoSession rejected = now! with
             {
                 Grant = now.Grant! with { Alias = null },
-                Stop = CpoParts.Brief(why),
+                Stop = OrderResult.Brief(why),
             };
             return now.State == CpoState.Reporting
                 ? rejected with { State = CpoState.Held, Review = $"nobody pays: {why}" }

@@ -10,12 +10,12 @@ namespace Tomada.Node.Roaming.Cpo;
 /// once, so the node waits until energy flows. A driver can then retry after a failed start.
 /// </summary>
 internal sealed class LegUse(
-    CpoParts parts, SessionBook book, SessionPricing pricing, LedgerSubmitter submitter)
+    HandlerLedger ledger, SessionBook book, SessionPricing pricing, LedgerSubmitter submitter)
 {
     /// <summary>Returns the session with the reservation as its payer.</summary>
     public CpoSession Claim(CpoSession session, LegSecret key, Grant? fallback)
     {
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         if (state.FindLeg(key.Leg) is not { } leg || session.Offer is not { } offer
             || !pricing.TryPin(state, leg.Request.Tariff))
         {
@@ -38,7 +38,7 @@ internal sealed class LegUse(
     public async Task<bool> UseAsync(CpoSession session, CancellationToken ct)
     {
         LegClaim claim = session.Backend!.Claim!;
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         Leg? before = state.FindLeg(claim.Key.Leg);
 
         // Attempts may have failed at a charging station before the leg came to the backend.
@@ -50,7 +50,7 @@ internal sealed class LegUse(
             return true;
         }
 
-        Timestamp at = parts.Ledger.Now();
+        Timestamp at = ledger.Now();
         UseLeg use = new(claim.Key.Leg, claim.Key.Secret, claim.At);
         Outcome? outcome = LegReports.Check(state, use, at);
 
@@ -90,7 +90,7 @@ internal sealed class LegUse(
         if (fallback is null || session.State == CpoState.Recorded
             || book.FindByGrant(fallback.Id) is not null)
         {
-            return session with { Stop = CpoParts.Brief(why) };
+            return session with { Stop = OrderResult.Brief(why) };
         }
 
         return pricing.Priced(session with

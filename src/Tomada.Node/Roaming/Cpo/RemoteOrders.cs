@@ -2,23 +2,25 @@ using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
 
 /// <summary>Starts and stops sessions for eMSPs. Each can reach only its own sessions.</summary>
 internal sealed class RemoteOrders(
-    CpoParts parts, CpoStore store, SessionBook book, SessionPricing pricing, VoucherChecks checks)
+    HandlerLedger ledger, ICpoStations stations, TimeProvider wall, int unusedPerEmspMax,
+    CpoStore store, SessionBook book, SessionPricing pricing, VoucherChecks checks)
 {
     private static readonly OrderResult s_ok = new(ReplyCode.Ok, null, null, null);
 
     private readonly TokenBuckets<CompanyId> _rate =
-        new(CpoLimits.OrdersPerSecond, CpoLimits.OrdersBurst, parts.Wall);
+        new(CpoLimits.OrdersPerSecond, CpoLimits.OrdersBurst, wall);
 
-    private readonly RecordQuota _unused = new(parts.UnusedPerEmspMax);
+    private readonly RecordQuota _unused = new(unusedPerEmspMax);
 
     public static OrderResult Busy { get; } =
-        CpoParts.Rejected(ReplyCode.Busy, "too many remote commands; try again in a moment");
+        OrderResult.Rejected(ReplyCode.Busy, "too many remote commands; try again in a moment");
 
     /// <summary>Counts a command against the eMSP's rate limit.</summary>
     public bool MayOrder(CompanyId home) => _rate.TryTake(home);
@@ -30,17 +32,18 @@ internal sealed class RemoteOrders(
             return Busy;
         }
 
-        LedgerState state = parts.Ledger.State();
-        if (call.Evse.Company != parts.Ledger.Self
+        LedgerState state = ledger.State();
+        if (call.Evse.Company != ledger.Self
             || !state.Evses.TryGetValue(call.Evse, out Evse? evse))
         {
-            return CpoParts.Rejected(
-                ReplyCode.NotFound, $"{parts.Ledger.Self} has no EVSE {call.Evse}");
+            return OrderResult.Rejected(
+                ReplyCode.NotFound, $"{ledger.Self} has no EVSE {call.Evse}");
         }
 
         if (call.Connector is { } number && evse.Published.Connectors.All(x => x.Number != number))
         {
-            return CpoParts.Rejected(ReplyCode.NotFound, $"{call.Evse} has no connector {number}");
+            return OrderResult.Rejected(
+                ReplyCode.NotFound, $"{call.Evse} has no connector {number}");
         }
 
         switch (call)
@@ -55,11 +58,12 @@ internal sealed class RemoteOrders(
                 return await StartAdHocAsync(state, call, grant, ct);
             case { Voucher: null, Leg: { } leg }:
                 return VoucherChecks.WhyNot(state, home, leg, [call.Evse]) is { } why
-                    ? CpoParts.Rejected(ReplyCode.Conflict, why)
-                    : await parts.Stations.StartAsync(
+                    ? OrderResult.Rejected(ReplyCode.Conflict, why)
+                    : await stations.StartAsync(
                         new(call.Evse, Secret: leg.Secret, Connector: call.Connector), ct);
             default:
-                return CpoParts.Rejected(ReplyCode.Invalid, "expected a voucher or a reservation");
+                return OrderResult.Rejected(
+                    ReplyCode.Invalid, "expected a voucher or a reservation");
         }
     }
 
@@ -74,7 +78,7 @@ internal sealed class RemoteOrders(
         {
             { Authorization: { } id, Leg: null } => await StopAdHocAsync(home, id, call.Why, ct),
             { Authorization: null, Leg: { } leg } => await StopLegAsync(home, leg, call.Why, ct),
-            _ => CpoParts.Rejected(ReplyCode.Invalid, "expected an authorization or a leg"),
+            _ => OrderResult.Rejected(ReplyCode.Invalid, "expected an authorization or a leg"),
         };
     }
 
@@ -93,15 +97,15 @@ internal sealed class RemoteOrders(
             ?? checks.WhyNoCredit(state, grant);
         if (why is not null)
         {
-            return CpoParts.Rejected(ReplyCode.Unauthorized, why);
+            return OrderResult.Rejected(ReplyCode.Unauthorized, why);
         }
 
         if (!_unused.TryTake(
-            grant.Home, parts.Ledger.Now(), () => store.CountUnusedGrants(grant.Home)))
+            grant.Home, ledger.Now(), () => store.CountUnusedGrants(grant.Home)))
         {
-            return CpoParts.Rejected(
+            return OrderResult.Rejected(
                 ReplyCode.Busy,
-                $"{grant.Home} has {parts.UnusedPerEmspMax} unused authorizations here, which is "
+                $"{grant.Home} has {unusedPerEmspMax} unused authorizations here, which is "
                     + "the limit; use a card");
         }
 
@@ -113,10 +117,10 @@ internal sealed class RemoteOrders(
             return Used();
         }
 
-        return await parts.Stations.StartAsync(
+        return await stations.StartAsync(
             new(call.Evse, Authorization: grant.Id, Connector: call.Connector), ct);
 
-        static OrderResult Used() => CpoParts.Rejected(
+        static OrderResult Used() => OrderResult.Rejected(
             ReplyCode.Conflict, "the voucher's id is in use; start again with a new voucher");
     }
 
@@ -129,7 +133,7 @@ internal sealed class RemoteOrders(
         grant = session?.Grant ?? grant;
         if (grant?.Home != home)
         {
-            return CpoParts.Rejected(ReplyCode.NotFound, $"{home} has no such session here");
+            return OrderResult.Rejected(ReplyCode.NotFound, $"{home} has no such session here");
         }
 
         if (session is not null)
@@ -144,25 +148,25 @@ internal sealed class RemoteOrders(
         }
 
         OrderResult[] results = await Task.WhenAll(grant.Offers.Select(each => each.Evse).Distinct()
-            .Select(evse => parts.Stations.StopAsync(new(evse, why, id), ct)));
+            .Select(evse => stations.StopAsync(new(evse, why, id), ct)));
         return results.FirstOrDefault(each => each.Code == ReplyCode.Ok) ?? results[0];
     }
 
     private async Task<OrderResult> StopLegAsync(
         CompanyId home, LegId id, string why, CancellationToken ct)
     {
-        if (VoucherChecks.FindLeg(parts.Ledger.State(), home, id) is not { } leg
-            || leg.Owner != parts.Ledger.Self)
+        if (VoucherChecks.FindLeg(ledger.State(), home, id) is not { } leg
+            || leg.Owner != ledger.Self)
         {
-            return CpoParts.Rejected(ReplyCode.NotFound, $"{home} has no such reservation here");
+            return OrderResult.Rejected(ReplyCode.NotFound, $"{home} has no such reservation here");
         }
 
         // At a backend's EVSE, the leg is used only after energy has flowed.
         bool mayRun = leg.State == LegState.Confirmed
-            && parts.Ledger.State().Evses.GetValueOrDefault(leg.Request.Evse)?.Published
+            && ledger.State().Evses.GetValueOrDefault(leg.Request.Evse)?.Published
                 is { IsAtBackend: true };
         return leg.State == LegState.Charging || mayRun
-            ? await parts.Stations.StopLegAsync(id, new(leg.Request.Evse, why), ct)
-            : CpoParts.Rejected(ReplyCode.Conflict, $"the leg is {leg.State}, not charging");
+            ? await stations.StopLegAsync(id, new(leg.Request.Evse, why), ct)
+            : OrderResult.Rejected(ReplyCode.Conflict, $"the leg is {leg.State}, not charging");
     }
 }

@@ -1,6 +1,8 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -8,7 +10,8 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>Stores the reports of charging stations. They may repeat and come in any order.
 /// </summary>
 internal sealed class ReportIntake(
-    CpoParts parts, CpoStore store, SessionBook book, SessionPricing pricing)
+    HandlerLedger ledger, TimeProvider wall, CpoStore store, SessionBook book,
+    SessionPricing pricing)
 {
     /// <summary>Stores a report. Returns null if too many sessions are open.</summary>
     public async Task<ReportReply?> ReportAsync(ReportRequest report)
@@ -33,7 +36,7 @@ internal sealed class ReportIntake(
     /// </summary>
     public ReportRequest Bounded(ReportRequest report)
     {
-        long nowMs = parts.Ledger.Now().UnixMs;
+        long nowMs = ledger.Now().UnixMs;
         long rangeMs = (long)CpoLimits.TimeRange.TotalMilliseconds;
         return report with
         {
@@ -55,8 +58,8 @@ internal sealed class ReportIntake(
             return null;
         }
 
-        LedgerState state = parts.Ledger.State();
-        CpoSession session = new(id, report, CpoState.Charging, parts.WallNow)
+        LedgerState state = ledger.State();
+        CpoSession session = new(id, report, CpoState.Charging, wall.Now())
         {
             Offer = Offer.Pick(pricing.Pin(state, report.Evse), report.Evse, report.Connector),
             TimeZone = state.Evses.TryGetValue(report.Evse, out Evse? evse)
@@ -76,7 +79,7 @@ internal sealed class ReportIntake(
         }
 
         CpoSession session = isNewer
-            ? known with { Report = report, HeardAt = parts.WallNow }
+            ? known with { Report = report, HeardAt = wall.Now() }
             : known;
         if (isNewer && known.State == CpoState.Charging)
         {
@@ -107,7 +110,7 @@ internal sealed class ReportIntake(
         return known with
         {
             Report = report,
-            HeardAt = parts.WallNow,
+            HeardAt = wall.Now(),
             Review = differs
                 ? $"the station reported {energyWh} Wh after staff had closed the session"
                 : known.Review,

@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -10,7 +12,9 @@ namespace Tomada.Node.Roaming.Cpo;
 /// Sends the live progress of reserved sessions to their eMSPs, and lists those with doubtful
 /// energy for staff. The ledger bills these sessions, so progress is not stored.
 /// </summary>
-internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCalls emsp)
+internal sealed class ReservedSessions(
+    HandlerLedger ledger, ICpoStations stations, TimeProvider wall, SessionBook book,
+    EmspCalls emsp)
 {
     private readonly ConcurrentDictionary<EvseId, long> _sentAt = [];
     private readonly ConcurrentDictionary<EvseId, MeterBody> _samples = [];
@@ -25,25 +29,25 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
 
         // A sample can arrive before the block that starts its session.
         _samples[evse] = sample;
-        if (parts.Ledger.State().Sessions.GetValueOrDefault(session)?.Evse != evse)
+        if (ledger.State().Sessions.GetValueOrDefault(session)?.Evse != evse)
         {
             return false;
         }
 
         if (_sentAt.TryGetValue(evse, out long sent)
-            && parts.Wall.GetElapsedTime(sent) < CpoLimits.ProgressPause)
+            && wall.GetElapsedTime(sent) < CpoLimits.ProgressPause)
         {
             return false;
         }
 
-        _sentAt[evse] = parts.Wall.GetTimestamp();
+        _sentAt[evse] = wall.GetTimestamp();
         return true;
     }
 
     /// <summary>Sends the progress of a session that is active on the ledger.</summary>
     public async Task SendAsync(SessionId id, CancellationToken ct)
     {
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
 
         // The session's worker sends the progress of a backend's session.
         if (!state.Sessions.TryGetValue(id, out Session? known) || known.Backend is not null
@@ -58,17 +62,17 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
         long mostWh = known.Start.MeterWh + LedgerLimits.EnergyWhMax;
         Session live = known with
         {
-            LastAt = new(Math.Max(parts.Ledger.Now().UnixMs, known.LastAt.UnixMs + 1)),
+            LastAt = new(Math.Max(ledger.Now().UnixMs, known.LastAt.UnixMs + 1)),
             LastMeterWh = Math.Clamp(sample?.MeterWh ?? 0, known.LastMeterWh, mostWh),
         };
         ProgressCall call = new(
             null, live.Id.Leg, evse, live.Start.At, live.LastAt, live.EnergyWh,
             CdrCheck.CostOf(state, live), false, sample?.PowerW, sample?.SocPermille);
         if (await emsp.CallAsync(live.Home, RoamingCalls.Progress, call, ct) is { Stop: { } why }
-            && parts.Ledger.State().Sessions.GetValueOrDefault(live.Id)?.State
+            && ledger.State().Sessions.GetValueOrDefault(live.Id)?.State
                 == SessionState.Active)
         {
-            await parts.Stations.StopLegAsync(live.Id.Leg, new(evse, why), ct);
+            await stations.StopLegAsync(live.Id.Leg, new(evse, why), ct);
         }
     }
 
@@ -76,7 +80,7 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
     /// </summary>
     public async Task SendEndAsync(Cdr cdr, CancellationToken ct)
     {
-        if (CanCall(parts.Ledger.State(), cdr.Home))
+        if (CanCall(ledger.State(), cdr.Home))
         {
             ProgressCall call = new(
                 null, cdr.Session.Leg, cdr.Evse, cdr.Period.From, cdr.Period.Until, cdr.EnergyWh,
@@ -100,14 +104,14 @@ internal sealed class ReservedSessions(CpoParts parts, SessionBook book, EmspCal
             Doubt: end.Doubt);
         return book.UpdateAsync(id, known => known is not null
             ? null
-            : new CpoSession(id, report, CpoState.Reserved, parts.WallNow)
+            : new CpoSession(id, report, CpoState.Reserved, wall.Now())
             {
                 Reservation = end.Session,
-                Home = parts.Ledger.State().Trips.GetValueOrDefault(end.Session.Leg.Trip)?.Home,
+                Home = ledger.State().Trips.GetValueOrDefault(end.Session.Leg.Trip)?.Home,
                 Review = $"only the certain energy is billed: {end.Doubt!.Why}",
             });
     }
 
     private bool CanCall(LedgerState state, CompanyId home) =>
-        home == parts.Ledger.Self || state.Edition.HasVouchers;
+        home == ledger.Self || state.Edition.HasVouchers;
 }

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Keys;
@@ -6,27 +8,37 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
 
+/// <summary>Returns why signed meter values do not prove an energy, or null.</summary>
+internal delegate string? CheckSignedValues(
+    EvseId evse, long energyWh, ImmutableArray<SignedValue> values);
+
+/// <summary>Stores signed meter values for the eMSP, and returns their salted hash.</summary>
+internal delegate Digest? KeepSignedValues(
+    SessionId session, CompanyId home, EvseId evse, long energyWh,
+    ImmutableArray<SignedValue> values);
+
 /// <summary>Carries out what <see cref="EndPolicy"/> and <see cref="BillingPolicy"/> decide.
 /// </summary>
 internal sealed class SessionBilling(
-    CpoParts parts, SessionBook book, SessionPricing pricing, LegUse legs,
-    LedgerSubmitter submitter, SemaphoreSlim slots)
+    HandlerLedger ledger, CheckSignedValues checkSigned, KeepSignedValues keepSigned,
+    SessionBook book, SessionPricing pricing, LegUse legs, LedgerSubmitter submitter,
+    SemaphoreSlim slots)
 {
-    private readonly EarlierReports _earlier = new(parts.Ledger);
+    private readonly EarlierReports _earlier = new(ledger);
 
     /// <summary>Returns the state that a session enters with its final report.</summary>
     public CpoSession End(CpoSession session)
     {
-        LedgerState state = parts.Ledger.State();
-        EndChecks checks = new(() => _earlier.Find(state, session), parts.CheckSigned);
+        LedgerState state = ledger.State();
+        EndChecks checks = new(() => _earlier.Find(state, session), checkSigned.Invoke);
         CpoSession ended =
-            EndPolicy.Decide(state, parts.Ledger.Self, session, checks, parts.Ledger.Now());
+            EndPolicy.Decide(state, ledger.Self, session, checks, ledger.Now());
         if (ended.State != CpoState.Reporting && ended.Report.SignedValues is { } values)
         {
             // It has no CDR, so 'tomada meter show' finds the values by the session's own id.
             SessionId id = new(new LegId(new TripId(ended.Id), 1), 1);
-            CompanyId home = ended.Grant?.Home ?? ended.Home ?? parts.Ledger.Self;
-            parts.KeepSigned(id, home, ended.Report.Evse, ended.Last.EnergyWh, values);
+            CompanyId home = ended.Grant?.Home ?? ended.Home ?? ledger.Self;
+            keepSigned(id, home, ended.Report.Evse, ended.Last.EnergyWh, values);
         }
 
         return ended;
@@ -50,8 +62,8 @@ internal sealed class SessionBilling(
 
     private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
     {
-        LedgerState state = parts.Ledger.State();
-        if (BillingPolicy.FindResult(state, session, parts.Ledger.Now()) is { } result)
+        LedgerState state = ledger.State();
+        if (BillingPolicy.FindResult(state, session, ledger.Now()) is { } result)
         {
             return await FinishAsync(session, result);
         }
@@ -67,8 +79,8 @@ internal sealed class SessionBilling(
         Outcome? outcome = body switch
         {
             ReportCharge report =>
-                Vouchers.Check(state, report, parts.Ledger.Now(), Ed25519.Verify),
-            ReportLeg report => LegReports.Check(state, report, parts.Ledger.Now()),
+                Vouchers.Check(state, report, ledger.Now(), Ed25519.Verify),
+            ReportLeg report => LegReports.Check(state, report, ledger.Now()),
             _ => null,
         };
         outcome ??= (await submitter.SubmitAsync($"{session.Id}", body, ct)).Outcome;
@@ -77,14 +89,14 @@ internal sealed class SessionBilling(
             return false;
         }
 
-        return BillingPolicy.FindResult(state, parts.Ledger.State(), session, outcome)
+        return BillingPolicy.FindResult(state, ledger.State(), session, outcome)
             is not { } rejected || await FinishAsync(session, rejected);
     }
 
     // Values that fail the check are attached too, so that the eMSP can dispute the CDR.
     private Digest? KeepSigned(CpoSession session, SessionId cdr) =>
         session.Report.SignedValues is { IsEmpty: false } values
-            ? parts.KeepSigned(
+            ? keepSigned(
                 cdr, session.Home!.Value, session.Report.Evse, session.Total.EnergyWh, values)
             : null;
 

@@ -197,7 +197,7 @@ internal sealed class SessionBook
         CountReview((after.Review is null ? 0 : 1) - (before?.Review is null ? 0 : 1));
         if (after.Review is { } why)
         {
-            CpoMetrics.LogReview(_logger, name, after.Report.Evse, CpoParts.Brief(why));
+            CpoMetrics.LogReview(_logger, name, after.Report.Evse, OrderResult.Brief(why));
         }
     }
 

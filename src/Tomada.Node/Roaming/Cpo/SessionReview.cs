@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -12,14 +13,14 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed record ReviewResult(CpoSession Session, string? Why, string? Portuguese = null);
 
 /// <summary>Carries out what staff decide about a session.</summary>
-internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPricing pricing)
+internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, SessionPricing pricing)
 {
     private const string Closed = "the operator ended the session";
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
-    public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(parts.Ledger.Self)
+    public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
         ? null
-        : BillingPolicy.DeadlineOf(parts.Ledger.State(), session);
+        : BillingPolicy.DeadlineOf(ledger.State(), session);
 
     /// <summary>Bills a session. If it has a CDR, that is revoked and replaced.</summary>
     /// <param name="id">The session.</param>
@@ -30,7 +31,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
         DecideAsync(id, note, session =>
         {
             EnergyReading total = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh);
-            LedgerState state = parts.Ledger.State();
+            LedgerState state = ledger.State();
             int attempt = (BillingPolicy.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
             if ((WhyUnchangeable(session) ?? WhyNotBilled(state, session, total, attempt))
                 is { } rejected)
@@ -38,7 +39,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
                 return rejected;
             }
 
-            bool isOwn = session.IsOffLedger(parts.Ledger.Self);
+            bool isOwn = session.IsOffLedger(ledger.Self);
             CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting);
             return new(pricing.Priced(billed with { Decided = total, Attempt = attempt }), null);
         });
@@ -47,7 +48,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
     public Task<ReviewResult> WriteOffAsync(Digest id, string? note) =>
         DecideAsync(id, note, session =>
         {
-            LedgerState state = parts.Ledger.State();
+            LedgerState state = ledger.State();
             bool isLive = BillingPolicy.FindCdr(state, session).IsLive;
             ReviewResult? rejected = WhyUnchangeable(session);
             if (rejected is null && (isLive || session.State == CpoState.Billed))
@@ -69,7 +70,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
             }
 
             if (session.State == CpoState.Held
-                && BillingPolicy.FindCdr(parts.Ledger.State(), session) is ({ } cdr, true))
+                && BillingPolicy.FindCdr(ledger.State(), session) is ({ } cdr, true))
             {
                 // A correction failed, so the earlier CDR stands.
                 CpoSession billed = session with
@@ -125,7 +126,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
     };
 
     private ReviewResult? WhyExpired(CpoSession session) =>
-        DeadlineOf(session) is { } deadline && parts.Ledger.Now() > deadline
+        DeadlineOf(session) is { } deadline && ledger.Now() > deadline
             ? new(
                 session,
                 $"its voucher expired at {deadline}. Settle it with {session.Home} directly",
@@ -149,7 +150,7 @@ internal sealed class SessionReview(CpoParts parts, SessionBook book, SessionPri
                 "A sessão ficaria sem energia. Informe a energia ou dê baixa nela.");
         }
 
-        if (total.At <= session.Start || total.At > parts.Ledger.Now())
+        if (total.At <= session.Start || total.At > ledger.Now())
         {
             return new(
                 session,

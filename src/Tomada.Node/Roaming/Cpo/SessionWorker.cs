@@ -2,6 +2,8 @@ using Tomada.Charging;
 using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
@@ -12,14 +14,14 @@ namespace Tomada.Node.Roaming.Cpo;
 /// it. It acts only on what is stored, so a new worker continues after a restart.
 /// </summary>
 internal sealed class SessionWorker(
-    Digest id, CpoParts parts, SessionBook book, SessionPricing pricing, EmspCalls emsp,
-    SessionBilling billing, BackendIntake backend, StationRouter stations)
+    Digest id, HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
+    EmspCalls emsp, SessionBilling billing, BackendIntake backend, StationRouter stations)
 {
     private static readonly Backoff s_retry = new(CpoLimits.RetryMin, CpoLimits.RetryMax);
 
-    private readonly RetryTimer _calls = new(s_retry, parts.Wall);
-    private readonly RetryTimer _stops = new(s_retry, parts.Wall);
-    private readonly RetryTimer _billing = new(s_retry, parts.Wall);
+    private readonly RetryTimer _calls = new(s_retry, wall);
+    private readonly RetryTimer _stops = new(s_retry, wall);
+    private readonly RetryTimer _billing = new(s_retry, wall);
     private ReportRequest? _tried;
     private ReportRequest? _sent;
     private Timestamp? _failingSince;
@@ -74,7 +76,7 @@ internal sealed class SessionWorker(
         }
 
         if (session.Stop is null && pricing.WhyStop(
-            parts.Ledger.State(), session, _failingSince, parts.Ledger.Now()) is { } why)
+            ledger.State(), session, _failingSince, ledger.Now()) is { } why)
         {
             await book.UpdateAsync(id, now => now! with { Stop = now.Stop ?? why });
             return TimeSpan.Zero;
@@ -85,7 +87,7 @@ internal sealed class SessionWorker(
         TimeSpan wait = Min(await StopAsync(session, ct), await WatchSilenceAsync(session));
         if (session is { Backend: not null, Stop: null })
         {
-            TimeSpan interval = CpoLimits.CalendarInterval / parts.Ledger.State().Clock.Factor;
+            TimeSpan interval = CpoLimits.CalendarInterval / ledger.State().Clock.Factor;
             wait = Min(wait, interval > CpoLimits.RetryMin ? interval : CpoLimits.RetryMin);
         }
 
@@ -124,7 +126,7 @@ internal sealed class SessionWorker(
     private void NoteCall(bool succeeded)
     {
         _calls.Note(succeeded);
-        _failingSince = succeeded ? null : _failingSince ?? parts.Ledger.Now();
+        _failingSince = succeeded ? null : _failingSince ?? ledger.Now();
     }
 
     private async Task<TimeSpan> StopAsync(CpoSession session, CancellationToken ct)
@@ -155,7 +157,7 @@ internal sealed class SessionWorker(
 
     private async Task<TimeSpan> WatchSilenceAsync(CpoSession session)
     {
-        TimeSpan left = CpoLimits.SilenceMax - parts.WallNow.Since(session.HeardAt);
+        TimeSpan left = CpoLimits.SilenceMax - wall.Now().Since(session.HeardAt);
         if (left > TimeSpan.Zero)
         {
             return Min(left, CpoLimits.SilenceMax);
@@ -205,7 +207,7 @@ internal sealed class SessionWorker(
             }
         }
 
-        (LedgerState state, Timestamp time) = (parts.Ledger.State(), parts.Ledger.Now());
+        (LedgerState state, Timestamp time) = (ledger.State(), ledger.Now());
         if (BillingPolicy.WaitOf(state, session, time) is var wait && wait > TimeSpan.Zero)
         {
             return Min(wait, session.IsEndSent ? CpoLimits.SilenceMax : _calls.Left);
@@ -219,7 +221,7 @@ internal sealed class SessionWorker(
             return TimeSpan.Zero;
         }
 
-        return BillingPolicy.MaySubmit(state, session, parts.WallNow, time)
+        return BillingPolicy.MaySubmit(state, session, wall.Now(), time)
             ? await SubmitAsync(session, ct)
             : _calls.Left;
     }
@@ -243,7 +245,7 @@ internal sealed class SessionWorker(
     {
         Timestamp until =
             session.Voucher?.ReportBy ?? session.Start.Plus(ChargingLimits.VoucherWait);
-        if (parts.Ledger.Now() <= until)
+        if (ledger.Now() <= until)
         {
             if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)
             {

@@ -3,6 +3,19 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
 
+/// <summary>Sends commands to this company's charging stations, from any thread.</summary>
+internal interface ICpoStations
+{
+    /// <summary>Starts a session if the EVSE is free or reserved for it.</summary>
+    Task<OrderResult> StartAsync(StartCommand command, CancellationToken ct);
+
+    /// <summary>Stops a session. The code is UNAVAILABLE if the station did not respond.</summary>
+    Task<OrderResult> StopAsync(StopCommand command, CancellationToken ct);
+
+    /// <summary>Stops a reserved session, unless its station shows that it has ended.</summary>
+    Task<OrderResult> StopLegAsync(LegId leg, StopCommand command, CancellationToken ct);
+}
+
 /// <summary>Sends commands to the EVSEs of the company's backends, from any thread.</summary>
 internal interface ICpoBackend : ICpoStations
 {
@@ -18,8 +31,15 @@ internal interface ICpoBackend : ICpoStations
 
 /// <summary>Sends each command to the EVSE's backend if it has one, or else to its station.
 /// </summary>
-internal sealed class StationRouter(ICpoStations stations) : ICpoStations
+internal sealed class StationRouter : ICpoStations
 {
+    /// <summary>Null until the node serves its charging stations.</summary>
+    public ICpoStations? Stations
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>Null while the company has no backend.</summary>
     public ICpoBackend? Backend
     {
@@ -28,18 +48,21 @@ internal sealed class StationRouter(ICpoStations stations) : ICpoStations
     }
 
     public Task<OrderResult> StartAsync(StartCommand command, CancellationToken ct) =>
-        For(command.Evse).StartAsync(command, ct);
+        For(command.Evse)?.StartAsync(command, ct) ?? NotReady();
 
     public Task<OrderResult> StopAsync(StopCommand command, CancellationToken ct) =>
-        For(command.Evse).StopAsync(command, ct);
+        For(command.Evse)?.StopAsync(command, ct) ?? NotReady();
 
     public Task<OrderResult> StopLegAsync(LegId leg, StopCommand command, CancellationToken ct) =>
-        For(command.Evse).StopLegAsync(leg, command, ct);
+        For(command.Evse)?.StopLegAsync(leg, command, ct) ?? NotReady();
 
     public Task<OrderResult> StopSessionAsync(MessageId session, CancellationToken ct) =>
         Backend?.StopSessionAsync(session, ct) ?? Task.FromResult(
-            CpoParts.Rejected(ReplyCode.Unavailable, "the CPO's backend is not connected"));
+            OrderResult.Rejected(ReplyCode.Unavailable, "the CPO's backend is not connected"));
 
-    private ICpoStations For(EvseId evse) =>
-        Backend is { } backend && backend.Operates(evse) ? backend : stations;
+    private static Task<OrderResult> NotReady() => Task.FromResult(
+        OrderResult.Rejected(ReplyCode.Unavailable, "the CPO's node is starting; try again"));
+
+    private ICpoStations? For(EvseId evse) =>
+        Backend is { } backend && backend.Operates(evse) ? backend : Stations;
 }

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -10,10 +11,12 @@ namespace Tomada.Node.Roaming.Cpo;
 /// Checks an eMSP and what it sends, before the CPO relies on it. Each check returns the reason for
 /// a rejection, or null.
 /// </summary>
-internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPricing pricing)
+internal sealed class VoucherChecks(
+    HandlerLedger ledger, TimeProvider wall, ILogger logger, SessionBook book,
+    SessionPricing pricing)
 {
     private readonly TokenBuckets<CompanyId> _logs =
-        new(CpoLimits.InvalidLogsMax / 60.0, CpoLimits.InvalidLogsMax, parts.Wall);
+        new(CpoLimits.InvalidLogsMax / 60.0, CpoLimits.InvalidLogsMax, wall);
 
     /// <summary>Finds a leg of one of an eMSP's trips.</summary>
     public static Leg? FindLeg(LedgerState state, CompanyId home, LegId id) =>
@@ -47,7 +50,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
     /// <summary>Checks that the network lets an eMSP's drivers charge here.</summary>
     public string? WhyNoRoaming(LedgerState state, CompanyId home)
     {
-        if (home == parts.Ledger.Self)
+        if (home == ledger.Self)
         {
             return null;
         }
@@ -68,7 +71,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
         Money asked = grant.Voucher?.Voucher.Cap
             ?? new Money(1, pricing.TariffOf(grant.Offers[0]).Currency);
         return Explain(Vouchers.CheckCredit(
-            state, grant.Home, parts.Ledger.Self,
+            state, grant.Home, ledger.Self,
             asked + book.UnbilledOf(grant.Home, asked.Currency)));
     }
 
@@ -82,7 +85,7 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
         LedgerState state, Grant grant, SignedVoucher signed, Timestamp? startedAt)
     {
         Voucher voucher = signed.Voucher;
-        Timestamp now = parts.Ledger.Now();
+        Timestamp now = ledger.Now();
         if (voucher.Id != grant.Id || voucher.Home != grant.Home)
         {
             return "the voucher has another id or eMSP";
@@ -115,10 +118,10 @@ internal sealed class VoucherChecks(CpoParts parts, SessionBook book, SessionPri
     {
         if (_logs.TryTake(home))
         {
-            CpoMetrics.LogInvalid(parts.Logger, home, why);
+            CpoMetrics.LogInvalid(logger, home, why);
         }
     }
 
     private static string? Explain(Outcome? outcome) =>
-        outcome is null ? null : CpoParts.Brief(ReasonMessages.Of(outcome));
+        outcome is null ? null : OrderResult.Brief(ReasonMessages.Of(outcome));
 }

@@ -1,0 +1,37 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Control.Chargers;
+using Tomada.Node.Handlers;
+using Tomada.Node.Peers;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.SignedValues;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Authorizes, follows and bills the sessions at the company's stations and backends.
+/// </summary>
+/// <remarks>It logs in the category of the device handlers, on which operators filter.</remarks>
+internal sealed class CpoFeature(
+    NodeSettings settings,
+    NodeStore store,
+    PeerNetwork peers,
+    LedgerClient ledger,
+    CardService cards,
+    SignedValueService signed,
+    Supervisor tasks,
+    ILogger<DeviceHandlers> logger) : NodeFeature<CpoService>
+{
+    public override Task<CpoService> StartAsync(CancellationToken cancellationToken)
+    {
+        CpoService service = new(
+            store, HandlerLedger.Of(ledger), peers.Calls, cards.Cards, tasks.Clock, logger,
+            (evse, wh, values) => signed.Check(evse, wh, values).Failure, signed.Keep)
+        {
+            UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
+        };
+        service.AddWorkers(tasks);
+        return Task.FromResult(service);
+    }
+}
