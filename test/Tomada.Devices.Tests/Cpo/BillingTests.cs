@@ -96,6 +96,17 @@ public sealed class BillingTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_service_is_idle_only_when_an_ended_session_is_billed()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 10, 5_000);
+
+        await _world.SendAsync(CpoWorld.Ended(report));
+        await _world.SettleAsync();
+
+        Assert.Equal(CpoState.Billed, _world.Cpo.Store.Find(CpoWorld.IdOf(report))!.State);
+    }
+
+    [Fact]
     public async Task A_report_on_which_a_rule_failed_waits_longer_each_time_and_is_then_billed()
     {
         List<Timestamp> sentAt = [];

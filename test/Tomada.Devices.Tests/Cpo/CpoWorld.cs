@@ -139,6 +139,10 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until the service has nothing to do before the clock moves.</summary>
+    public Task SettleAsync() => Eventually.UntilAsync(
+        () => _tasks.Steps is var steps && !_tasks.ListBusy().Any() && steps == _tasks.Steps);
+
     public async Task RestartAsync()
     {
         await StopAsync();
