@@ -39,6 +39,16 @@ public static class EndPolicy
         return session with { State = why is null ? billed : CpoState.Held, Review = why };
     }
 
+    /// <summary>
+    /// Returns the doubt about a backend's new total, or null. Unlike a station's meter reading, an
+    /// OCPI session replaces its earlier versions, so a lower total is a correction. A total that
+    /// falls to zero is a missing value, and would let the session end unbilled without review.
+    /// </summary>
+    public static EnergyDoubt? FindDoubtOfTotal(long earlierWh, long totalWh) =>
+        totalWh == 0 && earlierWh > 0
+            ? new EnergyDoubt("the backend's total fell to 0 Wh", earlierWh)
+            : null;
+
     /// <summary>Returns the most energy that the EVSE can deliver until an end, in Wh.</summary>
     public static long MostWh(LedgerState state, CpoSession session, Timestamp end) =>
         EnergyCheck.MostWh(

@@ -60,6 +60,20 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_session_that_ends_with_a_lower_total_is_billed_for_that_total()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 10_000);
+        await SendAsync(report, BackendStage.Running);
+        await SendAsync(WithEnergy(report, 9_000), BackendStage.Ended);
+        await _world.SettleAsync();
+
+        _world.Pass(ChargingLimits.BackendCdrWait + TimeSpan.FromHours(1));
+
+        await _world.UntilAsync(report, each => !each.IsOpen);
+        Assert.Equal(9_000, _world.Reports.Single().Periods.Sum(each => each.EnergyWh));
+    }
+
+    [Fact]
     public async Task A_credit_waits_for_the_report_that_is_under_way()
     {
         TaskCompletionSource submitted = new();

@@ -111,12 +111,11 @@ internal sealed class BackendIntake(
         // A repeated total does not prove that the car has stopped charging.
         int count = known.Report.Readings.Length;
         bool isNews = total.EnergyWh > known.Last.EnergyWh || report.Reason is not null;
-        bool isLost = isNews && total.EnergyWh == 0 && known.Last.EnergyWh > 0;
+        EnergyDoubt? doubt =
+            isNews ? EndPolicy.FindDoubtOfTotal(known.Last.EnergyWh, total.EnergyWh) : null;
         return report with
         {
-            Doubt = isLost
-                ? new EnergyDoubt("the backend's total fell to 0 Wh", known.Last.EnergyWh)
-                : report.Doubt,
+            Doubt = doubt ?? report.Doubt,
             Readings = !isNews && count > 0
                 ? known.Report.Readings
                 :
