@@ -20,13 +20,18 @@ public sealed record Submission(TransactionId Id, Outcome? Outcome, string? Why)
 /// <param name="Now">The ledger clock.</param>
 /// <param name="Submit">Signs, queues and waits for the end.</param>
 /// <param name="Follow">Every applied block above a height, in order, while it is read.</param>
+/// <param name="Wall">The wall clock, which spaces out retries.</param>
 public sealed record HandlerLedger(
     CompanyId Self,
     Func<LedgerState> State,
     Func<Timestamp> Now,
     Func<Body, CancellationToken, Task<Submission>> Submit,
-    Func<long, CancellationToken, IAsyncEnumerable<AppliedBlock>> Follow)
+    Func<long, CancellationToken, IAsyncEnumerable<AppliedBlock>> Follow,
+    TimeProvider Wall)
 {
+    /// <summary>Delivers the blocks that wait for their batch to all followers now.</summary>
+    public Action WakeFollowers { get; init; } = () => { };
+
     /// <summary>Wraps the node's ledger client.</summary>
     public static HandlerLedger Of(LedgerClient client) => new(
         client.Self,
@@ -44,7 +49,9 @@ public sealed record HandlerLedger(
                 HasFailed = end.HasFailed,
             };
         },
-        client.FollowAsync);
+        client.FollowAsync,
+        client.Wall)
+    { WakeFollowers = client.Followers.Raise };
 
     /// <summary>Every effect of a block, in the log's order.</summary>
     public static IEnumerable<Effect> EffectsOf(AppliedBlock block) =>
@@ -56,5 +63,28 @@ public sealed record HandlerLedger(
         TransactionEntry transaction => transaction.Effects,
         RuleEntry rules => rules.Effects,
         _ => [],
+    };
+
+    /// <summary>Lists the trips that a block changed, also if it then retired them.</summary>
+    public static IEnumerable<Trip> ListChangedTrips(AppliedBlock block) =>
+        EffectsOf(block).Select(TripOf).OfType<TripId>().Distinct()
+            .Select(id => block.After.Trips.GetValueOrDefault(id)
+                ?? block.Retired.Trips.FirstOrDefault(each => each.Trip.Id == id)?.Trip)
+            .OfType<Trip>();
+
+    private static TripId? TripOf(Effect effect) => effect switch
+    {
+        TripHeld each => each.Trip,
+        TripConfirmed each => each.Trip,
+        TripRefused each => each.Leg.Trip,
+        TripExpired each => each.Trip,
+        TripEnded each => each.Trip,
+        LegEnded each => each.Leg.Trip,
+        LegExtended each => each.Leg.Trip,
+        LegGivenUp each => each.Leg.Trip,
+        LegMoved each => each.Leg.Trip,
+        SessionStarted each => each.Session.Leg.Trip,
+        AttemptFailed each => each.Session.Leg.Trip,
+        _ => null,
     };
 }

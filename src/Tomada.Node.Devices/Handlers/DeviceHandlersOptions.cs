@@ -65,8 +65,8 @@ public sealed record DeviceHandlersOptions
     /// <summary>The sessions of the company's drivers. Default: none at other companies.</summary>
     internal EmspService? Emsp { get; init; }
 
-    /// <summary>Creates the CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
-    internal Func<ICpoStations, CpoService>? Cpo { get; init; }
+    /// <summary>The CPO's service. Without it, cards and reports are UNAVAILABLE.</summary>
+    internal CpoService? Cpo { get; init; }
 
     /// <summary>Keeps and checks signed meter values. Default: they are ignored.</summary>
     internal SignedValueService? SignedValues { get; init; }
@@ -74,8 +74,12 @@ public sealed record DeviceHandlersOptions
     /// <summary>Receives each block before the handlers do. Default: nothing.</summary>
     internal Action<Ledger.AppliedBlock>? OnBlock { get; init; }
 
-    /// <summary>The wall clock.</summary>
-    public TimeProvider Wall { get; init; } = TimeProvider.System;
+    /// <summary>The wall clock. Default: that of <see cref="Ledger"/>.</summary>
+    public TimeProvider Wall
+    {
+        get => field ?? Ledger.Wall;
+        init;
+    }
 
     /// <summary>What an operator should know of.</summary>
     public ILogger Logger { get; init; } = Microsoft.Extensions.Logging.Abstractions.NullLogger

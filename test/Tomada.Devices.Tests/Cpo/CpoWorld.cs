@@ -4,6 +4,8 @@ using Microsoft.Extensions.Time.Testing;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -27,6 +29,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     private readonly WatchedClock _clock = new();
     private readonly NodeStore _database;
     private CancellationTokenSource _stop = null!;
+    private Supervisor _tasks = null!;
     private Task _running = null!;
 
     public CpoWorld()
@@ -57,6 +60,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     /// <summary>Why signed meter values fail; null if they pass.</summary>
     public string? SignedFault { get; set; }
+
+    /// <summary>Returns how a submission ends instead of reaching the ledger, or null.</summary>
+    public Func<Body, Submission?> Fail { get; set; } = _ => null;
 
     /// <summary>The eMSP of the signed values that were stored last.</summary>
     public CompanyId? SignedFor { get; private set; }
@@ -133,6 +139,10 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until the service has nothing to do before the clock moves.</summary>
+    public Task SettleAsync() => Eventually.UntilAsync(
+        () => _tasks.Steps is var steps && !_tasks.ListBusy().Any() && steps == _tasks.Steps);
+
     public async Task RestartAsync()
     {
         await StopAsync();
@@ -175,25 +185,31 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     private void Start()
     {
-        CpoParts parts = new(Ledger.Desk, Emsp, Emsp, this, _clock, NullLogger.Instance)
+        HandlerLedger ledger = Ledger.Desk with
         {
-            CheckSigned = (_, _, _) => SignedFault,
-            KeepSigned = (_, home, _, _, _) =>
+            Submit = (body, ct) =>
+                Fail(body) is { } end ? Task.FromResult(end) : Ledger.Desk.Submit(body, ct),
+        };
+        _stop = new CancellationTokenSource();
+        Cpo = new CpoService(
+            _database, ledger, Emsp, Emsp, _clock, NullLogger.Instance, (_, _, _) => SignedFault,
+            (_, home, _, _, _) =>
             {
                 SignedFor = home;
                 return Digest.Of([7]);
             },
-            UnusedPerEmspMax = UnusedMax,
-        };
-        _stop = new CancellationTokenSource();
-        Cpo = new CpoService(parts, _database);
-        _running = Cpo.RunAsync(_stop.Token);
+            UnusedMax);
+        Cpo.AttachStations(this);
+        _tasks = new Supervisor(_clock, NullLogger.Instance, _stop.Token);
+        Cpo.AddWorkers(_tasks);
+        _running = _tasks.RunAsync(CancellationToken.None);
     }
 
     private async Task StopAsync()
     {
         await _stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _running);
+        await _running;
+        _tasks.Dispose();
         _stop.Dispose();
     }
 

@@ -132,7 +132,7 @@ public sealed class StatusTests
         Assert.Contains("rejected", Assert.Single(rig.Problems()).Text, StringComparison.Ordinal);
 
         rig.Ledger.Delay = _ => Task.CompletedTask;
-        await rig.PassAsync(SiteLimits.RetryAfter);
+        await rig.PassAsync(SubmitLimits.RejectedMin);
 
         Assert.True(rig.Published("e1")!.IsInService(rig.Ledger.Now()));
         Assert.Empty(rig.Problems());

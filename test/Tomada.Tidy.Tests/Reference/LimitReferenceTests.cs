@@ -26,6 +26,7 @@ public partial class LimitReferenceTests
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Admission, reservations, faults and billing", "Charging", "ChargingLimits"),
         ("Reservations and sessions in a node", "Node.Devices", "HandlerLimits"),
+        ("Retries of transactions", "Node.Chain", "SubmitLimits"),
         ("Ad hoc charging at your EVSEs", "Node.Roaming", "CpoLimits"),
         ("OCPI: charging at a CPO backend", "Node.Ocpi", "BackendChargingLimits"),
         ("OCPI: reservations at a CPO backend", "Node.Ocpi", "BackendReservationLimits"),

@@ -14,10 +14,12 @@ namespace Tomada.Node.Handlers.Drivers;
 /// </summary>
 internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp, TimeProvider wall)
 {
-    /// <summary>The pause after a rejection stops doubling after this many.</summary>
-    private const int DoublingsMax = 6;
-
+    private readonly LedgerSubmitter _submitter = new(ledger);
     private readonly ConcurrentDictionary<LegId, Watched> _legs = [];
+    private int _sources = 1;
+
+    /// <inheritdoc cref="LedgerSubmitter.IsIdle"/>
+    public bool IsIdle => _submitter.IsIdle;
 
     /// <summary>Starts to watch a leg if it charges and its driver allowed more.</summary>
     public void Watch(LedgerState state, LegId id)
@@ -29,30 +31,26 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
         }
     }
 
-    public async Task RunAsync(CancellationToken ct)
+    /// <summary>Submits the extensions that are due, without waiting for them.</summary>
+    public async Task StepAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(HandlerLimits.Tick, wall);
-        int sources = 1;
-        while (await timer.WaitForNextTickAsync(ct).ConfigureAwait(false))
+        // After a restart, a backend's legs become known later than their running sessions.
+        if (_sources != emsp.LegSourceCount)
         {
-            // After a restart, a backend's legs become known later than their running sessions.
-            if (sources != emsp.LegSourceCount)
+            _sources = emsp.LegSourceCount;
+            LedgerState state = ledger.State();
+            foreach (SessionId session in state.Sessions.Keys)
             {
-                sources = emsp.LegSourceCount;
-                LedgerState state = ledger.State();
-                foreach (SessionId session in state.Sessions.Keys)
-                {
-                    Watch(state, session.Leg);
-                }
+                Watch(state, session.Leg);
             }
+        }
 
-            foreach ((LegId id, Watched watched) in _legs)
+        foreach ((LegId id, Watched watched) in _legs)
+        {
+            if (watched.Submitted.IsCompleted)
             {
-                if (watched.Submitted.IsCompleted)
-                {
-                    await watched.Submitted.ConfigureAwait(false);
-                    Look(id, watched, ct);
-                }
+                await watched.Submitted.ConfigureAwait(false);
+                Look(id, watched, ct);
             }
         }
     }
@@ -142,16 +140,13 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
 
     private async Task SubmitAsync(Watched watched, ExtendLeg more, CancellationToken ct)
     {
-        Submission end = await ledger.Submit(more, ct).ConfigureAwait(false);
-        if (end.Outcome is { IsApplied: true })
+        SubmitResult result =
+            await _submitter.SubmitAsync($"{more.Leg}", more, ct).ConfigureAwait(false);
+        watched.RetryAt = wall.GetUtcNow() + result.RetryIn;
+        if (result is { WasSent: true, Outcome: not { IsApplied: true } })
         {
-            watched.Rejections = 0;
-            return;
+            LogRejected(emsp.Logger, more.Leg, result.End.Why);
         }
-
-        int doublings = Math.Min(watched.Rejections++, DoublingsMax);
-        watched.RetryAt = wall.GetUtcNow() + (EmspLimits.ExtendRetry * (1 << doublings));
-        LogRejected(emsp.Logger, more.Leg, end.Why);
     }
 
     [LoggerMessage(
@@ -164,8 +159,6 @@ internal sealed partial class LegExtender(HandlerLedger ledger, EmspService emsp
         private long _energyWh;
 
         public Task Submitted { get; set; } = Task.CompletedTask;
-
-        public int Rejections { get; set; }
 
         public DateTimeOffset RetryAt { get; set; }
 

@@ -54,19 +54,12 @@ internal sealed class BookingLocations(OcpiContext context)
     public async Task RunAsync(CancellationToken ct)
     {
         await _wanted.Task.WaitAsync(ct);
-        await BlockFollower.RunTogetherAsync(
-            [
-                stop => BlockFollower.RunAsync(Ledger, _ => ScanAsync(), FollowAsync, stop),
-                async stop =>
-                {
-                    using PeriodicTimer timer = new(BookingLimits.LocationScan, context.Clock);
-                    while (await timer.WaitForNextTickAsync(stop))
-                    {
-                        await ScanAsync();
-                    }
-                },
-            ],
-            ct);
+        LedgerFollower follower = new(Ledger, (_, _) => ScanAsync(), FollowAsync);
+        await Task.WhenAll(
+            context.Work.RunLoopAsync(
+                "booking locations", follower.RunAsync, follower.CheckCaughtUp, ct),
+            context.Work.RunEveryAsync(
+                "booking calendars", BookingLimits.LocationScan, _ => ScanAsync(), ct));
     }
 
     /// <summary>Pushes all booking locations to a backend that is new or has new settings.
@@ -237,7 +230,7 @@ internal sealed class BookingLocations(OcpiContext context)
         _ready.TrySetResult();
     }
 
-    private Task FollowAsync(AppliedBlock block)
+    private Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
         Body[] bodies = [.. block.Transactions.Select(each => each?.Content.Body).OfType<Body>()];
         HashSet<LocationId> sites = [.. bodies.OfType<PutLocation>().Select(x => x.Location)];
@@ -248,7 +241,7 @@ internal sealed class BookingLocations(OcpiContext context)
             .. bodies.OfType<WithdrawEvse>().Select(each => each.Evse),
             .. bodies.OfType<SetEvseAvailability>().Select(each => each.Evse),
             .. HandlerLedger.EffectsOf(block).OfType<LegMoved>().Select(each => each.From),
-            .. BlockFollower.ListChangedTrips(block).SelectMany(trip => trip.Legs)
+            .. HandlerLedger.ListChangedTrips(block).SelectMany(trip => trip.Legs)
                 .Select(leg => leg.Request.Evse),
             .. (sites.Count == 0 ? [] : block.After.Evses.Values)
                 .Where(each => sites.Contains(each.Published.Location))

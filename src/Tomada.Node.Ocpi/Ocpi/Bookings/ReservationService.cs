@@ -5,6 +5,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
@@ -14,14 +15,19 @@ namespace Tomada.Node.Ocpi.Bookings;
 /// transaction is submitted, and its result is read from the ledger's state, so a restart at any
 /// moment loses nothing. The database's writes serialize all changes.
 /// </summary>
-internal sealed class ReservationService(OcpiContext context)
+internal sealed class ReservationService(OcpiContext context, Func<HistoryView> readHistory)
 {
+    private static readonly SubmitResult s_overloaded = new(
+        new Submission(default, null, "too many transactions are waiting"),
+        SubmitLimits.UndecidedMin, WasSent: false);
+
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(BookingLimits.SubmissionsMax);
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _waiters = [];
     private readonly long _startedAtMs = context.Clock.GetUtcNow().ToUnixTimeMilliseconds();
 
     // The newest state whose trips have been matched with their reservations.
     private volatile LedgerState? _state;
+    private int _openJobs;
 
     /// <summary>Raised inside a write, with the row before and after a visible change.</summary>
     public event Action<SqliteConnection, Reservation, ReservationRow>? Changed;
@@ -37,7 +43,8 @@ internal sealed class ReservationService(OcpiContext context)
 
     /// <summary>Submits the proposal of stored reservations once the write is on disk.</summary>
     public void Submit(Body body, params ImmutableArray<long> numbers) =>
-        Database.AfterSync(() => _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)));
+        Database.AfterSync(() => Interlocked.Add(
+            ref _openJobs, _jobs.Writer.TryWrite(new Job(body, numbers, WallNow)) ? 1 : 0));
 
     /// <summary>Waits until a reservation meets a condition, or until a wall time.</summary>
     public async Task<ReservationRow?> WaitAsync(
@@ -68,20 +75,16 @@ internal sealed class ReservationService(OcpiContext context)
     }
 
     /// <summary>Follows the ledger and submits transactions until it is canceled.</summary>
-    public Task RunAsync(CancellationToken ct) => BlockFollower.RunTogetherAsync(
-        [
-            stop => BlockFollower.RunAsync(context.Ledger, CatchUpAsync, FollowAsync, stop),
-            TickAsync,
-            stop => Parallel.ForEachAsync(
-                _jobs.Reader.ReadAllAsync(stop),
-                new ParallelOptions
-                {
-                    MaxDegreeOfParallelism = BookingLimits.SubmissionsMax,
-                    CancellationToken = stop,
-                },
-                SubmitAsync),
-        ],
-        ct);
+    public Task RunAsync(CancellationToken ct)
+    {
+        LedgerFollower follower = new(context.Ledger, CatchUpAsync, FollowAsync);
+        return Task.WhenAll(
+            context.Work.RunLoopAsync("bookings", follower.RunAsync, follower.CheckCaughtUp, ct),
+            context.Work.RunEveryAsync("booking timers", BookingLimits.Tick, _ => WorkAsync(), ct),
+            context.Work.RunLoopAsync(
+                "booking transactions", SubmitAllAsync, () => Volatile.Read(ref _openJobs) <= 0,
+                ct));
+    }
 
     /// <summary>Takes the steps that are due, and deletes old reservations.</summary>
     private async Task WorkAsync()
@@ -195,7 +198,7 @@ internal sealed class ReservationService(OcpiContext context)
         if (!state.Trips.TryGetValue(id, out Trip? trip))
         {
             return block?.Retired.Trips.FirstOrDefault(each => each.Trip.Id == id)
-                ?? context.Parts.History().Trip(id);
+                ?? readHistory().Trip(id);
         }
 
         return new RetiredTrip(
@@ -216,7 +219,7 @@ internal sealed class ReservationService(OcpiContext context)
     }
 
     /// <summary>Takes up a state whose blocks were not seen one by one.</summary>
-    private async Task CatchUpAsync(LedgerState state)
+    private async Task CatchUpAsync(LedgerState state, CancellationToken ct)
     {
         _state = null;
         foreach (Trip[] trips in
@@ -237,9 +240,9 @@ internal sealed class ReservationService(OcpiContext context)
         }
     }
 
-    private async Task FollowAsync(AppliedBlock block)
+    private async Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
-        Trip[] trips = [.. BlockFollower.ListChangedTrips(block).Where(IsBooked)];
+        Trip[] trips = [.. HandlerLedger.ListChangedTrips(block).Where(IsBooked)];
         if (trips.Length == 0)
         {
             _state = block.After;
@@ -295,25 +298,41 @@ internal sealed class ReservationService(OcpiContext context)
         return numbers;
     }
 
-    private async Task TickAsync(CancellationToken ct)
+    private async Task SubmitAllAsync(CancellationToken ct)
     {
-        using PeriodicTimer timer = new(BookingLimits.Tick, context.Clock);
-        while (await timer.WaitForNextTickAsync(ct))
+        // A failure has dropped the jobs that were in progress. Their stored retry time remains.
+        Volatile.Write(ref _openJobs, _jobs.Reader.Count);
+        ParallelOptions options =
+            new() { MaxDegreeOfParallelism = BookingLimits.SubmissionsMax, CancellationToken = ct };
+        await Parallel.ForEachAsync(_jobs.Reader.ReadAllAsync(ct), options, async (job, stop) =>
         {
-            await WorkAsync();
-        }
+            await SubmitAsync(job, stop);
+            Interlocked.Decrement(ref _openJobs);
+        });
     }
 
-    private async ValueTask SubmitAsync(Job job, CancellationToken ct)
+    private async Task SubmitAsync(Job job, CancellationToken ct)
     {
-        Submission end = WallNow.Since(job.QueuedAt) < BookingLimits.QueueTime
-            ? await context.Ledger.Submit(job.Body, ct)
-            : new Submission(default, null, "too many transactions are waiting");
-        if (end.Outcome is not { IsApplied: true })
+        // A proposal is sent only once, so it never waits for another one.
+        string key = job.Body is ProposeTrip trip
+            ? $"propose {trip.Legs[0].SecretHash}"
+            : $"{job.Body.Kind} booking {job.Numbers[0]}";
+        SubmitResult result = WallNow.Since(job.QueuedAt) < BookingLimits.QueueTime
+            ? await context.Submitter.SubmitAsync(key, job.Body, ct)
+            : s_overloaded;
+
+        // The backend gets these failures, and its next request is a new one.
+        if (job.Body is ProposeTrip
+            || (result.Outcome is not null && job.Body is not CancelTrip { Leg: null }))
+        {
+            context.Submitter.Forget(key);
+        }
+
+        if (result.Outcome is not { IsApplied: true })
         {
             await ChangeAsync(job.Numbers, (value, index) => job.Body is ProposeTrip proposal
-                ? RejectProposal(value, proposal.Legs[index], index + 1, end)
-                : RejectChange(value, job.Body, end.Outcome));
+                ? RejectProposal(value, proposal.Legs[index], index + 1, result.End)
+                : RejectChange(value, job.Body, result));
         }
     }
 
@@ -333,16 +352,16 @@ internal sealed class ReservationService(OcpiContext context)
     }
 
     /// <summary>A repeated transaction is rejected although the first one had its effect.</summary>
-    private Reservation RejectChange(Reservation value, Body body, Outcome? outcome)
+    private Reservation RejectChange(Reservation value, Body body, SubmitResult result)
     {
         if (body != NextTransaction(value))
         {
             return value;
         }
 
-        if (outcome is null || body is CancelTrip { Leg: null })
+        if (result.Outcome is not { } outcome || body is CancelTrip { Leg: null })
         {
-            return value with { RetryAt = WallNow.Plus(BookingLimits.Retry) };
+            return value with { RetryAt = WallNow.Plus(result.RetryIn) };
         }
 
         LegId id = value.Stop.Leg!.Value;

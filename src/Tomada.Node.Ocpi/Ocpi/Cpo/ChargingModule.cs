@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
@@ -18,6 +19,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
     private readonly BackendEvses _evses;
+    private readonly CpoService _cpo;
     private readonly TokenCopy _tokens;
     private readonly TokenSender _sender;
     private readonly Charges _charges;
@@ -25,21 +27,23 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     private readonly ChargeReceiver _receiver;
     private long _retriedThrough;
 
-    public ChargingModule(OcpiContext context, BackendEvses evses)
+    public ChargingModule(
+        OcpiContext context, BackendEvses evses, CpoService cpo, CardService cards,
+        Func<CompanyId, bool> isConnected)
     {
-        (_context, _evses) = (context, evses);
+        (_context, _evses, _cpo) = (context, evses, cpo);
         Tickets tickets = _tickets = new(context);
-        _tokens = new TokenCopy(context);
+        _tokens = new TokenCopy(context, cards);
         _sender = new TokenSender(context, _tokens);
         _charges = new Charges(context);
-        PayerFinder payers = new(context, evses, _tokens, tickets, _charges);
+        PayerFinder payers = new(context, evses, _tokens, tickets, _charges, cpo, cards);
         _receiver = new ChargeReceiver(
-            context, payers, new ChargeIntake(context, evses, _charges, payers));
-        new TokenAuthorizer(context, evses, tickets).Map();
+            context, payers, new ChargeIntake(context, evses, _charges, payers, cpo, cards));
+        new TokenAuthorizer(context, evses, tickets, cpo, cards, isConnected).Map();
         Commands = new BackendCommands(context);
-        Stations = new BackendStations(context, evses, tickets, _charges, Commands);
+        Stations = new BackendStations(context, evses, tickets, _charges, Commands, cpo.Store);
         context.Problems.Handle(ChargeIntake.WaitingProblem, WriteOffAsync);
-        context.Parts.Cpo.Attach(Stations);
+        cpo.Attach(Stations);
     }
 
     public BackendCommands Commands { get; }
@@ -59,7 +63,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     /// has ended with energy.
     /// </summary>
     public bool IsCharging(LegId leg) => _charges.FindByPayer(leg.ToString()) is { } charge
-        && (_context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
+        && (_cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
             ? seen.Backend?.Claim is not null && (!charge.IsEnded || seen.Total.EnergyWh > 0)
             : !charge.IsEnded);
 
@@ -71,7 +75,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     {
         if (_charges.FindByPayer(id.ToString()) is not { LegKey: { } key } charge
             || charge.Evse == leg.Request.Evse
-            || _context.Parts.Cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}"))
+            || _cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}"))
                 is not { Backend.Claim: null, Total.EnergyWh: > 0 } session)
         {
             return null;
@@ -84,22 +88,12 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     /// <summary>Returns whether a leg's driver has presented a card or used the app.</summary>
     public bool HasTried(LegId leg) => _tickets.HasKey(leg);
 
-    public override async Task RunAsync(CancellationToken ct)
-    {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task[] work =
-        [
-            Task.Run(() => _tokens.RunAsync(stop.Token), CancellationToken.None),
-            Task.Run(() => RunRoundsAsync(stop.Token), CancellationToken.None),
-        ];
-        Task first = await Task.WhenAny(work);
-        await stop.CancelAsync();
-        await Task.WhenAll(work).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await first;
-    }
+    public override Task RunAsync(CancellationToken ct) => Task.WhenAll(
+        _tokens.RunAsync(ct), _context.Work.RunAsync("waiting sessions", StepAsync, ct));
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
-        _sender.MarkAllAsync(partner, ct);
+        _context.Work.RunOnceAsync(
+            $"cards of {partner.Name}", stop => _sender.MarkAllAsync(partner, stop), ct);
 
     public override string? WhyNotRemove(OcpiPartner partner)
     {
@@ -167,17 +161,14 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
 
     public void Dispose()
     {
-        _context.Parts.Cpo.Attach(null);
+        _cpo.Attach(null);
         _tokens.Dispose();
     }
 
-    private async Task RunRoundsAsync(CancellationToken ct)
+    private async Task<Due> StepAsync(CancellationToken ct)
     {
-        while (true)
-        {
-            await RunRoundAsync(ct);
-            await Task.Delay(BackendChargingLimits.RoundInterval, _context.Clock, ct);
-        }
+        await RunRoundAsync(ct);
+        return Due.In(BackendChargingLimits.RoundInterval);
     }
 
     private async Task<string?> WriteOffAsync(

@@ -1,5 +1,5 @@
 using Tomada.Ledger;
-using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Common.Work;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Feed;

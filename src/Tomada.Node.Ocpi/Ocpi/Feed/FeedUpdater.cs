@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Peers.Calls;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
 
@@ -15,25 +17,27 @@ namespace Tomada.Node.Ocpi.Feed;
 internal sealed class FeedUpdater
 {
     private readonly OcpiContext _context;
+    private readonly IPeerCalls _calls;
     private readonly FeedPusher _pusher;
     private readonly Func<TariffId, bool> _isBackendTariff;
-    private readonly Wakeup _wakeup;
+    private readonly Wakeup _wakeup = new();
     private readonly FeedQueue _queue;
     private readonly ConcurrentDictionary<CompanyId, Member> _members = [];
     private volatile LedgerState _state;
     private int _mustCompareAll = 1;
+    private long? _purgedAt;
 
     /// <param name="context">The bridge.</param>
+    /// <param name="calls">Calls to the other members.</param>
     /// <param name="pusher">Marks changed objects.</param>
     /// <param name="only">The only company whose objects are needed; null for all.</param>
     /// <param name="isBackendTariff">Whether one of the company's backends publishes a tariff.
     /// </param>
     public FeedUpdater(
-        OcpiContext context, FeedPusher pusher, CompanyId? only,
+        OcpiContext context, IPeerCalls calls, FeedPusher pusher, CompanyId? only,
         Func<TariffId, bool> isBackendTariff)
     {
-        (_context, _pusher, _isBackendTariff) = (context, pusher, isBackendTariff);
-        _wakeup = new Wakeup(context.Clock);
+        (_context, _calls, _pusher, _isBackendTariff) = (context, calls, pusher, isBackendTariff);
         _queue = new FeedQueue(only, _wakeup);
         _state = context.Ledger.State();
     }
@@ -43,49 +47,56 @@ internal sealed class FeedUpdater
     /// <param name="ct">Cancels it.</param>
     public async Task RunAsync(Action filled, CancellationToken ct)
     {
-        using CancellationTokenSource running = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task[] tasks = [FollowAsync(running.Token), WriteAsync(filled, running.Token)];
-        Task first = await Task.WhenAny(tasks);
-        await running.CancelAsync();
-        await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        foreach (CompanyId company in _members.Keys)
+        LedgerFollower follower = new(_context.Ledger, Reset, Apply);
+        try
         {
-            await StopReadingAsync(company);
+            await Task.WhenAll(
+                _context.Work.RunLoopAsync(
+                    "feed blocks", follower.RunAsync, follower.CheckCaughtUp, ct),
+                _context.Work.RunAsync("feed updates", StepAsync, _wakeup, ct));
+        }
+        finally
+        {
+            foreach (CompanyId company in _members.Keys)
+            {
+                await StopReadingAsync(company);
+            }
         }
 
-        await first;
-    }
-
-    private async Task FollowAsync(CancellationToken ct)
-    {
-        while (true)
+        async Task<Due> StepAsync(CancellationToken stop)
         {
             try
             {
-                await foreach (AppliedBlock block in _context.Ledger.Follow(_state.Height, ct))
-                {
-                    // The state comes first, so that no object is updated from an older one.
-                    LedgerState before = _state;
-                    _state = block.After;
-                    foreach (SignedTransaction each in
-                        block.Transactions.OfType<SignedTransaction>())
-                    {
-                        _queue.Add(each.Content.Body);
-                    }
-
-                    if (before.Members != block.After.Members || before.Clock != block.After.Clock)
-                    {
-                        CompareAllSoon();
-                    }
-                }
-
-                return;
+                return await WriteAsync(filled, stop);
             }
-            catch (FollowerTooSlowException)
+            catch
             {
-                _state = _context.Ledger.State();
+                // The batch that failed is no longer in the queue.
                 CompareAllSoon();
+                throw;
             }
+        }
+    }
+
+    private void Reset(LedgerState state)
+    {
+        _state = state;
+        CompareAllSoon();
+    }
+
+    private void Apply(AppliedBlock block)
+    {
+        // The state comes first, so that no object is updated from an older one.
+        LedgerState before = _state;
+        _state = block.After;
+        foreach (SignedTransaction each in block.Transactions.OfType<SignedTransaction>())
+        {
+            _queue.Add(each.Content.Body);
+        }
+
+        if (before.Members != block.After.Members || before.Clock != block.After.Clock)
+        {
+            CompareAllSoon();
         }
     }
 
@@ -95,35 +106,34 @@ internal sealed class FeedUpdater
         _wakeup.Set();
     }
 
-    private async Task WriteAsync(Action filled, CancellationToken ct)
+    private async Task<Due> WriteAsync(Action filled, CancellationToken ct)
     {
-        long? purgedAt = null;
-        while (true)
+        if (Interlocked.Exchange(ref _mustCompareAll, 0) == 1)
         {
-            ct.ThrowIfCancellationRequested();
-            if (Interlocked.Exchange(ref _mustCompareAll, 0) == 1)
-            {
-                await ReadMembersAsync(ct);
-                QueueAll();
-            }
-
-            if (purgedAt is not { } at
-                || _context.Clock.GetElapsedTime(at) >= FeedLimits.PurgeInterval)
-            {
-                await _context.Database.WriteAsync(Purge);
-                purgedAt = _context.Clock.GetTimestamp();
-            }
-
-            FeedBatch? batch = _queue.Take();
-            if (batch is not ({ Tariffs.Count: > 0 } or { Locations.Count: > 0 }))
-            {
-                filled();
-            }
-
-            await (batch is null
-                ? _wakeup.WaitAsync(FeedLimits.PurgeInterval, ct)
-                : _context.Database.WriteAsync(db => Write(db, batch)));
+            await ReadMembersAsync(ct);
+            QueueAll();
         }
+
+        if (_purgedAt is not { } at
+            || _context.Clock.GetElapsedTime(at) >= FeedLimits.PurgeInterval)
+        {
+            await _context.Database.WriteAsync(Purge);
+            _purgedAt = _context.Clock.GetTimestamp();
+        }
+
+        FeedBatch? batch = _queue.Take();
+        if (batch is not ({ Tariffs.Count: > 0 } or { Locations.Count: > 0 }))
+        {
+            filled();
+        }
+
+        if (batch is null)
+        {
+            return Due.In(FeedLimits.PurgeInterval);
+        }
+
+        await _context.Database.WriteAsync(db => Write(db, batch));
+        return Due.Now;
     }
 
     private void Write(SqliteConnection db, FeedBatch batch)
@@ -161,7 +171,8 @@ internal sealed class FeedUpdater
         foreach (CompanyId company in
             state.Members.Keys.Where(each => _queue.Covers(each) && !_members.ContainsKey(each)))
         {
-            _members[company] = new Member(new MemberReader(company, _context, _queue));
+            Member member = _members[company] = new(new(company, _context, _calls, _queue), new());
+            member.Work.Start(member.Reader.RunAsync, ct);
         }
 
         // Otherwise each location would be sent twice: first with defaults, then with its details.
@@ -174,7 +185,7 @@ internal sealed class FeedUpdater
     {
         if (_members.TryRemove(company, out Member? member))
         {
-            await member.DisposeAsync();
+            await member.Work.StopAsync();
         }
     }
 
@@ -208,24 +219,5 @@ internal sealed class FeedUpdater
         }
     }
 
-    private sealed class Member : IAsyncDisposable
-    {
-        private readonly CancellationTokenSource _stop = new();
-        private readonly Task _reading;
-
-        public Member(MemberReader reader)
-        {
-            Reader = reader;
-            _reading = Task.Run(() => reader.RunAsync(_stop.Token));
-        }
-
-        public MemberReader Reader { get; }
-
-        public async ValueTask DisposeAsync()
-        {
-            await _stop.CancelAsync();
-            await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _stop.Dispose();
-        }
-    }
+    private sealed record Member(MemberReader Reader, ChildWork Work);
 }

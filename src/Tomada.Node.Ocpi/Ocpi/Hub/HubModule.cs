@@ -2,9 +2,11 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Hub;
 
@@ -21,10 +23,11 @@ internal sealed class HubModule : OcpiModule
     private const string Kind = "hub-party";
 
     private readonly OcpiContext _context;
+    private readonly Func<CompanyId, bool> _isConnected;
 
-    public HubModule(OcpiContext context)
+    public HubModule(OcpiContext context, Func<CompanyId, bool> isConnected)
     {
-        _context = context;
+        (_context, _isConnected) = (context, isConnected);
         context.Routes.Guard = CheckReceiver;
         context.Outbox.Register(Kind, PushAsync);
         context.Routes.Map(
@@ -46,22 +49,22 @@ internal sealed class HubModule : OcpiModule
         """,
     ]);
 
-    public override async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct)
     {
-        if (!partner.Connection.IsHub)
-        {
-            return;
-        }
-
         // After a handshake, the backend may have lost its list.
-        await UpdateAsync(partner, sendsAll: true);
-        for (int failures = 0; ;)
+        bool sendsAll = true;
+        int failures = 0;
+        return partner.Connection.IsHub
+            ? _context.Work.RunAsync($"parties for {partner.Name}", StepAsync, ct)
+            : Task.CompletedTask;
+
+        async Task<Due> StepAsync(CancellationToken stop)
         {
-            failures = await SendRolesAsync(partner, ct) ? 0 : failures + 1;
-            await Task.Delay(
-                failures == 0 ? OcpiLimits.HubMembersEvery : OcpiLimits.RetryAfter(failures),
-                _context.Clock, ct);
-            await UpdateAsync(partner, sendsAll: false);
+            await UpdateAsync(partner, sendsAll);
+            sendsAll = false;
+            failures = await SendRolesAsync(partner, stop) ? 0 : failures + 1;
+            return Due.In(
+                failures == 0 ? OcpiLimits.HubMembersEvery : OcpiWork.Retry.After(failures));
         }
     }
 
@@ -224,7 +227,7 @@ internal sealed class HubModule : OcpiModule
         }
 
         return route.BodyKind is ObjectKind.StartSession or ObjectKind.UnlockConnector
-            && !_context.Parts.IsConnected(member)
+            && !_isConnected(member)
                 ? OcpiReply.NotForwarded(request.To!.Value, isConnected: false)
                 : null;
     }

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
-using Tomada.Node.Ocpi.Bookings;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Sites;
@@ -19,37 +18,36 @@ internal sealed class ReservationsModule : OcpiModule
     private readonly ConcurrentDictionary<LegId, LegKeeper> _keepers = [];
     private readonly ConcurrentDictionary<Task, bool> _running = [];
     private readonly OcpiContext _context;
-    private readonly KeeperParts _parts;
+    private readonly BackendEvses _evses;
+    private readonly EvseLocks _locks;
+    private readonly Func<LegId, LegKeeper> _createKeeper;
 
     public ReservationsModule(OcpiContext context, BackendEvses evses, ChargingModule charging)
     {
-        _context = context;
-        _parts = new KeeperParts(
-            context, evses, charging, new EvseLocks(context, evses, charging),
-            new SessionPulls(context));
-        _parts.Locks.Bookings.Changed += Wake;
+        (_context, _evses, _locks) = (context, evses, new EvseLocks(context, evses, charging));
+        SessionPulls sessions = new(context);
+        _createKeeper = leg => new LegKeeper(context, evses, charging, _locks, sessions, leg);
+        _locks.Bookings.Changed += Wake;
         evses.StatusChanged += evse => WakeAt(context.Ledger.State(), evse);
     }
 
     public override async Task RunAsync(CancellationToken ct)
     {
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
+        LedgerFollower follower = new(_context.Ledger, CatchUpAsync, FollowAsync);
         try
         {
-            await BlockFollower.RunAsync(
-                _context.Ledger, state => CatchUpAsync(state, stop.Token),
-                block => FollowAsync(block, stop.Token), ct);
+            await _context.Work.RunLoopAsync(
+                "reservations", follower.RunAsync, follower.CheckCaughtUp, ct);
         }
         finally
         {
-            await stop.CancelAsync();
             await Task.WhenAll(_running.Keys)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     public override Task RunAsync(OcpiPartner partner, CancellationToken ct) =>
-        _parts.Locks.Bookings.RunAsync(partner, ct);
+        _locks.Bookings.RunAsync(partner, ct);
 
     /// <summary>Checks a leg now instead of at its next regular time.</summary>
     public void Wake(LegId leg) => _keepers.GetValueOrDefault(leg)?.Wake();
@@ -60,16 +58,14 @@ internal sealed class ReservationsModule : OcpiModule
         while (ListAhead(partner) is { Count: > 0 } legs)
         {
             LedgerState state = _context.Ledger.State();
-            Submission[] ends = await Task.WhenAll(legs.Select(leg =>
-                _context.Ledger.Submit(
-                    ReservationPolicy.Break(state, leg, BreakReason.Inoperative), ct)));
-            if (ends.Any(each => each.Why is not null))
-            {
-                await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
-            }
+            SubmitResult[] results = await Task.WhenAll(
+                from leg in legs
+                let body = ReservationPolicy.Break(state, leg, BreakReason.Inoperative)
+                select _context.Submitter.SubmitAsync($"{body.Kind} {leg}", body, ct));
+            await partner.PauseRemovalAsync(results.Min(each => each.RetryIn), ct);
         }
 
-        _parts.Locks.Bookings.Forget(partner.Name);
+        _locks.Bookings.Forget(partner.Name);
         await _context.Database.WriteAsync(db => KeptLegRows.DeleteLocks(db, partner.Name));
     }
 
@@ -82,7 +78,7 @@ internal sealed class ReservationsModule : OcpiModule
             .. from row in state.Calendar
                where row.Key.Company == _context.Ledger.Self
                let evse = state.Evses[row.Key]
-               where evse.Published.IsAtBackend && (_parts.Evses.Find(row.Key) is { } known
+               where evse.Published.IsAtBackend && (_evses.Find(row.Key) is { } known
                    ? known.Connection == partner.Name
                    : evse.IsWithdrawn)
                from booking in row.Value
@@ -105,7 +101,7 @@ internal sealed class ReservationsModule : OcpiModule
 
     private Task FollowAsync(AppliedBlock block, CancellationToken ct)
     {
-        foreach (Trip trip in BlockFollower.ListChangedTrips(block))
+        foreach (Trip trip in HandlerLedger.ListChangedTrips(block))
         {
             Take(block.After, trip, ct);
         }
@@ -144,34 +140,21 @@ internal sealed class ReservationsModule : OcpiModule
 
     private void Start(LegId leg, CancellationToken ct)
     {
-        LegKeeper keeper = new(_parts, leg);
+        LegKeeper keeper = _createKeeper(leg);
         if (_keepers.TryAdd(leg, keeper))
         {
-            Task running = Task.Run(() => KeepAsync(leg, keeper, ct), CancellationToken.None);
+            Task running = KeepAsync(leg, keeper, ct);
             _running[running] = true;
             _ = running.ContinueWith(
                 done => _running.TryRemove(done, out _), TaskScheduler.Default);
         }
     }
 
-    /// <summary>A failure of one leg must not stop the others.</summary>
     private async Task KeepAsync(LegId leg, LegKeeper keeper, CancellationToken ct)
     {
         try
         {
-            while (true)
-            {
-                try
-                {
-                    await keeper.RunAsync(ct);
-                    return;
-                }
-                catch (Exception failure) when (!ct.IsCancellationRequested)
-                {
-                    _context.Logger.WorkFailed($"The reservation {leg}", failure);
-                    await Task.Delay(BackendReservationLimits.RetryAfter, _context.Clock, ct);
-                }
-            }
+            await keeper.RunAsync(ct);
         }
         finally
         {

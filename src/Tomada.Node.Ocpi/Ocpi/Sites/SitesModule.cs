@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Primitives;
@@ -10,13 +11,17 @@ namespace Tomada.Node.Ocpi.Sites;
 internal sealed class SitesModule : OcpiModule, IDisposable
 {
     private readonly OcpiContext _context;
+    private readonly Action<BackendEvses?> _show;
     private readonly SiteRows _rows;
     private readonly TariffStore _tariffs;
     private readonly Sightings _sightings = new();
 
-    public SitesModule(OcpiContext context)
+    /// <param name="context">The bridge.</param>
+    /// <param name="show">Adds the backends' EVSEs to the company's stations; null removes them.
+    /// </param>
+    public SitesModule(OcpiContext context, Action<BackendEvses?> show)
     {
-        _context = context;
+        (_context, _show) = (context, show);
         _rows = new SiteRows(context.Ledger.Self);
         Evses = new BackendEvses(context.Ledger, context.Clock);
         Publisher = new SitePublisher(context, _rows, Evses);
@@ -38,7 +43,7 @@ internal sealed class SitesModule : OcpiModule, IDisposable
         Load();
         Evses.StatusChanged += Publisher.Faults.Note;
         context.Partners.Changed += OnChanged;
-        context.Parts.ShowEvses(Evses);
+        show(Evses);
     }
 
     public BackendEvses Evses { get; }
@@ -60,14 +65,17 @@ internal sealed class SitesModule : OcpiModule, IDisposable
 
     /// <summary>Tariffs of OCPI 2.1.1 are stored with a tax that the operator may have changed.
     /// </summary>
-    public override async Task RunAsync(OcpiPartner partner, CancellationToken ct)
+    public override Task RunAsync(OcpiPartner partner, CancellationToken ct)
     {
         int failures = 0;
-        while (partner.Connection.Version == OcpiVersion.V211 && (!partner.IsResponding
-            || await _context.Pulls.PullAsync(partner, ModuleIds.Tariffs, true, ct) is not null))
-        {
-            await Task.Delay(OcpiLimits.RetryAfter(++failures), _context.Clock, ct);
-        }
+        return partner.Connection.Version == OcpiVersion.V211
+            ? _context.Work.RunAsync($"tariffs of {partner.Name}", PullAsync, ct)
+            : Task.CompletedTask;
+
+        async Task<Due> PullAsync(CancellationToken stop) => partner.IsResponding
+            && await _context.Pulls.PullAsync(partner, ModuleIds.Tariffs, true, stop) is null
+                ? Due.Done
+                : Due.In(OcpiWork.Retry.After(++failures));
     }
 
     public override string? WhyNotRemove(OcpiPartner partner)
@@ -87,7 +95,7 @@ internal sealed class SitesModule : OcpiModule, IDisposable
         Publisher.MarkAll(partner.Name);
         while (!await Publisher.PublishAsync(ct) || HasPublished(partner))
         {
-            await Task.Delay(SiteLimits.Tick, _context.Clock, ct);
+            await partner.PauseRemovalAsync(SiteLimits.Tick, ct);
             Publisher.MarkAll(partner.Name);
         }
 
@@ -105,7 +113,7 @@ internal sealed class SitesModule : OcpiModule, IDisposable
     public void Dispose()
     {
         _context.Partners.Changed -= OnChanged;
-        _context.Parts.ShowEvses(null);
+        _show(null);
         Publisher.Dispose();
     }
 

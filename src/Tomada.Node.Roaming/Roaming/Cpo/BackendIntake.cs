@@ -1,6 +1,8 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -17,7 +19,8 @@ internal sealed record BackendPayer(
 /// values to bill later, and it can replace those values with a credit and a new CDR.
 /// </summary>
 internal sealed class BackendIntake(
-    CpoParts parts, SessionBook book, SessionPricing pricing, ReportIntake reports, LegUse legs)
+    HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
+    ReportIntake reports, LegUse legs)
 {
     /// <summary>Stores a report. The same report again changes nothing.</summary>
     /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
@@ -49,11 +52,11 @@ internal sealed class BackendIntake(
         CpoSession session = known with
         {
             Report = next.Report,
-            HeardAt = parts.WallNow,
+            HeardAt = wall.Now(),
             Backend = known.Backend! with { Stage = next.Stage, Cdr = next.Cdr },
             Next = null,
         };
-        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(parts.Ledger.State(), known);
+        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(ledger.State(), known);
         if (next.Stage == BackendStage.Void && known.State == CpoState.Billed && cdr is null)
         {
             return session with
@@ -108,12 +111,11 @@ internal sealed class BackendIntake(
         // A repeated total does not prove that the car has stopped charging.
         int count = known.Report.Readings.Length;
         bool isNews = total.EnergyWh > known.Last.EnergyWh || report.Reason is not null;
-        bool isLost = isNews && total.EnergyWh == 0 && known.Last.EnergyWh > 0;
+        EnergyDoubt? doubt =
+            isNews ? EndPolicy.FindDoubtOfTotal(known.Last.EnergyWh, total.EnergyWh) : null;
         return report with
         {
-            Doubt = isLost
-                ? new EnergyDoubt("the backend's total fell to 0 Wh", known.Last.EnergyWh)
-                : report.Doubt,
+            Doubt = doubt ?? report.Doubt,
             Readings = !isNews && count > 0
                 ? known.Report.Readings
                 :

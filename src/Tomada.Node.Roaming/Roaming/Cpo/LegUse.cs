@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -8,12 +9,13 @@ namespace Tomada.Node.Roaming.Cpo;
 /// Lets a reservation pay for a session at a backend's EVSE. The ledger lets a leg be used only
 /// once, so the node waits until energy flows. A driver can then retry after a failed start.
 /// </summary>
-internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pricing)
+internal sealed class LegUse(
+    HandlerLedger ledger, SessionBook book, SessionPricing pricing, LedgerSubmitter submitter)
 {
     /// <summary>Returns the session with the reservation as its payer.</summary>
     public CpoSession Claim(CpoSession session, LegSecret key, Grant? fallback)
     {
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         if (state.FindLeg(key.Leg) is not { } leg || session.Offer is not { } offer
             || !pricing.TryPin(state, leg.Request.Tariff))
         {
@@ -36,7 +38,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
     public async Task<bool> UseAsync(CpoSession session, CancellationToken ct)
     {
         LegClaim claim = session.Backend!.Claim!;
-        LedgerState state = parts.Ledger.State();
+        LedgerState state = ledger.State();
         Leg? before = state.FindLeg(claim.Key.Leg);
 
         // Attempts may have failed at a charging station before the leg came to the backend.
@@ -48,7 +50,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
             return true;
         }
 
-        Timestamp at = parts.Ledger.Now();
+        Timestamp at = ledger.Now();
         UseLeg use = new(claim.Key.Leg, claim.Key.Secret, claim.At);
         Outcome? outcome = LegReports.Check(state, use, at);
 
@@ -58,7 +60,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
             : LegMoves.Find(state, use.Leg, [session.Report.Evse], at);
         if (outcome is null && body is not null)
         {
-            outcome = (await parts.Ledger.Submit(body, ct)).Outcome;
+            outcome = (await submitter.SubmitAsync($"{session.Id}", body, ct)).Outcome;
             return outcome?.IsApplied == true;
         }
 
@@ -88,7 +90,7 @@ internal sealed class LegUse(CpoParts parts, SessionBook book, SessionPricing pr
         if (fallback is null || session.State == CpoState.Recorded
             || book.FindByGrant(fallback.Id) is not null)
         {
-            return session with { Stop = CpoParts.Brief(why) };
+            return session with { Stop = OrderResult.Brief(why) };
         }
 
         return pricing.Priced(session with
