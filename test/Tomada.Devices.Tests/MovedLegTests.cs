@@ -40,4 +40,32 @@ public class MovedLegTests
         world.Ledger.Submit(new MoveLeg(leg, TripWorld.Evse));
         await world.StationEventAsync<StationEvent.Reserved>(each => each.Leg == leg);
     }
+
+    [Fact]
+    public async Task A_car_that_already_waits_for_its_window_plugs_in_at_the_new_EVSE()
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        LegId leg = (await world.ConfirmedAsync(slot: 40, TripWorld.Ample)).Legs!.Value[0].Leg;
+        Evse first = world.Ledger.State.Evses[TripWorld.Evse];
+        EvseId spare = EvseId.Parse("br-aaa/dc-2");
+        world.Ledger.Submit(first.Published with { Evse = spare, StationKey = null });
+        world.Ledger.Submit(
+            new SetEvseAvailability(spare, Availability.Available, first.AvailableUntil));
+        await MoveAsync(spare);
+        Task charging = world.Car.StepAsync(world.Car.Trip!, Stop);
+
+        await MoveAsync(TripWorld.Evse);
+        await Eventually.UntilAsync(() => world.Station.WhyNot(
+            TripWorld.Evse, world.Car.Trip!.Legs[0].Secret, world.Slot(40).From) is null);
+        world.HurryOnceCharging();
+        await world.PassUntilAsync(world.Slot(40).From);
+
+        await charging.WaitAsync(Eventually.Timeout, Stop);
+
+        async Task MoveAsync(EvseId evse)
+        {
+            Assert.Equal(Outcome.Applied, world.Ledger.Submit(new MoveLeg(leg, evse)).Outcome);
+            await Eventually.UntilAsync(() => world.Car.Trip!.Legs[0].Evse == evse);
+        }
+    }
 }

@@ -39,6 +39,9 @@ internal sealed class PlugIn(
     /// <summary>The id of the card that the driver presents, if any.</summary>
     public string? Card { get; init; }
 
+    /// <summary>Returns the car's trips, in which a CPO may have moved a leg since.</summary>
+    public Func<TripId, KeptTrip?>? FindTrip { get; init; }
+
     /// <summary>Charges what the leg promises; the time at which the plug was pulled.</summary>
     /// <param name="leg">What is charged, and where.</param>
     /// <param name="powerType">Of the connector.</param>
@@ -51,6 +54,11 @@ internal sealed class PlugIn(
     {
         Timestamp plugged = ready > leg.Window.From ? ready : leg.Window.From;
         await clock.WaitUntilAsync(plugged, ct).ConfigureAwait(false);
+        leg = leg with
+        {
+            Evse = FindTrip?.Invoke(leg.Leg.Trip)?.Legs.FirstOrDefault(each => each.Leg == leg.Leg)
+                ?.Evse ?? leg.Evse,
+        };
         await using Cable cable =
             await Cable.PlugAsync(cableFolder, leg.Evse, clock.Wall, ct).ConfigureAwait(false);
         await cable.SendAsync(

@@ -91,7 +91,7 @@ public sealed class SimulatedCar(
             return;
         }
 
-        await ChargeAsync(car.Clock, leg, ct).ConfigureAwait(false);
+        await ChargeAsync(car, leg, ct).ConfigureAwait(false);
     }
 
     /// <summary>Tries one EVSE, and goes where it is not let in.</summary>
@@ -102,7 +102,7 @@ public sealed class SimulatedCar(
         Task over = GiveUpAsync(clock, clock.Now.Plus(demand.Window), patience);
         try
         {
-            await PlugOf(clock, null).WalkInAsync(
+            await PlugOf(clock, null, null).WalkInAsync(
                 demand.Evses[_random.Next(demand.Evses.Length)], EnergyWhMin, patience.Token)
                 .ConfigureAwait(false);
         }
@@ -117,14 +117,16 @@ public sealed class SimulatedCar(
         await over.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private PlugIn PlugOf(LedgerClock clock, PlugHabits? habits) => new(
+    private PlugIn PlugOf(LedgerClock clock, PlugHabits? habits, CarClient? car) => new(
         options.Link.Address.Id,
         new Battery(options.Vehicle, options.Vehicle.WhAt(options.StartSocPermille)),
-        clock, options.CableFolder, new Nobody(), habits);
+        clock, options.CableFolder, new Nobody(), habits)
+    { FindTrip = trip => car?.FindTrip(trip) };
 
-    private async Task ChargeAsync(LedgerClock clock, ReservedLegBody leg, CancellationToken ct)
+    private async Task ChargeAsync(CarClient car, ReservedLegBody leg, CancellationToken ct)
     {
-        PlugIn plug = PlugOf(clock, Habits());
+        LedgerClock clock = car.Clock;
+        PlugIn plug = PlugOf(clock, Habits(), car);
         using CancellationTokenSource patience =
             CancellationTokenSource.CreateLinkedTokenSource(ct);
         Task over = GiveUpAsync(clock, leg.Window.Until, patience);
