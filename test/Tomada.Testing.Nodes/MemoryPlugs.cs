@@ -1,7 +1,8 @@
 using System.Threading.Channels;
 using Tomada.DeviceApi;
+using Tomada.Devices;
 
-namespace Tomada.Devices.Tests;
+namespace Tomada.Testing.Nodes;
 
 /// <summary>A source whose plugs a test puts in.</summary>
 internal sealed class MemoryPlugs(bool goesOn = false) : IPlugSource
