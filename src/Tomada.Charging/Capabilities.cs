@@ -2,7 +2,8 @@ namespace Tomada.Charging;
 
 /// <summary>How admission, faults and reservations depend on the protocol of an EVSE.</summary>
 /// <param name="HasCalendar">The EVSE stores its reservations. Each one then blocks ad hoc charging
-/// until the ledger frees its window, even if it was canceled or its car has arrived.</param>
+/// until the ledger frees its window, even if it was canceled or its car has arrived. The EVSE
+/// accepts the secret while it is offline, and ends other sessions before the window.</param>
 /// <param name="FollowsOffer">An EVSE that the ledger shows as out of service admits nobody and
 /// cannot honor a reservation, whatever status it reports.</param>
 /// <param name="InoperativeIsFault">INOPERATIVE is published as a fault. Otherwise the operator has
@@ -11,24 +12,21 @@ namespace Tomada.Charging;
 /// repair is published. Otherwise it only postpones the publication.</param>
 /// <param name="FaultDelay">How long a fault lasts before it is published.</param>
 /// <param name="FaultedFor">How long a fault lasts before a leg is moved or broken.</param>
-/// <param name="TakenFor">The same for an EVSE that is taken or offline.</param>
-/// <param name="HasLegWatch">A <see cref="LegWatch"/> ends unused and canceled legs, and waives
-/// their fees. Otherwise the fee is waived only if the leg is broken.</param>
+/// <param name="CountsWallTime">The delays before a leg is moved or broken are in wall time.
+/// Otherwise they are in ledger time.</param>
 public sealed record Capabilities(
     bool HasCalendar, bool FollowsOffer, bool InoperativeIsFault, bool UnknownRestartsDelay,
-    TimeSpan FaultDelay, TimeSpan FaultedFor, TimeSpan TakenFor, bool HasLegWatch)
+    TimeSpan FaultDelay, TimeSpan FaultedFor, bool CountsWallTime)
 {
     /// <summary>A charging station that is connected by MQTT or OCPP.</summary>
     public static Capabilities Station { get; } = new(
         HasCalendar: true, FollowsOffer: false, InoperativeIsFault: false,
         UnknownRestartsDelay: false, FaultDelay: ChargingLimits.StationTroubleDelay,
-        FaultedFor: ChargingLimits.StationTroubleDelay,
-        TakenFor: ChargingLimits.StationTroubleDelay, HasLegWatch: false);
+        FaultedFor: ChargingLimits.StationTroubleDelay, CountsWallTime: true);
 
     /// <summary>An EVSE of an OCPI backend.</summary>
     public static Capabilities Backend { get; } = new(
         HasCalendar: false, FollowsOffer: true, InoperativeIsFault: true,
         UnknownRestartsDelay: true, FaultDelay: ChargingLimits.BackendFaultDelay,
-        FaultedFor: ChargingLimits.BackendFaultedFor, TakenFor: ChargingLimits.BackendTakenFor,
-        HasLegWatch: true);
+        FaultedFor: ChargingLimits.BackendFaultedFor, CountsWallTime: false);
 }

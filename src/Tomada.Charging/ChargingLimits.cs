@@ -7,8 +7,8 @@ public static class ChargingLimits
     /// time.</summary>
     public static TimeSpan AdHocMin { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long an MQTT or OCPP station must report a fault before it is published, and a
-    /// fault or another car before a reservation is broken, in wall time.</summary>
+    /// <summary>How long an MQTT or OCPP station must report a fault before it is published, or a
+    /// reservation is moved or broken, in wall time.</summary>
     public static TimeSpan StationTroubleDelay { get; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long a backend must report a fault before it is published.</summary>
@@ -24,9 +24,10 @@ public static class ChargingLimits
     /// ledger time.</summary>
     public static TimeSpan BackendFaultedFor { get; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a backend's EVSE must be taken or offline before a reservation is moved,
-    /// in ledger time. The driver may have plugged in and not started yet.</summary>
-    public static TimeSpan BackendTakenFor { get; } = TimeSpan.FromMinutes(2);
+    /// <summary>How long an EVSE must be taken, or a backend's EVSE offline, before a reservation
+    /// is moved or broken. The driver may have plugged in and not started yet. It never exceeds the
+    /// driver's wait.</summary>
+    public static TimeSpan TakenFor { get; } = TimeSpan.FromMinutes(2);
 
     /// <summary>How long a driver can be expected to wait for an EVSE during the window, in ledger
     /// time. It is at most half of the window.</summary>

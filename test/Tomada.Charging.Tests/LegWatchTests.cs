@@ -108,6 +108,39 @@ public class LegWatchTests
         Assert.True(End(offline, 24 * 60).IsLastChance);
     }
 
+    [Fact]
+    public void Any_outage_delays_a_break_but_not_the_fee_for_a_cancellation()
+    {
+        Site site = new();
+        LegWatch back = new LegWatch(Site.At(0), null)
+            .See(site.Trip, site.Leg, Offline, false, Site.At(1))
+            .See(site.Trip, site.Leg, null, false, Site.At(2));
+
+        Assert.True(End(back, 2).MayVerify);
+        Assert.False(End(back with { Denied = Taken }, 6).MayVerify);
+        Assert.True(End(back with { Denied = Taken }, 7).MayVerify);
+    }
+
+    [Theory]
+    [InlineData(-10, true, BreakReason.Faulted)]
+    [InlineData(10, true, BreakReason.Faulted)]
+    [InlineData(-10, false, null)]
+    public void A_moved_leg_that_stays_unused_costs_the_penalty_and_no_fee(
+        int minute, bool isApplied, BreakReason? reason)
+    {
+        Site site = new();
+        LegWatch watch = new LegWatch(Site.At(minute), null)
+            .See(site.Trip, site.Leg, BreakReason.Faulted, false, Site.At(minute))
+            .BeforeMove(site.State, site.Trip, site.Leg);
+        if (isApplied)
+        {
+            site.Apply(new MoveLeg(site.Id, Site.Spare), minute);
+        }
+
+        Assert.Equal(
+            reason, watch.FindEnding(site.State, site.Trip, site.Leg, false, Site.At(60)).Reason);
+    }
+
     private static LegEnding End(LegWatch watch, int minute)
     {
         Site site = new();

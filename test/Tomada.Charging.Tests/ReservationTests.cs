@@ -28,8 +28,8 @@ public class ReservationTests
     [InlineData(Blocked, -20, 600, "keep", "keep")]
     [InlineData(EvseStatus.Charging, 4, 600, "keep", "keep")]
     [InlineData(EvseStatus.Charging, 6, 9, "keep", "keep")]
-    [InlineData(EvseStatus.Charging, 5, 10, "Occupied", "keep")]
-    [InlineData(Blocked, 59, 119, "Occupied", "keep")]
+    [InlineData(EvseStatus.Charging, 5, 10, "keep", "keep")]
+    [InlineData(Blocked, 59, 119, "keep", "keep")]
     [InlineData(Blocked, 5, 120, "Occupied", "Occupied")]
     public void Without_a_spare_evse_lasting_trouble_breaks_the_leg(
         EvseStatus status, int minute, int seconds, string station, string backend)
@@ -57,6 +57,37 @@ public class ReservationTests
             new SpareEvse(Spare, spare))));
 
     [Theory]
+    [InlineData(OUTOFORDER, -15, 10, "move")]
+    [InlineData(Blocked, -1, 600, "keep")]
+    [InlineData(Blocked, 0, 119, "keep")]
+    [InlineData(Blocked, 0, 120, "move")]
+    [InlineData(Unknown, 30, 600, "keep")]
+    public void A_leg_stays_at_a_station_that_may_still_serve_it(
+        EvseStatus status, int minute, int seconds, string result) =>
+        Assert.Equal(result, Name(Decide(
+            s_site, new(status, false), minute, seconds, Capabilities.Station,
+            new SpareEvse(Spare, Available))));
+
+    [Fact]
+    public void A_taken_window_is_broken_before_it_ends_on_any_clock() => Gen
+        .Select(Gen.Int[1, 12], Gen.Int[1, 3_600])
+        .Sample(
+            (steps, factor) =>
+            {
+                Site site = new(steps * 5);
+                Rules rules = site.State.Rules;
+                SetRules vote =
+                    new(rules with { Version = rules.Version + 1, ClockFactor = factor });
+                LedgerState state = site.Apply(vote).Apply(vote, sender: Emsp).State;
+                TimeSpan waited = TimeSpan.FromMinutes(steps * 2.5);
+
+                Assert.IsType<BreakLeg>(ReservationPolicy.Decide(
+                    state, site.Id, new(Blocked, false), waited / factor, [], Capabilities.Station,
+                    At(0).Plus(waited)));
+            },
+            iter: 30);
+
+    [Theory]
     [InlineData(Blocked, false, -40, "move")]
     [InlineData(Blocked, false, -10, "keep")]
     [InlineData(Available, false, -10, "move")]
@@ -69,7 +100,7 @@ public class ReservationTests
 
     [Theory]
     [InlineData("closed", Available, 0, "keep", "Inoperative")]
-    [InlineData("canceled", OUTOFORDER, 0, "Faulted", "keep")]
+    [InlineData("canceled", OUTOFORDER, 0, "keep", "keep")]
     [InlineData("canceled", Blocked, 10, "keep", "keep")]
     public void Stations_and_backends_differ_only_by_their_capabilities(
         string scene, EvseStatus status, int minute, string station, string backend)

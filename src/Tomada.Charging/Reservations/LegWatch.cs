@@ -20,7 +20,9 @@ public sealed record LegEnding(
 /// <param name="UsableAt">When the driver last could have used the EVSE. It is stored.</param>
 /// <param name="Denied">Why the driver could not use the reservation at some point. It is stored.
 /// </param>
-public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
+/// <param name="MovedFor">The reason with which the leg is broken if it was moved and stays unused.
+/// It is stored.</param>
+public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied, BreakReason? MovedFor = null)
 {
     /// <summary>Why the EVSE cannot be used now; null if it can.</summary>
     public BreakReason? Trouble { get; private init; }
@@ -29,6 +31,9 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
     public Timestamp Since { get; private init; }
 
     private EvseId? Evse { get; init; }
+
+    /// <summary>When the EVSE came back after it was last offline.</summary>
+    private Timestamp BackAt { get; init; }
 
     /// <summary>Adds an observation.</summary>
     /// <param name="trip">The trip.</param>
@@ -43,38 +48,63 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied)
         long clockFactor = 1) =>
         new(
             trouble is null ? now : UsableAt,
-            Denied ?? Deny(trip, leg, trouble, hasTried, now, clockFactor))
+            Denied ?? Deny(trip, leg, trouble, hasTried, now, clockFactor), MovedFor)
         {
             Trouble = trouble,
             Since = trouble == Trouble && Evse == leg.Request.Evse ? Since : now,
             Evse = leg.Request.Evse,
+            BackAt = Trouble == BreakReason.StationUnreachable ? now : BackAt,
         };
+
+    /// <summary>
+    /// Records that the leg is about to move. The CPO cannot know whether the car follows the move,
+    /// so only a session at the new EVSE saves the penalty.
+    /// </summary>
+    public LegWatch BeforeMove(LedgerState state, Trip trip, Leg leg) =>
+        Trouble == BreakReason.Occupied && IsBlockedByEmsp(state, trip, leg)
+            ? this
+            : this with { MovedFor = MovedFor ?? Trouble };
 
     /// <summary>Decides who pays for a leg that no session has used.</summary>
     public LegEnding FindEnding(LedgerState state, Trip trip, Leg leg, bool hasTried, Timestamp now)
     {
         bool hasFee = NoShowRules.CostOf(state, trip, leg, null).Amount > 0;
-        bool isOwed = Denied is not null && leg.Faulted != true && (hasFee || hasTried);
+        bool hasCome = hasTried || (leg.GivenUpAt is not null && ReservationPolicy.IsFault(Denied));
+        BreakReason? denied = leg.Faulted != true && (hasFee || hasCome) ? Denied : null;
+        BreakReason? owed = (leg.MovedFrom is null ? null : MovedFor) ?? denied;
         BreakReason? unused = now < leg.Request.Window.Until ? BreakReason.NotUsed : null;
+        long lateTicks = Math.Max(
+            ChargingLimits.LateSessionWait.Ticks,
+            ChargingLimits.OutageMin.Ticks * state.Clock.Factor);
         bool awaitsSessions = Denied == BreakReason.StationUnreachable
-            && now.Since(Since) < ChargingLimits.LateSessionWait;
+            ? now.Since(Since).Ticks < lateTicks
+            : owed is not null && now.Since(BackAt).Ticks < lateTicks;
         TimeSpan grace = TimeSpan.FromMilliseconds(state.Rules.SessionGraceMs);
         TimeSpan wait =
             new[] { grace - ChargingLimits.GraceMargin, TimeSpan.FromTicks(grace.Ticks / 2) }.Max();
         return new LegEnding(
-            isOwed ? Denied : unused, CountsOtherEvse: hasFee && !isOwed,
+            owed ?? unused, CountsOtherEvse: hasFee && owed is null,
             MayVerify: Trouble != BreakReason.StationUnreachable && !awaitsSessions,
             IsLastChance: now.Since(leg.Request.Window.Until) >= wait);
     }
 
     /// <summary>Returns whether a restart would lose something that decides about a fee.</summary>
     public bool DiffersFrom(LegWatch stored, Leg leg) => Denied != stored.Denied
+        || MovedFor != stored.MovedFor
         || (stored.UsableAt < EndOf(leg) && UsableAt >= EndOf(leg))
         || (UsableAt > leg.Request.Window.From && stored.UsableAt < EndOf(leg)
             && UsableAt.Since(stored.UsableAt) >= ChargingLimits.SaveEvery);
 
-    private static Timestamp EndOf(Leg leg) =>
+    /// <summary>Returns when the leg was canceled, or else the end of its window.</summary>
+    public static Timestamp EndOf(Leg leg) =>
         leg.GivenUpAt < leg.Request.Window.Until ? leg.GivenUpAt.Value : leg.Request.Window.Until;
+
+    /// <summary>The ledger gives an eMSP no penalty for an EVSE that its own driver blocks.
+    /// </summary>
+    private static bool IsBlockedByEmsp(LedgerState state, Trip trip, Leg leg) =>
+        state.Of(Tables.NewestSessions).TryGetValue(leg.Request.Evse, out SessionId newest)
+        && state.Sessions.GetValueOrDefault(newest) is { } session && session.Home == trip.Home
+        && (session.State == SessionState.Active || session.LastAt > leg.Request.Window.From);
 
     private BreakReason? Deny(
         Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now, long clockFactor)

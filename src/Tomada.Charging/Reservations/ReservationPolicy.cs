@@ -47,8 +47,8 @@ public static class ReservationPolicy
         LedgerState state, LegId id, EvseObservation seen, TimeSpan lasted,
         IEnumerable<SpareEvse> spares, Capabilities can, Timestamp now)
     {
-        if (state.FindLeg(id) is not { State: LegState.Confirmed } leg || seen.HasSession
-            || now >= leg.Request.Window.Until)
+        if (state.FindLeg(id) is not { State: LegState.Confirmed, GivenUpAt: null } leg
+            || seen.HasSession || now >= leg.Request.Window.Until)
         {
             return null;
         }
@@ -56,15 +56,8 @@ public static class ReservationPolicy
         bool isNear = now >= LegReports.StartWindow(state.Rules, leg).From;
         BreakReason? trouble = isNear ? FindTrouble(state, leg, seen, can, now) : null;
         bool isFault = IsFault(trouble);
-        bool isUnusable =
-            trouble is not null && lasted >= (isFault ? can.FaultedFor : can.TakenFor);
-        if (leg.GivenUpAt is not null)
-        {
-            // A driver who cancels at a faulted EVSE owes nothing.
-            bool isExcused = isUnusable && isFault && !can.HasLegWatch;
-            return isExcused ? Break(state, id, trouble!.Value) : null;
-        }
-
+        bool isUnusable = trouble is not null && !MayStillServe(leg, trouble.Value, can, now)
+            && lasted >= (isFault ? can.FaultedFor : TakenFor(state, leg, can));
         bool needsLock = seen.RejectsLock && (leg.Moves ?? 0) < ChargingLimits.LockMovesMax
             && (!isNear || seen.Status != EvseStatus.Charging);
         if (!isUnusable && !needsLock)
@@ -72,7 +65,8 @@ public static class ReservationPolicy
             return null;
         }
 
-        ILookup<EvseStatus, SpareEvse> others = spares.ToLookup(each => each.Status);
+        ILookup<EvseStatus, SpareEvse> others =
+            (state.Edition.HasBackendEvses ? spares : []).ToLookup(each => each.Status);
         SpareEvse[] busy =
         [
             .. others[EvseStatus.Charging], .. others[EvseStatus.Reserved],
@@ -110,5 +104,21 @@ public static class ReservationPolicy
     {
         TimeSpan half = TimeSpan.FromTicks(leg.Request.Window.Length.Ticks / 2);
         return half < ChargingLimits.DriverWait ? half : ChargingLimits.DriverWait;
+    }
+
+    /// <summary>
+    /// An EVSE with a calendar accepts the secret while it is offline, so after a move the driver
+    /// could charge there without a bill. It also sends another car away before the window.
+    /// </summary>
+    private static bool MayStillServe(
+        Leg leg, BreakReason trouble, Capabilities can, Timestamp now) =>
+        can.HasCalendar && (trouble == BreakReason.StationUnreachable
+            || (trouble == BreakReason.Occupied && now < leg.Request.Window.From));
+
+    /// <summary>A short window, or one on a fast clock, must not end during the delay.</summary>
+    private static TimeSpan TakenFor(LedgerState state, Leg leg, Capabilities can)
+    {
+        long waitTicks = WaitOf(leg).Ticks / (can.CountsWallTime ? state.Clock.Factor : 1);
+        return TimeSpan.FromTicks(Math.Min(ChargingLimits.TakenFor.Ticks, waitTicks));
     }
 }

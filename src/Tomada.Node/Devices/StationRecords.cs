@@ -67,6 +67,9 @@ internal sealed class LegWork(EvseId evse, long sinceMs)
 
     public bool WasAsked { get; set; }
 
+    /// <summary>Whether the station may forget the leg after a late cancellation.</summary>
+    public bool IsFreed { get; set; }
+
     public PendingCommand? Command { get; set; }
 
     /// <summary>What it was told last of a confirmed leg.</summary>

@@ -66,9 +66,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _availability = new AvailabilityHandler(
             _ledger, _submitter, () => _stations.Evses, evse => _stations.Shown(evse).Status,
             options.Wall);
-        _conflicts = new ConflictHandler(
-            _ledger, broker, store, _submitter, _stations, options.Wall);
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
+        _conflicts = new ConflictHandler(
+            _ledger, broker, store, _submitter, _stations, _charging, options.Wall);
         _clearing = new ClearingHandler(
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         ReceiptHandler receipts = new(broker, store, options.Receipts);

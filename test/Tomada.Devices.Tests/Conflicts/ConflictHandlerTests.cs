@@ -5,6 +5,7 @@ using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Devices.Rows;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Conflicts;
@@ -37,12 +38,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     {
         Publish();
         _world = await BrokerWorld.StartAsync();
-        Submitter submitter = new(
-            _ledger.Desk with { Submit = (body, _) => Task.FromResult(_ledger.Submit(body)) },
-            (_, _) => ValueTask.CompletedTask);
-        _stations = new StationHandler(_ledger.Desk, _world.Broker, submitter, _wall);
-        _desk = new ConflictHandler(
-            _ledger.Desk, _world.Broker, _world.Devices, submitter, _stations, _wall);
+        StartHandlers();
         _stations.OnBoot(BrokerWorld.Station, new BootRequest("m", "1", [s_evse, s_near]));
     }
 
@@ -134,26 +130,72 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_gives_up_a_plug_that_is_out_is_not_charged_for_staying_away()
+    public void A_cancellation_at_a_faulted_evse_breaks_the_leg_even_without_a_fee()
     {
-        using TestClient station = await _world.ConnectAsync(BrokerWorld.Station);
-        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/#");
         LegId leg = Confirm(minutesAhead: 10);
         Show(EvseStatus.OUTOFORDER, leg);
         _ledger.Submit(new CancelTrip(leg.Trip, null));
-        Assert.NotNull(_ledger.State.Trips[leg.Trip].Legs[0].GivenUpAt);
-        _stations.Start(_ledger.State);
-        _stations.Work(TestContext.Current.CancellationToken);
-        _world.Broker.TrySend(
-            BrokerWorld.Station, new DownTopic.Command(CommandOp.Stop), _world.Broker.NewId(),
-            new StopCommand(s_evse, "nothing was released"));
-        Assert.EndsWith(
-            "command/stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
-
-        Work();
-        _wall.Advance(ChargingLimits.StationTroubleDelay);
         Work();
         Assert.Equal(BreakReason.Faulted, _ledger.State.Of(Tables.BrokenLegs)[leg].Reason);
+    }
+
+    [Fact]
+    public async Task The_old_station_gets_the_release_of_a_moved_leg_until_it_acknowledges()
+    {
+        using TestClient station = await _world.ConnectAsync(BrokerWorld.Station);
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/release");
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/stop");
+        MoveAfterFault();
+        StartHandlers();
+        _stations.OnBoot(BrokerWorld.Station, new BootRequest("m", "1", [s_evse, s_near]));
+        Show(EvseStatus.OUTOFORDER, null);
+
+        Repeat();
+        Repeat();
+        await station.NextAsync();
+        JsonNode release = JsonNode.Parse((await station.NextAsync()).Payload)!;
+        Assert.Equal(s_evse.ToString(), (string?)release["body"]!["evse"]);
+        Say(
+            new UpTopic.Ack(CommandOp.Release), Reply.Done(MessageId.Parse((string)release["id"]!)),
+            TimeSpan.Zero);
+        Repeat();
+        _world.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(CommandOp.Stop), _world.Broker.NewId(),
+            new StopCommand(s_evse, "nothing more was sent"));
+        Assert.EndsWith("stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
+
+        void Repeat()
+        {
+            _wall.Advance(HandlerLimits.CommandRetry);
+            _stations.Work(TestContext.Current.CancellationToken);
+        }
+    }
+
+    [Fact]
+    public void An_unused_move_is_broken_after_a_restart_even_if_no_station_returns()
+    {
+        LegId leg = MoveAfterFault();
+        _wall.Advance(TimeSpan.FromHours(23));
+        StartHandlers();
+        _stations.Work(TestContext.Current.CancellationToken);
+        Work();
+        Assert.Equal(LegState.Confirmed, StateOf(leg));
+
+        _wall.Advance(TimeSpan.FromMinutes(90));
+        Work();
+        Assert.Equal(BreakReason.Faulted, _ledger.State.Of(Tables.BrokenLegs)[leg].Reason);
+        Work();
+        Assert.Empty(_world.Devices.Database.Read(WatchRows.Read));
+    }
+
+    [Fact]
+    public void Only_the_time_since_the_first_start_can_count_as_an_outage()
+    {
+        Timestamp first = _ledger.Now();
+        _wall.Advance(TimeSpan.FromHours(1));
+
+        Assert.Equal(
+            first, new LegWatches(_world.Devices.Database, _ledger.Now())[Confirm(10)].UsableAt);
     }
 
     [Fact]
@@ -172,10 +214,11 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     public void Another_car_in_the_window_breaks_the_leg_after_a_while()
     {
         LegId leg = Confirm(minutesAhead: 10);
-        _wall.Advance(TimeSpan.FromMinutes(12));
+        _wall.Advance(TimeSpan.FromMinutes(10));
         Show(EvseStatus.Charging, null);
         Work();
-        _wall.Advance(ChargingLimits.StationTroubleDelay);
+        _wall.Advance(ChargingLimits.TakenFor);
+        Show(EvseStatus.Charging, null);
         Work();
         Assert.Equal(LegState.Confirmed, StateOf(leg));
 
@@ -256,6 +299,30 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
             "command/stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
     }
 
+    private void StartHandlers()
+    {
+        Submitter submitter = new(
+            _ledger.Desk with { Submit = (body, _) => Task.FromResult(_ledger.Submit(body)) },
+            (_, _) => ValueTask.CompletedTask);
+        _stations = new StationHandler(_ledger.Desk, _world.Broker, submitter, _wall);
+        _desk = new ConflictHandler(
+            _ledger.Desk, _world.Broker, _world.Devices, submitter, _stations,
+            new ChargingHandler(_ledger.Desk, submitter, _stations, _wall), _wall);
+        _stations.Start(_ledger.State);
+    }
+
+    private LegId MoveAfterFault()
+    {
+        LegId leg = Confirm(minutesAhead: 10);
+        Show(EvseStatus.Available, null, evse: s_near);
+        Show(EvseStatus.OUTOFORDER, null);
+        Work();
+        _wall.Advance(ChargingLimits.StationTroubleDelay);
+        Work();
+        Assert.Equal(s_near, _ledger.State.FindLeg(leg)!.Request.Evse);
+        return leg;
+    }
+
     private Reply Ask(DeviceAddress from) =>
         _desk.Answer(from, _world.Broker.NewId(), new StartRequest(s_evse));
 
@@ -264,7 +331,8 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     private void Work() => _desk.Work(TestContext.Current.CancellationToken);
 
     private void Show(
-        EvseStatus status, LegId? leg, bool signed = false, Ed25519Key? key = null)
+        EvseStatus status, LegId? leg, bool signed = false, Ed25519Key? key = null,
+        EvseId? evse = null)
     {
         Timestamp now = _ledger.State.Time;
         byte[]? signature = !signed ? null : (key ?? _key).Sign(
@@ -273,7 +341,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         EvseStateBody body = new(
             status, TransactionPhase.Idle, now, now.Plus(TimeSpan.FromHours(1)), leg, null,
             signature);
-        Say(new UpTopic.EvseState(s_evse.Name), body, TimeSpan.Zero);
+        Say(new UpTopic.EvseState((evse ?? s_evse).Name), body, TimeSpan.Zero);
     }
 
     private void Say<T>(UpTopic topic, T body, TimeSpan ahead)

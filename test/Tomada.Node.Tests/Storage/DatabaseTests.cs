@@ -218,7 +218,13 @@ public sealed class DatabaseTests : IDisposable
             Path.Combine(Release.Root, "test", "golden", "96e8ce3a", "schemas.txt"));
         string section = Regex.Split(text, @"^-- (?=\S+\.db$)", RegexOptions.Multiline)
             .Single(each => each.StartsWith(file, StringComparison.Ordinal))[(file.Length + 1)..];
-        using Database database = Open(file);
+        DatabaseSpec spec = SpecOf(file);
+        using Database database = Database.Open(_folder.Path, spec with
+        {
+            Parts = [.. spec.Parts.Select(part => part.Name == "devices"
+                ? part with { Migrations = part.Migrations[..5] }
+                : part)],
+        });
 
         Assert.Equal(
             Regex.Split(section, "^(?=CREATE )", RegexOptions.Multiline)

@@ -48,5 +48,12 @@ internal static class DeviceTables
         CREATE INDEX device_reservations_open ON device_reservations (sequence)
             WHERE trip IS NOT NULL AND end_bytes IS NULL;
         """,
+
+        // Times are ledger times, and denied and moved_for are values of BreakReason.
+        """
+        CREATE TABLE station_watches (
+            leg TEXT PRIMARY KEY, usable_at INTEGER NOT NULL, denied INTEGER,
+            moved_for INTEGER) WITHOUT ROWID, STRICT;
+        """,
     ]);
 }

@@ -27,6 +27,10 @@ internal sealed class ChargingHandler(
     /// <summary>Sessions that the ledger still has to hear of.</summary>
     public int Count => _sessions.Count;
 
+    /// <summary>Returns whether a leg has a session that has yet to reach the ledger.</summary>
+    public bool HasWaiting(LegId id, Leg leg) => leg.Attempt < SessionId.AttemptMax
+        && _sessions.ContainsKey(new SessionId(id, leg.Attempt + 1));
+
     /// <summary>
     /// Takes up sessions whose messages are on disk and not all on the ledger, however long ago
     /// they came; first those of trips that the ledger has.

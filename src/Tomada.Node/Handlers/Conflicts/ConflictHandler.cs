@@ -4,6 +4,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
+using Tomada.Node.Handlers.Charging;
 using Tomada.Node.Handlers.Stations;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
@@ -12,13 +13,14 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Node.Handlers.Conflicts;
 
 /// <summary>
-/// Carries out what the policies decide about MQTT and OCPP stations. As CPO it breaks legs that
-/// cannot be kept. As eMSP it notifies the car, and lists what it could reserve instead.
+/// Carries out what the policies decide about MQTT and OCPP stations. As CPO it moves, breaks and
+/// frees legs. As eMSP it notifies the car of a break, and lists what it could reserve instead.
 /// </summary>
 internal sealed class ConflictHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
-    StationHandler stations, TimeProvider wall)
+    StationHandler stations, ChargingHandler charging, TimeProvider wall)
 {
+    private readonly LegWatches _legs = new(store.Database, ledger.Now());
     private readonly SortedDictionary<EvseId, Watch> _watches = [];
     private readonly SortedDictionary<LegId, BrokenLeg> _untold = [];
     private readonly SortedDictionary<string, long> _timeTold = new(StringComparer.Ordinal);
@@ -93,8 +95,14 @@ internal sealed class ConflictHandler(
     {
         LedgerState state = ledger.State();
         Timestamp now = ledger.Now();
-        foreach (EvseId evse in stations.Evses)
+        foreach (EvseId evse in stations.WatchedEvses)
         {
+            if (state.Evses.GetValueOrDefault(evse)?.Published.IsAtBackend == true
+                && stations.StationOf(evse) is null)
+            {
+                continue;
+            }
+
             EvseShown shown = stations.Shown(evse);
             Watch watch = Look(evse, shown);
             foreach (Booking booking in state.Calendar.GetValueOrDefault(evse, []))
@@ -104,10 +112,11 @@ internal sealed class ConflictHandler(
                     break;
                 }
 
-                Decide(state, booking, evse, shown, wall.GetElapsedTime(watch.Since), ct);
+                Decide(state, booking.Leg, shown, wall.GetElapsedTime(watch.Since), ct);
             }
         }
 
+        _legs.Save(state);
         foreach (BrokenLeg broken in _untold.Values.ToArray())
         {
             if (IsOver(state, broken, now) || Tell(state, broken, now))
@@ -118,23 +127,91 @@ internal sealed class ConflictHandler(
     }
 
     private void Decide(
-        LedgerState state, Booking booking, EvseId evse, EvseShown shown, TimeSpan since,
-        CancellationToken ct)
+        LedgerState state, LegId id, EvseShown shown, TimeSpan lasted, CancellationToken ct)
+    {
+        if (state.FindLeg(id) is not { State: LegState.Confirmed or LegState.Charging } leg)
+        {
+            return;
+        }
+
+        (Trip trip, EvseId evse) = (state.Trips[id.Trip], leg.Request.Evse);
+        EvseObservation seen = Observe(state, id, leg, shown);
+        Body? remedy = ReservationPolicy.Decide(
+            state, id, seen, lasted, ListSpares(state, evse), Capabilities.Station, ledger.Now());
+        if (remedy is MoveLeg move)
+        {
+            _legs[id] = _legs[id].BeforeMove(state, trip, leg);
+            _legs.Save(state);
+            submitter.Submit($"move {id} {leg.Moves ?? 0} {move.Evse}", move, ct);
+        }
+        else if (remedy is BreakLeg { Break.Reason: var reason })
+        {
+            submitter.Submit($"break {id}", Break(state, trip, id, evse, shown, reason), ct);
+        }
+        else if (!seen.HasSession && FindEnding(state, id, leg, shown) is { } ending)
+        {
+            EvseShown then = shown.IsOut ? shown : shown with { Since = LegWatch.EndOf(leg) };
+            submitter.Submit($"break {id}", Break(state, trip, id, evse, then, ending), ct);
+        }
+    }
+
+    /// <summary>Adds what the station shows to the leg's watch.</summary>
+    private EvseObservation Observe(LedgerState state, LegId id, Leg leg, EvseShown shown)
     {
         // A station reserves its EVSE only for the ledger's legs, so RESERVED is no trouble.
         EvseObservation seen = new(
             shown.Status == EvseStatus.Reserved ? EvseStatus.Available : shown.Status,
-            HasSession: shown.Reservation == booking.Leg
-                && shown.Status is EvseStatus.Charging or EvseStatus.Blocked);
-        Body? remedy = ReservationPolicy.Decide(
-            state, booking.Leg, seen, since, spares: [], Capabilities.Station, ledger.Now());
-        if (remedy is BreakLeg { Break.Reason: var reason })
-        {
-            Trip trip = state.Trips[booking.Leg.Trip];
-            submitter.Submit(
-                $"break {booking.Leg}", Break(state, trip, booking.Leg, evse, shown, reason), ct);
-        }
+            HasSession: leg.State == LegState.Charging || charging.HasWaiting(id, leg)
+                || (shown.Reservation == id && HasCar(shown)));
+        Timestamp now = new(Math.Max(ledger.Now().UnixMs, state.Time.UnixMs));
+
+        // A station reports no driver whom it has turned away.
+        _legs[id] = _legs[id].See(
+            state.Trips[id.Trip], leg,
+            ReservationPolicy.FindTrouble(state, leg, seen, Capabilities.Station, now),
+            hasTried: false, now, state.Clock.Factor);
+        return seen;
     }
+
+    private IEnumerable<SpareEvse> ListSpares(LedgerState state, EvseId evse) =>
+        from other in stations.Evses
+        where other != evse && state.Evses.GetValueOrDefault(other)?.Published.Location
+            == state.Evses[evse].Published.Location
+        select new SpareEvse(other, stations.Shown(other).Status);
+
+    /// <summary>Returns the reason with which an unused leg ends now, or null.</summary>
+    private BreakReason? FindEnding(LedgerState state, LegId id, Leg leg, EvseShown shown)
+    {
+        (LegWatch watch, Timestamp now) = (_legs[id], ledger.Now());
+        bool hasPassed = now >= leg.Request.Window.Until;
+        if (hasPassed ? (watch.Denied ?? watch.MovedFor) is null : leg.GivenUpAt is null)
+        {
+            return null;
+        }
+
+        // The release waits too, because a gateway needs the leg to match a queued transaction.
+        LegEnding ending = watch.FindEnding(state, state.Trips[id.Trip], leg, false, now);
+        if (ending.IsLastChance || !ending.MayVerify)
+        {
+            return ending.IsLastChance ? ending.Reason : null;
+        }
+
+        // A car that came after the cancellation may have a session whose start is on its way.
+        bool isFreed = leg.GivenUpAt is not null && stations.Free(id, leg.Request.Evse);
+        bool isUnused = ending.Reason == BreakReason.NotUsed
+            ? isFreed && !HasCar(shown)
+            : isFreed || shown.IsOut || HasSettled(state, leg, now);
+        return isUnused ? ending.Reason : null;
+    }
+
+    /// <summary>Returns whether the station has had time to resend a session that was lost.
+    /// </summary>
+    private static bool HasSettled(LedgerState state, Leg leg, Timestamp now) =>
+        now.Since(leg.Request.Window.Until)
+        >= HandlerLimits.MissingSessionsAfter * 2 * state.Clock.Factor;
+
+    private static bool HasCar(EvseShown shown) =>
+        shown.Status is EvseStatus.Charging or EvseStatus.Blocked;
 
     /// <summary>
     /// In the station's own signed words when it has said them of this leg. The time is that of

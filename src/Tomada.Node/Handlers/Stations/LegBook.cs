@@ -21,6 +21,8 @@ internal sealed class LegBook(TimeProvider wall)
     /// <summary>Trips of which it has legs, in no order.</summary>
     public IEnumerable<TripId> Trips => _legs.Keys.Select(leg => leg.Trip).Distinct();
 
+    public IEnumerable<EvseId> Evses => _byEvse.Keys;
+
     public int Count => _legs.Count;
 
     public LegWork GetOrAdd(LegId id, EvseId evse, long nowMs)

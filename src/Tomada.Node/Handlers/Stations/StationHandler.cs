@@ -19,11 +19,12 @@ internal sealed class StationHandler(
     private readonly StationBook _stations = new(ledger, wall);
     private readonly LegBook _legs = new(wall);
     private readonly LegAnswers _answers = new(submitter);
+    private readonly MovedLegs _moved = new(broker, wall);
 
     // To be looked at now.
     private readonly SortedSet<TripId> _trips = [];
 
-    // Whose owners must answer, or free a leg: time alone can end it.
+    // Whose owners must answer: time alone can end it.
     private readonly HashSet<TripId> _held = [];
 
     // EVSEs with legs whose station has yet to acknowledge something.
@@ -58,8 +59,12 @@ internal sealed class StationHandler(
             foreach (Leg leg in trip.Legs.Where(each => each.Owner == ledger.Self && IsAhead(each)))
             {
                 _trips.Add(trip.Id);
-                _legs.GetOrAdd(new LegId(trip.Id, leg.Number), leg.Request.Evse, WallMs)
-                    .WasAsked = true;
+                LegId id = new(trip.Id, leg.Number);
+                _legs.GetOrAdd(id, leg.Request.Evse, WallMs).WasAsked = true;
+                if (leg.MovedFrom is { } left)
+                {
+                    _moved.Add(id, left);
+                }
             }
         }
     }
@@ -149,6 +154,25 @@ internal sealed class StationHandler(
     /// <summary>Every EVSE that a station has said is its own.</summary>
     public IEnumerable<EvseId> Evses => _stations.Evses;
 
+    /// <summary>The same, and the EVSEs with open legs whose station has not connected.</summary>
+    public IEnumerable<EvseId> WatchedEvses =>
+        Evses.Concat(_legs.Evses.Where(evse => _stations.Of(evse) is null));
+
+    /// <summary>
+    /// Releases a leg that was canceled late. Returns whether its station has acknowledged that.
+    /// </summary>
+    public bool Free(LegId id, EvseId evse)
+    {
+        LegWork work = _legs.GetOrAdd(id, evse, WallMs);
+        if (!work.IsFreed)
+        {
+            work.IsFreed = true;
+            _trips.Add(id.Trip);
+        }
+
+        return work.Acknowledged.GetValueOrDefault(CommandOp.Release) == ReplyCode.Ok;
+    }
+
     /// <summary>
     /// Every station that ever spoke since the node started, in the order of their names.
     /// </summary>
@@ -209,7 +233,7 @@ internal sealed class StationHandler(
                 isOwed |= Work(state, trip, leg, ct);
             }
 
-            if (trip.State == TripState.Held || trip.Legs.Any(IsGivenUp))
+            if (trip.State == TripState.Held)
             {
                 _held.Add(id);
             }
@@ -220,15 +244,13 @@ internal sealed class StationHandler(
         }
 
         _trips.Clear();
+        _moved.Send(_stations, state, ledger.Now());
         _answers.Send(state, ct);
     }
 
     private static bool GivesBack(LedgerState state, TripId id) =>
         state.Trips.TryGetValue(id, out Trip? trip) && trip.Legs.Any(leg => leg.State
             is LegState.Released or LegState.Canceled or LegState.Replaced or LegState.Broken);
-
-    private bool IsGivenUp(Leg leg) =>
-        leg is { State: LegState.Confirmed, GivenUpAt: not null } && leg.Owner == ledger.Self;
 
     private static bool IsOpen(Trip trip) => trip.State is TripState.Held or TripState.Confirmed;
 
@@ -238,6 +260,7 @@ internal sealed class StationHandler(
 
     private void OnAck(CommandOp op, Reply reply)
     {
+        _moved.OnAck(reply.Re);
         if (_legs.TryAnswer(reply.Re, op, reply.Code, out LegId? leg))
         {
             _trips.Add(leg.Value.Trip);
@@ -252,7 +275,7 @@ internal sealed class StationHandler(
         if (work.Evse != leg.Request.Evse)
         {
             // The leg was moved. The new station must not wait for the old one, which may be down.
-            Tell(id, work, CommandOp.Release, new ReleaseCommand(id, work.Evse, "MOVED"));
+            _moved.Add(id, work.Evse);
             _legs.Remove(id);
             work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
         }
@@ -270,9 +293,10 @@ internal sealed class StationHandler(
                 return true;
             case LegState.Accepted:
                 return true;
-            case LegState.Confirmed when leg.GivenUpAt is { } givenUp:
-                // Who leaves a plug that is out owes nothing: if that lasts, the leg is broken.
-                return Shown(work.Evse).IsOut || Free(id, work, givenUp, ct);
+            case LegState.Confirmed when leg.GivenUpAt is not null:
+                // Before the window, the station can have no session that still needs the leg.
+                return (work.IsFreed || ledger.Now() < leg.Request.Window.From) && Tell(
+                    id, work, CommandOp.Release, new ReleaseCommand(id, work.Evse, "GIVEN_UP"));
             case LegState.Confirmed or LegState.Charging:
                 ReserveCommand reserve = new(
                     id, leg.Request.Evse, leg.Request.Window, state.Rules.LeadMs,
@@ -293,24 +317,6 @@ internal sealed class StationHandler(
                     && Tell(id, work, CommandOp.Release, new ReleaseCommand(
                         id, leg.Request.Evse, leg.State.ToString().ToUpperInvariant()));
         }
-    }
-
-    /// <summary>
-    /// Nobody comes: once the station lets nobody in for it, the time is somebody else's. A car
-    /// that came all the same has its session, whose start is on its way.
-    /// </summary>
-    private bool Free(LegId id, LegWork work, Timestamp givenUp, CancellationToken ct)
-    {
-        bool isOwed = Tell(id, work, CommandOp.Release, new ReleaseCommand(
-            id, work.Evse, "GIVEN_UP"));
-        if (work.Acknowledged.GetValueOrDefault(CommandOp.Release) == ReplyCode.Ok
-            && Shown(work.Evse).Status is not (EvseStatus.Charging or EvseStatus.Blocked))
-        {
-            LegBreak nobody = new(id, work.Evse, BreakReason.NotUsed, givenUp);
-            submitter.Submit($"free {id}", new BreakLeg(nobody, null), ct);
-        }
-
-        return isOwed;
     }
 
     private void Ask(

@@ -1,0 +1,40 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Sqlite;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Devices.Rows;
+
+/// <summary>Stores the watches of legs at MQTT and OCPP stations.</summary>
+internal static class WatchRows
+{
+    /// <summary>
+    /// Returns when this company first watched legs. The row without a leg holds that time, so that
+    /// the time under an earlier release does not count as an outage.
+    /// </summary>
+    public static Timestamp Begin(SqliteConnection db, Timestamp now)
+    {
+        db.Execute("INSERT OR IGNORE INTO station_watches VALUES ('', ?1, NULL, NULL)", now.UnixMs);
+        return new Timestamp(db.Number("SELECT usable_at FROM station_watches WHERE leg = ''"));
+    }
+
+    public static List<(LegId Leg, LegWatch Watch)> Read(SqliteConnection db) => db.Select(
+        "SELECT leg, usable_at, denied, moved_for FROM station_watches WHERE leg <> ''",
+        row => (
+            LegId.Parse(row.GetString(0)),
+            new LegWatch(new Timestamp(row.GetInt64(1)), ReasonOf(row, 2), ReasonOf(row, 3))));
+
+    /// <summary>Saves a leg's watch. Null deletes it.</summary>
+    public static int Save(SqliteConnection db, LegId leg, LegWatch? watch) => watch is null
+        ? db.Execute("DELETE FROM station_watches WHERE leg = ?1", leg.ToString())
+        : db.Execute(
+            "INSERT INTO station_watches VALUES (?1, ?2, ?3, ?4) "
+            + "ON CONFLICT DO UPDATE SET usable_at = ?2, denied = ?3, moved_for = ?4",
+            leg.ToString(), watch.UsableAt.UnixMs, OrNull(watch.Denied), OrNull(watch.MovedFor));
+
+    private static BreakReason? ReasonOf(SqliteDataReader row, int column) =>
+        row.IsDBNull(column) ? null : (BreakReason)row.GetInt32(column);
+
+    private static object OrNull(BreakReason? reason) => (object?)(int?)reason ?? DBNull.Value;
+}
