@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;

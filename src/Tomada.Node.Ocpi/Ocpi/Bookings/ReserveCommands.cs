@@ -5,6 +5,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
 

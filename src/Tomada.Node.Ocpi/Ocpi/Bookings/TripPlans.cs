@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Bookings;
