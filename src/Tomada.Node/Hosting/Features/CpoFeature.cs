@@ -1,6 +1,6 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
 using Tomada.Node.Common.Work;
-using Tomada.Node.Control.Chargers;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
