@@ -4,26 +4,14 @@ using Tomada.Ledger;
 using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
-using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Chargers;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
-using Tomada.Node.Control;
 using Tomada.Node.Devices;
-using Tomada.Node.DriverApp;
-using Tomada.Node.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Keys;
-using Tomada.Node.Ocpi;
-using Tomada.Node.Peers;
-using Tomada.Node.PublicApi;
-using Tomada.Node.Roaming.Cards;
-using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Roaming.Disputes;
-using Tomada.Node.Roaming.Emsp;
-using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
@@ -38,9 +26,8 @@ public static class NodeHost
     /// <summary>The tables that the features keep in <c>node.db</c>.</summary>
     internal static ImmutableArray<StoreExtension> Extensions =>
     [
-        DeviceStore.Extension, CpoStore.Extension, SignedValueStore.Extension,
-        AppSettings.Extension,
-        DisputeStatements.Extension,
+        .. new ServiceCollection().AddFeatures()
+            .Select(each => each.ImplementationInstance).OfType<StoreExtension>(),
     ];
 
     /// <summary>Runs the node of a data directory until it is stopped.</summary>
@@ -121,7 +108,6 @@ public static class NodeHost
         NodeSettings settings, Supervisor tasks, ILoggerFactory logs) =>
         FeatureList.Create(tasks, logs)
             .AddSharedServices(settings)
-            .AddControlServices(settings.DataDirectory)
             .AddFeatures()
             .BuildServiceProvider();
 
@@ -131,15 +117,13 @@ public static class NodeHost
         .AddSingleton(settings)
         .AddSingleton(settings.Config)
         .AddSingleton(_ => NodeKeys.Load(settings.DataDirectory))
-        .AddSingleton(_ => OpenStore(settings.DataDirectory))
+        .AddSingleton(all =>
+            NodeStore.Open(settings.DataDirectory, [.. all.GetServices<StoreExtension>()]))
         .AddSingleton(_ => new OutageLog(settings.DataDirectory))
-        .AddSingleton(_ => DeviceFeature.LoadRoads(settings.DataDirectory))
         .AddSingleton(_ => new ChainWatch(settings.Config.Company))
         .AddSingleton<CounterTotals>()
         .AddSingleton<NodeMetrics>()
         .AddSingleton<NodeGauges>()
-        .AddSingleton<HealthSources>()
-        .AddSingleton<HealthMonitor>()
         .AddSingleton(all => new DiskWatch(
             settings.DataDirectory, all.GetRequiredService<NodeStore>().Syncs, settings.Clock))
         .AddSingleton(all => new PostgresSource(
@@ -150,42 +134,35 @@ public static class NodeHost
         .AddFeature<DataDirectoryFeature>()
         .AddFeature<PostgresCheckFeature>()
         .AddFeature<DiskWatchFeature>()
-        .AddFeature<HealthFeature>()
-        .AddFeature<RestoreFeature>()
-        .AddFeature<PeerFeature, PeerNetwork>()
-        .AddStarted(all => ActivatorUtilities.CreateInstance<NetworkActions>(all))
-        .AddFeature<ControlApiFeature>()
+        .Add(HealthFeature.Register)
+        .Add(RestoreFeature.Register)
+        .Add(PeerFeature.Register)
+        .Add(ControlApiFeature.Register)
         .AddFeature<TelemetryFeature>()
         .AddFeature<BootstrapFeature, Genesis>() // waits until the network exists
-        .AddFeature<LedgerFeature, ReplicationLoop>()
-        .AddStarted(all => all.GetRequiredService<ReplicationLoop>().Desk)
+        .Add(LedgerFeature.Register)
         .AddFeature<ConsensusFeature>()
         .AddFeature<LedgerHealthFeature>()
-        .AddFeature<CardFeature, CardService>()
-        .AddFeature<SignedValueFeature, SignedValueService>()
-        .AddStarted(all => ActivatorUtilities.CreateInstance<DisputeStatements>(
-            all, all.GetRequiredService<PeerNetwork>().Calls))
-        .AddFeature<EmspFeature, EmspService>()
-        .AddFeature<CpoFeature, CpoService>()
-        .AddFeature<DeviceFeature, DeviceHandlers>()
-        .AddFeature<OcpiFeature, OcpiService>()
-        .AddFeature<OcpiListenerFeature>()
-        .AddFeature<DriverAppFeature, DriverAppService>()
-        .AddFeature<EvseMonitorFeature, EvseMonitor>()
+        .Add(PublishingFeature.Register)
+        .Add(CardFeature.Register)
+        .Add(SignedValueFeature.Register)
+        .Add(FinanceFeature.Register)
+        .Add(EmspFeature.Register)
+        .Add(CpoFeature.Register)
+        .Add(DeviceFeature.Register)
+        .Add(OcpiFeature.Register)
+        .Add(DriverAppFeature.Register)
+        .Add(EvseMonitorFeature.Register)
         .AddFeature<ShippingFeature, EventShipper?>()
         .AddFeature<UptimeFeature, UptimeReport>()
-        .AddFeature<MembershipFeature, NetworkRecovery>()
-        .AddFeature<PublicApiFeature, PublicApiHost>()
-        .AddStarted(all => SiteOf(all.GetRequiredService<PublicApiHost>()))
+        .Add(MembershipFeature.Register)
+        .Add(PublicApiFeature.Register)
         .AddStarted(all => DevicesOf(all.GetRequiredService<DeviceHandlers>()))
         .AddFeature<EvidenceFeature>()
         .AddFeature<BackupAgeFeature, LastBackup>()
         .AddFeature<PostgresFeature>()
         .AddFeature<PruningFeature>()
         .AddFeature<ReadyFeature>();
-
-    private static PublicSite SiteOf(PublicApiHost api) =>
-        new(PageAddress.Of(api.Endpoint), api.Map);
 
     private static CompanyDevices DevicesOf(DeviceHandlers handlers) => new(
         handlers.Registry, handlers.StationsAsync, handlers.Timeline.TripsOf,

@@ -10,6 +10,9 @@ using static System.Diagnostics.CodeAnalysis.DynamicallyAccessedMemberTypes;
 
 namespace Tomada.Node.Control.Http;
 
+/// <summary>Maps some routes of a feature.</summary>
+internal delegate void RouteGroup(ControlRoutes routes, IServiceProvider node);
+
 /// <summary>
 /// Maps the routes of the control API. Each route carries its roles and its handler's types as
 /// metadata, from which the OpenAPI document is generated.
@@ -25,6 +28,10 @@ internal sealed class ControlRoutes(
     private const string Json = MediaTypeNames.Application.Json;
 
     private readonly NodeMetrics _metrics = services.GetRequiredService<NodeMetrics>();
+
+    /// <summary>Canceled when the listener stops.</summary>
+    public CancellationToken Stopping =>
+        routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
     /// <summary>
     /// Maps routes that a <typeparamref name="T"/> handles. The listener starts before most

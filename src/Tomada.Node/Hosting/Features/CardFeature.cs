@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
@@ -16,6 +17,12 @@ internal sealed class CardFeature(
     TimeProvider clock,
     ILogger<CardService> logger) : NodeFeature<CardService>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<CardFeature, CardService>()
+        // These read the body first, because it decides which role the caller needs.
+        .AddRoutes((routes, _) =>
+            routes.Add<CardService>((_, cards) => CardEndpoints.Map(routes, cards)));
+
     public override Task<CardService> StartAsync(CancellationToken cancellationToken)
     {
         CardService service = new(

@@ -1,6 +1,9 @@
 using System.Net;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Peers;
 
 namespace Tomada.Node.Hosting.Features;
@@ -12,6 +15,15 @@ internal sealed class ControlApiFeature(
     PeerNetwork peers,
     IServiceProvider services) : NodeFeature
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<ControlApiFeature>()
+        .AddSingleton(all => new StaffServices(
+            all.GetRequiredService<NodeSettings>().DataDirectory,
+            all.GetRequiredService<NodeConfig>(),
+            all.GetRequiredService<TimeProvider>(),
+            all.GetRequiredService<ILoggerFactory>().CreateLogger("Tomada.Node.Staff")))
+        .AddRoutes(MapStaff);
+
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         IPEndPoint listen = settings.Config.Control.Listen;
@@ -22,5 +34,14 @@ internal sealed class ControlApiFeature(
             Peer = peers.EndPoint.ToString(),
             Control = HttpServer.EndPointOf(server, listen).ToString(),
         });
+    }
+
+    private static void MapStaff(ControlRoutes routes, IServiceProvider node)
+    {
+        StaffServices staff = node.GetRequiredService<StaffServices>();
+        SignInEndpoints.Map(
+            routes, staff, node.GetRequiredService<NodeConfig>().Company,
+            node.GetRequiredService<Started<PublicSite>>());
+        routes.MapAccounts(staff);
     }
 }

@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
@@ -23,6 +24,13 @@ internal sealed class CpoFeature(
     Supervisor tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature<CpoService>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<CpoFeature, CpoService>()
+        .AddSingleton(CpoStore.Extension)
+        .AddSingleton<CpoSessionEndpoints>()
+        .AddRoutes<CpoSessionEndpoints>(CpoSessionEndpoints.Map)
+        .AddRoutes<SessionHistoryEndpoints>(SessionHistoryEndpoints.Map);
+
     public override Task<CpoService> StartAsync(CancellationToken cancellationToken)
     {
         CpoService service = new(

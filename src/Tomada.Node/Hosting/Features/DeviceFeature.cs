@@ -2,9 +2,15 @@ using System.Net;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Chain.Outlooks;
+using Tomada.Node.Chargers;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Setup;
+using Tomada.Node.Devices;
+using Tomada.Node.DriverApp;
 using Tomada.Node.Handlers;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
@@ -29,6 +35,15 @@ internal sealed class DeviceFeature(
     ILoggerFactory logs,
     ILogger<DeviceHandlers> logger) : NodeFeature<DeviceHandlers>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<DeviceFeature, DeviceHandlers>()
+        .AddSingleton(DeviceStore.Extension)
+        .AddSingleton(all => LoadRoads(all.GetRequiredService<NodeSettings>().DataDirectory))
+        .AddRoutes<DeviceEndpoints>(DeviceEndpoints.Map)
+        .AddRoutes<TripEndpoints>(TripEndpoints.Map)
+        .AddRoutes<NoShowEndpoint>(NoShowEndpoint.Map)
+        .AddRoutes(MapChargers);
+
     public override async Task<DeviceHandlers> StartAsync(CancellationToken cancellationToken)
     {
         MqttConfig mqtt = settings.Config.Mqtt;
@@ -73,5 +88,14 @@ internal sealed class DeviceFeature(
         return RoadGraphFile.TryRead(File.ReadAllBytes(file), out RoadGraph? graph, out string? why)
             ? graph
             : throw new DataDirectoryException($"{file}: {why}");
+    }
+
+    private static void MapChargers(ControlRoutes routes, IServiceProvider node)
+    {
+        NodeSettings settings = node.GetRequiredService<NodeSettings>();
+        ChargerAdmission chargers =
+            ActivatorUtilities.CreateInstance<ChargerAdmission>(node, settings.DataDirectory);
+        ChargerEndpoints.Map(routes, chargers);
+        GatewayEndpoints.Map(routes, chargers, settings.Config);
     }
 }

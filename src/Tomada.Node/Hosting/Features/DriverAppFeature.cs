@@ -1,6 +1,8 @@
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
+using Tomada.Node.Control.Setup;
 using Tomada.Node.Devices;
 using Tomada.Node.DriverApp;
 using Tomada.Node.DriverApp.Push;
@@ -26,6 +28,12 @@ internal sealed class DriverAppFeature(
     TimeProvider clock,
     ILogger<DriverAppService> logger) : NodeFeature<DriverAppService>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<DriverAppFeature, DriverAppService>()
+        .AddSingleton(AppSettings.Extension)
+        .AddRoutes<DriverAppService>(DriverAppEndpoints.Map)
+        .AddRoutes<DriverEndpoints>(DriverEndpoints.Map);
+
     public override Task<DriverAppService> StartAsync(CancellationToken cancellationToken)
     {
         HandlerLedger chain = HandlerLedger.Of(ledger);

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Keys;
@@ -24,6 +25,10 @@ internal sealed class EmspFeature(
     TimeProvider clock,
     ILogger<EmspService> logger) : NodeFeature<EmspService>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<EmspFeature, EmspService>()
+        .AddRoutes<DriverSessionEndpoints>(DriverSessionEndpoints.Map);
+
     public override Task<EmspService> StartAsync(CancellationToken cancellationToken)
     {
         DeviceStore devices = new(store);

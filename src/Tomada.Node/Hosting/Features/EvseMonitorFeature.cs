@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 using Tomada.Node.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Storage;
@@ -13,6 +14,11 @@ internal sealed class EvseMonitorFeature(
     DeviceHandlers devices,
     Supervisor tasks) : NodeFeature<EvseMonitor>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<EvseMonitorFeature, EvseMonitor>()
+        .AddSingleton<Overview>()
+        .AddRoutes<EvseEndpoints>(EvseEndpoints.Map);
+
     public override Task<EvseMonitor> StartAsync(CancellationToken cancellationToken)
     {
         EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync);

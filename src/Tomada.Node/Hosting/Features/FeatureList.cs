@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control.Http;
 using static System.Diagnostics.CodeAnalysis.DynamicallyAccessedMemberTypes;
 
 namespace Tomada.Node.Hosting.Features;
@@ -40,6 +41,20 @@ internal static class FeatureList
     public static IServiceCollection AddStarted<T>(
         this IServiceCollection services, Func<IServiceProvider, T> create)
         where T : class => services.AddStep((all, _) => Task.FromResult(create(all)));
+
+    /// <summary>Adds a feature that registers its own services, tables and routes.</summary>
+    public static IServiceCollection Add(
+        this IServiceCollection services, Func<IServiceCollection, IServiceCollection> register) =>
+        register(services);
+
+    /// <summary>Adds routes of the control API.</summary>
+    public static IServiceCollection AddRoutes(this IServiceCollection services, RouteGroup map) =>
+        services.AddSingleton(map);
+
+    /// <summary>Adds routes that return 503 until a <typeparamref name="T"/> exists.</summary>
+    public static IServiceCollection AddRoutes<[DynamicallyAccessedMembers(PublicConstructors)] T>(
+        this IServiceCollection services, Action<ControlRoutes, Func<T>> map)
+        where T : class => services.AddRoutes((routes, _) => routes.Add(map));
 
     public static async Task StartFeaturesAsync(
         this IServiceProvider services, CancellationToken stop)

@@ -1,5 +1,6 @@
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -7,6 +8,15 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class HealthFeature(HealthMonitor monitor, HealthSources health, Supervisor tasks)
     : NodeFeature
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<HealthFeature>()
+        .AddSingleton<HealthSources>()
+        .AddSingleton<HealthMonitor>()
+        .AddSingleton<HealthReport>()
+        .AddSingleton<NodePhase>()
+        .AddSingleton<StatusReport>()
+        .AddRoutes<StatusEndpoints>(StatusEndpoints.Map);
+
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         health.Add(tasks.Check);

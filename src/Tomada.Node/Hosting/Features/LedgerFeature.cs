@@ -1,6 +1,7 @@
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -20,6 +21,13 @@ internal sealed class LedgerFeature(
 {
     /// <summary>The public log and the device handlers each read every block.</summary>
     private const int BlockFollowers = 2;
+
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<LedgerFeature, ReplicationLoop>()
+        .AddStarted(all => all.GetRequiredService<ReplicationLoop>().Desk)
+        .AddSingleton<HistoryReader>()
+        .AddRoutes((routes, _) => routes.MapTransactions())
+        .AddRoutes<LedgerClient>(RulesEndpoint.Map);
 
     public override Task<ReplicationLoop> StartAsync(CancellationToken cancellationToken)
     {

@@ -3,6 +3,7 @@ using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 
@@ -19,6 +20,10 @@ internal sealed class MembershipFeature(
     TimeProvider clock,
     ILogger<MembershipService> logger) : NodeFeature<NetworkRecovery>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<MembershipFeature, NetworkRecovery>()
+        .AddRoutes<RecoveryEndpoints>(RecoveryEndpoints.Map);
+
     public override Task<NetworkRecovery> StartAsync(CancellationToken cancellationToken)
     {
         health.Add(loop.Recovery.Check);

@@ -1,7 +1,7 @@
 using Tomada.Node.Chain;
-using Tomada.Node.Chargers;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Handlers;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Bookings;
@@ -42,6 +42,13 @@ internal sealed class OcpiFeature(
     private readonly HandlerLedger _chain = HandlerLedger.Of(ledger);
 
     private bool IsFeedPublic => settings.Config.PublicOcpiFeed == true;
+
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<OcpiFeature, OcpiService>()
+        .AddFeature<OcpiListenerFeature>()
+        .AddRoutes<OcpiEndpoints>(OcpiEndpoints.Map)
+        .AddRoutes<OcpiService>(OcpiViews.Map)
+        .AddRoutes<OcpiService>(OcpiCheck.Map);
 
     public override Task<OcpiService> StartAsync(CancellationToken cancellationToken)
     {

@@ -1,6 +1,8 @@
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -18,6 +20,11 @@ internal sealed class PeerFeature(
     TimeProvider clock,
     ILogger<PeerNetwork> logger) : NodeFeature<PeerNetwork>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<PeerFeature, PeerNetwork>()
+        .AddStarted(all => ActivatorUtilities.CreateInstance<NetworkActions>(all))
+        .AddRoutes<MembershipEndpoints>(MembershipEndpoints.Map);
+
     public override async Task<PeerNetwork> StartAsync(CancellationToken cancellationToken)
     {
         PeerNetwork network = await PeerNetwork.StartAsync(

@@ -2,6 +2,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Handlers;
@@ -37,6 +38,11 @@ internal sealed partial class PublicApiFeature(
     TimeProvider clock,
     ILoggerFactory logs) : NodeFeature<PublicApiHost>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<PublicApiFeature, PublicApiHost>()
+        .AddStarted(all => SiteOf(all.GetRequiredService<PublicApiHost>()))
+        .AddRoutes<ReaderTokenEndpoints>(ReaderTokenEndpoints.Map);
+
     public override async Task<PublicApiHost> StartAsync(CancellationToken cancellationToken)
     {
         PublicPlanner planner =
@@ -105,6 +111,9 @@ internal sealed partial class PublicApiFeature(
             routes.MapRelay(external, clock);
         }
     }
+
+    private static PublicSite SiteOf(PublicApiHost api) =>
+        new(PageAddress.Of(api.Endpoint), api.Map);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

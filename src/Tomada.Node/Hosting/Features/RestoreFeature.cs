@@ -1,5 +1,6 @@
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Storage;
 
@@ -12,6 +13,10 @@ internal sealed class RestoreFeature(
     private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
 
     private volatile int _staff;
+
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<RestoreFeature>()
+        .AddRoutes<RestoreEndpoints>(RestoreEndpoints.Map);
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Control;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
@@ -15,6 +16,11 @@ internal sealed class SignedValueFeature(
     TimeProvider clock,
     ILogger<SignedValueService> logger) : NodeFeature<SignedValueService>
 {
+    public static IServiceCollection Register(IServiceCollection services) => services
+        .AddFeature<SignedValueFeature, SignedValueService>()
+        .AddSingleton(SignedValueStore.Extension)
+        .AddRoutes<SignedValueEndpoints>(SignedValueEndpoints.Map);
+
     public override Task<SignedValueService> StartAsync(CancellationToken cancellationToken)
     {
         SignedValueService service = new(
