@@ -1,5 +1,6 @@
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Chain;
@@ -45,7 +46,7 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
     /// <summary>Whether no transaction is in flight.</summary>
     public bool IsIdle => Read(() => _running.Count == 0);
 
-    private TimeSpan Now => ledger.Wall.GetElapsedTime(0);
+    private TimeSpan Now => TimeSpan.FromMilliseconds(ledger.Wall.MonotonicMs());
 
     public bool IsRunning(string key) => Read(() => _running.Contains(key));
 
@@ -177,7 +178,8 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
             return delay;
         }
 
-        TimeSpan half = deadline.Since(now) / ledger.State().Clock.Factor / 2;
+        TimeSpan half = TimeSpan.FromMilliseconds(
+            (deadline.UnixMs - now.UnixMs) / ledger.State().Clock.Factor / 2);
         return TimeSpan.FromTicks(
             Math.Clamp(half.Ticks, SubmitLimits.UndecidedMin.Ticks, delay.Ticks));
     }
