@@ -26,10 +26,14 @@ internal sealed class ChargingStation : IAsyncDisposable
     private Cable? _cable;
     private long _energyWh;
 
-    private ChargingStation(StationOptions options)
+    private ChargingStation(LocalLedger ledger, StationOptions options)
     {
         _options = options;
         _station = new Station(options, new Sink(_events.Writer));
+
+        // A new EVSE is inoperative until it is offered. A connected station could be set to that
+        // state, and would then reject the hold.
+        ledger.Offer(s_evse, _station.PublicKey, ledger.Now().Plus(TimeSpan.FromDays(10)));
         _running = _station.RunAsync(_stop.Token);
     }
 
@@ -41,7 +45,7 @@ internal sealed class ChargingStation : IAsyncDisposable
     /// <summary>Ends when the session has begun.</summary>
     public static async Task<ChargingStation> StartAsync(Company company)
     {
-        ChargingStation station = new(new StationOptions
+        ChargingStation station = new(company.Ledger, new StationOptions
         {
             Link = new LinkOptions
             {
@@ -120,7 +124,6 @@ internal sealed class ChargingStation : IAsyncDisposable
     /// <summary>From now on, and longer than any machine needs.</summary>
     private TimeWindow Reserve(LocalLedger ledger)
     {
-        ledger.Offer(s_evse, _station.PublicKey, ledger.Now().Plus(TimeSpan.FromDays(10)));
         long gridMs = ledger.State.Rules.GridMs;
         Timestamp from = new(((ledger.Now().UnixMs / gridMs) + 2) * gridMs);
         TimeWindow window = new(from, from.Plus(TimeSpan.FromHours(20)));
