@@ -89,19 +89,26 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
     {
         lock (_gate)
         {
-            if (_failures.GetValueOrDefault(key) is { } last && !_running.Contains(key))
+            return FindWait(key, body) ?? (_running.Add(key) ? null : s_inFlight);
+        }
+    }
+
+    /// <summary>Returns the delay that an earlier failure imposes on a transaction, or null.
+    /// </summary>
+    public SubmitResult? FindWait(string key, Body body)
+    {
+        lock (_gate)
+        {
+            if (_failures.GetValueOrDefault(key) is not { } last || _running.Contains(key))
             {
-                TimeSpan now = Now;
-                TimeSpan due = last.RetryAt > now && last.Body == Identify(body)
-                    ? last.RetryAt
-                    : last.PausedUntil;
-                if (due > now)
-                {
-                    return new SubmitResult(last.End, due - now, WasSent: false);
-                }
+                return null;
             }
 
-            return _running.Add(key) ? null : s_inFlight;
+            TimeSpan now = Now;
+            TimeSpan due = last.RetryAt > now && last.Body == Identify(body)
+                ? last.RetryAt
+                : last.PausedUntil;
+            return due > now ? new SubmitResult(last.End, due - now, WasSent: false) : null;
         }
     }
 
@@ -154,20 +161,33 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
             BreakLeg each => NextBound(each.Break.Leg),
             CancelTrip { Leg: { } number } each => NextBound(new LegId(each.Trip, number)),
             ExtendLeg each => Find(each.Leg)?.Request.Window.Until,
-            UseLeg each => Find(each.Leg)?.Request.Window.Until,
+            UseLeg each => NextBound(each.Leg),
+            StartSession each => NextBound(each.Start.Session.Leg),
+            EndSession each => NextBound(each.End.Session.Leg),
             ReportLeg each => Find(each.Session.Leg)?.ReportBy,
             ReportCharge each => Vouchers.DeadlineOf(state().Rules, each.Voucher.Voucher),
+            RevokeCharge each => RevokeBy(each.Session),
             _ => null,
         };
+
+        Timestamp? RevokeBy(SessionId session) =>
+            state().Of(Tables.Reports).GetValueOrDefault(session) is { } reported
+                ? Vouchers.DeadlineOf(state().Rules, reported.Report.Voucher.Voucher)
+                : Find(session.Leg)?.ReportBy;
 
         Timestamp? DecideBy(LegId leg) => state().Trips.GetValueOrDefault(leg.Trip)?.DecideBy;
 
         Leg? Find(LegId leg) =>
             state().Trips.GetValueOrDefault(leg.Trip)?.Legs.ElementAtOrDefault(leg.Number - 1);
 
-        Timestamp? NextBound(LegId leg) => Find(leg)?.Request.Window is { } window
-            ? now < window.From ? window.From : window.Until
-            : null;
+        // After its window, a leg can still be used or broken until the grace period ends.
+        Timestamp? NextBound(LegId leg) => Find(leg)?.Request.Window switch
+        {
+            null => null,
+            { } window when now < window.From => window.From,
+            { } window when now < window.Until => window.Until,
+            { } window => new Timestamp(window.Until.UnixMs + state().Rules.SessionGraceMs),
+        };
     }
 
     private TimeSpan Limit(TimeSpan delay, Body body)

@@ -75,6 +75,8 @@ public sealed class LedgerSubmitterTests : IDisposable
             _ledger.State, new SignedVoucher(voucher, new byte[64]), s_evse,
             TariffContent.Find(_ledger.State, trip.Legs[0].Request.Tariff)!,
             ReportedPeriods.Of(start, [new(until, 999)]), ChargeWitness.Backend);
+        Timestamp lapse = new(until.UnixMs + _ledger.State.Rules.SessionGraceMs);
+        SessionId session = new(leg, 1);
         (Body, Timestamp)[] duties =
         [
             (new AnswerLeg(leg, null), trip.DecideBy),
@@ -82,6 +84,10 @@ public sealed class LedgerSubmitterTests : IDisposable
             (new MoveLeg(leg, s_evse), from),
             (new BreakLeg(new(leg, s_evse, BreakReason.Occupied, start), null), until),
             (new UseLeg(leg, new byte[32], start), until),
+            (new BreakLeg(new(leg, s_evse, BreakReason.Occupied, start), null), lapse),
+            (new UseLeg(leg, new byte[32], start), lapse),
+            (new StartSession(new(session, s_evse, new byte[32], start, 0), new byte[64]), lapse),
+            (new EndSession(new(session, 1, until, 9, EndReason.Driver), new byte[64]), lapse),
             (report, Vouchers.DeadlineOf(_ledger.State.Rules, voucher)),
         ];
         Gen<Submission[]> failures = Pick(s_undecided, s_rejected, s_failed).Array[1, 9];

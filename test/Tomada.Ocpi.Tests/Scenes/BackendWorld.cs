@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
@@ -20,6 +21,7 @@ internal sealed class BackendWorld : SceneWorld
 {
     private SimulatedBackend _backend = null!;
     private OcpiBridge _bridge = null!;
+    private Supervisor _tasks = null!;
 
     protected override TimeProvider SessionClock => Time;
 
@@ -94,21 +96,20 @@ internal sealed class BackendWorld : SceneWorld
     {
         await _bridge.DisposeAsync();
         await _backend.DisposeAsync();
+        _tasks.Dispose();
     }
 
     private OcpiBridge CreateBridge()
     {
-        OcpiParts parts = new(Folder, Time, NullLogger.Instance)
-        {
-            Ledger = Ledger.Desk,
-            Cards = Cards,
-            Cpo = Handlers.Cpo!,
-            ShowEvses = evses => Handlers.Statuses.Backends = evses,
-        };
-        OcpiContext context = new(parts, OcpiDatabase.Open(Folder, OcpiModules.Tables));
-        SitesModule sites = new(context);
-        ChargingModule charging = new(context, sites.Evses);
+        _tasks = new Supervisor(Time, NullLogger.Instance, CancellationToken.None);
+        OcpiContext context = new(
+            OcpiDatabase.Open(Folder, OcpiModules.Tables), Ledger.Desk, _tasks,
+            NullLogger.Instance);
+        SitesModule sites = new(
+            context, evses => Handlers.Statuses.Backends = evses is null ? null : evses.Describe);
+        ChargingModule charging = new(context, sites.Evses, Service, Cards, _ => true);
         return new OcpiBridge(
-            context, [sites, charging, new ReservationsModule(context, sites.Evses, charging)]);
+            context, [sites, charging, new ReservationsModule(context, sites.Evses, charging)],
+            () => false);
     }
 }

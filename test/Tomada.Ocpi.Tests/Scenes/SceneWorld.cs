@@ -55,6 +55,8 @@ internal abstract class SceneWorld : IAsyncDisposable
 
     protected CardService Cards { get; }
 
+    protected CpoService Service { get; private set; } = null!;
+
     protected DeviceHandlers Handlers { get; private set; } = null!;
 
     protected string Code { get; } = OcppCharger.NewCode();
@@ -71,6 +73,8 @@ internal abstract class SceneWorld : IAsyncDisposable
     /// <summary>Reserves the first EVSE, and skips to the start of the window.</summary>
     public async Task StartAsync(int evses, bool isTaken, int minutes)
     {
+        Service = new CpoService(
+            _store, Ledger.Desk, Calls, Cards.Cards, SessionClock, NullLogger.Instance);
         Handlers = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {
@@ -79,11 +83,7 @@ internal abstract class SceneWorld : IAsyncDisposable
                 DataDirectory = Folder,
                 Listen = new IPEndPoint(IPAddress.Loopback, 0),
                 Wall = _nodeClock,
-                Cpo = stations => new CpoService(
-                    new CpoParts(
-                        Ledger.Desk, Calls, Cards.Cards, stations, SessionClock,
-                        NullLogger.Instance),
-                    _store),
+                Cpo = Service,
             },
             Stop);
         Run(Handlers.RunAsync);

@@ -213,7 +213,7 @@ internal sealed class LegKeeper(
             _rejecting.Add(evse.Id);
         }
 
-        if (FindRemedy(evse, isNear) is null)
+        if (FindRemedy(evse, isNear) is not { } due || MustWait(due))
         {
             return;
         }
@@ -273,6 +273,11 @@ internal sealed class LegKeeper(
             return ToWall(null);
         }
 
+        if (MustWait(ReservationPolicy.Break(state, id, reason)))
+        {
+            return CheckEvery;
+        }
+
         // The pull can bring the CDR of a session at another EVSE.
         bool isUnused = ending.IsLastChance || (ending.MayVerify && evse is not null
             && !MayBeCharging(evse) && await sessions.PullAsync(evse.Connection, ct));
@@ -292,7 +297,17 @@ internal sealed class LegKeeper(
     }
 
     private async Task SubmitAsync(Body body, CancellationToken ct) =>
-        _retryIn = (await context.Submitter.SubmitAsync($"{body.Kind} {id}", body, ct)).RetryIn;
+        _retryIn = (await context.Submitter.SubmitAsync(KeyOf(body), body, ct)).RetryIn;
+
+    /// <summary>Returns whether a transaction waits for its retry, so that a pull is wasted.
+    /// </summary>
+    private bool MustWait(Body body)
+    {
+        _retryIn = context.Submitter.FindWait(KeyOf(body), body)?.RetryIn ?? TimeSpan.Zero;
+        return _retryIn > TimeSpan.Zero;
+    }
+
+    private string KeyOf(Body body) => $"{body.Kind} {id}";
 
     /// <summary>Converts a ledger duration to a time to wait. Null is the longest one.</summary>
     private TimeSpan ToWall(TimeSpan? duration) => TimeSpan.FromTicks(Math.Clamp(
