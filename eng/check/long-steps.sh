@@ -65,7 +65,7 @@ step_native() {
   export TOMADA_PROGRAM
   run_tests Scenario "$report-scenario" -class '*.EveryCommandTests' -class '*.PackageTests' \
     -class '*.TelemetryTests' || ended=1
-  run_tests Postgres "$report-postgres" -class '*.NodeTests' || ended=1
+  run_tests Node.Finance "$report-postgres" -class '*.NodeTests' || ended=1
   TOMADA_LONG='' step_browser || ended=1
   return "$ended"
 }

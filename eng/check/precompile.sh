@@ -10,7 +10,7 @@ export built=$bin/Tomada.Cli/release out=$root/artifacts/precompiled
 
 # The projects that run nodes. Some of the others rewrite assemblies, and need the originals.
 mapfile -t projects < <(printf '%s\n' "$@" | sort -u \
-  | grep -xE 'Api|Audit|Contract|Devices|Explorer|Golden|Network|Node|Ocpi|Ocpp|Postgres|Scenario')
+  | grep -xE 'Api|Audit|Contract|Devices|Explorer|Golden|Network|Node.*|Ocpp|Scenario')
 [ ${#projects[@]} -gt 0 ] || exit 0
 
 # The assemblies that a process needs to start and serve requests, the largest first.

@@ -19,7 +19,7 @@ prepare() {
     case $name in
       web | lint | types | analyzers) npm_folders+=(web) ;;
       browser) npm_folders+=(web) built+=(Scenario) ;;
-      native) npm_folders+=(web) built+=(Scenario Postgres) ;;
+      native) npm_folders+=(web) built+=(Scenario Node.Finance) ;;
       demo | exploration | faults | processor-time) built+=(Scenario) ;;
       fuzzing) built+=(Fuzz) ;;
       format | fresh-clone) ;;

@@ -1,7 +1,7 @@
 # Finds and runs the C# test projects for ./check. "Ledger" stands for test/Tomada.Ledger.Tests.
 
 # The slowest projects start first. The rest are found by their folders.
-projects=(Scenario Network Ocpp Golden Node Ocpi Devices Replication Consensus Ledger)
+projects=(Scenario Network Ocpp Golden Node.Ocpi Node.Chain Node Api Replication Consensus Ledger)
 for folder in test/Tomada.*.Tests/*.csproj; do
   folder=$(basename "$folder" .Tests.csproj)
   is_among "${folder#Tomada.}" "${projects[@]}" || projects+=("${folder#Tomada.}")
@@ -12,7 +12,7 @@ mapfile -t default_projects < <(printf '%s\n' "${projects[@]}" | grep -vx Explor
 
 # These start no node and have no deadlines.
 computing_projects=(Replication Consensus Ledger DeviceApi Fuzz Import Oracle Primitives Routing Spec
-  Tidy Transparency Charging)
+  Tidy Transparency Charging Settlement)
 
 # Scenarios run one at a time, so several processes divide their classes. The last one takes those
 # that share a network, so that it is created only once.

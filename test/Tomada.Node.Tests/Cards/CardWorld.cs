@@ -4,7 +4,6 @@ using Tomada.Api.Control;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
 using Tomada.Node.Tests.Control;
-using Tomada.Node.Tests.Peers;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Cards;

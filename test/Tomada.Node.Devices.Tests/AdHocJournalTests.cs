@@ -1,0 +1,105 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
+using Tomada.Devices;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Devices.Tests;
+
+/// <summary>The limits of what a station keeps of its ad hoc sessions.</summary>
+public sealed class AdHocJournalTests : IDisposable
+{
+    private static readonly Timestamp s_start = Timestamp.Parse("2026-11-23T12:00:00Z");
+    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public void A_long_session_keeps_the_readings_between_charging_and_parking()
+    {
+        // The car charges for 90 of every 100 minutes.
+        ImmutableArray<EnergyReading> readings = [];
+        long energyWh = 0;
+        for (int minute = 1; minute <= 2_000; minute++)
+        {
+            energyWh += (minute - 1) % 100 < 90 ? 10 : 0;
+            readings = AdHocReadings.Add(readings, s_start, At(minute), energyWh);
+        }
+
+        Assert.InRange(readings.Length, 150, DeviceLimits.ReadingsMax);
+        for (int round = 1; round <= 20; round++)
+        {
+            Assert.Contains(new EnergyReading(At((round * 100) - 10), round * 900), readings);
+            Assert.Contains(new EnergyReading(At(round * 100), round * 900), readings);
+        }
+    }
+
+    [Fact]
+    public void A_lower_final_energy_corrects_the_readings_before_it()
+    {
+        ImmutableArray<EnergyReading> readings = [new(At(1), 100), new(At(2), 900)];
+        Assert.Equal(
+            [new EnergyReading(At(1), 100), new(At(2), 300), new(At(3), 300)],
+            AdHocReadings.Add(readings, s_start, At(3), 300));
+    }
+
+    [Fact]
+    public void A_full_journal_drops_only_sessions_that_nobody_pays_for()
+    {
+        AdHocJournal journal = new(_folder, new PowerSupply(), queueMax: 3);
+        AdHocRecord paid = Ended(0, Digest.Zero);
+        journal.Add(paid);
+        for (int i = 1; i <= 2 * ClientLimits.AdHocKeptMax; i++)
+        {
+            Assert.True(journal.MakeRoom());
+            journal.Add(Ended(i, null));
+        }
+
+        Assert.Equal(
+            3 + ClientLimits.AdHocKeptMax,
+            Directory.GetFiles(Path.Combine(_folder, "ad-hoc")).Length);
+        for (int i = 100; i < 102; i++)
+        {
+            Assert.True(journal.MakeRoom());
+            journal.Add(Ended(i, Digest.Zero));
+        }
+
+        Assert.False(journal.MakeRoom());
+        Assert.Equal(paid.Id, new AdHocJournal(_folder, new PowerSupply()).TakeChanged()!.Id);
+    }
+
+    [Fact]
+    public void A_temporary_file_is_erased_and_a_damaged_one_is_named()
+    {
+        string folder = Directory.CreateDirectory(Path.Combine(_folder, "ad-hoc")).FullName;
+        File.WriteAllText(Path.Combine(folder, "a.jsonl.new"), """{"card":"08F3A9C1"}""");
+        File.WriteAllText(Path.Combine(folder, "b.jsonl"), "{\n{\n");
+        AdHocJournal journal = new(_folder, new PowerSupply());
+        Assert.Equal([Path.Combine(folder, "b.jsonl")], journal.Unreadable);
+        Assert.Equal(journal.Unreadable, Directory.GetFiles(folder));
+    }
+
+    [Fact]
+    public void The_largest_final_report_fits_into_one_message()
+    {
+        SignedValue value = new("OCMF", new string('"', DeviceLimits.SignedValueMax));
+        CableLine unplug = new(CableKind.Unplug) { SignedValues = [value, value, value, value] };
+        ReportRequest report = Ended(0, Digest.Zero).Report with
+        {
+            Readings = [.. Enumerable.Repeat(
+                new EnergyReading(s_start, DeviceLimits.EnergyWhMax), DeviceLimits.ReadingsMax)],
+            SignedValues = SessionEvidence.SignedValuesOf(unplug),
+        };
+        Assert.InRange(
+            Envelope.Encode(report.Session, s_start, 1, 1, report).Length,
+            DeviceLimits.SignedValueMax,
+            DeviceLimits.PayloadBytesMax);
+    }
+
+    private static Timestamp At(int minute) => s_start.Plus(TimeSpan.FromMinutes(minute));
+
+    private static AdHocRecord Ended(int minute, Digest? payer) => new AdHocRecord(
+        new AdHocState(),
+        new ReportRequest(
+            new MessageId(Guid.CreateVersion7(At(minute).ToDateTimeOffset())), AdHocWorld.Evse,
+            At(minute), [], payer)).End(SessionEndReason.Driver);
+}

@@ -1,0 +1,170 @@
+using System.Threading.Channels;
+using Tomada.DeviceApi;
+using Tomada.Devices;
+using Tomada.Node.Devices.Broker;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Devices.Tests;
+
+/// <summary>A gateway's station on a real broker. The test plays the node and the gateway.
+/// </summary>
+internal sealed class AdHocWorld(BrokerWorld broker, TimeProvider wall)
+    : IAsyncDisposable, IProgress<StationEvent>
+{
+    private readonly Channel<StationEvent> _events = Channel.CreateUnbounded<StationEvent>();
+    private readonly List<Received> _early = [];
+    private CancellationTokenSource _stop = new();
+    private MemoryPlugs _plugs = new();
+    private Task _running = Task.CompletedTask;
+
+    public static EvseId Evse { get; } = EvseId.Parse("br-aaa/dc-1");
+
+    public static Timestamp Now => new(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
+
+    public Station Station { get; private set; } = null!;
+
+    /// <summary>The text of every ad hoc session on disk.</summary>
+    public string Files => string.Concat(
+        Directory.GetFiles(Path.Combine(Folder, "ad-hoc"), "*.jsonl").Select(File.ReadAllText));
+
+    private string Folder => broker.LinkOf(BrokerWorld.Station).Folder;
+
+    /// <param name="wall">The station's clock. By default, its short time limits are extended.
+    /// </param>
+    public static async Task<AdHocWorld> StartAsync(TimeProvider? wall = null)
+    {
+        BrokerWorld broker = await BrokerWorld.StartAsync(
+            node: () => BrokerWorld.Node with { Now = Now, Factor = 1 });
+        AdHocWorld world = new(broker, wall ?? new PatientClock());
+        await world.RunAsync(goesOn: false);
+        return world;
+    }
+
+    /// <summary>Cuts the station's power, and starts it again from its files.</summary>
+    public async Task RestartAsync(bool goesOn)
+    {
+        await StopAsync();
+        await RunAsync(goesOn);
+    }
+
+    /// <summary>Offers a transaction. By default it is new and starts now.</summary>
+    public MemoryPlug Plug(
+        MessageId? transaction = null, string? card = null, Timestamp? at = null,
+        bool isPast = false, bool isFree = false)
+    {
+        MemoryPlug plug = new(isPast);
+        plug.Say(new CableLine(CableKind.Plug, AtMs: at?.UnixMs)
+        {
+            Transaction = transaction ?? new MessageId(Guid.CreateVersion7()),
+            Card = card,
+            IsFree = isFree,
+        });
+        _plugs.PutIn(plug);
+        return plug;
+    }
+
+    /// <summary>Waits for a request. Other requests on the way are answered with OK.</summary>
+    public async Task<(T Body, MessageId Id)> RequestAsync<T>(
+        RequestOp op, Func<T, bool>? which = null)
+        where T : class, IDeviceBody<T>
+    {
+        while (true)
+        {
+            Received next = _early.FirstOrDefault() ?? await broker.NextAsync();
+            _early.Remove(next);
+            if (next.Topic is not UpTopic.Request request)
+            {
+                continue;
+            }
+
+            if (request.Op == op && next.Envelope.TryRead(out T? body, out _))
+            {
+                if (which is null || which(body))
+                {
+                    return (body, next.Envelope.Id);
+                }
+            }
+            else
+            {
+                Assert.NotEqual(op, request.Op);
+            }
+
+            Answer(request.Op, Reply.Done(next.Envelope.Id));
+        }
+    }
+
+    public void Answer(RequestOp op, Reply reply) => broker.Broker.TrySend(
+        BrokerWorld.Station, new DownTopic.Reply(op), broker.Broker.NewId(), reply);
+
+    /// <summary>Waits for the final report, and stores it as a node does.</summary>
+    public async Task<ReportRequest> FinalAsync()
+    {
+        (ReportRequest report, MessageId id) =
+            await RequestAsync<ReportRequest>(RequestOp.Report, each => each.Reason is not null);
+        Answer(RequestOp.Report, Reply.Done(id));
+        return report;
+    }
+
+    /// <summary>Sends a command, and waits until the station has acknowledged it.</summary>
+    public async Task CommandAsync<T>(CommandOp op, T body)
+        where T : class, IDeviceBody<T>
+    {
+        Assert.True(broker.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(op), broker.Broker.NewId(), body));
+        while ((await broker.NextAsync()).Topic != new UpTopic.Ack(op))
+        {
+        }
+    }
+
+    public async Task<T> EventAsync<T>()
+    {
+        while (true)
+        {
+            if (await _events.Reader.ReadAsync(TestContext.Current.CancellationToken) is T found)
+            {
+                return found;
+            }
+        }
+    }
+
+    public void Report(StationEvent value) => _events.Writer.TryWrite(value);
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        await broker.DisposeAsync();
+    }
+
+    private async Task RunAsync(bool goesOn)
+    {
+        Directory.CreateDirectory(Folder);
+        (_plugs, _stop) = (new MemoryPlugs(goesOn), new CancellationTokenSource());
+        StationOptions options = new()
+        {
+            Link = broker.LinkOf(BrokerWorld.Station) with { Wall = wall },
+            Evses = [new StationEvse(Evse, 60_000)],
+            Plugs = _ => _plugs,
+        };
+        Station = new Station(options, this);
+        _running = Station.RunAsync(_stop.Token);
+        Received boot;
+        while ((boot = await broker.NextAsync()).Topic != new UpTopic.Request(RequestOp.Boot))
+        {
+            _early.Add(boot);
+        }
+
+        // A request can overtake the boot request. Those from before the restart are void.
+        _early.RemoveAll(each => each.Envelope.Bs != boot.Envelope.Bs);
+        Assert.True(boot.Envelope.TryRead(out BootRequest? body, out _) && body.AdHoc == true);
+        Answer(RequestOp.Boot, Reply.Done(boot.Envelope.Id));
+    }
+
+    private async Task StopAsync()
+    {
+        await Station.CutPowerAsync();
+        await _stop.CancelAsync();
+        await _running;
+        await Station.DisposeAsync();
+        _stop.Dispose();
+    }
+}

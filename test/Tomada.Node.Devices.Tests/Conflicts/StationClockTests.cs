@@ -1,0 +1,15 @@
+using Tomada.Node.Handlers.Conflicts;
+
+namespace Tomada.Node.Devices.Tests.Conflicts;
+
+public class StationClockTests
+{
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1_000, false)]
+    [InlineData(1_001, true)]
+    [InlineData(-1_000, false)]
+    [InlineData(-1_001, true)]
+    public void A_clock_is_wrong_if_it_is_more_than_a_second_off(int aheadMs, bool isWrong) =>
+        Assert.Equal(isWrong, ConflictHandler.IsWrong(TimeSpan.FromMilliseconds(aheadMs)));
+}

@@ -1,0 +1,114 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Feed;
+using Tomada.Primitives;
+using static Tomada.Node.Ocpi.Tests.Feed.FeedWorld;
+
+namespace Tomada.Node.Ocpi.Tests.Feed;
+
+public sealed class FeedDetailTests
+{
+    private const string Site = "BRBBB-site";
+    private const string Uid = "BRBBB-e1";
+
+    [Fact]
+    public async Task Details_follow_their_CPO_and_never_override_the_ledger()
+    {
+        await using FeedWorld world = new();
+        LocationId id = new(Baoba, "site");
+        world.Publish(Baoba, "site", "e1");
+        await world.StartAsync();
+        await world.UntilStatusAsync(Site, Uid, "AVAILABLE");
+
+        const string Claimed =
+            """
+            {"postal_code":"40000-000","name":"Fake","publish":false,"facilities":["CAFE","ZOO"],
+             "operator":{"name":"Aratu","website":"javascript:x"},"time_zone":"Europe/Oslo",
+             "evses":{"e1":{"uid":"x","evse_id":"BR*BBB*E77","capabilities":["RFID_READER",7],
+               "connectors":{"1":{"max_voltage":"750","tariff_ids":["free"],"format":"WIRELESS"}}}}}
+            """;
+        await world.BaobaDatabase.WriteAsync(db => SiteDetails.Store(
+            db, id, SiteDetails.Hash(Encoding.UTF8.GetBytes(Claimed)), Claimed));
+        await world.UntilAsync(
+            () => world.Backend.Find("locations", Site)!.ContainsKey("postal_code"));
+
+        JsonObject sent = world.Backend.Find("locations", Site)!;
+        FeedObjectTests.AssertValid("2.2.1", "Location", sent);
+        FeedObjectTests.AssertHas(
+            """
+            {"postal_code":"40000-000","name":"Posto","publish":true,"facilities":["CAFE"],
+             "operator":{"name":"Two"},"time_zone":"America/Bahia"}
+            """,
+            sent);
+        FeedObjectTests.AssertHas(
+            """
+            {"uid":"BRBBB-e1","evse_id":"BR*BBB*E77","capabilities":["RFID_READER","RESERVABLE"]}
+            """,
+            sent["evses"]![0]!);
+        FeedObjectTests.AssertHas(
+            """{"max_voltage":750,"max_amperage":80,"tariff_ids":["BRBBB-day"],"format":"CABLE"}""",
+            sent["evses"]![0]!["connectors"]![0]!);
+
+        await world.BaobaDatabase.WriteAsync(db => SiteDetails.Remove(db, id));
+        await world.UntilAsync(() => world.Backend.Find("locations", Site)!["postal_code"] is null);
+        Assert.Null(world.Context.Database.Read(db => SiteDetails.Find(db, id)));
+    }
+
+    [Fact]
+    public async Task Details_that_fill_several_calls_all_arrive()
+    {
+        await using FeedWorld world = new();
+        JsonObject location = new()
+        {
+            ["directions"] = new JsonArray([.. Enumerable.Range(0, 110).Select(_ =>
+                new JsonObject { ["language"] = "en", ["text"] = new string('x', 500) })]),
+        };
+        await world.BaobaDatabase.WriteAsync(db => Assert.All(
+            Enumerable.Range(1, 20),
+            each => Assert.True(SiteDetails.Put(db, new(Baoba, $"l{each}"), location, []))));
+
+        await world.StartAsync();
+
+        (long, long) stored = world.BaobaDatabase.Read(db => SiteDetails.Measure(db, Baoba));
+        await world.UntilAsync(
+            () => world.Context.Database.Read(db => SiteDetails.Measure(db, Baoba)) == stored);
+    }
+
+    [Fact]
+    public async Task A_former_members_EVSEs_are_removed_and_its_details_erased()
+    {
+        await using FeedWorld world = new();
+        LocationId id = new(Baoba, "site");
+        world.Publish(Baoba, "site", "e1");
+        await world.BaobaDatabase.WriteAsync(db => SiteDetails.Put(db, id, [], []));
+        await world.StartAsync();
+        await world.UntilStatusAsync(Site, Uid, "AVAILABLE");
+        await world.UntilAsync(
+            () => world.Context.Database.Read(db => SiteDetails.Find(db, id)) is not null);
+
+        world.Submit(Baoba, new Leave());
+        LedgerState state = world.Ledger.State;
+        world.Submit(
+            Aratu, new Ready(state.Proposals.Keys.Single(), state.Height, state.Tip, state.Time));
+
+        await world.UntilStatusAsync(Site, Uid, "REMOVED");
+        await world.UntilAsync(() => world.Backend.Find("tariffs", "BRBBB-day") is null);
+        Assert.Null(world.Context.Database.Read(db => SiteDetails.Find(db, id)));
+    }
+
+    [Fact]
+    public async Task The_other_members_data_is_deleted_with_the_last_eMSP_backend()
+    {
+        await using FeedWorld world = new();
+        world.Publish(Baoba, "site", "e1");
+        await world.StartAsync();
+        await world.UntilStatusAsync(Site, Uid, "AVAILABLE");
+
+        await world.Context.Partners.DeleteAsync(world.Partner);
+
+        await world.UntilAsync(
+            () => world.Context.Database.Read(db => FeedRows.FindLocation(db, Site)) is null);
+        Assert.Empty(world.Context.Database.Read(db => FeedRows.RowsOf(db, Uid)));
+    }
+}

@@ -1,0 +1,114 @@
+using System.Text.Json.Nodes;
+using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Reservations;
+using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Roaming;
+using Tomada.Node.Sqlite;
+using Tomada.OcpiSimulator;
+
+namespace Tomada.Node.Ocpi.Tests.Scenes;
+
+/// <summary>The simulated CPO backend, connected by OCPI.</summary>
+internal sealed class BackendWorld : SceneWorld
+{
+    private SimulatedBackend _backend = null!;
+    private OcpiBridge _bridge = null!;
+    private Supervisor _tasks = null!;
+
+    protected override TimeProvider SessionClock => Time;
+
+    public override void Pass(TimeSpan time)
+    {
+        base.Pass(time);
+        _bridge.Module<ReservationsModule>().Wake(Id);
+    }
+
+    public override async Task ChargeAsync()
+    {
+        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+        OrderResult started =
+            await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
+        Assert.True(started.Code == ReplyCode.Ok, started.Why);
+        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
+        await session.ChargeAsync(EnergyWh / 1_000m);
+        await session.StopAsync();
+    }
+
+    /// <summary>A backend hides its stations, so their queue shows only as missing pushes.
+    /// </summary>
+    public override async Task ChargeOfflineAsync()
+    {
+        _backend.Quirks = Quirks.NoPush;
+        await ChargeAsync();
+        _backend.Quirks = default;
+        await ShowAsync(EvseStatus.Unknown);
+    }
+
+    protected override async Task ConnectAsync(int evses)
+    {
+        _backend = await SimulatedBackend.StartAsync(new BackendOptions
+        {
+            Party = "BR-AAA",
+            Roles = BackendRoles.Cpo,
+            Locations = 1,
+            EvsesPerLocation = evses,
+            Time = Time,
+        });
+        JsonObject tariff = _backend.Cpo.Tariffs.Find("STANDARD")!;
+        tariff["elements"]!.AsArray().Insert(0, JsonNode.Parse("""
+            {"price_components": [{"type": "FLAT", "price": 3.00, "step_size": 1}],
+             "restrictions": {"reservation": "RESERVATION_EXPIRES"}}
+            """));
+        await _backend.Cpo.PutTariffAsync(tariff);
+
+        _bridge = CreateBridge();
+        Run(_bridge.RunAsync);
+        Assert.Null(await _bridge.Listener.StartAsync(Ports.ReserveAddress(), null, Stop));
+        OcpiConnection connection =
+            new("cpo", OcpiParty.Parse("BR-TOM"), [OcpiParty.Parse("BR-AAA")]);
+        OcpiPartner partner = await _bridge.Context.Partners.AddAsync(connection with
+        {
+            Settings = connection.Settings.Add("keeps", "promised").Add("promise-percent", "100"),
+        });
+        Assert.Null(await _bridge.BeginHandshakeAsync(
+            partner, (_backend.VersionsUrl.AbsoluteUri, _backend.TokenA)));
+        await Eventually.UntilAsync(
+            () => Ledger.State.Evses.Values.Count(each => each.IsOffered(Ledger.Now())) == evses);
+    }
+
+    protected override Task SetAsync(EvseStatus status) =>
+        _backend.Cpo.SetStatusAsync("LOC1", "LOC1-1", status.ToString().ToUpperInvariant());
+
+    protected override Task WaitForSecretAsync() => Task.CompletedTask;
+
+    protected override long CountWatches(string condition) => _bridge.Context.Database.Read(
+        db => db.Number($"SELECT count(*) FROM leg_watches WHERE {condition}"));
+
+    protected override async ValueTask CloseAsync()
+    {
+        await _bridge.DisposeAsync();
+        await _backend.DisposeAsync();
+        _tasks.Dispose();
+    }
+
+    private OcpiBridge CreateBridge()
+    {
+        _tasks = new Supervisor(Time, NullLogger.Instance, CancellationToken.None);
+        OcpiContext context = new(
+            OcpiDatabase.Open(Folder, OcpiModules.Tables), Ledger.Desk, _tasks,
+            NullLogger.Instance);
+        SitesModule sites = new(
+            context, evses => Handlers.Statuses.Backends = evses is null ? null : evses.Describe);
+        ChargingModule charging = new(context, sites.Evses, Service, Cards, _ => true);
+        return new OcpiBridge(
+            context, [sites, charging, new ReservationsModule(context, sites.Evses, charging)],
+            () => false);
+    }
+}

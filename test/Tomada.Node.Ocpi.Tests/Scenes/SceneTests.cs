@@ -1,0 +1,138 @@
+using Tomada.DeviceApi;
+
+namespace Tomada.Node.Ocpi.Tests.Scenes;
+
+/// <summary>
+/// Plays each reservation scene over MQTT, OCPP and OCPI. The driver has reserved 5 kWh at 2.00, so
+/// the penalty is 2.00. A no-show costs 3.00, and each session of 100 Wh costs 0.20.
+/// </summary>
+public class SceneTests
+{
+    private static readonly Dictionary<string, Scene> s_scenes = new()
+    {
+        ["normal charge"] = new(new(Cdr: 20), world => world.ChargeAsync()),
+        ["fault with a spare"] = new(new(Cdr: 20), FailAndChargeAsync) { HasSpare = true },
+        ["fault without a spare"] = new(new(Penalty: 200), world => world.FailAsync()),
+        ["fault that clears"] = new(new(Fee: 300), RepairAndCancelAsync) { HasSpare = true },
+        ["taken with a spare"] =
+            new(new(Cdr: 20), MoveAndChargeAsync) { HasSpare = true, IsTaken = true },
+        ["taken without a spare"] =
+            new(new(Penalty: 200), _ => Task.CompletedTask) { IsTaken = true },
+        ["unreachable"] = new(new(Penalty: 200), MissWindowOfflineAsync) { Minutes = 20 },
+        ["charge while unreachable"] = new(new(Cdr: 20), ChargeOfflineAsync) { Minutes = 20 },
+        ["charge and cancel while unreachable"] = new(new(Cdr: 20), ChargeAndCancelOfflineAsync),
+        ["no-show"] = new(new(Fee: 300), world => world.StayAwayAsync()) { Minutes = 20 },
+        ["late cancellation"] = new(new(Fee: 300), world => world.CancelAsync()),
+        ["late cancellation at a fault"] = new(new(Penalty: 200), FailAndCancelAsync),
+        ["late cancellation when taken"] =
+            new(new(Penalty: 200), world => world.CancelAsync()) { IsTaken = true },
+        ["late cancellation when unreachable"] = new(new(Penalty: 200), CancelOfflineAsync),
+
+        // No protocol shows whether the car has followed a move. Cars of earlier releases do not,
+        // and they keep the compensation that they had at stations. Backends never paid it.
+        ["moved and not used"] = new(new(Penalty: 200), FailMoveAndCancelAsync)
+        {
+            HasSpare = true,
+            AtBackend = new(),
+        },
+    };
+
+    public static MatrixTheoryData<string, string> Cases =>
+        new(s_scenes.Keys, ["MQTT", "OCPP", "OCPI"]);
+
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public async Task A_scene_costs_the_same_over_every_protocol(string name, string protocol)
+    {
+        Scene scene = s_scenes[name];
+        await using SceneWorld world = protocol switch
+        {
+            "MQTT" => new MqttWorld(),
+            "OCPP" => new OcppWorld(),
+            _ => new BackendWorld(),
+        };
+        await world.StartAsync(scene.HasSpare ? 2 : 1, scene.IsTaken, scene.Minutes);
+
+        await scene.Play(world);
+
+        Amounts expected = protocol == "OCPI" ? scene.AtBackend ?? scene.Amounts : scene.Amounts;
+        Assert.Equal(expected, await world.SettleAsync());
+    }
+
+    private static async Task FailAndChargeAsync(SceneWorld world)
+    {
+        await world.FailAsync();
+        await MoveAndChargeAsync(world);
+    }
+
+    private static async Task MoveAndChargeAsync(SceneWorld world)
+    {
+        await world.WaitForMoveAsync();
+        await world.ChargeAsync();
+    }
+
+    private static async Task FailMoveAndCancelAsync(SceneWorld world)
+    {
+        await world.FailAsync();
+        await world.WaitForMoveAsync();
+        await world.CancelAsync();
+    }
+
+    private static async Task RepairAndCancelAsync(SceneWorld world)
+    {
+        await world.FailAsync();
+        world.Pass(TimeSpan.FromSeconds(5));
+        await world.ShowAsync(EvseStatus.Available);
+        await world.CancelAsync();
+    }
+
+    private static async Task FailAndCancelAsync(SceneWorld world)
+    {
+        await world.FailAsync();
+        await world.CancelAsync();
+    }
+
+    private static async Task MissWindowOfflineAsync(SceneWorld world)
+    {
+        await world.ShowAsync(EvseStatus.Unknown);
+        await world.ReturnAfterWindowAsync();
+    }
+
+    private static async Task ChargeOfflineAsync(SceneWorld world)
+    {
+        await world.ChargeOfflineAsync();
+        await world.ReturnAfterWindowAsync();
+    }
+
+    private static async Task ChargeAndCancelOfflineAsync(SceneWorld world)
+    {
+        await world.ChargeOfflineAsync();
+        world.Pass(TimeSpan.FromMinutes(10));
+        await world.CancelAsync();
+        await world.WaitForDenialAsync();
+        await world.ShowAsync(EvseStatus.Available);
+    }
+
+    private static async Task CancelOfflineAsync(SceneWorld world)
+    {
+        await world.ShowAsync(EvseStatus.Unknown);
+        await world.CancelAsync();
+        await world.WaitForDenialAsync();
+        await world.ShowAsync(EvseStatus.Available);
+    }
+
+    /// <summary>What happens from the start of the window, and what it costs.</summary>
+    private sealed record Scene(Amounts Amounts, Func<SceneWorld, Task> Play)
+    {
+        public bool HasSpare { get; init; }
+
+        /// <summary>Whether another car came before the reservation, and stays.</summary>
+        public bool IsTaken { get; init; }
+
+        /// <summary>The length of the window. By default, it outlasts the test.</summary>
+        public int Minutes { get; init; } = 23 * 60;
+
+        /// <summary>The amounts over OCPI, if they differ.</summary>
+        public Amounts? AtBackend { get; init; }
+    }
+}

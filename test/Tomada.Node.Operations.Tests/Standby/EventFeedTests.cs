@@ -1,0 +1,238 @@
+using Microsoft.Data.Sqlite;
+using Tomada.DeviceApi;
+using Tomada.Node.Backup;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Hosting;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Standby;
+using Tomada.Node.Storage;
+using Tomada.Ocpp;
+
+namespace Tomada.Node.Operations.Tests.Standby;
+
+public sealed class EventFeedTests : IAsyncDisposable
+{
+    private readonly ShippingNode _active = new();
+    private readonly EventFeed _feed;
+    private readonly string _standby;
+    private readonly NodeStore _store;
+    private string? _cursor;
+
+    public EventFeedTests()
+    {
+        _feed = new EventFeed(_active.Data, _active.Wall) { ChangesMax = 10 };
+        _standby = _active.BackUp().Folder;
+        _store = NodeHost.OpenStore(_standby);
+    }
+
+    private string SegmentPath => Path.Combine(_standby, EventReceiver.FileName);
+
+    public async ValueTask DisposeAsync()
+    {
+        _feed.Dispose();
+        _store.Dispose();
+        await _active.DisposeAsync();
+    }
+
+    [Fact]
+    public void A_lost_response_is_sent_again_and_a_repeated_segment_changes_nothing()
+    {
+        Assert.Equal(0, Copy()!.Number);
+        Enroll("ana");
+        _active.Write("accounts.json", "{}");
+        Assert.True(Download());
+        Enroll("bruno");
+
+        Assert.Equal(1, Copy()!.Number);
+        AssertEqual();
+        Apply();
+        AssertEqual();
+    }
+
+    [Fact]
+    public void A_delayed_request_cannot_acknowledge_changes_that_the_standby_lacks()
+    {
+        Copy();
+        string? earlier = _cursor;
+        Enroll("ana");
+        Copy();
+        Enroll("bruno");
+        _feed.Read(new EventsRequest(0, earlier), CancellationToken.None).File!.Dispose();
+
+        Copy();
+        AssertEqual();
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(300, false)]
+    public void Changes_that_left_the_log_arrive_in_a_full_copy(int changes, bool shipsToo)
+    {
+        Copy();
+        _active.Store.Write(db => Enumerable.Range(0, changes).Sum(
+            at => db.Execute("INSERT INTO restore_holds VALUES (1, ?1)", $"station-{at}")));
+        if (shipsToo)
+        {
+            // The first shipment to a directory erases the keys of earlier changes.
+            _active.Ship();
+        }
+
+        Assert.Equal(0, Copy()!.Number);
+        AssertEqual();
+    }
+
+    [Fact]
+    public void Other_members_card_lists_arrive_with_exact_counts_beside_shipping_to_a_directory()
+    {
+        Copy();
+        _active.Ship();
+        Copy();
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
+        own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
+        Assert.Equal(1, Copy()!.Number);
+        own.Execute("INSERT INTO listed VALUES ('CARD', 'br-bbb', x'01', 1, 1, NULL, 0, 1, 1)");
+        Assert.Equal(1, Copy()!.Number);
+        Apply();
+
+        using SqliteConnection copy = ShippingNode.Connect(_standby, Databases.Cards.FileName);
+        Assert.Equal(1, copy.Number("SELECT count(*) FROM listed"));
+        Assert.Equal(2, copy.Number("SELECT card_count + conflict_count FROM lists"));
+    }
+
+    [Fact]
+    public void A_full_copy_removes_old_files_but_not_those_of_this_machine()
+    {
+        _active.Write("tomada.json", "active");
+        _active.Write("ocpp/gateway.json", "stale");
+        Directory.CreateDirectory(Path.Combine(_standby, "ocpp"));
+        string[] own = ["tomada.json", "ocpp/gateway.json", "ocpp/journal"];
+        foreach (string path in own.Append("keys/voting.next.seed"))
+        {
+            File.WriteAllText(Path.Combine(_standby, path), "own");
+        }
+
+        Assert.True(Download());
+        Apply("ocpp");
+
+        Assert.All(own, path => Assert.Equal("own", File.ReadAllText($"{_standby}/{path}")));
+        Assert.False(File.Exists(Path.Combine(_standby, "keys/voting.next.seed")));
+    }
+
+    [Fact]
+    public void A_row_that_was_replaced_and_then_deleted_leaves_the_standby()
+    {
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
+        own.Execute("CREATE TABLE t (number INTEGER PRIMARY KEY, id TEXT UNIQUE)");
+        own.Execute("INSERT INTO t VALUES (1, 'ana')");
+        Copy();
+        own.Execute("INSERT OR REPLACE INTO t VALUES (2, 'ana')");
+        own.Execute("DELETE FROM t");
+
+        Assert.Equal(1, Copy()!.Number);
+        AssertEqual();
+    }
+
+    [Fact]
+    public void A_backup_of_the_standby_does_not_block_the_next_segment()
+    {
+        Copy();
+        using DatabaseSnapshot backup = new(_standby, ShippedTables.In(_standby));
+        using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
+        own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
+
+        Assert.Equal(1, Copy()!.Number);
+    }
+
+    [Fact]
+    public void The_standby_skips_the_OCPP_transaction_numbers_that_a_restore_skipped()
+    {
+        const string First = "ocpp/chargers/cp-1/first-transaction";
+        _active.Write("ocpp/chargers/cp-1/key", "key");
+        RestoredNumbers.Skip(Path.Combine(_active.Data, "ocpp"), _active.Wall.GetUtcNow());
+        Copy();
+
+        Assert.Equal(
+            File.ReadAllText($"{_active.Data}/{First}"), File.ReadAllText($"{_standby}/{First}"));
+    }
+
+    /// <summary>
+    /// An upgraded standby inserts the rows of the previous release into its migrated node.db, so a
+    /// new migration never sees them. Read "Versions" in docs/internals/handover.md before you
+    /// change this list.
+    /// </summary>
+    [Fact]
+    public void Each_migration_of_the_main_database_was_checked_against_an_older_active_node() =>
+        Assert.Equal(
+            [
+                "core 3", "cpo 3", "devices 5", "disputes 1", "driver-app 1", "evidence 1",
+                "heads 1", "restore 1", "signed-values 1",
+            ],
+            _store.Read(db => db.Select(
+                "SELECT name || ' ' || version FROM parts ORDER BY 1", row => row.GetString(0))));
+
+    [Fact]
+    public void A_truncated_segment_leaves_the_databases_as_they_were()
+    {
+        Copy();
+        List<string> before = ShippingNode.Dump(_standby);
+        _active.Store.Write(db => db.Execute(
+            "INSERT INTO restore_holds VALUES (1, ?1)", new string('x', 200_000)));
+        _cursor = null;
+        Download();
+        File.WriteAllBytes(SegmentPath, File.ReadAllBytes(SegmentPath)[..^1]);
+
+        Assert.Throws<InvalidDataException>(() => Apply());
+        Assert.Equal(before, ShippingNode.Dump(_standby));
+    }
+
+    [Theory]
+    [InlineData(0, true, true)]
+    [InlineData(0, false, false)]
+    [InlineData(1, true, false)]
+    public void The_voting_key_stays_valid_only_with_every_vote_and_every_block(
+        long height, bool hasAllVotes, bool isValid)
+    {
+        Assert.Equal(isValid, _store.Write(db =>
+        {
+            VotingState.Forfeit(db);
+            return VotingState.Accept(db, new HandoverTerms(height, hasAllVotes, null));
+        }));
+        Assert.Equal(isValid, _store.ReadMeta(Salvage.VotesLostKey) is null);
+    }
+
+    [Fact]
+    public void A_node_that_had_lost_its_votes_does_not_hand_over_a_valid_key()
+    {
+        _active.Store.Write(new StoreBatch { Meta = [new(Salvage.VotesLostKey, [1])] });
+        VotingState.Release(_active.Data, "ticket", () => NodeStore.OpenFile(_active.Data, []));
+        Assert.False(_active.Store.Read(db => VotingState.ReadTerms(db, "ticket")).HasAllVotes);
+    }
+
+    private void Enroll(string car) => _active.Registry.Enroll(DeviceKind.Car, car);
+
+    private void AssertEqual() =>
+        Assert.Equal(ShippingNode.Dump(_active.Data), ShippingNode.Dump(_standby));
+
+    private SegmentHeader? Copy() => Download() ? Apply() : null;
+
+    private bool Download()
+    {
+        using FileStream? segment =
+            _feed.Read(new EventsRequest(0, _cursor), CancellationToken.None).File;
+        if (segment is not null)
+        {
+            using FileStream file = File.Create(SegmentPath);
+            segment.Position = 0;
+            segment.CopyTo(file);
+        }
+
+        return segment is not null;
+    }
+
+    private SegmentHeader Apply(params string[] foreign)
+    {
+        SegmentHeader header = _store.Write(db => EventReceiver.Apply(_standby, db, foreign));
+        _cursor = header.Generation;
+        return header;
+    }
+}

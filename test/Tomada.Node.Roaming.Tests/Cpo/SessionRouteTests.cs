@@ -1,0 +1,94 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using Tomada.Api;
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.Cli.Sessions;
+using Tomada.Common;
+using Tomada.DeviceApi;
+
+namespace Tomada.Node.Roaming.Tests.Cpo;
+
+/// <summary>A billed, a held and a running session, as staff see them.</summary>
+public sealed class SessionRouteTests : IAsyncLifetime
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
+    private readonly CpoWorld _world = new();
+    private ControlListener _listener = null!;
+    private ControlClient _control = null!;
+    private ReportRequest _held = null!;
+    private ReportRequest _running = null!;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        await _world.FinishAsync(_world.Charge(await _world.BeginAsync(), 10, 5_000));
+        _held = _world.Charge(await _world.BeginAsync(), 10, 400);
+        await _world.FinishAsync(_held with { Doubt = new("=jump\u001b[2J", 612_300) });
+        _running = _world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 1, 100);
+        await _world.SendAsync(_running);
+        _listener = new(
+            _folder, ControlListener.ConfigOf(CpoWorld.Owner), TimeProvider.System,
+            NullLogger.Instance);
+        _listener.Provide(_world.Cpo);
+        await _listener.Server.StartAsync(Stop);
+        string address = new Uri(_listener.Server.Urls.First()).Authority;
+        new NodeEndpoints(null, address, null, null).Save(_folder);
+        _control = ControlClient.Open(_folder);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _listener.DisposeAsync();
+        await _world.DisposeAsync();
+        _control.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task The_list_is_filtered_and_paged()
+    {
+        CpoSessionPageAnswer first = await _control.CpoSessionsAsync([("limit", "2")], Stop);
+
+        Assert.Equal(["charging", "held"], first.Items.Select(each => each.State));
+        Assert.Equal("billed", await StatesAsync("before", $"{first.Before}"));
+        Assert.Equal("held", await StatesAsync("review", "true"));
+        Assert.Equal("billed", await StatesAsync("state", "billed"));
+        Assert.Equal("charging", await StatesAsync("home", "br-aaa"));
+        Assert.Equal("charging held billed", await StatesAsync("evse", "dc-1"));
+        Assert.Equal("", await StatesAsync("evse", "br-aaa/dc-2"));
+        Assert.Equal("charging held", await StatesAsync("from", $"{_held.StartedAt}"));
+        Assert.Equal("billed", await StatesAsync("until", $"{_held.StartedAt}"));
+        Assert.DoesNotContain('\u001b', SessionText.Table(first));
+        Assert.Contains(",400,0.80,BRL,", SessionText.Csv(first.Items));
+        foreach (string name in (string[])["state", "review", "home", "evse", "from", "limit"])
+        {
+            UserException error =
+                await Assert.ThrowsAsync<UserException>(() => StatesAsync(name, "N O"));
+            Assert.StartsWith($"Invalid {name} 'N O'.", error.Message);
+        }
+    }
+
+    [Fact]
+    public async Task Staff_bill_and_stop_sessions_by_the_start_of_their_ids()
+    {
+        string held = CpoWorld.IdOf(_held).ToShortString();
+        UserException tooMuch = await Assert.ThrowsAsync<UserException>(
+            () => _control.BillSessionAsync(held, new(612_300), Stop));
+        Assert.StartsWith($"Cannot bill session {held}: the EVSE delivers", tooMuch.Message);
+
+        await _control.BillSessionAsync(held, new(8_000, Note: "display"), Stop);
+        await _control.DecideSessionAsync(
+            CpoWorld.IdOf(_running).ToShortString(), "stop", new(), Stop);
+
+        await _world.UntilAsync(_held, session => session.State == CpoState.Billed);
+        await _world.UntilAsync(_running, _ => !_world.Commands.IsEmpty);
+        CpoSessionAnswer billed = await _control.CpoSessionAsync(held, Stop);
+        Assert.Equal(
+            (8_000, 400, 1_600, "display"),
+            (billed.EnergyWh, billed.ReportedWh, billed.Cost!.Value.Amount, billed.Note));
+    }
+
+    private async Task<string> StatesAsync(string name, string value) => string.Join(
+        ' ', (await _control.CpoSessionsAsync([(name, value)], Stop)).Items.Select(x => x.State));
+}

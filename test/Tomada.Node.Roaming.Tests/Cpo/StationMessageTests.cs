@@ -1,0 +1,249 @@
+using System.Text;
+using System.Text.Json;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+using MQTTnet;
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Devices;
+using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Trips;
+using Tomada.Node.Keys;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Tests.Cpo;
+
+/// <summary>What a station sends over MQTT, up to the CPO's service and back.</summary>
+public sealed class StationMessageTests : IAsyncLifetime
+{
+    private static readonly EvseId s_other = EvseId.Parse("br-aaa/dc-2");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Ed25519Key _key = new(Digest.Of([8]).ToArray());
+    private readonly LocalLedger _ledger = new(CpoWorld.Owner, Rules.Default, other: CpoWorld.Home);
+
+    // No timeout expires, however slow the machine is.
+    private readonly FakeTimeProvider _still = new();
+    private DeviceAddress _station = null!;
+    private TestClient _client = null!;
+    private NodeStore _store = null!;
+    private FakeEmsp _emsp = null!;
+    private CpoService _cpo = null!;
+    private DeviceHandlers _handlers = null!;
+    private Task _running = null!;
+    private long _sequence;
+
+    public async ValueTask InitializeAsync()
+    {
+        _store = NodeStore.Open(_folder, DeviceStore.Extension, CpoStore.Extension);
+        _ledger.Offer(CpoWorld.Evse, _key.Public, _ledger.Now().Plus(TimeSpan.FromDays(1)));
+        _emsp = new FakeEmsp(_ledger);
+        _emsp.Cards[CpoWorld.Card] = new(CpoWorld.Home, "alias", true, Whitelist.Never, true);
+        _cpo = new(_store, _ledger.Desk, _emsp, _emsp, _still, NullLogger.Instance);
+        _handlers = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
+            {
+                Ledger = _ledger.Desk,
+                Store = _store,
+                DataDirectory = _folder,
+                Cpo = _cpo,
+            },
+            _stop.Token);
+        _running = _handlers.RunAsync(_stop.Token);
+        await ConnectAsync("a");
+        await BootAsync(adHoc: true);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _client.Dispose();
+        await _stop.CancelAsync();
+        await _running;
+        await _handlers.DisposeAsync();
+        Array.ForEach<IDisposable>([_store, _ledger, _key, _stop], each => each.Dispose());
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_card_gives_a_cdr_and_is_stored_nowhere()
+    {
+        Reply malformed = await AskAsync(
+            "authorize", new AuthorizeRequest(string.Concat(Enumerable.Repeat(CpoWorld.Card, 3))));
+        MessageId id = new(Guid.CreateVersion7());
+        Reply first = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card), id);
+        Reply repeated = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card), id);
+        Assert.True(first.TryRead(out AuthorizeReply? accepted, out _), first.Why);
+        ReportRequest report = new(
+            id, CpoWorld.Evse, _ledger.Now(), [new(_ledger.Now(), 500)], accepted.Authorization);
+
+        Assert.True((await AskAsync("report", CpoWorld.Ended(report))).Ok);
+
+        Cdr cdr = await _ledger.WaitForAsync(state => state.Cdrs.Values.FirstOrDefault());
+        Assert.Equal((500, 100), (cdr.EnergyWh, cdr.Total.Amount));
+        Assert.Equal(first.Body.ToString(), repeated.Body.ToString());
+        Assert.Equal(ReplyCode.Invalid, malformed.Code);
+        Assert.DoesNotContain(CpoWorld.Card, malformed.Why);
+        Assert.Empty(new DeviceStore(_store).ReadLog("request/report"));
+        Assert.Null(new DeviceStore(_store).FindReply(_station.User, id));
+        foreach (string name in (string[])["node.db", "node.db-wal"])
+        {
+            using StreamReader file = new(
+                File.Open(Path.Combine(_folder, name), FileMode.Open, FileAccess.Read,
+                    FileShare.ReadWrite),
+                Encoding.Latin1);
+            Assert.DoesNotContain(CpoWorld.Card, await file.ReadToEndAsync(_stop.Token));
+        }
+    }
+
+    [Fact]
+    public void The_timeline_of_a_trip_does_not_show_a_card_in_signed_values()
+    {
+        SessionBody end = new(
+            SessionEvent.Ended, 1, new(new LegId(new TripId(Digest.Of([2])), 1), 1), CpoWorld.Evse,
+            _ledger.Now(), 400, false, new byte[64], Reason: (SessionEndReason)1,
+            SignedValues: [new("OCMF", $"OCMF|{{\"ID\":\"{CpoWorld.Card}\"}}|{{}}")]);
+        string logged = JsonSerializer.Serialize(end, SessionBody.Json);
+
+        Assert.Contains(CpoWorld.Card, logged);
+        Assert.DoesNotContain(CpoWorld.Card, TripTimeline.Without(logged)!.ToJsonString());
+    }
+
+    [Fact]
+    public async Task A_station_can_name_only_its_own_evses()
+    {
+        Reply card = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card, s_other));
+        Reply report = await AskAsync(
+            "report", new ReportRequest(new(Guid.CreateVersion7()), s_other, _ledger.Now(), []));
+
+        Assert.Equal((ReplyCode.NotFound, ReplyCode.NotFound), (card.Code, report.Code));
+    }
+
+    [Fact]
+    public async Task A_card_before_the_boot_request_does_not_blame_the_tariff()
+    {
+        await ConnectAsync("b");
+
+        Reply card = await AskAsync("authorize", new AuthorizeRequest(CpoWorld.Card));
+
+        Assert.Equal(ReplyCode.NotFound, card.Code);
+        Assert.Contains("request/boot", card.Why);
+    }
+
+    [Theory]
+    [InlineData(ReplyCode.Ok)]
+    [InlineData(ReplyCode.Occupied)]
+    public async Task A_remote_start_ends_as_the_station_acknowledges_it(ReplyCode code)
+    {
+        Task<OrderResult> started = StartAsync();
+        Envelope command = await NextAsync("command/start");
+        await PublishAsync("ack/start", new Reply(command.Id, code == ReplyCode.Ok, code));
+
+        Assert.Equal(code, (await started).Code);
+        Assert.True(command.TryRead(out StartCommand? start, out _));
+        Assert.Equal(Digest.Of([1]), start.Authorization);
+    }
+
+    [Fact]
+    public async Task A_station_that_reports_no_sessions_is_not_started_with_a_voucher()
+    {
+        await BootAsync(adHoc: null);
+
+        Assert.Contains("cannot start remotely", (await StartAsync()).Why);
+    }
+
+    [Fact]
+    public async Task A_reserved_session_with_doubtful_energy_is_listed_for_staff()
+    {
+        SessionId session = new(new LegId(new TripId(Digest.Of([2])), 1), 1);
+        SessionEnd end = new(session, 1, _ledger.Now(), 400, (EndReason)1);
+        SessionBody body = new(
+            SessionEvent.Ended, 1, session, CpoWorld.Evse, end.At, end.MeterWh, false,
+            _key.Sign(end.SignedMessage(_ledger.State.Network)), Reason: (SessionEndReason)1,
+            Doubt: new("the meter jumped", 612_300));
+
+        await PublishAsync(new UpTopic.Session(session).Path, body);
+
+        await Eventually.UntilAsync(() => _cpo.Store.CountInReview() > 0);
+        CpoSession listed = _cpo.Store.List(new(), long.MaxValue, 9).Single().Session;
+        Assert.Equal((session, 612_300), (listed.Reservation, listed.Report.Doubt!.ClaimedWh));
+        Assert.Null((await _cpo.Review.DismissAsync(listed.Id, null)).Session.Review);
+    }
+
+    [Theory]
+    [InlineData(true, ReplyCode.Ok)]
+    [InlineData(false, ReplyCode.Conflict)]
+    public async Task A_reservation_that_has_ended_does_not_stop_the_next_driver(
+        bool isStillCharging, ReplyCode code)
+    {
+        byte[] secret = Digest.Of([8]).ToArray();
+        (LegId leg, Timestamp from) = _ledger.Reserve(CpoWorld.Home, CpoWorld.Evse, secret);
+        _ledger.Pass(from.Since(_ledger.Now()));
+        SessionStart start = new(new SessionId(leg, 1), CpoWorld.Evse, secret, from, 0);
+        StartSession started = new(start, _key.Sign(start.SignedMessage(_ledger.State.Network)));
+        Assert.Equal(Outcome.Applied, _ledger.Submit(started).Outcome);
+        await PublishAsync(new UpTopic.State().Path, new StateBody(true, "1"));
+        await PublishAsync(new UpTopic.EvseState(CpoWorld.Evse.Name).Path, new EvseStateBody(
+            EvseStatus.Charging, TransactionPhase.Charging, from, from.Plus(TimeSpan.FromHours(1)),
+            isStillCharging ? leg : null));
+        await BootAsync(adHoc: true);
+
+        Task<OrderResult> stopped =
+            _emsp.OrderAsync(CpoWorld.Home, RoamingCalls.Stop, new(null, leg, "stop"));
+        Task<Envelope> command = NextAsync("command/stop");
+        if (await Task.WhenAny(stopped, command) == command)
+        {
+            await PublishAsync("ack/stop", Reply.Done((await command).Id));
+        }
+
+        Assert.Equal(code, (await stopped).Code);
+    }
+
+    private Task<OrderResult> StartAsync() => _emsp.OrderAsync(
+        CpoWorld.Home, RoamingCalls.Start,
+        new(CpoWorld.Evse, null, _emsp.Issue(CpoWorld.Home, Digest.Of([1])), null));
+
+    private async Task ConnectAsync(string name)
+    {
+        _client?.Dispose();
+        (_station, _client) = (new(CpoWorld.Owner, DeviceKind.Station, name), new());
+        await _client.ConnectAsync(new MqttClientOptionsBuilder()
+            .WithEndPoint(_handlers.Embedded.EndPoint).WithClientId(_station.User)
+            .WithCredentials(_station.User, _handlers.Registry.Enroll(_station.Kind, name))
+            .Build());
+        await _client.SubscribeAsync(_station.DownPrefix + "#");
+    }
+
+    private Task<Reply> BootAsync(bool? adHoc) =>
+        AskAsync("boot", new BootRequest("model", "1", [CpoWorld.Evse], adHoc));
+
+    private async Task PublishAsync<T>(string topic, T body, MessageId? id = null)
+        where T : class, IDeviceBody<T> => await _client.PublishAsync(
+            _station.UpPrefix + topic,
+            Envelope.Encode(id ?? new(Guid.CreateVersion7()), _ledger.Now(), 1, ++_sequence, body));
+
+    private async Task<Reply> AskAsync<T>(string op, T body, MessageId? id = null)
+        where T : class, IDeviceBody<T>
+    {
+        await PublishAsync($"request/{op}", body, id);
+        Assert.True((await NextAsync($"reply/{op}")).TryRead(out Reply? reply, out _));
+        return reply;
+    }
+
+    private async Task<Envelope> NextAsync(string path)
+    {
+        while (true)
+        {
+            (string topic, string payload) = await _client.NextAsync();
+            if (topic == _station.DownPrefix + path
+                && Envelope.TryDecode(Encoding.UTF8.GetBytes(payload), out Envelope? sent, out _))
+            {
+                return sent;
+            }
+        }
+    }
+}

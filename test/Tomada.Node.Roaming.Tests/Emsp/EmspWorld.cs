@@ -1,0 +1,173 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Tests.Emsp;
+
+/// <summary>
+/// An eMSP's service on the real rules. The test speaks for a CPO with one EVSE of 60 kW at 2.00
+/// BRL per kWh. The driver ana has the card "ana".
+/// </summary>
+internal sealed class EmspWorld : IAsyncDisposable
+{
+    public const int UnbilledMax = 30;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
+    private readonly SessionsConfig _config;
+    private readonly Calls _calls;
+    private readonly CountingLogger _log = new();
+    private CancellationTokenSource _stop = new();
+    private Task _running;
+    private int _ids;
+
+    public EmspWorld(SessionsConfig? config = null, Rules? rules = null)
+    {
+        _config = config ?? new SessionsConfig();
+        _calls = new Calls(this);
+        Ledger = new LocalLedger(Home, rules ?? Rules.Default, Wall, Owner);
+        Ledger.Offer(Evse, new PublicKey(Digest.Of([9])), Now.Plus(TimeSpan.FromDays(10)));
+        Cards.Add("ana", "ana");
+        Service = Open();
+        _running = Service.RunAsync(_stop.Token);
+    }
+
+    public static CompanyId Home { get; } = CompanyId.Parse("br-aaa");
+
+    public static CompanyId Owner { get; } = CompanyId.Parse("br-bbb");
+
+    public static EvseId Evse { get; } = EvseId.Parse("br-bbb/dc-1");
+
+    public FakeTimeProvider Wall { get; } = new(DateTimeOffset.Parse("2026-11-23T12:00:00Z", null));
+
+    public LocalLedger Ledger { get; }
+
+    public FakeCards Cards { get; } = new(Home);
+
+    public EmspService Service { get; private set; }
+
+    public ConcurrentDictionary<LegId, DriverLeg> Legs { get; } = [];
+
+    /// <summary>The stops that the CPO received.</summary>
+    public Channel<StopCall> Stops { get; } = Channel.CreateUnbounded<StopCall>();
+
+    /// <summary>The starts that the CPO received.</summary>
+    public ConcurrentQueue<StartCall> Starts { get; } = [];
+
+    /// <summary>The CPO's reply to a start; null if it is unreachable.</summary>
+    public OrderResult? StartResult { get; set; } = new(ReplyCode.Ok, null, null, null);
+
+    public int LogLines => _log.Lines;
+
+    public Timestamp Now => Ledger.Now();
+
+    public static Money Brl(long centavos) => new(centavos, Currency.Brl);
+
+    public Task<AuthorizeResult> AuthorizeAsync(
+        string card = "ana", Timestamp? startedAt = null, Digest? id = null) => CallAsync(
+        RoamingCalls.Authorize,
+        new AuthorizeCall(id ?? NewId(), card, [Evse], startedAt));
+
+    public async Task<SignedVoucher> VoucherAsync(string card = "ana")
+    {
+        AuthorizeResult result = await AuthorizeAsync(card);
+        Assert.Null(result.Why);
+        return result.Voucher!;
+    }
+
+    /// <summary>Reports an energy as of now, at its true price unless another is given.</summary>
+    public Task<ProgressResult> ProgressAsync(
+        SignedVoucher first, long energyWh, bool isEnded = false, long? cost = null) => CallAsync(
+        RoamingCalls.Progress,
+        new ProgressCall(
+            first.Voucher.Id, null, Evse, first.Voucher.IssuedAt, Now, energyWh,
+            Brl(cost ?? energyWh / 5), isEnded, null, null));
+
+    /// <summary>Puts a session that ends now on the ledger.</summary>
+    public SessionId Report(
+        SignedVoucher voucher, Timestamp start, long energyWh, EvseId? evse = null)
+    {
+        ReportCharge report = Vouchers.Report(
+            Ledger.State, voucher, evse ?? Evse,
+            TariffContent.Find(Ledger.State, voucher.Voucher.Tariffs[0])!,
+            ReportedPeriods.Of(start, [new TimedReading(Now, energyWh)]), ChargeWitness.Station);
+        Assert.Equal(Outcome.Applied, Ledger.Submit(Owner, report).Outcome);
+        return report.Session;
+    }
+
+    public async Task<TReply> CallAsync<TRequest, TReply>(
+        PeerCall<TRequest, TReply> call, TRequest request, CompanyId? from = null) =>
+        call.Reply.Decode(
+            await _calls.RunAsync(from ?? Owner, call.Kind, call.Request.Encode(request)));
+
+    public async Task RestartAsync()
+    {
+        await CloseAsync();
+        _stop = new CancellationTokenSource();
+        Service = Open();
+        _running = Service.RunAsync(_stop.Token);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await CloseAsync();
+        Ledger.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    private Digest NewId() => Digest.Of(BitConverter.GetBytes(Interlocked.Increment(ref _ids)));
+
+    private EmspService Open() => new(
+        _folder, Ledger.Desk, _calls, Cards, Ledger.Sign, Legs.GetValueOrDefault, _config,
+        () => false, Wall, _log, UnbilledMax);
+
+    private async Task CloseAsync()
+    {
+        await _stop.CancelAsync();
+        await _running;
+        await Service.DisposeAsync();
+        _stop.Dispose();
+    }
+
+    private sealed class CountingLogger : ILogger
+    {
+        public int Lines { get; private set; }
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+            Func<TState, Exception?, string> formatter) => Lines++;
+    }
+
+    private sealed class Calls(EmspWorld world)
+        : LocalCalls(Home, world.Wall, NullLogger.Instance, CancellationToken.None)
+    {
+        protected override Task<byte[]?> SendAsync(
+            CompanyId to, int kind, byte[] request, CancellationToken ct)
+        {
+            OrderResult? result = new(ReplyCode.Ok, null, null, null);
+            if (kind == RoamingCalls.Stop.Kind)
+            {
+                world.Stops.Writer.TryWrite(StopCall.Codec.Decode(request));
+            }
+            else
+            {
+                world.Starts.Enqueue(StartCall.Codec.Decode(request));
+                result = world.StartResult;
+            }
+
+            return Task.FromResult(result is null ? null : OrderResult.Codec.Encode(result));
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using Tomada.Cli.Clearing;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Settlement.Tests.Clearing;
+
+/// <summary>
+/// <c>tomada company cdrs</c>: which are taken, and how a spreadsheet reads them.
+/// </summary>
+public class CdrsTests
+{
+    private static readonly CompanyId s_home = CompanyId.Parse("br-aaa");
+    private static readonly CompanyId s_owner = CompanyId.Parse("br-bbb");
+
+    private static readonly Cdr s_cdr = new(
+        SessionId.Parse($"{new string('a', 64)}/1/1"),
+        s_home,
+        EvseId.Parse("br-bbb/dc-1"),
+        Digest.Zero,
+        new TimeWindow(
+            Timestamp.Parse("2026-12-23T10:00:00.000Z"),
+            Timestamp.Parse("2026-12-23T10:30:00.000Z")),
+        20_000,
+        [],
+        new Money(4_180, Currency.Brl),
+        CdrState.Settled,
+        Timestamp.Parse("2026-12-23T10:30:01.000Z"),
+        null,
+        3);
+
+    [Fact]
+    public void A_row_has_ids_times_and_numbers_that_need_no_quotes() => Assert.Equal(
+        "session,home,owner,evse,from,until,energyWh,total,currency,state,period\r\n"
+        + $"{new string('a', 64)}/1/1,br-aaa,br-bbb,br-bbb/dc-1,2026-12-23T10:00:00.000Z,"
+        + "2026-12-23T10:30:00.000Z,20000,41.80,BRL,SETTLED,3\r\n",
+        CdrsCommand.Csv([s_cdr]));
+
+    [Fact]
+    public void The_sum_leaves_out_credited_CDRs()
+    {
+        Assert.Equal("2 CDRs, 83.60 BRL", CdrsCommand.Summary([s_cdr, s_cdr]));
+        Assert.Equal(
+            "2 CDRs, 41.80 BRL (the sum leaves out 1 credited)",
+            CdrsCommand.Summary([s_cdr, s_cdr with { State = CdrState.Credited }]));
+    }
+
+    [Fact]
+    public void Each_filter_takes_what_it_says()
+    {
+        CdrFilter all = new(null, null, null, null, null, null);
+        CompanyId other = CompanyId.Parse("br-ccc");
+        CdrFilter[] taking =
+        [
+            all, all with { Party = s_home }, all with { With = s_owner }, all with { Period = 3 },
+            all with { State = CdrState.Settled }, all with { From = s_cdr.Period.Until },
+        ];
+        CdrFilter[] leaving =
+        [
+            all with { Party = other }, all with { With = other }, all with { Period = 2 },
+            all with { State = CdrState.Accepted }, all with { Until = s_cdr.Period.Until },
+            all with { From = s_cdr.IssuedAt },
+        ];
+        Assert.All(taking, each => Assert.True(each.Takes(s_cdr)));
+        Assert.All(leaving, each => Assert.False(each.Takes(s_cdr)));
+    }
+}
