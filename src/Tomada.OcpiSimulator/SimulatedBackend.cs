@@ -171,13 +171,6 @@ public sealed class SimulatedBackend : IAsyncDisposable
         [CallerArgumentExpression(nameof(condition))] string description = "") =>
         _context.WaitAsync(() => condition() ? this : null, description);
 
-    /// <summary>Returns the first request that matches, now or later.</summary>
-    /// <exception cref="TimeoutException">No request matched in time.</exception>
-    public Task<ReceivedRequest> WaitForRequestAsync(
-        Func<ReceivedRequest, bool> matches,
-        [CallerArgumentExpression(nameof(matches))] string description = "") =>
-        _context.WaitAsync(() => _context.Requests.FirstOrDefault(matches), description);
-
     public async ValueTask DisposeAsync()
     {
         await _listener.DisposeAsync();

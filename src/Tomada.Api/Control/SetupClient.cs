@@ -6,9 +6,6 @@ public sealed class SetupClient(ControlClient control)
     public Task<SetupAnswer> ProgressAsync(CancellationToken stop) =>
         control.GetAsync<SetupAnswer>("setup", stop);
 
-    public Task<OwnTariffsAnswer> TariffsAsync(CancellationToken stop) =>
-        control.GetAsync<OwnTariffsAnswer>("tariffs", stop);
-
     public Task<GatewayAnswer> GatewayAsync(CancellationToken stop) =>
         control.GetAsync<GatewayAnswer>("ocpp/gateway", stop);
 

@@ -46,9 +46,6 @@ internal sealed class ChainReader
     /// <summary>Height of the newest block read.</summary>
     public long Height { get; private set; }
 
-    /// <summary>Digest of the newest block read.</summary>
-    public Digest Tip => _tip;
-
     /// <summary>The members before the newest block.</summary>
     public ImmutableSortedDictionary<CompanyId, MemberRecord> MembersBefore { get; private set; } =
         ImmutableSortedDictionary<CompanyId, MemberRecord>.Empty;

@@ -13,10 +13,6 @@ public delegate Task<byte[]?> FetchFile(string path, CancellationToken stop);
 /// <summary>The place does not answer, or not with what was asked for.</summary>
 public sealed class LogUnreachableException : Exception
 {
-    public LogUnreachableException()
-    {
-    }
-
     public LogUnreachableException(string message)
         : base(message)
     {

@@ -108,17 +108,8 @@ public sealed class MirrorFolder(string path)
 /// <summary>A mirror cannot be read on: a file is missing or not in its form.</summary>
 public sealed class MirrorException : Exception
 {
-    public MirrorException()
-    {
-    }
-
     public MirrorException(string message)
         : base(message)
-    {
-    }
-
-    public MirrorException(string message, Exception innerException)
-        : base(message, innerException)
     {
     }
 

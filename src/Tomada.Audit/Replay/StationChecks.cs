@@ -16,9 +16,6 @@ internal sealed class StationChecks(Digest network, VerifySignature checkAhead, 
     private readonly Dictionary<EvseId, PublicKey> _keys = [];
     private readonly Dictionary<SessionId, EvseId> _sessions = [];
 
-    /// <summary>Sessions that are remembered.</summary>
-    public int Sessions => _sessions.Count;
-
     /// <summary>
     /// Hands in the checks of a block. What the log calls refused is left to the execution: it may
     /// never come to the signature, and what is remembered and not asked for stays in memory.

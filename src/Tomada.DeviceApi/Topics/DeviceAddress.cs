@@ -29,9 +29,6 @@ public sealed record DeviceAddress(CompanyId Company, DeviceKind Kind, string Id
     /// <summary>The major version that the root names.</summary>
     public const int Major = 1;
 
-    /// <summary>What a user name may be.</summary>
-    public const string UserAllowed = "car/ or station/ followed by " + IdRules.NameAllowed;
-
     /// <summary>kind/id: the MQTT user name.</summary>
     public string User => $"{KindName(Kind)}/{Id}";
 

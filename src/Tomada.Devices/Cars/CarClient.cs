@@ -104,19 +104,7 @@ public sealed class CarClient : IAsyncDisposable
     /// <summary>Waits until the company has said which network it belongs to.</summary>
     public Task WaitForNetworkAsync(CancellationToken ct) => _link.WaitForNetworkAsync(ct);
 
-    /// <summary>
-    /// Asks for plans from where the battery stands now; PENDING is told by the callback.
-    /// </summary>
-    public Task<Reply> PlanAsync(
-        string from,
-        string to,
-        Timestamp? departure,
-        CancellationToken ct,
-        Action? pending = null) =>
-        PlanAsync(
-            new PlanRequest(
-                from, to, SocPermille, DescribeVehicle(_options.Vehicle), departure), ct, pending);
-
+    /// <summary>Asks for plans. The callback runs when the reply is PENDING.</summary>
     public Task<Reply> PlanAsync(
         PlanRequest request, CancellationToken ct, Action? pending = null) =>
         _requests.AskAsync(RequestOp.Plan, request, ct, pending);

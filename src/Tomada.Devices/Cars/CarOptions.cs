@@ -95,17 +95,8 @@ public abstract record CarEvent(string Car)
 /// <summary>A drive could not be finished.</summary>
 public sealed class DriveFailedException : Exception
 {
-    public DriveFailedException()
-    {
-    }
-
     public DriveFailedException(string why)
         : base(why)
-    {
-    }
-
-    public DriveFailedException(string why, Exception innerException)
-        : base(why, innerException)
     {
     }
 }

@@ -359,20 +359,6 @@ public sealed class LedgerClient
 /// </summary>
 public sealed class FollowerTooSlowException : Exception
 {
-    public FollowerTooSlowException()
-    {
-    }
-
-    public FollowerTooSlowException(string message)
-        : base(message)
-    {
-    }
-
-    public FollowerTooSlowException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-
     /// <param name="height">The first block that is missing.</param>
     public FollowerTooSlowException(long height)
         : base($"Block {height} is no longer in memory. Read it from the database.")

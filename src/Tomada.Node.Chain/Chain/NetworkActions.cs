@@ -27,9 +27,6 @@ internal sealed class NetworkActions(
     // The addresses from invitations that this node already dials.
     private readonly ConcurrentDictionary<HostPort, bool> _seeds = [];
 
-    /// <summary>The ledger client; null before the node is in a network.</summary>
-    public LedgerClient? Desk => _desk;
-
     /// <summary>The node's phase: FOUNDING, MUST_JOIN, JOINING or RUNNING.</summary>
     public string Phase => _desk is not null ? "RUNNING"
         : JoinInvitation.ReadFrom(store) is not null ? "JOINING"

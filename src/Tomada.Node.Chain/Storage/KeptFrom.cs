@@ -26,21 +26,6 @@ public sealed record KeptFrom(LogEdge Before, Digest Governance)
 /// <summary>What was asked for is older than what this node keeps.</summary>
 public sealed class NotKeptException : Exception
 {
-    public NotKeptException()
-        : this(1)
-    {
-    }
-
-    public NotKeptException(string message)
-        : base(message)
-    {
-    }
-
-    public NotKeptException(string message, Exception innerException)
-        : base(message, innerException)
-    {
-    }
-
     /// <param name="height">The first block that is kept.</param>
     public NotKeptException(long height)
         : base(string.Create(

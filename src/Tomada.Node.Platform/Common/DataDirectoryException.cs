@@ -6,10 +6,6 @@ namespace Tomada.Node.Common;
 /// </summary>
 public sealed class DataDirectoryException : Exception
 {
-    public DataDirectoryException()
-    {
-    }
-
     public DataDirectoryException(string message)
         : base(message)
     {

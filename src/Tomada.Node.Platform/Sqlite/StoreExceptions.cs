@@ -6,10 +6,6 @@ namespace Tomada.Node.Sqlite;
 /// </summary>
 public sealed class StoreFailedException : Exception
 {
-    public StoreFailedException()
-    {
-    }
-
     public StoreFailedException(string message)
         : base(message)
     {
@@ -24,11 +20,6 @@ public sealed class StoreFailedException : Exception
 /// <summary>A record does not match its checksum, because of a disk fault or tampering.</summary>
 public sealed class StoreCorruptException : Exception
 {
-    public StoreCorruptException()
-        : this("?", "?")
-    {
-    }
-
     public StoreCorruptException(string message)
         : base(message)
     {

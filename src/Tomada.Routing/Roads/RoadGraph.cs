@@ -167,8 +167,6 @@ public sealed class RoadGraph
 
     internal ref readonly RoadRow Row(int edge) => ref _rows[edge];
 
-    internal int Source(int edge) => _rows[edge].From;
-
     internal int Target(int edge) => _rows[edge].To;
 
     internal int LengthM(int edge) => _rows[edge].LengthM;

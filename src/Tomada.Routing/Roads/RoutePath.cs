@@ -18,12 +18,8 @@ public sealed record RouteEdge(
     /// <summary>Metres over km/h times 3600 are milliseconds.</summary>
     internal long DurationMs => DrivingMs(LengthM, SpeedKmh);
 
-    /// <summary>Battery energy in Wh; none on a ferry.</summary>
-    public double EnergyWh(VehicleModel vehicle) =>
-        DrivingWh(vehicle, LengthM, SpeedKmh, Traits, Slope);
-
     /// <summary>
-    /// The same in whole thousandths of a Wh: their sum does not depend on its order.
+    /// Battery energy in whole thousandths of a Wh, so that a sum does not depend on its order.
     /// </summary>
     internal static long DrivingMilliWh(
         VehicleModel vehicle, int lengthM, int speedKmh, RoadTraits traits, Slope slope) =>

@@ -34,8 +34,6 @@ internal sealed class ShortcutCore
 
     public int Count => _nodes.Length;
 
-    public int LinkCount => _out.Length;
-
     public int NodeOf(int number) => _nodes[number];
 
     /// <summary>The number of a node in the core; negative when it was taken out.</summary>

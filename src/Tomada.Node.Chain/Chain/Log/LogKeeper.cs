@@ -26,7 +26,6 @@ internal sealed partial class LogKeeper
     private LogView _view;
     private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _keptSize;
-    private volatile LedgerFollower? _follower;
 
     public LogKeeper(LedgerClient desk, NodeStore store, ILogger logger)
     {
@@ -69,8 +68,8 @@ internal sealed partial class LogKeeper
     public Task RunAsync(
         Func<LedgerState, CancellationToken, ValueTask> stand, CancellationToken stop)
     {
-        _follower = new LedgerFollower(HandlerLedger.Of(_desk), ResetAsync, ApplyAsync);
-        return _follower.RunAsync(stop);
+        LedgerFollower follower = new(HandlerLedger.Of(_desk), ResetAsync, ApplyAsync);
+        return follower.RunAsync(stop);
 
         // Blocks that have left memory are in the database.
         async Task ResetAsync(LedgerState state, CancellationToken ct)
@@ -93,9 +92,6 @@ internal sealed partial class LogKeeper
             await stand(block.After, ct);
         }
     }
-
-    /// <inheritdoc cref="LedgerFollower.CheckCaughtUp"/>
-    public bool CheckCaughtUp() => _follower?.CheckCaughtUp() == true;
 
     /// <summary>
     /// Reads the canonical bytes of a range of log entries; null if a block is missing.

@@ -3,18 +3,8 @@ namespace Tomada.Node.Storage.States;
 /// <summary>The state history is damaged. It can be rebuilt from the blocks.</summary>
 public sealed class StateDamagedException : Exception
 {
-    public StateDamagedException()
-        : this("?")
-    {
-    }
-
     public StateDamagedException(string path)
         : base($"The state history in {path} is damaged. Stop the node and run 'tomada rebuild'.")
-    {
-    }
-
-    public StateDamagedException(string message, Exception innerException)
-        : base(message, innerException)
     {
     }
 }

@@ -35,9 +35,6 @@ public sealed class StateHistory : IDisposable
     /// <summary>Heights at which a period ended and that are kept for ever.</summary>
     public IEnumerable<long> PeriodEnds => _files.PeriodEnds;
 
-    /// <summary>Bytes on disk.</summary>
-    public long Bytes => _files.Bytes;
-
     /// <summary>Why nothing is written any more; null while all is well.</summary>
     public string? Failure => _writer.Failure;
 
@@ -56,9 +53,6 @@ public sealed class StateHistory : IDisposable
         long partBytesMin = StateHistoryLimits.PartBytesMin,
         long bytesMax = StateHistoryLimits.BytesMax) =>
         new(StateHistoryFiles.Open(dataDirectory, partBytesMin, bytesMax));
-
-    /// <summary>Removes the directory's history; nobody may have it open.</summary>
-    public static void Delete(string dataDirectory) => StateHistoryFiles.Delete(dataDirectory);
 
     /// <summary>
     /// Gives the next block to the writer. When too much waits the block is dropped, and the

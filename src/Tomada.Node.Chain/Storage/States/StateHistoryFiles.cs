@@ -105,16 +105,6 @@ internal sealed class StateHistoryFiles : IDisposable
         return new StateHistoryFiles(directory, [.. parts], periods, partBytesMin, bytesMax);
     }
 
-    /// <summary>Removes everything of a data directory; the next open begins anew.</summary>
-    public static void Delete(string dataDirectory)
-    {
-        string directory = Path.Combine(dataDirectory, Folder);
-        if (Directory.Exists(directory))
-        {
-            Directory.Delete(directory, recursive: true);
-        }
-    }
-
     /// <summary>
     /// Adds a height. One that is there already is left as it is; one that does not follow begins a
     /// new part.

@@ -89,9 +89,6 @@ internal sealed class OcpiOutbox
         _database.AfterSync(WakeupOf(connection).Set);
     }
 
-    public static bool IsMarked(SqliteConnection db, string connection, string kind, string key) =>
-        db.Select("SELECT 1 FROM outbox" + Row, _ => true, connection, kind, key).Count > 0;
-
     /// <summary>Counts the objects that wait for a backend.</summary>
     public long Count(string connection, string? kind = null) => _database.Read(db => db.Select(
         "SELECT count(*) FROM outbox WHERE connection = ?1 AND ?2 IN ('', kind)",

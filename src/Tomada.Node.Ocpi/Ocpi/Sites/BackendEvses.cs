@@ -81,9 +81,6 @@ internal sealed class BackendEvses(HandlerLedger ledger, TimeProvider clock)
             ? found.Status
             : BackendStatus.Unknown);
 
-    public bool IsReachable(EvseId evse) =>
-        Read(() => _evses.GetValueOrDefault(evse) is { Backend.IsReachable: true });
-
     /// <summary>Describes each backend as one station. Only what has changed is rebuilt.</summary>
     /// <param name="claimed">The EVSEs of charging stations, which take precedence.</param>
     public IReadOnlyList<StationShown> Describe(IEnumerable<EvseId> claimed)
