@@ -72,7 +72,8 @@ public sealed record HandlerLedger(
                 ?? block.Retired.Trips.FirstOrDefault(each => each.Trip.Id == id)?.Trip)
             .OfType<Trip>();
 
-    private static TripId? TripOf(Effect effect) => effect switch
+    /// <summary>Returns the trip that an effect changes; null if there is none.</summary>
+    public static TripId? TripOf(Effect effect) => effect switch
     {
         TripHeld each => each.Trip,
         TripConfirmed each => each.Trip,

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 using Tomada.Common;
@@ -13,7 +12,7 @@ namespace Tomada.Node.Standby;
 /// Applies one segment to a standby's directory. The segment stays on disk until all of it is
 /// applied, and applying it again is harmless, so a crash never leaves half of one.
 /// </summary>
-internal sealed class EventReceiver : IDisposable
+internal sealed class EventReceiver : EventApplier
 {
     public const string FileName = "standby.events";
 
@@ -23,11 +22,7 @@ internal sealed class EventReceiver : IDisposable
     private readonly string _directory;
     private readonly SqliteConnection _node;
     private readonly string[] _foreign;
-    private readonly Dictionary<string, SqliteConnection> _databases = [];
     private readonly HashSet<string> _written = [];
-    private SqliteConnection? _database;
-    private string _insert = "";
-    private string _delete = "";
 
     private EventReceiver(string directory, SqliteConnection node, string[] foreign) =>
         (_directory, _node, _foreign) = (directory, node, foreign);
@@ -43,57 +38,15 @@ internal sealed class EventReceiver : IDisposable
         node.RunScript("PRAGMA secure_delete = ON");
         return EventKey.Load(directory).Read(Path.Combine(directory, FileName), (header, events) =>
         {
-            foreach (ShippedEvent each in events)
-            {
-                receiver.Apply(each);
-            }
-
+            receiver.Apply(events);
             receiver.Finish(isFull: header.Number == 0);
             return header;
         });
     }
 
-    public void Dispose()
-    {
-        foreach (SqliteConnection each in _databases.Values)
-        {
-            each.Dispose();
-        }
-    }
-
-    private void Apply(ShippedEvent shipped)
-    {
-        switch (shipped)
-        {
-            case ShippedEvent.Schema schema:
-                Create(schema);
-                break;
-            case ShippedEvent.Table table:
-                Select(table);
-                break;
-            case ShippedEvent.Row row:
-                _database!.Execute(_insert, row.Values);
-                break;
-            case ShippedEvent.RowDeleted row:
-                _database!.Execute(_delete, row.Key);
-                break;
-            case ShippedEvent.FileContent file:
-                Write(file);
-                break;
-            case ShippedEvent.FileDeleted file:
-                Delete(file.Path);
-                break;
-            case ShippedEvent.ChainBlock block:
-                Append(block);
-                break;
-            default:
-                throw new UnreachableException(shipped.GetType().Name);
-        }
-    }
-
     private void Finish(bool isFull)
     {
-        foreach ((string name, SqliteConnection database) in _databases)
+        foreach ((string name, SqliteConnection database) in Connections)
         {
             database.Finish();
 
@@ -144,7 +97,7 @@ internal sealed class EventReceiver : IDisposable
         EventFeed.IsShared(path) && !_foreign.Contains(path.Split('/')[0]);
 
     /// <summary>Builds a database beside the old one, which stays usable until the end.</summary>
-    private void Create(ShippedEvent.Schema schema)
+    protected override void Create(ShippedEvent.Schema schema)
     {
         string draft = PathOf(schema.Database) + DraftSuffix;
         SqliteFiles.Delete(draft);
@@ -154,7 +107,7 @@ internal sealed class EventReceiver : IDisposable
 
     private SqliteConnection Open(string name, string path, SqliteOpenMode mode)
     {
-        SqliteConnection database = _databases[name] = SqliteFiles.Connect(path, mode);
+        SqliteConnection database = Connections[name] = SqliteFiles.Connect(path, mode);
 
         // The segment also holds the rows that the active node's triggers wrote.
         Invariant.Require(
@@ -167,20 +120,12 @@ internal sealed class EventReceiver : IDisposable
         return database;
     }
 
-    private void Select(ShippedEvent.Table table)
-    {
-        _database = table.Database == StoreFile.Name
-            ? _node
-            : _databases.GetValueOrDefault(table.Database)
-                ?? Open(table.Database, PathOf(table.Database), SqliteOpenMode.ReadWrite);
-        (_insert, _delete) = (table.Shape.Insert, table.Shape.Delete);
-        if (table.IsFull)
-        {
-            _database.Execute($"DELETE FROM {ShippedTable.Quote(table.Shape.Name)}");
-        }
-    }
+    protected override SqliteConnection Open(string name) => name == StoreFile.Name
+        ? _node
+        : Connections.GetValueOrDefault(name)
+            ?? Open(name, PathOf(name), SqliteOpenMode.ReadWrite);
 
-    private void Write(ShippedEvent.FileContent file)
+    protected override void Write(ShippedEvent.FileContent file)
     {
         string path = PathOf(file.Path);
         _written.Add(file.Path);
@@ -192,7 +137,7 @@ internal sealed class EventReceiver : IDisposable
         }
     }
 
-    private void Delete(string name)
+    protected override void Delete(string name)
     {
         string path = PathOf(name);
         if (IsOwn(name) && File.Exists(path))
@@ -203,14 +148,11 @@ internal sealed class EventReceiver : IDisposable
     }
 
     /// <summary>Only a handover has blocks, and the follower is stopped for it.</summary>
-    private void Append(ShippedEvent.ChainBlock block)
+    protected override void Append(ShippedEvent.ChainBlock block)
     {
         if (block.Height == _node.Number("SELECT ifnull(max(height), 0) + 1 FROM blocks"))
         {
-            StoredBlock stored = new(block.Height, block.FirstIndex, block.Bytes);
-            BlockRows.Write(_node, new AppendedBlock(
-                block.Height, block.FirstIndex, block.Bytes, block.Certificate,
-                [.. BlockRows.TransactionsOf(stored)]));
+            WriteBlock(_node, block);
         }
     }
 }

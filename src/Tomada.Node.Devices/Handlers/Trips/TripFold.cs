@@ -1,5 +1,6 @@
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Handlers.Trips;
@@ -21,22 +22,8 @@ internal sealed class TripFold(TripId trip, int legs)
     public ReservationBody Body => ReservationMaking.Body(trip, State, _legs);
 
     /// <summary>The trip that an effect is about; null when it moves none.</summary>
-    public static TripId? TripOf(Effect effect) => effect switch
-    {
-        TripWaits each => each.Trip,
-        TripHeld each => each.Trip,
-        TripConfirmed each => each.Trip,
-        TripRefused each => each.Leg.Trip,
-        TripExpired each => each.Trip,
-        TripEnded each => each.Trip,
-        LegEnded each => each.Leg.Trip,
-        LegExtended each => each.Leg.Trip,
-        LegMoved each => each.Leg.Trip,
-        LegGivenUp each => each.Leg.Trip,
-        SessionStarted each => each.Session.Leg.Trip,
-        AttemptFailed each => each.Session.Leg.Trip,
-        _ => null,
-    };
+    public static TripId? TripOf(Effect effect) =>
+        effect is TripWaits waits ? waits.Trip : HandlerLedger.TripOf(effect);
 
     /// <summary>Takes the next effect of the trip, in the log's order.</summary>
     public void On(Effect effect)
