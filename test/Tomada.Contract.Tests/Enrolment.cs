@@ -1,10 +1,11 @@
 using MQTTnet.Exceptions;
 using Tomada.DeviceApi;
+using Tomada.Devices;
 
-namespace Tomada.Devices;
+namespace Tomada.Contract.Tests;
 
 /// <summary>How a new device gets its secret.</summary>
-public static class Enrolment
+internal static class Enrolment
 {
     /// <summary>Exchanges a token for a secret; the caller keeps it.</summary>
     /// <param name="byToken">The device's link, with the token where the secret will be. Over a
