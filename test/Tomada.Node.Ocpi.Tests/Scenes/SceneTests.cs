@@ -29,12 +29,8 @@ public class SceneTests
         ["late cancellation when unreachable"] = new(new(Penalty: 200), CancelOfflineAsync),
 
         // No protocol shows whether the car has followed a move. Cars of earlier releases do not,
-        // and they keep the compensation that they had at stations. Backends never paid it.
-        ["moved and not used"] = new(new(Penalty: 200), FailMoveAndCancelAsync)
-        {
-            HasSpare = true,
-            AtBackend = new(),
-        },
+        // so they keep their compensation.
+        ["moved and not used"] = new(new(Penalty: 200), FailMoveAndCancelAsync) { HasSpare = true },
     };
 
     public static MatrixTheoryData<string, string> Cases =>
@@ -55,8 +51,7 @@ public class SceneTests
 
         await scene.Play(world);
 
-        Amounts expected = protocol == "OCPI" ? scene.AtBackend ?? scene.Amounts : scene.Amounts;
-        Assert.Equal(expected, await world.SettleAsync());
+        Assert.Equal(scene.Amounts, await world.SettleAsync());
     }
 
     private static async Task FailAndChargeAsync(SceneWorld world)
@@ -131,8 +126,5 @@ public class SceneTests
 
         /// <summary>The length of the window. By default, it outlasts the test.</summary>
         public int Minutes { get; init; } = 23 * 60;
-
-        /// <summary>The amounts over OCPI, if they differ.</summary>
-        public Amounts? AtBackend { get; init; }
     }
 }

@@ -221,9 +221,15 @@ public sealed class DatabaseTests : IDisposable
         DatabaseSpec spec = SpecOf(file);
         using Database database = Database.Open(_folder.Path, spec with
         {
-            Parts = [.. spec.Parts.Select(part => part.Name == "devices"
-                ? part with { Migrations = part.Migrations[..5] }
-                : part)],
+            Parts =
+            [
+                .. spec.Parts.Select(part => part.Name switch
+                {
+                    "devices" => part with { Migrations = part.Migrations[..5] },
+                    "kept-legs" => part with { Migrations = part.Migrations[..1] },
+                    _ => part,
+                }),
+            ],
         });
 
         Assert.Equal(

@@ -47,6 +47,7 @@ internal static class KeptLegRows
         CREATE INDEX evse_locks_leg ON evse_locks (leg);
         CREATE INDEX evse_locks_booking ON evse_locks (booking) WHERE booking IS NOT NULL;
         """,
+        "ALTER TABLE leg_watches ADD COLUMN moved_for INTEGER;",
     ]);
 
     /// <summary>Lists the legs that have a watch or a lock that is not released.</summary>
@@ -55,14 +56,17 @@ internal static class KeptLegRows
         row => LegId.Parse(row.GetString(0)));
 
     public static LegWatch FindWatch(SqliteConnection db, LegId leg) => db.Select(
-        "SELECT usable_at, denied FROM leg_watches WHERE leg = ?1",
-        row => new LegWatch(new Timestamp(row.GetInt64(0)), (BreakReason?)row.NumberOrNull(1)),
+        "SELECT usable_at, denied, moved_for FROM leg_watches WHERE leg = ?1",
+        row => new LegWatch(
+            new Timestamp(row.GetInt64(0)), (BreakReason?)row.NumberOrNull(1),
+            (BreakReason?)row.NumberOrNull(2)),
         leg.ToString()).FirstOrDefault() ?? new LegWatch(default, null);
 
     public static void Save(SqliteConnection db, LegId leg, LegWatch watch) => db.Execute(
-        "INSERT INTO leg_watches VALUES (?1, ?2, ?3) "
-        + "ON CONFLICT DO UPDATE SET usable_at = ?2, denied = ?3",
-        leg.ToString(), watch.UsableAt.UnixMs, CardTables.OrNull((int?)watch.Denied));
+        "INSERT INTO leg_watches VALUES (?1, ?2, ?3, ?4) "
+        + "ON CONFLICT DO UPDATE SET usable_at = ?2, denied = ?3, moved_for = ?4",
+        leg.ToString(), watch.UsableAt.UnixMs, CardTables.OrNull((int?)watch.Denied),
+        CardTables.OrNull((int?)watch.MovedFor));
 
     public static void DeleteWatch(SqliteConnection db, LegId leg) =>
         db.Execute("DELETE FROM leg_watches WHERE leg = ?1", leg.ToString());

@@ -160,11 +160,15 @@ internal sealed class LegKeeper(
         _stored ??= context.Database.Read(db => KeptLegRows.FindWatch(db, id));
         BreakReason? trouble = ReservationPolicy.FindTrouble(
             state, leg, Observe(leg.Request.Evse), Capabilities.Backend, now);
-        LegWatch watch = (_watch ?? _stored).See(
+        await SaveAsync(leg, (_watch ?? _stored).See(
             trip, leg, trouble, trouble is not null && charging.HasTried(id), now,
-            state.Clock.Factor);
+            state.Clock.Factor));
+    }
+
+    private async Task SaveAsync(Leg leg, LegWatch watch)
+    {
         _watch = watch;
-        if (watch.DiffersFrom(_stored, leg))
+        if (watch.DiffersFrom(_stored!, leg))
         {
             await context.Database.WriteAsync(db => KeptLegRows.Save(db, id, watch));
             _stored = watch;
@@ -220,10 +224,17 @@ internal sealed class LegKeeper(
 
         // The car at the EVSE may be the driver's, in a session that the backend has not pushed.
         await sessions.PullAsync(evse.Connection, ct);
-        if (FindRemedy(evse, isNear) is { } remedy)
+        if (FindRemedy(evse, isNear) is not { } remedy)
         {
-            await SubmitAsync(remedy, ct);
+            return;
         }
+
+        if (remedy is MoveLeg && isNear)
+        {
+            await SaveAsync(leg, _watch!.BeforeMove(State, trip, leg));
+        }
+
+        await SubmitAsync(remedy, ct);
     }
 
     /// <summary>Returns the move or the break that is due, or null.</summary>
