@@ -122,7 +122,7 @@ internal sealed class ChargingStation : IAsyncDisposable
     }
 
     /// <summary>From now on, and longer than any machine needs.</summary>
-    private TimeWindow Reserve(LocalLedger ledger)
+    private static TimeWindow Reserve(LocalLedger ledger)
     {
         long gridMs = ledger.State.Rules.GridMs;
         Timestamp from = new(((ledger.Now().UnixMs / gridMs) + 2) * gridMs);

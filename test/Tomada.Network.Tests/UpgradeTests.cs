@@ -6,8 +6,8 @@ namespace Tomada.Network.Tests;
 
 /// <summary>
 /// Companies replace both of their node processes by handover while drivers reserve and charge.
-/// Their devices use Mosquitto and a separate OCPP gateway. All nodes start with the latest release,
-/// and the standbys run today's program, so the network has both.
+/// Their devices use Mosquitto and a separate OCPP gateway. All nodes start with the latest
+/// release, and the standbys run today's program, so the network has both.
 /// </summary>
 [FullCheck]
 public sealed class UpgradeTests

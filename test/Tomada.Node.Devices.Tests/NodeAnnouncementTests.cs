@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
-using Tomada.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Primitives;
 

@@ -1,7 +1,6 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
-using Tomada.Devices;
 using Tomada.Node.Devices.Broker;
 
 namespace Tomada.Node.Devices.Tests;

@@ -2,7 +2,6 @@ using System.Buffers;
 using System.IO.Pipelines;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
-using Tomada.Devices;
 using Tomada.Node.Devices.Broker;
 
 namespace Tomada.Node.Devices.Tests;

@@ -1,6 +1,5 @@
 using Tomada.Demo.Cars;
 using Tomada.DeviceApi;
-using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Primitives;
 

@@ -1,5 +1,4 @@
 using Tomada.DeviceApi;
-using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Trips;
 using Tomada.Node.Statements;

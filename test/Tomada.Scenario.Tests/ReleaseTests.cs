@@ -1,7 +1,6 @@
 using System.Net;
 using Tomada.Ledger;
 using Tomada.Scenario.Tests.Outside;
-using Tomada.Testing.Nodes.Outside;
 
 namespace Tomada.Scenario.Tests;
 

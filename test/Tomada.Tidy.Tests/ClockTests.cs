@@ -25,9 +25,6 @@ public class ClockTests
         // They compare times with files, or with the OCPP gateway, which can be another process.
         "ChargerControl", "ChargerList", "EmbeddedGateway", "LocationPower", "Restoration",
         "ShippedFiles",
-
-        // The host replaces this default.
-        "DeviceHandlersOptions",
     ];
 
     [Fact]

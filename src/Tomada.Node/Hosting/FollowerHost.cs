@@ -122,7 +122,7 @@ public static class FollowerHost
             await services.StartFeaturesAsync(stop);
             isStarted = true;
             started?.Invoke(services);
-            await services.GetRequiredService<Supervisor>().RunAsync();
+            await services.GetRequiredService<Supervisor>().RunAsync(CancellationToken.None);
         }
         catch (OperationCanceledException) when (isStarted && stop.IsCancellationRequested)
         {

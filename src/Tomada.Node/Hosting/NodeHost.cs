@@ -183,7 +183,7 @@ public static class NodeHost
             services.GetRequiredService<CounterTotals>();
             await services.StartFeaturesAsync(stop);
             started?.Invoke(services);
-            return await tasks.RunAsync() ? directory.Endpoints : null;
+            return await tasks.RunAsync(CancellationToken.None) ? directory.Endpoints : null;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

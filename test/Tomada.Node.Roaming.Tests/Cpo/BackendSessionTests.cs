@@ -1,6 +1,5 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
-using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cpo;

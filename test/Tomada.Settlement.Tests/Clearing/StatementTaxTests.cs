@@ -2,8 +2,8 @@ using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;
-using static Tomada.Settlement.Tests.Clearing.Claims;
 using static Tomada.Ledger.PriceDimension;
+using static Tomada.Settlement.Tests.Clearing.Claims;
 
 namespace Tomada.Settlement.Tests.Clearing;
 

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
-using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;

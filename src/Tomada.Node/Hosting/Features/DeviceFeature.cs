@@ -10,7 +10,6 @@ using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Devices;
-using Tomada.Node.DriverApp;
 using Tomada.Node.Handlers;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
