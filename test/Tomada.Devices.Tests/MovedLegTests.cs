@@ -41,11 +41,15 @@ public class MovedLegTests
         await world.StationEventAsync<StationEvent.Reserved>(each => each.Leg == leg);
     }
 
-    [Fact]
-    public async Task A_car_that_already_waits_for_its_window_plugs_in_at_the_new_EVSE()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_car_that_waits_for_its_window_or_was_rejected_plugs_in_at_the_new_EVSE(
+        bool isRejected)
     {
         await using TripWorld world = await TripWorld.StartAsync();
         LegId leg = (await world.ConfirmedAsync(slot: 40, TripWorld.Ample)).Legs!.Value[0].Leg;
+        await world.StationEventAsync<StationEvent.Reserved>();
         Evse first = world.Ledger.State.Evses[TripWorld.Evse];
         EvseId spare = EvseId.Parse("br-aaa/dc-2");
         world.Ledger.Submit(first.Published with { Evse = spare, StationKey = null });
@@ -53,19 +57,31 @@ public class MovedLegTests
             new SetEvseAvailability(spare, Availability.Available, first.AvailableUntil));
         await MoveAsync(spare);
         Task charging = world.Car.StepAsync(world.Car.Trip!, Stop);
+        if (isRejected)
+        {
+            // The spare's cable leads to the first EVSE, which has released the leg.
+            await world.StationEventAsync<StationEvent.Released>();
+            CableFolder.Publish(
+                world.Cables, spare, CableFolder.Find(world.Cables, TripWorld.Evse)!.Value);
+            await world.PassUntilAsync(world.Slot(40).From);
+            await world.StationEventAsync<StationEvent.PlugRefused>();
+        }
 
-        await MoveAsync(TripWorld.Evse);
-        await Eventually.UntilAsync(() => world.Station.WhyNot(
-            TripWorld.Evse, world.Car.Trip!.Legs[0].Secret, world.Slot(40).From) is null);
         world.HurryOnceCharging();
-        await world.PassUntilAsync(world.Slot(40).From);
+        await MoveAsync(TripWorld.Evse);
+        if (!isRejected)
+        {
+            await Eventually.UntilAsync(() => world.Station.WhyNot(
+                TripWorld.Evse, world.Car.Trip!.Legs[0].Secret, world.Slot(40).From) is null);
+            await world.PassUntilAsync(world.Slot(40).From);
+        }
 
         await charging.WaitAsync(Eventually.Timeout, Stop);
 
         async Task MoveAsync(EvseId evse)
         {
             Assert.Equal(Outcome.Applied, world.Ledger.Submit(new MoveLeg(leg, evse)).Outcome);
-            await Eventually.UntilAsync(() => world.Car.Trip!.Legs[0].Evse == evse);
+            await Eventually.UntilAsync(() => world.Car.FindTrip(leg.Trip)!.Legs[0].Evse == evse);
         }
     }
 }

@@ -67,9 +67,9 @@ internal sealed class TripWorld : IAsyncDisposable
     /// <summary>Hears each event of the station or the car before its device goes on.</summary>
     public Action<object> Hear { get; set; } = _ => { };
 
-    private string Keys => Path.Combine(_folder, "keys");
+    public string Cables => Path.Combine(_folder, "cables");
 
-    private string Cables => Path.Combine(_folder, "cables");
+    private string Keys => Path.Combine(_folder, "keys");
 
     public static async Task<TripWorld> StartAsync(
         bool withStation = true, bool isTooFast = false, TripWorld? keysOf = null,

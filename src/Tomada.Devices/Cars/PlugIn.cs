@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
 using PowerType = Tomada.Ledger.PowerType;
@@ -28,6 +29,9 @@ internal sealed class PlugIn(
     IProgress<CarEvent> progress,
     PlugHabits? habits = null)
 {
+    // The new station may receive a moved leg a moment after the car does.
+    private const int RetriesAfterMove = 10;
+
     private static readonly TimeSpan s_walkInMax = TimeSpan.FromHours(12);
     private static readonly TimeSpan s_drawStep = TimeSpan.FromMinutes(1);
 
@@ -54,11 +58,66 @@ internal sealed class PlugIn(
     {
         Timestamp plugged = ready > leg.Window.From ? ready : leg.Window.From;
         await clock.WaitUntilAsync(plugged, ct).ConfigureAwait(false);
-        leg = leg with
+        Timestamp giveUpAt = Earlier(clock.Now.Plus(ChargingLimits.DriverWait), leg.Window.Until);
+        leg = leg with { Evse = FindEvse(leg.Leg) ?? leg.Evse };
+        int retries = 0;
+        while (true)
         {
-            Evse = FindTrip?.Invoke(leg.Leg.Trip)?.Legs.FirstOrDefault(each => each.Leg == leg.Leg)
-                ?.Evse ?? leg.Evse,
-        };
+            try
+            {
+                return await PlugAsync(leg, powerType, plugged, ct).ConfigureAwait(false);
+            }
+            catch (DriveFailedException)
+            {
+                // The CPO moves a leg only after the trouble has lasted for a while.
+                EvseId? next = await WaitForMoveAsync(leg, retries > 0, giveUpAt, ct)
+                    .ConfigureAwait(false);
+                if (next is not { } evse)
+                {
+                    throw;
+                }
+
+                retries = evse == leg.Evse ? retries - 1 : RetriesAfterMove;
+                (leg, plugged) = (leg with { Evse = evse }, clock.Now);
+            }
+        }
+    }
+
+    /// <summary>Charges without a reservation, until the station says that he must leave.</summary>
+    /// <exception cref="DriveFailedException">The station refused the plug.</exception>
+    public Task<Timestamp> WalkInAsync(EvseId evse, long energyWh, CancellationToken ct)
+    {
+        Timestamp now = clock.Now;
+        ReservedLegBody leg = new(
+            default, evse, new TimeWindow(now, now.Plus(s_walkInMax)), energyWh, Digest.Zero,
+            Money.Zero(Currency.Brl), []);
+        return ChargeAsync(leg, PowerType.Dc, now, ct);
+    }
+
+    private EvseId? FindEvse(LegId leg) =>
+        FindTrip?.Invoke(leg.Trip)?.Legs.FirstOrDefault(each => each.Leg == leg)?.Evse;
+
+    /// <summary>Returns the EVSE to try after a rejection, or null to give up.</summary>
+    private async Task<EvseId?> WaitForMoveAsync(
+        ReservedLegBody leg, bool mayRetry, Timestamp giveUpAt, CancellationToken ct)
+    {
+        EvseId? evse = FindEvse(leg.Leg);
+        while (evse is not null && clock.Now < giveUpAt)
+        {
+            await Task.Delay(ClientLimits.CableRetry, clock.Wall, ct).ConfigureAwait(false);
+            evse = FindEvse(leg.Leg);
+            if (mayRetry || evse != leg.Evse)
+            {
+                return evse;
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<Timestamp> PlugAsync(
+        ReservedLegBody leg, PowerType powerType, Timestamp plugged, CancellationToken ct)
+    {
         await using Cable cable =
             await Cable.PlugAsync(cableFolder, leg.Evse, clock.Wall, ct).ConfigureAwait(false);
         await cable.SendAsync(
@@ -94,17 +153,6 @@ internal sealed class PlugIn(
         progress.Report(new CarEvent.Charged(
             car, leg.Evse, draw.Session, battery.SocPermille, (long)addedWh, end));
         return end;
-    }
-
-    /// <summary>Charges without a reservation, until the station says that he must leave.</summary>
-    /// <exception cref="DriveFailedException">The station refused the plug.</exception>
-    public Task<Timestamp> WalkInAsync(EvseId evse, long energyWh, CancellationToken ct)
-    {
-        Timestamp now = clock.Now;
-        ReservedLegBody leg = new(
-            default, evse, new TimeWindow(now, now.Plus(s_walkInMax)), energyWh, Digest.Zero,
-            Money.Zero(Currency.Brl), []);
-        return ChargeAsync(leg, PowerType.Dc, now, ct);
     }
 
     /// <summary>Who stops here has what flowed until then.</summary>
