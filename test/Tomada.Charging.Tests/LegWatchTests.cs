@@ -93,6 +93,21 @@ public class LegWatchTests
         Assert.Equal(reason, ending.Reason);
     }
 
+    [Theory]
+    [InlineData(true, BreakReason.Faulted)]
+    [InlineData(false, BreakReason.NotUsed)]
+    public void After_a_failed_attempt_a_cancellation_costs_the_penalty_if_the_fault_remains(
+        bool isStillFaulted, BreakReason reason)
+    {
+        Site site = new();
+        Leg leg = site.Leg with { Faulted = true, GivenUpAt = Site.At(2) };
+        LegWatch watch = new LegWatch(Site.At(1), null)
+            .See(site.Trip, leg, isStillFaulted ? BreakReason.Faulted : null, false, Site.At(2));
+
+        Assert.Equal(
+            reason, watch.FindEnding(site.State, site.Trip, leg, false, Site.At(2)).Reason);
+    }
+
     [Fact]
     public void A_station_that_was_offline_gets_time_to_send_its_sessions()
     {

@@ -174,6 +174,29 @@ public class ReservationTests
             site.State, held, status, [Site.Evse, Spare], promisedMax, At(minute)));
     }
 
+    [Theory]
+    [InlineData(true, "move")]
+    [InlineData(false, "Faulted")]
+    public void After_a_failed_attempt_a_leg_moves_only_within_its_station(
+        bool isSameStation, string result)
+    {
+        Site site = new();
+        PublicKey key = LedgerWorld.StationKey(isSameStation ? Site.Evse : Spare);
+        SessionStart start = new(new(site.Id, 1), Site.Evse, LedgerWorld.Secret(0), At(0), 0);
+        SessionEnd end = new(start.Session, 1, At(1), 0, EndReason.Fault);
+        site.Apply(LedgerWorld.Plug(Spare) with { StationKey = key })
+            .Apply(new StartSession(start, Sign(start.SignedMessage(site.State.Network))), 1)
+            .Apply(new EndSession(
+                end, Sign(end.SignedMessage(site.State.Network)), FailedAttempt: true));
+
+        Assert.Equal(result, Name(Decide(
+            site, new(OUTOFORDER, false), 2, 60, Capabilities.Station,
+            new SpareEvse(Spare, Available))));
+
+        static byte[] Sign(byte[] message) =>
+            LedgerWorld.Sign(LedgerWorld.StationKey(Site.Evse), message);
+    }
+
     private static Body? Decide(
         Site site, EvseObservation seen, int minute, int seconds, Capabilities can,
         params SpareEvse[] spares) => ReservationPolicy.Decide(

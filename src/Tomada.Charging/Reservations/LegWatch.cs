@@ -66,11 +66,20 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied, BreakReas
             : this with { MovedFor = MovedFor ?? Trouble };
 
     /// <summary>Decides who pays for a leg that no session has used.</summary>
-    public LegEnding FindEnding(LedgerState state, Trip trip, Leg leg, bool hasTried, Timestamp now)
+    /// <remarks>A node that started at <paramref name="startedAt"/> gives stations time to
+    /// reconnect before the last chance, but at most half of the remaining grace period.</remarks>
+    public LegEnding FindEnding(
+        LedgerState state, Trip trip, Leg leg, bool hasTried, Timestamp now,
+        Timestamp startedAt = default)
     {
         bool hasFee = NoShowRules.CostOf(state, trip, leg, null).Amount > 0;
-        bool hasCome = hasTried || (leg.GivenUpAt is not null && ReservationPolicy.IsFault(Denied));
-        BreakReason? denied = leg.Faulted != true && (hasFee || hasCome) ? Denied : null;
+        bool canceledAtFault = leg.GivenUpAt is not null && ReservationPolicy.IsFault(Denied);
+
+        // A failed attempt or a move has already waived the fee. A move also remedies the fault.
+        bool isOwed = leg.Faulted == true
+            ? canceledAtFault && leg.MovedFrom is null
+            : hasFee || hasTried || canceledAtFault;
+        BreakReason? denied = isOwed ? Denied : null;
         BreakReason? owed = (leg.MovedFrom is null ? null : MovedFor) ?? denied;
         BreakReason? unused = now < leg.Request.Window.Until ? BreakReason.NotUsed : null;
         long lateTicks = Math.Max(
@@ -82,10 +91,12 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied, BreakReas
         TimeSpan grace = TimeSpan.FromMilliseconds(state.Rules.SessionGraceMs);
         TimeSpan wait =
             new[] { grace - ChargingLimits.GraceMargin, TimeSpan.FromTicks(grace.Ticks / 2) }.Max();
+        long leftTicks = leg.Request.Window.Until.Plus(grace).Since(startedAt).Ticks;
+        bool isStarting = now.Since(startedAt).Ticks < Math.Min(lateTicks, leftTicks / 2);
         return new LegEnding(
             owed ?? unused, CountsOtherEvse: hasFee && owed is null,
             MayVerify: Trouble != BreakReason.StationUnreachable && !awaitsSessions,
-            IsLastChance: now.Since(leg.Request.Window.Until) >= wait);
+            IsLastChance: !isStarting && now.Since(leg.Request.Window.Until) >= wait);
     }
 
     /// <summary>Returns whether a restart would lose something that decides about a fee.</summary>

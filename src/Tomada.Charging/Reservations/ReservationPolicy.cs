@@ -66,7 +66,9 @@ public static class ReservationPolicy
         }
 
         ILookup<EvseStatus, SpareEvse> others =
-            (state.Edition.HasBackendEvses ? spares : []).ToLookup(each => each.Status);
+            (state.Edition.HasBackendEvses ? spares : [])
+                .Where(each => KnowsAttempts(state, leg, each.Id, can))
+                .ToLookup(each => each.Status);
         SpareEvse[] busy =
         [
             .. others[EvseStatus.Charging], .. others[EvseStatus.Reserved],
@@ -93,6 +95,26 @@ public static class ReservationPolicy
             LegMoves.Find(state, id, candidates.Select(each => each.Id), now);
     }
 
+    /// <summary>
+    /// Returns the move that lets the ledger accept a session at an EVSE that its leg has left, or
+    /// null. The station there accepts the secret until it receives the release.
+    /// </summary>
+    public static MoveLeg? FindMoveBack(
+        LedgerState state, LegId id, IEnumerable<SessionStart> starts, Timestamp now)
+    {
+        if (state.FindLeg(id) is not { MovedFrom: not null, Request: var request })
+        {
+            return null;
+        }
+
+        IEnumerable<EvseId> evses =
+            from start in starts
+            where start.Evse != request.Evse && request.Window.Contains(start.At)
+                && LegRequest.HashSecret(start.Secret) == request.SecretHash
+            select start.Evse;
+        return LegMoves.Find(state, id, evses, now);
+    }
+
     /// <summary>Creates the transaction that breaks or frees a leg.</summary>
     public static BreakLeg Break(LedgerState state, LegId id, BreakReason reason) =>
         new(new LegBreak(id, state.FindLeg(id)!.Request.Evse, reason, state.Time), null);
@@ -114,6 +136,15 @@ public static class ReservationPolicy
         Leg leg, BreakReason trouble, Capabilities can, Timestamp now) =>
         can.HasCalendar && (trouble == BreakReason.StationUnreachable
             || (trouble == BreakReason.Occupied && now < leg.Request.Window.From));
+
+    /// <summary>
+    /// A station numbers a leg's attempts itself. After a failed one, another station would start
+    /// at 1 again, and the ledger would reject its session.
+    /// </summary>
+    private static bool KnowsAttempts(LedgerState state, Leg leg, EvseId spare, Capabilities can) =>
+        !can.HasCalendar || leg.Attempt == 0
+        || state.Evses.GetValueOrDefault(spare)?.Published.StationKey
+            == state.Evses[leg.Request.Evse].Published.StationKey;
 
     /// <summary>A short window, or one on a fast clock, must not end during the delay.</summary>
     private static TimeSpan TakenFor(LedgerState state, Leg leg, Capabilities can)

@@ -330,8 +330,10 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _stations.On(message);
             _conflicts.On(message);
             _orders.On(message);
-            _adHoc?.On(message, ct);
+
+            // In this order, an end that is dropped as late is also listed for staff.
             _charging.On(message);
+            _adHoc?.On(message, ct);
         }
 
         if (message.Topic is UpTopic.Request request)

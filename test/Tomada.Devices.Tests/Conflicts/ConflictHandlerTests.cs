@@ -28,6 +28,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
     private readonly Ed25519Key _key = new(Digest.Of([9]).ToArray());
     private BrokerWorld _world = null!;
     private StationHandler _stations = null!;
+    private ChargingHandler _charging = null!;
     private ConflictHandler _desk = null!;
     private int _said;
 
@@ -188,6 +189,118 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         Assert.Empty(_world.Devices.Database.Read(WatchRows.Read));
     }
 
+    [Theory]
+    [InlineData(30, 5)]
+    [InlineData(4, 2)]
+    public void A_node_that_starts_late_in_the_grace_period_first_waits_for_its_stations(
+        int minutesLeft, int minutesWaited)
+    {
+        LegId leg = MoveAfterFault();
+        PassUntil(WindowOf(leg).Until.Plus(
+            TimeSpan.FromMilliseconds(Rules.Default.SessionGraceMs - (minutesLeft * 60_000))));
+        StartHandlers();
+        _stations.Work(TestContext.Current.CancellationToken);
+        _wall.Advance(TimeSpan.FromMinutes(minutesWaited - 1));
+        Work();
+        Assert.Equal(LegState.Confirmed, StateOf(leg));
+
+        _wall.Advance(TimeSpan.FromMinutes(1));
+        Work();
+        Assert.Equal(LegState.Broken, StateOf(leg));
+    }
+
+    [Fact]
+    public void A_leg_moves_back_to_the_evse_where_its_session_started()
+    {
+        LegId leg = MoveAfterFault();
+        StartAt(s_evse, leg);
+        Bill();
+
+        Assert.Equal(s_evse, _ledger.State.Sessions[new SessionId(leg, 1)].Evse);
+    }
+
+    [Fact]
+    public void A_session_at_the_new_evse_is_billed_although_the_old_evse_has_one_too()
+    {
+        LegId leg = MoveAfterFault();
+        StartAt(s_evse, leg);
+        StartAt(s_near, leg);
+        Bill();
+
+        Assert.Equal(s_near, _ledger.State.Sessions[new SessionId(leg, 1)].Evse);
+    }
+
+    [Fact]
+    public void A_start_without_the_secret_moves_no_leg()
+    {
+        LegId leg = MoveAfterFault();
+        StartAt(s_evse, leg, Digest.Of([1]).ToArray());
+        Bill();
+
+        Assert.Equal(s_near, _ledger.State.FindLeg(leg)!.Request.Evse);
+    }
+
+    [Fact]
+    public void A_leg_that_cannot_move_back_to_its_session_is_broken()
+    {
+        LegId leg = MoveAfterFault();
+        PassUntil(WindowOf(leg).Until.Plus(TimeSpan.FromMinutes(1)));
+        StartAt(s_evse, leg);
+
+        // Any block will do: a status is valid for an hour after the last one.
+        _ledger.Submit(new CancelTrip(new TripId(Digest.Zero)));
+        Show(EvseStatus.Available, null, evse: s_near);
+        Bill();
+        _wall.Advance(ChargingLimits.LateSessionWait);
+        Show(EvseStatus.Available, null, evse: s_near);
+        Bill();
+
+        Assert.Equal(LegState.Broken, StateOf(leg));
+    }
+
+    [Fact]
+    public async Task After_a_restart_an_evse_between_two_moves_is_released_too()
+    {
+        using TestClient station = await _world.ConnectAsync(BrokerWorld.Station);
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/release");
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/stop");
+        LegId leg = MoveAfterFault();
+        Assert.Equal(Outcome.Applied, _ledger.Submit(new MoveLeg(leg, s_evse)).Outcome);
+        StartHandlers();
+        _stations.OnBoot(BrokerWorld.Station, new BootRequest("m", "1", [s_evse, s_near]));
+        Show(EvseStatus.Available, null);
+        _stations.Work(TestContext.Current.CancellationToken);
+        _world.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(CommandOp.Stop), _world.Broker.NewId(),
+            new StopCommand(s_evse, "nothing more was sent"));
+
+        JsonNode release = JsonNode.Parse((await station.NextAsync()).Payload)!;
+        Assert.Equal(s_near.ToString(), (string?)release["body"]!["evse"]);
+        Assert.EndsWith("stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_station_that_rejects_the_release_of_a_moved_leg_is_asked_for_its_session()
+    {
+        using TestClient station = await _world.ConnectAsync(BrokerWorld.Station);
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/release");
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/resend");
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/stop");
+        MoveAfterFault();
+        _stations.Start(_ledger.State);
+        _stations.Work(TestContext.Current.CancellationToken);
+        JsonNode release = JsonNode.Parse((await station.NextAsync()).Payload)!;
+        Say(
+            new UpTopic.Ack(CommandOp.Release),
+            Reply.Refused(MessageId.Parse((string)release["id"]!), ReplyCode.Conflict, "in use"),
+            TimeSpan.Zero);
+        _world.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(CommandOp.Stop), _world.Broker.NewId(),
+            new StopCommand(s_evse, "nothing more was sent"));
+
+        Assert.EndsWith("resend", (await station.NextAsync()).Topic, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Only_the_time_since_the_first_start_can_count_as_an_outage()
     {
@@ -305,9 +418,9 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
             _ledger.Desk with { Submit = (body, _) => Task.FromResult(_ledger.Submit(body)) },
             (_, _) => ValueTask.CompletedTask);
         _stations = new StationHandler(_ledger.Desk, _world.Broker, submitter, _wall);
+        _charging = new ChargingHandler(_ledger.Desk, submitter, _stations, _wall);
         _desk = new ConflictHandler(
-            _ledger.Desk, _world.Broker, _world.Devices, submitter, _stations,
-            new ChargingHandler(_ledger.Desk, submitter, _stations, _wall), _wall);
+            _ledger.Desk, _world.Broker, _world.Devices, submitter, _stations, _charging, _wall);
         _stations.Start(_ledger.State);
     }
 
@@ -322,6 +435,28 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         Assert.Equal(s_near, _ledger.State.FindLeg(leg)!.Request.Evse);
         return leg;
     }
+
+    /// <summary>Reports a session that started with the leg's window.</summary>
+    private void StartAt(EvseId evse, LegId leg, byte[]? secret = null)
+    {
+        PassUntil(WindowOf(leg).From);
+        SessionStart start = new(new(leg, 1), evse, secret ?? new byte[32], WindowOf(leg).From, 0);
+        SessionBody body = new(
+            SessionEvent.Started, 0, start.Session, evse, start.At, 0, false,
+            _key.Sign(start.SignedMessage(_ledger.State.Network)), Secret: start.Secret);
+        Say(new UpTopic.Session(start.Session), body, TimeSpan.Zero);
+    }
+
+    private void Bill()
+    {
+        Work();
+        _charging.Work(TestContext.Current.CancellationToken);
+    }
+
+    private void PassUntil(Timestamp time) =>
+        _wall.Advance(time > _ledger.Now() ? time.Since(_ledger.Now()) : TimeSpan.Zero);
+
+    private TimeWindow WindowOf(LegId leg) => _ledger.State.FindLeg(leg)!.Request.Window;
 
     private Reply Ask(DeviceAddress from) =>
         _desk.Answer(from, _world.Broker.NewId(), new StartRequest(s_evse));
@@ -353,6 +488,7 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         Received message = new(BrokerWorld.Station, topic, envelope, null);
         _stations.On(message);
         _desk.On(message);
+        _charging.On(message);
     }
 
     private LegId Confirm(int minutesAhead, TripId? replaces = null)

@@ -176,6 +176,52 @@ public sealed class StationMessageTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(false, false)]
+    public async Task A_session_at_an_evse_that_its_leg_has_left_for_good_is_listed_for_staff(
+        bool arrivesFirst, bool usesNewEvse)
+    {
+        byte[] secret = Digest.Of([8]).ToArray();
+        (LegId leg, Timestamp from) = _ledger.Reserve(CpoWorld.Home, CpoWorld.Evse, secret);
+        Timestamp far = from.Plus(TimeSpan.FromDays(1));
+        _ledger.Offer(s_other, _key.Public, far);
+        Assert.Equal(Outcome.Applied, _ledger.Submit(new MoveLeg(leg, s_other)).Outcome);
+        _ledger.Submit(new SetEvseAvailability(CpoWorld.Evse, Availability.Inoperative, far));
+        _ledger.Pass(from.Plus(TimeSpan.FromMinutes(20)).Since(_ledger.Now()));
+        SessionStart start = new(new SessionId(leg, 1), CpoWorld.Evse, secret, from, 100);
+        SessionEnd end = new(start.Session, 1, _ledger.Now(), 4_100, (EndReason)1);
+
+        await (arrivesFirst ? ReportAsync() : Task.CompletedTask);
+        SessionStart other = start with { Evse = s_other, At = _ledger.Now() };
+        Body closing = usesNewEvse
+            ? new StartSession(other, _key.Sign(other.SignedMessage(_ledger.State.Network)))
+            : ReservationPolicy.Break(_ledger.State, leg, BreakReason.Faulted);
+        Assert.Equal(Outcome.Applied, _ledger.Submit(closing).Outcome);
+        await (arrivesFirst ? Task.CompletedTask : ReportAsync());
+
+        await Eventually.UntilAsync(() => _cpo.Store.CountInReview() > 0);
+        ReportRequest listed = _cpo.Store.List(new(), long.MaxValue, 9).Single().Session.Report;
+        Assert.Equal((CpoWorld.Evse, 4_000), (listed.Evse, listed.Doubt!.ClaimedWh));
+        Assert.DoesNotContain(_ledger.Applied, each => each is EndSession);
+
+        async Task ReportAsync()
+        {
+            string path = new UpTopic.Session(start.Session).Path;
+            await PublishAsync(path, new SessionBody(
+                SessionEvent.Started, 0, start.Session, start.Evse, from, start.MeterWh, false,
+                _key.Sign(start.SignedMessage(_ledger.State.Network)), Secret: secret));
+            await PublishAsync(path, new SessionBody(
+                SessionEvent.Ended, 1, start.Session, start.Evse, end.At, end.MeterWh, false,
+                _key.Sign(end.SignedMessage(_ledger.State.Network)), Reason: (SessionEndReason)1));
+
+            // The reply shows that the node has handled both messages.
+            await BootAsync(adHoc: true);
+        }
+    }
+
+    [Theory]
     [InlineData(true, ReplyCode.Ok)]
     [InlineData(false, ReplyCode.Conflict)]
     public async Task A_reservation_that_has_ended_does_not_stop_the_next_driver(

@@ -21,15 +21,27 @@ internal sealed class ChargingHandler(
     HandlerLedger ledger, Submitter submitter, StationHandler stations, TimeProvider wall,
     SignedValueService? signed = null)
 {
-    private readonly SortedDictionary<SessionId, Waiting> _sessions = [];
+    // After a move, the old EVSE and the new one can each have a session with the same id.
+    private readonly SortedDictionary<(SessionId Id, EvseId Evse), Waiting> _sessions = [];
     private readonly MissingSessions _lost = new(ledger, stations, wall);
 
     /// <summary>Sessions that the ledger still has to hear of.</summary>
     public int Count => _sessions.Count;
 
-    /// <summary>Returns whether a leg has a session that has yet to reach the ledger.</summary>
+    /// <summary>Receives a session whose end was still waiting when it became late.</summary>
+    public Action<SessionId, CancellationToken>? OnLate { get; set; }
+
+    /// <summary>Returns whether a session at the leg's EVSE has yet to reach the ledger.</summary>
     public bool HasWaiting(LegId id, Leg leg) => leg.Attempt < SessionId.AttemptMax
-        && _sessions.ContainsKey(new SessionId(id, leg.Attempt + 1));
+        && _sessions.ContainsKey((new SessionId(id, leg.Attempt + 1), leg.Request.Evse));
+
+    /// <summary>Lists the waiting starts of a leg's next attempt, at any EVSE.</summary>
+    public IEnumerable<SessionStart> ListStarts(LegId id, Leg leg) =>
+        from each in _sessions
+        where each.Key.Id.Leg == id && each.Key.Id.Attempt == leg.Attempt + 1
+        let first = each.Value.Next(0)
+        where first?.Event == SessionEvent.Started
+        select ((StartSession)BodyOf(first)).Start;
 
     /// <summary>
     /// Takes up sessions whose messages are on disk and not all on the ledger, however long ago
@@ -68,26 +80,25 @@ internal sealed class ChargingHandler(
     }
 
     /// <summary>Asks for what should have come; called once in a while.</summary>
-    public void Tick() => _lost.Work(_sessions.ContainsKey);
+    public void Tick() => _lost.Work(id => _sessions.Keys.Any(each => each.Id == id));
 
     /// <summary>Submits what is next of each session.</summary>
     public void Work(CancellationToken ct)
     {
         LedgerState state = ledger.State();
-        foreach ((SessionId id, Waiting waiting) in _sessions.ToArray())
-        {
-            if (IsOver(state, id) || waiting.IsEmpty || HasLeft(state, id, waiting.Last))
-            {
-                _sessions.Remove(id);
-            }
-        }
-
+        DropFinished(state, ct);
         SortedDictionary<EvseId, SessionBody> earliest = EarliestStarts(state);
-        foreach ((SessionId id, Waiting waiting) in _sessions)
+        foreach (((SessionId id, _), Waiting waiting) in _sessions)
         {
             Session? known = state.Sessions.GetValueOrDefault(id);
             int next = known is null ? 0 : known.LastSequence + 1;
             waiting.DropBelow(next);
+            if (IsElsewhere(state, id, waiting.Evse))
+            {
+                // The ledger would reject it until the leg has moved back.
+                continue;
+            }
+
             if (known is null && (IsCharging(state, waiting.Evse) || IsAhead(state, id)))
             {
                 // The end of the session before is on its way. Both could come into one block in
@@ -123,8 +134,8 @@ internal sealed class ChargingHandler(
     public bool IsLate(SessionBody end) =>
         end is { Event: SessionEvent.Ended, FailedAttempt: not true }
         && ledger.State() is var state
-        && IsOver(state, end.Session)
-        && state.Sessions.GetValueOrDefault(end.Session)?.LastMeterWh != end.MeterWh;
+        && IsOver(state, end.Session, end.Evse)
+        && FindBilled(state, end) != end.MeterWh;
 
     /// <summary>
     /// Returns an end as the ledger billed it, with a doubt for staff, if the end has energy that
@@ -134,15 +145,38 @@ internal sealed class ChargingHandler(
     /// <param name="end">A message of the session.</param>
     public SessionBody MarkIfLate(SessionBody? start, SessionBody end)
     {
-        long? billed =
-            ledger.State().Sessions.GetValueOrDefault(end.Session)?.LastMeterWh ?? start?.MeterWh;
+        LedgerState state = ledger.State();
+        long? billed = FindBilled(state, end) ?? start?.MeterWh;
         if (!IsLate(end) || billed is not { } meterWh || meterWh >= end.MeterWh)
         {
             return end;
         }
 
-        string why = $"{end.MeterWh - meterWh} Wh were reported after the reservation had closed";
+        string why = IsElsewhere(state, end.Session, end.Evse)
+            ? $"{end.MeterWh - meterWh} Wh were charged here, but the reservation had moved"
+            : $"{end.MeterWh - meterWh} Wh were reported after the reservation had closed";
         return end with { MeterWh = meterWh, Doubt = new(why, end.MeterWh - start?.MeterWh) };
+    }
+
+    /// <summary>Returns the ledger's last reading of the message's session at its EVSE.</summary>
+    private static long? FindBilled(LedgerState state, SessionBody body) =>
+        state.Sessions.GetValueOrDefault(body.Session) is { } known && known.Evse == body.Evse
+            ? known.LastMeterWh
+            : null;
+
+    private void DropFinished(LedgerState state, CancellationToken ct)
+    {
+        foreach (((SessionId id, EvseId evse), Waiting waiting) in _sessions.ToArray())
+        {
+            if (IsOver(state, id, evse) || waiting.IsEmpty || HasLeft(state, id, waiting.Last?.At))
+            {
+                _sessions.Remove((id, evse));
+                if (waiting.Last is { } last && IsLate(last))
+                {
+                    OnLate?.Invoke(id, ct);
+                }
+            }
+        }
     }
 
     private Body TransactionOf(SessionBody body, Session? session)
@@ -171,10 +205,10 @@ internal sealed class ChargingHandler(
     private SortedDictionary<EvseId, SessionBody> EarliestStarts(LedgerState state)
     {
         SortedDictionary<EvseId, SessionBody> earliest = [];
-        foreach ((SessionId id, Waiting waiting) in _sessions)
+        foreach (((SessionId id, EvseId evse), Waiting waiting) in _sessions)
         {
             if (waiting.Next(0) is { } start && !state.Sessions.ContainsKey(id)
-                && !IsAhead(state, id)
+                && !IsAhead(state, id) && !IsElsewhere(state, id, evse)
                 && (!earliest.TryGetValue(start.Evse, out SessionBody? other)
                     || start.At < other.At)
                 && !submitter.WasRefused(KeyOf(id, 0)))
@@ -195,6 +229,14 @@ internal sealed class ChargingHandler(
         state.Sessions.TryGetValue(id, out Session? known)
             ? known.State == SessionState.Completed
             : state.FindLeg(id.Leg) is { } leg && !MayStart(state, leg, id.Attempt);
+
+    /// <summary>A session at another EVSE is also over once its leg can no longer move.</summary>
+    private static bool IsOver(LedgerState state, SessionId id, EvseId evse) => IsOver(state, id)
+        || (IsElsewhere(state, id, evse) && (state.Sessions.ContainsKey(id)
+            || state.FindLeg(id.Leg)!.Request.Window.Until <= state.Time));
+
+    private static bool IsElsewhere(LedgerState state, SessionId id, EvseId evse) =>
+        state.FindLeg(id.Leg) is { } leg && leg.Request.Evse != evse;
 
     private static bool MayStart(LedgerState state, Leg leg, int attempt)
     {
@@ -267,15 +309,15 @@ internal sealed class ChargingHandler(
         }
 
         LedgerState state = ledger.State();
-        if (_sessions.Count >= HandlerLimits.SessionsMax || IsOver(state, body.Session)
+        if (_sessions.Count >= HandlerLimits.SessionsMax || IsOver(state, body.Session, body.Evse)
             || HasLeft(state, body.Session, body.At))
         {
             return;
         }
 
-        if (!_sessions.TryGetValue(body.Session, out Waiting? waiting))
+        if (!_sessions.TryGetValue((body.Session, body.Evse), out Waiting? waiting))
         {
-            _sessions[body.Session] = waiting = new Waiting(body.Evse);
+            _sessions[(body.Session, body.Evse)] = waiting = new Waiting(body.Evse);
         }
 
         waiting.Keep(body);
@@ -290,8 +332,8 @@ internal sealed class ChargingHandler(
 
         public bool IsEmpty => _messages.Count == 0;
 
-        /// <summary>When the last of what waits was said; null when nothing does.</summary>
-        public Timestamp? Last => IsEmpty ? null : _messages.Values.Last().At;
+        /// <summary>The last waiting message, or null.</summary>
+        public SessionBody? Last => _messages.Values.LastOrDefault();
 
         public void Keep(SessionBody body)
         {

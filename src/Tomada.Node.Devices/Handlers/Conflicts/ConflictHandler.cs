@@ -21,6 +21,7 @@ internal sealed class ConflictHandler(
     StationHandler stations, ChargingHandler charging, TimeProvider wall)
 {
     private readonly LegWatches _legs = new(store.Database, ledger.Now());
+    private readonly Timestamp _startedAt = ledger.Now();
     private readonly SortedDictionary<EvseId, Watch> _watches = [];
     private readonly SortedDictionary<LegId, BrokenLeg> _untold = [];
     private readonly SortedDictionary<string, long> _timeTold = new(StringComparer.Ordinal);
@@ -136,7 +137,10 @@ internal sealed class ConflictHandler(
 
         (Trip trip, EvseId evse) = (state.Trips[id.Trip], leg.Request.Evse);
         EvseObservation seen = Observe(state, id, leg, shown);
-        Body? remedy = ReservationPolicy.Decide(
+        MoveLeg? back = seen.HasSession
+            ? null
+            : ReservationPolicy.FindMoveBack(state, id, charging.ListStarts(id, leg), ledger.Now());
+        Body? remedy = back ?? ReservationPolicy.Decide(
             state, id, seen, lasted, ListSpares(state, evse), Capabilities.Station, ledger.Now());
         if (remedy is MoveLeg move)
         {
@@ -190,7 +194,8 @@ internal sealed class ConflictHandler(
         }
 
         // The release waits too, because a gateway needs the leg to match a queued transaction.
-        LegEnding ending = watch.FindEnding(state, state.Trips[id.Trip], leg, false, now);
+        LegEnding ending =
+            watch.FindEnding(state, state.Trips[id.Trip], leg, false, now, _startedAt);
         if (ending.IsLastChance || !ending.MayVerify)
         {
             return ending.IsLastChance ? ending.Reason : null;

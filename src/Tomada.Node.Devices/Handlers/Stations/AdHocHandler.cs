@@ -44,6 +44,7 @@ internal sealed class AdHocHandler : ICpoStations
         (_ledger, _cpo, _broker, _store) = (ledger, cpo, broker, store);
         (_stations, _conflicts, _charging, _loop) = (stations, conflicts, charging, loop);
         cpo.AttachStations(this);
+        charging.OnLate = (session, ct) => loop.Spawn(() => NoteDoubtAsync(session), ct);
     }
 
     /// <summary>Handles a station's valid request/authorize or request/report.</summary>
@@ -300,20 +301,19 @@ internal sealed class AdHocHandler : ICpoStations
             }
         }
 
-        (MessageId id, SessionBody? end) = logged.Find(each =>
+        // After a move, two EVSEs can have a session with this id.
+        foreach ((MessageId id, SessionBody end) in logged.Where(each =>
             each.Body.Event == SessionEvent.Ended
             && (each.Body.Doubt is not null || _charging.IsLate(each.Body))
-            && _charging.IsSigned(each.Body));
-        if (end is null)
+            && _charging.IsSigned(each.Body)).DistinctBy(each => each.Body.Evse))
         {
-            return;
-        }
-
-        SessionBody? start = logged.Select(each => each.Body).FirstOrDefault(
-            each => each.Event == SessionEvent.Started && _charging.IsSigned(each));
-        if (_charging.MarkIfLate(start, end) is { Doubt: not null } doubtful)
-        {
-            await _cpo.Reserved.NoteDoubtAsync(start, doubtful, id);
+            SessionBody? start = logged.Select(each => each.Body).FirstOrDefault(each =>
+                each.Event == SessionEvent.Started && each.Evse == end.Evse
+                && _charging.IsSigned(each));
+            if (_charging.MarkIfLate(start, end) is { Doubt: not null } doubtful)
+            {
+                await _cpo.Reserved.NoteDoubtAsync(start, doubtful, id);
+            }
         }
     }
 }

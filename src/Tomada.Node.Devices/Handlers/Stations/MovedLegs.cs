@@ -17,7 +17,28 @@ internal sealed class MovedLegs(DeviceBroker broker, TimeProvider wall)
     public void Add(LegId leg, EvseId left) =>
         _releases[broker.NewId()] = (new ReleaseCommand(leg, left, "MOVED"), null);
 
-    public void OnAck(MessageId command) => _releases.Remove(command);
+    /// <summary>Adds the EVSEs that a leg may have left. The ledger names only the first.</summary>
+    public void AddAll(LedgerState state, LegId id, Leg leg)
+    {
+        if (leg.MovedFrom is not { } first)
+        {
+            return;
+        }
+
+        LocationId? location = state.Evses.GetValueOrDefault(leg.Request.Evse)?.Published.Location;
+        IEnumerable<EvseId> left = leg.Moves > 1
+            ? state.Evses.Where(each => each.Value.Published.Location == location)
+                .Select(each => each.Key)
+            : [first];
+        foreach (EvseId evse in left)
+        {
+            Add(id, evse);
+        }
+    }
+
+    /// <summary>Returns the release that an acknowledgement is for, or null.</summary>
+    public ReleaseCommand? OnAck(MessageId command) =>
+        _releases.Remove(command, out var release) ? release.Command : null;
 
     /// <summary>Repeats each release until it is acknowledged or no longer needed.</summary>
     public void Send(StationBook stations, LedgerState state, Timestamp now)

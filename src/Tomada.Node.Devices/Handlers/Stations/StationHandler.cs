@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -61,10 +62,7 @@ internal sealed class StationHandler(
                 _trips.Add(trip.Id);
                 LegId id = new(trip.Id, leg.Number);
                 _legs.GetOrAdd(id, leg.Request.Evse, WallMs).WasAsked = true;
-                if (leg.MovedFrom is { } left)
-                {
-                    _moved.Add(id, left);
-                }
+                _moved.AddAll(state, id, leg);
             }
         }
     }
@@ -260,7 +258,13 @@ internal sealed class StationHandler(
 
     private void OnAck(CommandOp op, Reply reply)
     {
-        _moved.OnAck(reply.Re);
+        if (_moved.OnAck(reply.Re) is { } release && reply.Code == ReplyCode.Conflict
+            && ledger.State().FindLeg(release.Leg) is { State: LegState.Confirmed } moved)
+        {
+            // The old EVSE has a session, and the leg moves back only when its start has arrived.
+            Resend(release.Evse, new SessionId(release.Leg, moved.Attempt + 1), 0);
+        }
+
         if (_legs.TryAnswer(reply.Re, op, reply.Code, out LegId? leg))
         {
             _trips.Add(leg.Value.Trip);
