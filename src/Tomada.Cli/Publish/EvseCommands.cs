@@ -54,8 +54,8 @@ internal static class EvseCommands
 
             With no-reservations, the EVSE stays in service and existing reservations stand. With
             inoperative, the EVSE is switched off. A reservation whose lead time starts while it is
-            off is moved to a free EVSE. Without one it is canceled, and you owe the penalty. The
-            staff app shows those penalties first.
+            off is canceled, and you owe the penalty, unless it can move to a free EVSE. Moves need
+            edition 3 of the ledger rules. The staff app shows those penalties first.
 
             Examples:
               tomada company set-availability posto-1-1 available --for 30d --data aratu
@@ -81,7 +81,8 @@ internal static class EvseCommands
                 { Availability: Availability.Available } =>
                     $"EVSE {body.Evse} can be reserved until {Display.Time(body.ValidUntil)}.",
                 _ => $"EVSE {body.Evse} is no longer offered.\nA reservation that becomes due "
-                    + "while the EVSE is off or faulted is moved, or canceled with a penalty.",
+                    + "while the EVSE is off or faulted is canceled with a penalty, "
+                    + "unless it can be moved.",
             }),
         }.Create();
     }
