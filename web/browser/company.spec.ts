@@ -116,7 +116,7 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
 
   await button(page, 'Take out of service').click();
   await expect(dialog.getByRole('listitem')).toHaveText(
-    [/R\$8\.00\s*Baobá ·\s*Canceled within seconds/, /R\$8\.00\s*Baobá ·\s*Canceled from/]);
+    [/R\$8\.00\s*Baobá ·\s*Moved or canceled within seconds/, /R\$8\.00\s*Baobá ·\s*Moved or canceled from/]);
   await hasNoViolation(page, 'reservations at risk');
   await confirm(page, 'Take out of service');
   await expect(reservations).toHaveCount(1);

@@ -70,7 +70,7 @@ export const t = texts({
     'No reservation is affected. You owe no penalty.', 'Nenhuma reserva é afetada. Não há multa.',
   ],
   affected: ['Affected reservations', 'Reservas afetadas'],
-  canceledAt: ['Canceled from {time}', 'Cancelada a partir de {time}'],
-  canceledNow: ['Canceled within seconds', 'Cancelada em segundos'],
+  canceledAt: ['Moved or canceled from {time}', 'Transferida ou cancelada a partir de {time}'],
+  canceledNow: ['Moved or canceled within seconds', 'Transferida ou cancelada em segundos'],
   ownDriver: ['Your driver, no penalty', 'Seu motorista, sem multa'],
 });
