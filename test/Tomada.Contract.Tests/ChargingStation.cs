@@ -59,7 +59,7 @@ internal sealed class ChargingStation : IAsyncDisposable
             MeterInterval = TimeSpan.FromMinutes(1),
         });
         await station.HearAsync<StationEvent.Online>();
-        TimeWindow window = station.Reserve(company.Ledger);
+        TimeWindow window = Reserve(company.Ledger);
         await station.HearAsync<StationEvent.Reserved>();
         SpeedUp(company.Ledger);
 

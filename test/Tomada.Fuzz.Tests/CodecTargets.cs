@@ -15,7 +15,10 @@ internal static class CodecTargets
     [
         ("Primitives", "Primitives"), ("Transparency", "Log"), ("Ledger", "Ledger"),
         ("Consensus", "Consensus"), ("Replication", "Replication"), ("DeviceApi", "Devices"),
-        ("Charging", "Node"), ("Node", "Node"),
+        ("Charging", "Node"),
+        .. from file in Directory.GetFiles(AppContext.BaseDirectory, "Tomada.Node*.dll")
+           orderby file
+           select (Path.GetFileNameWithoutExtension(file)["Tomada.".Length..], "Node"),
     ];
 
     /// <summary>The published vectors, by the name of their type.</summary>

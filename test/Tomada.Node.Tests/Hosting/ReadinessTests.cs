@@ -38,13 +38,14 @@ public sealed partial class ReadinessTests
         Assert.DoesNotContain(calls, each => each.Status == HttpStatusCode.InternalServerError);
         Assert.Equal(
             [
-                "/status", "/health", "/stations", "/chain/progress", "/openapi.json",
-                "/company-details", "/shipping", "/restore", "/ocpp/chargers", "/ocpp/power-limits",
-                "/ocpp/gateway", "/import", "/network", "/sign-in", "/sign-in/methods", "/staff",
-                "/staff/sign-ins", "/tokens", "/audit-log",
+                "/audit-log", "/chain/progress", "/company-details", "/health", "/import",
+                "/network", "/ocpp/chargers", "/ocpp/gateway", "/ocpp/power-limits",
+                "/openapi.json", "/restore", "/shipping", "/sign-in", "/sign-in/methods", "/staff",
+                "/staff/sign-ins", "/stations", "/status", "/tokens",
             ],
             from call in calls
             where call.Method == "get" && call.Status != HttpStatusCode.ServiceUnavailable
+            orderby call.Path
             select call.Path[ControlRoutes.Prefix.Length..]);
     }
 
