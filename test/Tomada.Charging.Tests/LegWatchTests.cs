@@ -156,6 +156,39 @@ public class LegWatchTests
             reason, watch.FindEnding(site.State, site.Trip, site.Leg, false, Site.At(60)).Reason);
     }
 
+    [Fact]
+    public void A_session_at_the_old_EVSE_uses_a_moved_leg_and_saves_the_penalty()
+    {
+        Site site = new(isBackend: true);
+        LegWatch watch = new LegWatch(Site.At(1), null)
+            .See(site.Trip, site.Leg, BreakReason.Faulted, false, Site.At(1))
+            .BeforeMove(site.State, site.Trip, site.Leg);
+        site.Apply(new MoveLeg(site.Id, Site.Spare), 1);
+
+        LegEnding ending = watch.FindEnding(site.State, site.Trip, site.Leg, false, Site.At(60));
+        Assert.Equal((BreakReason.Faulted, true), (ending.Reason, ending.CountsOtherEvse));
+    }
+
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(false, BreakReason.Occupied)]
+    public void A_move_away_from_the_same_eMSPs_car_at_a_backend_earns_no_penalty(
+        bool isSameEmsp, BreakReason? movedFor)
+    {
+        Site site = new(isBackend: true);
+        LegId next = new(
+            site.World.Confirm(
+                isSameEmsp ? Site.Emsp : LedgerWorld.C, Site.Request(Site.Evse, 60, 120)),
+            1);
+        site.Apply(new UseLeg(site.Id, LedgerWorld.Secret(0), Site.At(1)), 1);
+        (Trip trip, Leg leg) = (site.State.Trips[next.Trip], site.State.FindLeg(next)!);
+
+        LegWatch watch = new LegWatch(Site.At(62), null)
+            .See(trip, leg, BreakReason.Occupied, false, Site.At(62))
+            .BeforeMove(site.State, trip, leg);
+        Assert.Equal(movedFor, watch.MovedFor);
+    }
+
     private static LegEnding End(LegWatch watch, int minute)
     {
         Site site = new();

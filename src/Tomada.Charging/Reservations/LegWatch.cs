@@ -7,7 +7,7 @@ namespace Tomada.Charging;
 /// <param name="Reason">The reason with which to break or free it. If null, it stays open for a
 /// late session, until the ledger ends it as a no-show.</param>
 /// <param name="CountsOtherEvse">Whether a session at another EVSE would use the leg instead, and
-/// so save the driver a no-show fee.</param>
+/// so save the driver a no-show fee, or the CPO the penalty for a move.</param>
 /// <param name="MayVerify">Whether the EVSE can confirm by now that it had no session.</param>
 /// <param name="IsLastChance">Whether the leg must end even without that confirmation.</param>
 public sealed record LegEnding(
@@ -94,7 +94,7 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied, BreakReas
         long leftTicks = leg.Request.Window.Until.Plus(grace).Since(startedAt).Ticks;
         bool isStarting = now.Since(startedAt).Ticks < Math.Min(lateTicks, leftTicks / 2);
         return new LegEnding(
-            owed ?? unused, CountsOtherEvse: hasFee && owed is null,
+            owed ?? unused, CountsOtherEvse: denied is null && (hasFee || owed is not null),
             MayVerify: Trouble != BreakReason.StationUnreachable && !awaitsSessions,
             IsLastChance: !isStarting && now.Since(leg.Request.Window.Until) >= wait);
     }
@@ -112,10 +112,20 @@ public sealed record LegWatch(Timestamp UsableAt, BreakReason? Denied, BreakReas
 
     /// <summary>The ledger gives an eMSP no penalty for an EVSE that its own driver blocks.
     /// </summary>
-    private static bool IsBlockedByEmsp(LedgerState state, Trip trip, Leg leg) =>
-        state.Of(Tables.NewestSessions).TryGetValue(leg.Request.Evse, out SessionId newest)
-        && state.Sessions.GetValueOrDefault(newest) is { } session && session.Home == trip.Home
-        && (session.State == SessionState.Active || session.LastAt > leg.Request.Window.From);
+    private static bool IsBlockedByEmsp(LedgerState state, Trip trip, Leg leg)
+    {
+        // A backend's sessions have no order, but a running one still has its booking.
+        if (state.Calendar.GetValueOrDefault(leg.Request.Evse, [])
+                .LastOrDefault(each => each.Window.Until <= leg.Request.Window.From) is { } before
+            && state.FindLeg(before.Leg) is { State: LegState.Charging, ReportBy: not null })
+        {
+            return state.Trips[before.Leg.Trip].Home == trip.Home;
+        }
+
+        return state.Of(Tables.NewestSessions).TryGetValue(leg.Request.Evse, out SessionId newest)
+            && state.Sessions.GetValueOrDefault(newest) is { } session && session.Home == trip.Home
+            && (session.State == SessionState.Active || session.LastAt > leg.Request.Window.From);
+    }
 
     private BreakReason? Deny(
         Trip trip, Leg leg, BreakReason? trouble, bool hasTried, Timestamp now, long clockFactor)

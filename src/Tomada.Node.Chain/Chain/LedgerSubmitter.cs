@@ -163,6 +163,7 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
             ExtendLeg each => Find(each.Leg)?.Request.Window.Until,
             UseLeg each => NextBound(each.Leg),
             StartSession each => NextBound(each.Start.Session.Leg),
+            ReportMeter each => NextBound(each.Reading.Session.Leg),
             EndSession each => NextBound(each.End.Session.Leg),
             ReportLeg each => Find(each.Session.Leg)?.ReportBy,
             ReportCharge each => Vouchers.DeadlineOf(state().Rules, each.Voucher.Voucher),

@@ -86,6 +86,7 @@ public sealed class LedgerSubmitterTests : IDisposable
             (new BreakLeg(new(leg, s_evse, BreakReason.Occupied, start), null), lapse),
             (new UseLeg(leg, new byte[32], start), lapse),
             (new StartSession(new(session, s_evse, new byte[32], start, 0), new byte[64]), lapse),
+            (new ReportMeter(new(session, 1, until, 9), new byte[64]), lapse),
             (new EndSession(new(session, 1, until, 9, EndReason.Driver), new byte[64]), lapse),
             (report, Vouchers.DeadlineOf(_ledger.State.Rules, voucher)),
         ];

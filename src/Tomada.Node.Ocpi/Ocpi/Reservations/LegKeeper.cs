@@ -20,6 +20,7 @@ internal sealed class LegKeeper(
     private readonly Wakeup _wakeup = new();
     private readonly LegLock _lock = new(context, locks, id);
     private readonly long _startedAt = context.Clock.GetTimestamp();
+    private readonly Timestamp _keptSince = context.Ledger.Now();
     private readonly HashSet<EvseId> _rejecting = [];
     private LegWatch? _stored;
     private LegWatch? _watch;
@@ -272,7 +273,8 @@ internal sealed class LegKeeper(
     private async Task<TimeSpan> CloseAsync(
         LedgerState state, Trip trip, Leg leg, BackendEvse? evse, CancellationToken ct)
     {
-        LegEnding ending = _watch!.FindEnding(state, trip, leg, charging.HasTried(id), Now);
+        LegEnding ending =
+            _watch!.FindEnding(state, trip, leg, charging.HasTried(id), Now, _keptSince);
         if (FindUse() is { } use)
         {
             await SubmitAsync(use, ct);
