@@ -46,6 +46,10 @@ internal sealed class MosquittoStation : IAsyncDisposable
         {
             JsonObject evse = site.EvseOf(owner, number, key.Public.ToString());
             evse["location"] = $"{owner.Id}/{beside.Name}";
+
+            // No other EVSE of the site is as strong, so its legs cannot move there.
+            JsonNode connector = evse["connectors"]![0]!;
+            connector["maxPowerW"] = 2 * (int)connector["maxPowerW"]!;
             await owner.PublishAsync("PutEvse", evse, stop);
             await owner.PublishAsync("SetEvseAvailability", site.OfferOf(owner, number), stop);
         }
