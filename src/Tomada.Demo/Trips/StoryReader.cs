@@ -149,9 +149,9 @@ public sealed class StoryReader(PublicClient node, Language language)
         };
     }
 
-    /// <summary>Whether it is that stop, perhaps with a later end.</summary>
+    /// <summary>Whether it is that stop, perhaps moved or with a later end.</summary>
     private static bool IsSame(LegRequest asked, LegAnswer leg) =>
-        asked.Evse == leg.Evse && asked.Window.From == leg.Window.From;
+        asked.Evse == (leg.MovedFrom ?? leg.Evse) && asked.Window.From == leg.Window.From;
 
     private static bool IsAfterPromise(LegState state) => state
         is not (LegState.Waiting or LegState.Held or LegState.Accepted or LegState.Released);

@@ -75,6 +75,11 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
             LogTrip(_reservations, level, id, trip.Home, state, block.Seal.Height);
         }
 
+        if (effect is LegMoved moved && IsOwnLeg(block, moved.Leg))
+        {
+            LogMoved(_reservations, moved.Leg, moved.To, block.Seal.Height);
+        }
+
         if (effect is LegEnded ended && IsOwnLeg(block, ended.Leg))
         {
             LogLeg(_reservations, ended.Leg, ended.End, block.Seal.Height);
@@ -198,6 +203,9 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
 
     [LoggerMessage(LogLevel.Information, "Leg {Leg} is {State} in block {Height}")]
     private static partial void LogLeg(ILogger logger, LegId leg, LegState state, long height);
+
+    [LoggerMessage(LogLevel.Information, "Leg {Leg} moved to {Evse} in block {Height}")]
+    private static partial void LogMoved(ILogger logger, LegId leg, EvseId evse, long height);
 
     [LoggerMessage(LogLevel.Information, "Session {Session} started at {Evse} in block {Height}")]
     private static partial void LogStarted(
