@@ -251,6 +251,19 @@ public static class LedgerLimits
     /// </summary>
     public const long RecoveryGraceMs = 24L * 60 * 60 * 1_000;
 
+    /// <summary>How long a member's vote for new network rules counts.</summary>
+    public const long RulesVoteMs = 30L * 24 * 60 * 60 * 1_000;
+
+    /// <summary>
+    /// Maximum number of transactions of one former member in a block. The rest wait.
+    /// </summary>
+    public const int FormerMemberTransactionsMax = 16;
+
+    /// <summary>
+    /// Maximum number of recent outages that extend deadlines. A further one replaces the oldest.
+    /// </summary>
+    public const int OutagesMax = 256;
+
     /// <summary>How long a membership proposal and its votes stay open, in real time.</summary>
     public const long ProposalLastsMs = 7L * 24 * 60 * 60 * 1_000;
 

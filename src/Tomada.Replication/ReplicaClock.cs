@@ -50,7 +50,7 @@ internal sealed class ReplicaClock
     /// <summary>
     /// Later than the deadline, so that every clock of the network has passed it.
     /// </summary>
-    private static Timestamp? DeadlineDueAt(LedgerState state) => state.NextDeadline is { } deadline
+    private static Timestamp? DeadlineDueAt(LedgerState state) => state.NextBlockDue is { } deadline
         ? new Timestamp(
             deadline.UnixMs + (ReplicationLimits.ClockToleranceMs * state.Clock.Factor))
         : null;

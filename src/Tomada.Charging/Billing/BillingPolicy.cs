@@ -74,7 +74,7 @@ public static class BillingPolicy
     /// <summary>Returns the last ledger time at which the session can be reported.</summary>
     public static Timestamp? DeadlineOf(LedgerState state, CpoSession session) => session switch
     {
-        { Voucher: { } voucher } => Vouchers.DeadlineOf(state.Rules, voucher),
+        { Voucher: { } voucher } => Vouchers.DeadlineOf(state, voucher),
         { Leg: { } leg } => state.FindLeg(leg)?.ReportBy
             ?? new Timestamp(session.Start.UnixMs + state.Rules.ReportTimeMs),
         _ => null,
@@ -119,7 +119,7 @@ public static class BillingPolicy
         }
 
         Voucher voucher = session.Voucher!;
-        Timestamp deadline = Vouchers.DeadlineOf(state.Rules, voucher);
+        Timestamp deadline = Vouchers.DeadlineOf(state, voucher);
         return session.Cost!.Value.Amount <= voucher.Cap.Amount
             ? wallNow.Since(session.HeardAt) >= ChargingLimits.FinalProgressWait
             : now.UnixMs >= (session.Start.UnixMs + deadline.UnixMs) / 2;

@@ -28,12 +28,18 @@ public sealed record UseLeg(LegId Leg, byte[] Secret, Timestamp At) : Body
 /// <param name="End">The end of the session, in ledger time.</param>
 /// <param name="Witness">The source of the energy and the times.</param>
 /// <param name="SignedData">A salted hash of the values that the meter signed.</param>
+/// <param name="Replaces">True to revoke the CDR of the previous attempt in the same step, so that
+/// only the difference is netted. It needs edition 4.</param>
+/// <param name="Most">The most that the CPO asks, taxes included, if that is less than the tariff
+/// gives. It needs edition 4.</param>
 public sealed record ReportLeg(
     SessionId Session,
     ImmutableArray<ReportedPeriod> Periods,
     Timestamp End,
     ChargeWitness Witness,
-    Digest? SignedData = null) : Body
+    Digest? SignedData = null,
+    bool? Replaces = null,
+    Money? Most = null) : Body
 {
     public static new Codec<ReportLeg> Codec { get; } = RecordCodec<ReportLeg>.Versioned(1)
         .Field(1, "session", x => x.Session, SessionId.Codec)
@@ -44,7 +50,9 @@ public sealed record ReportLeg(
             Codecs.List(ReportedPeriod.Codec, 1, VoucherLimits.PeriodsMax))
         .Field(3, "end", x => x.End, Timestamp.Codec)
         .Field(4, "witness", x => x.Witness, Codecs.Enum<ChargeWitness>())
-        .OptionalValue(5, "signedData", x => x.SignedData, Digest.Codec);
+        .OptionalValue(5, "signedData", x => x.SignedData, Digest.Codec)
+        .OptionalValue(6, "replaces", x => x.Replaces, Codecs.Bool)
+        .OptionalValue(7, "most", x => x.Most, Money.Codec);
 
     public long EnergyWh => Periods.Sum(each => each.EnergyWh);
 }

@@ -14,12 +14,14 @@ namespace Tomada.Ledger;
 /// <param name="RevokedAt">The block time at which the CPO revoked the CDR.</param>
 /// <param name="Dispute">The eMSP's dispute that was unanswered at the revocation. It continues
 /// against the next CDR of this leg.</param>
+/// <param name="Most">The most that the CPO asked, taxes included.</param>
 public sealed record BackendSession(
     string TimeZone,
     ImmutableArray<ReportedPeriod> Periods,
     ChargeWitness? Witness = null,
     Timestamp? RevokedAt = null,
-    DisputeCdr? Dispute = null)
+    DisputeCdr? Dispute = null,
+    Money? Most = null)
 {
     public static Codec<BackendSession> Codec { get; } = RecordCodec<BackendSession>.Part()
         .Field(1, "timeZone", x => x.TimeZone, Codecs.Text(1, 64))
@@ -30,7 +32,8 @@ public sealed record BackendSession(
             Codecs.List(ReportedPeriod.Codec, 0, VoucherLimits.PeriodsMax))
         .OptionalValue(3, "witness", x => x.Witness, Codecs.Enum<ChargeWitness>())
         .OptionalValue(4, "revokedAt", x => x.RevokedAt, Timestamp.Codec)
-        .Optional(5, "dispute", x => x.Dispute, DisputeCdr.Codec);
+        .Optional(5, "dispute", x => x.Dispute, DisputeCdr.Codec)
+        .OptionalValue(6, "most", x => x.Most, Money.Codec);
 
     public bool IsReported => !Periods.IsEmpty;
 
@@ -47,8 +50,8 @@ public sealed record BackendSession(
         long laterWh = session.EnergyWh - periods.Sum(each => each.EnergyWh);
         if (laterWh > 0)
         {
-            periods = periods.SetItem(periods.Length - 1, new ReportedPeriod(
-                periods[^1].From, Activity.Charging, periods[^1].EnergyWh + laterWh));
+            periods = periods.SetItem(periods.Length - 1, ReportedPeriods.PeriodOf(
+                periods[^1].From, periods[^1].EnergyWh + laterWh, periods[^1].Activity));
         }
 
         PricedSession priced = new ReportedPeriods(periods, end).Priced(TimeZone);

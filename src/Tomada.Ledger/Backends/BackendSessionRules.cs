@@ -45,7 +45,8 @@ internal static class BackendSessionRules
 
     public static Outcome Apply(Working state, TransactionContext context, ReportLeg body)
     {
-        if (Refuse(state, context.Sender, body) is { } refusal)
+        if ((Replacements.RevokePrevious(state, context, body.Session, body.Replaces)
+            ?? Refuse(state, context.Sender, body)) is { } refusal)
         {
             return refusal;
         }
@@ -78,11 +79,13 @@ internal static class BackendSessionRules
             Corrections.ContinueDispute(state, context, cdr);
         }
 
+        Replacements.AcceptIfCovered(state, cdr.Session);
         return Outcome.Applied;
     }
 
     /// <summary>Revokes the CDR of a session that ReportLeg reported.</summary>
-    public static Outcome Revoke(Working state, TransactionContext context, SessionId id)
+    public static Outcome Revoke(
+        Working state, TransactionContext context, SessionId id, bool isReplaced)
     {
         if (!state.Sessions.TryGet(id, out Session? session)
             || session.Backend is not { IsReported: true } backend)
@@ -113,7 +116,7 @@ internal static class BackendSessionRules
                 Dispute = Corrections.UnansweredDispute(state, id),
             },
         });
-        return Corrections.Credit(state, id);
+        return Corrections.Credit(state, id, isReplaced);
     }
 
     public static Outcome? Refuse(Working state, CompanyId sender, UseLeg body)
@@ -174,7 +177,8 @@ internal static class BackendSessionRules
         Timestamp start = body.Periods[0].From;
         return RefuseLate(state, leg)
             ?? RefuseAttempt(leg, backend, body.Session.Attempt)
-            ?? Corrections.RefuseUnpaidRefund(state, body.Session)
+            ?? Corrections.RefuseUnpaidRefund(state, body.Session, body.Replaces)
+            ?? ReportRules.RefuseMost(body.Most, leg.Request.PriceCap)
             ?? (start == newest.Start.At ? null : RefuseStart(state, leg, start))
             ?? ReportRules.RefusePeriods(body.Periods, body.End)
             ?? SessionRules.RefuseFuture(state, body.End);
@@ -189,7 +193,11 @@ internal static class BackendSessionRules
         LastMeterWh = report.EnergyWh,
         State = SessionState.Completed,
         SignedData = report.SignedData,
-        Backend = new BackendSession(newest.Backend!.TimeZone, report.Periods, report.Witness),
+        Backend = new BackendSession(
+            newest.Backend!.TimeZone, report.Periods, report.Witness, Most: report.Most),
+        UnbilledMs = new ReportedPeriods(report.Periods, report.End).UnbilledMs is > 0 and var ms
+            ? ms
+            : null,
     };
 
     private static Outcome? RefuseStart(Working state, Leg leg, Timestamp at)
@@ -214,7 +222,8 @@ internal static class BackendSessionRules
 
     // An extension or a recovery can keep a leg charging beyond its time to report.
     private static Outcome? RefuseLate(Working state, Leg leg) =>
-        leg.State != LegState.Charging && leg.ReportBy is { } deadline && state.Time > deadline
+        leg.State != LegState.Charging
+        && LegReports.DeadlineOf(state, leg) is { } deadline && state.Time > deadline
             ? Outcome.Refused(ReasonCode.LegReportTooLate, deadline)
             : null;
 }

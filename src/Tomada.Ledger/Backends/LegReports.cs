@@ -30,10 +30,23 @@ public static class LegReports
     public static Outcome? Check(LedgerState state, ReportLeg report, Timestamp now)
     {
         Working working = new(state, now);
-        return TripRules.FindLeg(working, report.Session.Leg) is { } leg
-            ? BackendSessionRules.Refuse(working, leg.Owner, report)
-            : Outcome.Refused(ReasonCode.LegNotUsed);
+        if (TripRules.FindLeg(working, report.Session.Leg) is not { } leg)
+        {
+            return Outcome.Refused(ReasonCode.LegNotUsed);
+        }
+
+        TransactionContext context = new(default, leg.Owner, (_, _, _) => false);
+        return Replacements.RevokePrevious(working, context, report.Session, report.Replaces)
+            ?? BackendSessionRules.Refuse(working, leg.Owner, report);
     }
+
+    /// <summary>Returns the last block time for a leg's report. Null until it was used.</summary>
+    public static Timestamp? DeadlineOf(LedgerState state, Leg leg) =>
+        DeadlineOf(new Working(state, state.Time), leg);
+
+    internal static Timestamp? DeadlineOf(Working state, Leg leg) => leg.ReportBy is { } deadline
+        ? Outages.Extend(state, leg.Request.Window.Until, deadline)
+        : null;
 
     /// <summary>Builds a report with the attempt number that the leg needs next.</summary>
     public static ReportLeg Report(

@@ -48,10 +48,16 @@ public static class BlockExecution
         VerifySignature verify)
     {
         Invariant.Require(state.Time > state.ParentTime, "block time strictly increases");
+        List<Entry> entries = parts.Entries;
+        Outages.Record(state);
+        if (state.EffectCount > 0)
+        {
+            entries.Add(new RuleEntry(state.TakeEffects()));
+        }
+
         RetiredRows retired = state.Edition.LetsGoOfWhatEnded
             ? RetiringRules.Run(state, parts)
             : RetiredRows.None;
-        List<Entry> entries = parts.Entries;
         WaitServing waiting = new(state, parts);
         EditionUpgrade.Run(state, parts);
         Sweeping.Run(state, parts);
@@ -64,6 +70,11 @@ public static class BlockExecution
         {
             PeriodSchedule.Run(state);
             parts.End();
+        }
+
+        if (entries.Count == 0 && state.Parent.NextHeartbeat <= state.Time)
+        {
+            entries.Add(new RuleEntry([new Heartbeat(state.ParentTime)]));
         }
 
         AppliedBlock block = Finish(

@@ -21,6 +21,9 @@ public abstract record Effect
         .Case(20, DeadlineRan.Codec)
         .Case(21, WorkParked.Codec)
         .Case(22, WorkReleased.Codec)
+        .Case(23, Heartbeat.Codec)
+        .Case(24, OutageRecorded.Codec)
+        .Case(25, DeadlineExtended.Codec)
         .Case(40, TripHeld.Codec)
         .Case(41, TripConfirmed.Codec)
         .Case(42, TripRefused.Codec)
@@ -51,7 +54,8 @@ public abstract record Effect
         .Case(89, PeriodCutOff.Codec)
         .Case(90, LossesReturned.Codec)
         .Case(91, PaymentDenied.Codec)
-        .Case(92, PaymentWrittenOff.Codec);
+        .Case(92, PaymentWrittenOff.Codec)
+        .Case(93, PaymentSetOff.Codec);
 
     private protected Effect()
     {
@@ -79,6 +83,16 @@ public sealed record DeadlineRan(DeadlineSubject Subject) : Effect
 {
     public static new Codec<DeadlineRan> Codec { get; } = RecordCodec<DeadlineRan>.Part()
         .Field(1, "subject", x => x.Subject, DeadlineSubject.Codec);
+}
+
+/// <summary>A deadline moved, because the network had an outage while it ran.</summary>
+/// <param name="Subject">The deadline.</param>
+/// <param name="Until">Its new time.</param>
+public sealed record DeadlineExtended(DeadlineSubject Subject, Timestamp Until) : Effect
+{
+    public static new Codec<DeadlineExtended> Codec { get; } = RecordCodec<DeadlineExtended>.Part()
+        .Field(1, "subject", x => x.Subject, DeadlineSubject.Codec)
+        .Field(2, "until", x => x.Until, Timestamp.Codec);
 }
 
 /// <summary>Every leg of the trip is held until the decision deadline.</summary>

@@ -106,7 +106,8 @@ internal static class ParkedWork
     }
 
     private static Deadline? DeadlineOf(Working state, TimerWork work) =>
-        work.Deadline is { } kind && Deadlines.Find(state, kind, work.Id) is { } at
+        work.Deadline is { } kind
+        && state.Of(Tables.DeadlineTimes).TryGet(new DeadlineSubject(kind, work.Id), out var at)
             ? new Deadline(at, new DeadlineSubject(kind, work.Id))
             : null;
 }

@@ -44,8 +44,12 @@ internal static class Sweeping
 
             int before = entries.Count;
             state.Work.BeginUnit();
-            Deadlines.Clear(state, deadline.Subject.Kind, deadline.Subject.Id);
-            Act(state, parts, deadline.Subject);
+            if (!Deadlines.TryExtend(state, deadline.Subject))
+            {
+                Deadlines.Clear(state, deadline.Subject.Kind, deadline.Subject.Id);
+                Act(state, parts, deadline.Subject);
+            }
+
             if (state.Edition.BoundsWork && state.EffectCount == 0 && entries.Count == before)
             {
                 state.Emit(new DeadlineRan(deadline.Subject));
@@ -101,6 +105,22 @@ internal static class Sweeping
                 break;
             case DeadlineKind.ParkedWork:
                 ParkedWork.ReleaseSome(state);
+                break;
+            default:
+                ActOnClearingOrRules(state, subject);
+                break;
+        }
+    }
+
+    private static void ActOnClearingOrRules(Working state, DeadlineSubject subject)
+    {
+        switch (subject.Kind)
+        {
+            case DeadlineKind.RulesVote:
+                RulesVoting.Forget(state, CompanyId.Parse(subject.Id));
+                break;
+            case DeadlineKind.PublicAudit:
+                RulesVoting.MakeAuditPublic(state);
                 break;
             case DeadlineKind.Dispute:
                 DisputeRules.Decide(state, ChargeId.Parse(subject.Id));

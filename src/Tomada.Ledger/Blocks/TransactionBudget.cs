@@ -10,6 +10,7 @@ namespace Tomada.Ledger;
 internal sealed class TransactionBudget(Working state)
 {
     private readonly Dictionary<CompanyId, long> _used = [];
+    private readonly Dictionary<CompanyId, int> _transactions = [];
     private readonly HashSet<Digest> _sharedSignatures = [];
     private long _start;
 
@@ -18,6 +19,13 @@ internal sealed class TransactionBudget(Working state)
 
     public bool HasRoomFor(CompanyId company)
     {
+        if (state.Edition.LimitsFormerMembers
+            && _transactions.GetValueOrDefault(company) >= LedgerLimits.FormerMemberTransactionsMax
+            && !state.Members.Contains(company))
+        {
+            return false;
+        }
+
         if (!state.Edition.BoundsWork || state.Work.Steps < LedgerLimits.SharedStepsMax)
         {
             return true;
@@ -34,6 +42,8 @@ internal sealed class TransactionBudget(Working state)
     /// <summary>Starts counting for a transaction that enters the block.</summary>
     public void Begin(SignedTransaction transaction)
     {
+        CompanyId sender = transaction.Content.Company;
+        _transactions[sender] = _transactions.GetValueOrDefault(sender) + 1;
         _start = state.Work.Steps;
         state.Work.BeginUnit();
         state.Work.Add(WorkMeter.StepsOf(transaction));

@@ -25,7 +25,7 @@ internal static class CdrRules
     {
         TimeWindow period = new(session.Start.At, session.LastAt);
         (ImmutableArray<CdrLine> lines, Money total) =
-            TariffEngine.Price(tariff, period, session.EnergyWh);
+            TariffEngine.Price(tariff, period, session.EnergyWh, session.UnbilledMs ?? 0);
         Money inWindow = idlePermille is null
             ? total
             : TariffEngine.Price(
@@ -104,7 +104,7 @@ internal static class CdrRules
             new TimeWindow(session.Start.At, session.LastAt),
             session.EnergyWh,
             lines,
-            total,
+            total with { Amount = Math.Min(total.Amount, (session.Backend?.Most ?? total).Amount) },
             CdrState.Issued,
             issuedAt,
             AcknowledgedAt: null,

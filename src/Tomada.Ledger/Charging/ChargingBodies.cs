@@ -92,11 +92,17 @@ public sealed record StartSession(SessionStart Start, byte[] StationSignature) :
 }
 
 /// <summary>The CPO reports a meter reading of an active session.</summary>
-public sealed record ReportMeter(MeterReading Reading, byte[] StationSignature) : Body
+/// <param name="Reading">The reading.</param>
+/// <param name="StationSignature">The charging station's signature of the reading.</param>
+/// <param name="Activity">CHARGING, PARKING or UNBILLED, for the time since the previous reading.
+/// If absent, the energy decides. It needs edition 4.</param>
+public sealed record ReportMeter(
+    MeterReading Reading, byte[] StationSignature, Activity? Activity = null) : Body
 {
     public static new Codec<ReportMeter> Codec { get; } = RecordCodec<ReportMeter>.Versioned(1)
         .Field(1, "reading", x => x.Reading, MeterReading.Codec)
-        .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec);
+        .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec)
+        .OptionalValue(3, "activity", x => x.Activity, Codecs.Enum<Activity>());
 }
 
 /// <summary>
@@ -107,13 +113,19 @@ public sealed record ReportMeter(MeterReading Reading, byte[] StationSignature) 
 /// <param name="SignedData">A salted hash of the values that the meter signed.</param>
 /// <param name="FailedAttempt">True if the station keeps the reservation for another attempt. It
 /// has no effect if the session is too long or delivered too much energy for that.</param>
+/// <param name="Activity">CHARGING, PARKING or UNBILLED, for the time since the previous reading.
+/// If absent, the energy decides. It needs edition 4.</param>
 public sealed record EndSession(
-    SessionEnd End, byte[] StationSignature, Digest? SignedData = null, bool? FailedAttempt = null)
-    : Body
+    SessionEnd End,
+    byte[] StationSignature,
+    Digest? SignedData = null,
+    bool? FailedAttempt = null,
+    Activity? Activity = null) : Body
 {
     public static new Codec<EndSession> Codec { get; } = RecordCodec<EndSession>.Versioned(1)
         .Field(1, "end", x => x.End, SessionEnd.Codec)
         .Field(2, "stationSignature", x => x.StationSignature, Signing.SignatureCodec)
         .OptionalValue(3, "signedData", x => x.SignedData, Digest.Codec)
-        .OptionalValue(4, "failedAttempt", x => x.FailedAttempt, Codecs.Bool);
+        .OptionalValue(4, "failedAttempt", x => x.FailedAttempt, Codecs.Bool)
+        .OptionalValue(5, "activity", x => x.Activity, Codecs.Enum<Activity>());
 }

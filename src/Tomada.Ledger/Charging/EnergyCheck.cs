@@ -5,8 +5,9 @@ using Tomada.Primitives;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Checks whether an EVSE could have delivered the energy of a CDR in its time. This is no rule of
-/// the ledger: the eMSP's node uses it to decide whether to accept or dispute.
+/// Checks whether an EVSE could have delivered the energy of a CDR in its time. The eMSP's node
+/// uses it to decide whether to accept or dispute. From edition 4 on, the rules use it too, so
+/// its results must never change.
 /// </summary>
 public static class EnergyCheck
 {
@@ -75,7 +76,39 @@ public static class EnergyCheck
     }
 
     /// <summary>Returns the total that a CDR in the state would have with less energy.</summary>
-    public static Money CostOf(LedgerState state, Cdr cdr, long energyWh)
+    public static Money CostOf(LedgerState state, Cdr cdr, long energyWh) =>
+        CostOf(ClearingRows.Of(state), cdr, energyWh);
+
+    /// <summary>
+    /// Returns the price of the most energy that is plausible. Null if the CDR has no more.
+    /// </summary>
+    internal static Money? PlausibleCost(Working state, Cdr cdr)
+    {
+        int powerW = state.Evses.TryGet(cdr.Evse, out Evse? known)
+            ? PowerOf(known.Published)
+            : DcPowerMaxW;
+        long mostWh = MostWh(powerW, cdr.Period, state.Clock.Factor);
+        if (cdr.EnergyWh <= mostWh)
+        {
+            return null;
+        }
+
+        if (cdr.Voucher is null)
+        {
+            SessionRules.CountPricing(state, state.Sessions.Get(cdr.Session));
+        }
+        else
+        {
+            state.Tariffs.TryGet(cdr.Tariff, out Tariff? simple);
+            state.OcpiTariffs.TryGet(cdr.Tariff, out OcpiTariff? ocpi);
+            state.Work.Add(ReportPricing.StepsOf(
+                state.Of(Tables.Reports).Get(cdr.Session).Report, TariffContent.Of(simple, ocpi)!));
+        }
+
+        return CostOf(ClearingRows.Of(state), cdr, mostWh);
+    }
+
+    private static Money CostOf(ClearingRows rows, Cdr cdr, long energyWh)
     {
         if (energyWh >= cdr.EnergyWh)
         {
@@ -83,8 +116,8 @@ public static class EnergyCheck
         }
 
         (Cdr less, CdrPrice? price) = cdr.Voucher is null
-            ? PriceSession(state, cdr, energyWh)
-            : PriceReport(state, cdr, energyWh);
+            ? PriceSession(rows, cdr, energyWh)
+            : PriceReport(rows, cdr, energyWh);
         return ReverseCharging.Apply(less, price, cdr.ReverseChargedTax is not null).Total;
     }
 
@@ -105,11 +138,14 @@ public static class EnergyCheck
     };
 
     /// <summary>Prices an ad hoc session again with all its periods scaled down.</summary>
-    private static (Cdr, CdrPrice?) PriceReport(LedgerState state, Cdr cdr, long energyWh)
+    private static (Cdr, CdrPrice?) PriceReport(ClearingRows rows, Cdr cdr, long energyWh)
     {
-        ReportCharge report = state.Of(Tables.Reports)[cdr.Session].Report;
+        ReportCharge report = rows.Reports[cdr.Session].Report;
         report = report with { Periods = Scaled(report.Periods, cdr, energyWh) };
-        return ReportPricing.Compute(report, TariffContent.Find(state, cdr.Tariff)!, cdr.IssuedAt);
+        TariffContent tariff = TariffContent.Of(
+            rows.Tariffs.GetValueOrDefault(cdr.Tariff),
+            rows.OcpiTariffs.GetValueOrDefault(cdr.Tariff))!;
+        return ReportPricing.Compute(report, tariff, cdr.IssuedAt);
     }
 
     private static ImmutableArray<ReportedPeriod> Scaled(
@@ -119,16 +155,16 @@ public static class EnergyCheck
     ];
 
     /// <summary>Prices the session again with all its readings scaled down.</summary>
-    private static (Cdr, CdrPrice?) PriceSession(LedgerState state, Cdr cdr, long energyWh)
+    private static (Cdr, CdrPrice?) PriceSession(ClearingRows rows, Cdr cdr, long energyWh)
     {
-        Session session = state.Sessions[cdr.Session];
+        Session session = rows.Sessions[cdr.Session];
         LegId leg = cdr.Session.Leg;
-        LegRequest request = state.Trips[leg.Trip].Legs[leg.Number - 1].Request;
+        LegRequest request = rows.Trips[leg.Trip].Legs[leg.Number - 1].Request;
         long startWh = session.Start.MeterWh;
         session = session with { LastMeterWh = startWh + energyWh };
-        if (!state.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff))
+        if (!rows.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? tariff))
         {
-            Tariff simple = state.Tariffs[cdr.Tariff];
+            Tariff simple = rows.Tariffs[cdr.Tariff];
             return (
                 CdrRules.Compute(session, request, simple, cdr.IssuedAt, cdr.IdlePermille), null);
         }
@@ -145,7 +181,7 @@ public static class EnergyCheck
                 session, request, tariff, readings: null, cdr.IssuedAt, cdr.IdlePermille);
         }
 
-        SessionReadings readings = state.Of(Tables.Readings)[cdr.Session];
+        SessionReadings readings = rows.Readings[cdr.Session];
         readings = readings with { Readings = [.. readings.Readings.Select(Scale)] };
         return CdrRules.Compute(session, request, tariff, readings, cdr.IssuedAt, cdr.IdlePermille);
 

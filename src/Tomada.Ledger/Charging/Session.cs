@@ -23,6 +23,7 @@ public enum SessionState
 /// <param name="SignedData">A salted hash of the values that the meter signed.</param>
 /// <param name="Backend">Present if the session began with UseLeg. No station signed it, and its
 /// meter counts from 0.</param>
+/// <param name="UnbilledMs">The time that is not billed. Absent if there is none.</param>
 public sealed record Session(
     SessionId Id,
     CompanyId Home,
@@ -33,7 +34,8 @@ public sealed record Session(
     long LastMeterWh,
     SessionState State,
     Digest? SignedData = null,
-    BackendSession? Backend = null)
+    BackendSession? Backend = null,
+    long? UnbilledMs = null)
 {
     public static Codec<Session> Codec { get; } = RecordCodec<Session>.Versioned(1)
         .Field(1, "id", x => x.Id, SessionId.Codec)
@@ -45,7 +47,8 @@ public sealed record Session(
         .Field(7, "lastMeterWh", x => x.LastMeterWh, Codecs.Long(0, LedgerLimits.MeterWhMax))
         .Field(8, "state", x => x.State, Codecs.Enum<SessionState>())
         .OptionalValue(9, "signedData", x => x.SignedData, Digest.Codec)
-        .Optional(10, "backend", x => x.Backend, BackendSession.Codec);
+        .Optional(10, "backend", x => x.Backend, BackendSession.Codec)
+        .OptionalValue(11, "unbilledMs", x => x.UnbilledMs, Codecs.Long(1, long.MaxValue));
 
     public long EnergyWh => LastMeterWh - Start.MeterWh;
 }

@@ -5,11 +5,15 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>What a station's meter showed at a time.</summary>
-public sealed record TimedReading(Timestamp At, long MeterWh)
+/// <param name="At">The time of the reading.</param>
+/// <param name="MeterWh">The reading, in Wh.</param>
+/// <param name="Activity">What happened since the previous reading, if the CPO stated it.</param>
+public sealed record TimedReading(Timestamp At, long MeterWh, Activity? Activity = null)
 {
     public static Codec<TimedReading> Codec { get; } = RecordCodec<TimedReading>.Part()
         .Field(1, "at", x => x.At, Timestamp.Codec)
-        .Field(2, "meterWh", x => x.MeterWh, Codecs.Long(0, LedgerLimits.MeterWhMax));
+        .Field(2, "meterWh", x => x.MeterWh, Codecs.Long(0, LedgerLimits.MeterWhMax))
+        .OptionalValue(3, "activity", x => x.Activity, Codecs.Enum<Activity>());
 }
 
 /// <summary>
@@ -29,13 +33,18 @@ public sealed record SessionReadings(string TimeZone, ImmutableArray<TimedReadin
             Codecs.List(TimedReading.Codec, 1, LedgerLimits.ReadingsMax));
 
     /// <summary>With a reading at or after the newest.</summary>
-    internal SessionReadings With(Timestamp at, long meterWh)
+    internal SessionReadings With(Timestamp at, long meterWh, Activity? activity = null)
     {
         bool replaces = Readings.Length > 1
             && (Readings.Length == LedgerLimits.ReadingsMax || Readings[^1].At == at);
         ImmutableArray<TimedReading> kept =
             replaces ? Readings.RemoveAt(Readings.Length - 1) : Readings;
-        return this with { Readings = kept.Add(new TimedReading(at, meterWh)) };
+        if (replaces && (Readings[^1].At == at || Readings[^1].Activity == Activity.Unbilled))
+        {
+            activity = Readings[^1].Activity;
+        }
+
+        return this with { Readings = kept.Add(new TimedReading(at, meterWh, activity)) };
     }
 
     /// <summary>
@@ -47,7 +56,9 @@ public sealed record SessionReadings(string TimeZone, ImmutableArray<TimedReadin
         {
             Readings =
             [
-                .. Readings.Where(each => each.At < at), new TimedReading(at, Readings[^1].MeterWh),
+                .. Readings.Where(each => each.At < at),
+                new TimedReading(
+                    at, Readings[^1].MeterWh, Readings.First(each => each.At >= at).Activity),
             ],
         };
 
@@ -70,7 +81,7 @@ public sealed record SessionReadings(string TimeZone, ImmutableArray<TimedReadin
             long energyWh = Readings[i].MeterWh - Readings[i - 1].MeterWh;
             periods.Add(new ChargingPeriod(
                 new TimeWindow(Readings[i - 1].At, Readings[i].At),
-                energyWh > 0 ? Activity.Charging : Activity.Parking,
+                ReportedPeriods.ActivityOf(energyWh, Readings[i].Activity),
                 energyWh));
         }
 

@@ -66,6 +66,7 @@ internal static class SessionRules
         }
 
         Outcome? refusal = RefuseReport(state, context, session, reading.Sequence)
+            ?? RefuseActivity(body.Activity, reading.Sequence)
             ?? (reading.At <= session.LastAt ? NotAfter(reading.At, session.LastAt) : null)
             ?? RefuseMeter(state, session, reading.At, reading.MeterWh)
             ?? RefuseSignature(
@@ -84,8 +85,9 @@ internal static class SessionRules
             LastSequence = reading.Sequence,
             LastAt = reading.At,
             LastMeterWh = reading.MeterWh,
+            UnbilledMs = UnbilledUntil(session, reading.At, body.Activity),
         });
-        Keep(state, session.Id, reading.At, reading.MeterWh);
+        Keep(state, session.Id, new TimedReading(reading.At, reading.MeterWh, body.Activity));
         return Outcome.Applied;
     }
 
@@ -100,6 +102,7 @@ internal static class SessionRules
         // A session may end at its last reading, but not at its start: no time has no price.
         bool isOrdered = end.At >= session.LastAt && end.At > session.Start.At;
         Outcome? refusal = RefuseReport(state, context, session, end.Sequence)
+            ?? RefuseActivity(body.Activity, end.Sequence)
             ?? (isOrdered ? null : NotAfter(end.At, session.LastAt))
             ?? RefuseMeter(state, session, end.At, end.MeterWh)
             ?? RefuseSignature(
@@ -118,11 +121,12 @@ internal static class SessionRules
             LastSequence = end.Sequence,
             LastAt = end.At,
             LastMeterWh = end.MeterWh,
+            UnbilledMs = UnbilledUntil(session, end.At, body.Activity),
             SignedData = body.SignedData,
         };
         if (body.FailedAttempt != true || !FailedAttempts.TryUndo(state, ended, end.Reason))
         {
-            Keep(state, session.Id, end.At, end.MeterWh);
+            Keep(state, session.Id, new TimedReading(end.At, end.MeterWh, body.Activity));
             Complete(state, ended);
         }
 
@@ -136,12 +140,22 @@ internal static class SessionRules
     public static void EndBySilence(Working state, SessionId id) =>
         Complete(state, state.Sessions.Get(id));
 
-    private static void Keep(Working state, SessionId session, Timestamp at, long meterWh)
+    private static long? UnbilledUntil(Session session, Timestamp at, Activity? activity) =>
+        activity == Activity.Unbilled && at > session.LastAt
+            ? (session.UnbilledMs ?? 0) + at.UnixMs - session.LastAt.UnixMs
+            : session.UnbilledMs;
+
+    private static Outcome? RefuseActivity(Activity? activity, int sequence) =>
+        activity == Activity.Reserved
+            ? Outcome.Refused(ReasonCode.PeriodActivityWrong, sequence)
+            : null;
+
+    private static void Keep(Working state, SessionId session, TimedReading reading)
     {
         WorkingTable<SessionId, SessionReadings> table = state.Of(Tables.Readings);
         if (table.TryGet(session, out SessionReadings? readings))
         {
-            table.Put(session, readings.With(at, meterWh));
+            table.Put(session, readings.With(reading.At, reading.MeterWh, reading.Activity));
         }
     }
 

@@ -17,6 +17,8 @@ namespace Tomada.Ledger;
 /// <param name="Cap">The most that the eMSP pays, taxes included.</param>
 /// <param name="IssuedAt">The ledger time of signing. The eMSP's key of that time signs.</param>
 /// <param name="ReportBy">The last block time at which the session can be reported.</param>
+/// <param name="Standing">Present if the CPO wrote this voucher under a standing one, which is then
+/// what the eMSP signed. It needs edition 4.</param>
 public sealed record Voucher(
     Digest Id,
     CompanyId Home,
@@ -26,7 +28,8 @@ public sealed record Voucher(
     TimeWindow Start,
     Money Cap,
     Timestamp IssuedAt,
-    Timestamp ReportBy)
+    Timestamp ReportBy,
+    StandingVoucher? Standing = null)
 {
     public static Codec<Voucher> Codec { get; } = RecordCodec<Voucher>.Versioned(1)
         .Field(1, "id", x => x.Id, Digest.Codec)
@@ -37,7 +40,8 @@ public sealed record Voucher(
         .Field(6, "start", x => x.Start, TimeWindow.Codec)
         .Field(7, "cap", x => x.Cap, Money.Codec)
         .Field(8, "issuedAt", x => x.IssuedAt, Timestamp.Codec)
-        .Field(9, "reportBy", x => x.ReportBy, Timestamp.Codec);
+        .Field(9, "reportBy", x => x.ReportBy, Timestamp.Codec)
+        .Optional(10, "standing", x => x.Standing, StandingVoucher.Codec);
 
     /// <summary>The CPO, which is paid.</summary>
     public CompanyId Owner => Location.Company;
@@ -53,8 +57,8 @@ public sealed record Voucher(
         1);
 
     /// <summary>What the eMSP's identity key signs.</summary>
-    public byte[] SignedMessage(Digest network) =>
-        Signing.Message("tomada/v1/voucher", network.ToArray(), Codec.Encode(this));
+    public byte[] SignedMessage(Digest network) => Standing?.SignedMessage(network)
+        ?? Signing.Message("tomada/v1/voucher", network.ToArray(), Codec.Encode(this));
 }
 
 /// <summary>A voucher with its eMSP's signature.</summary>

@@ -21,7 +21,7 @@ internal static class Books
     /// <summary>The kind of account that holds a payment's amount.</summary>
     public static AccountKind KindOf(Payment payment) => payment.State switch
     {
-        PaymentState.Confirmed => AccountKind.Paid,
+        PaymentState.Confirmed or PaymentState.SetOff => AccountKind.Paid,
         PaymentState.WrittenOff => AccountKind.WrittenOff,
         _ => AccountKind.Settlement,
     };

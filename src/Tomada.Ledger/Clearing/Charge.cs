@@ -12,26 +12,35 @@ internal sealed record Charge(Claim Claim, int? SettledIn)
     public static Outcome? Find(
         Working state, TransactionContext context, ChargeId id, out Charge? charge)
     {
-        charge = null;
-        if (id.Session is { } session)
+        charge = Of(state, id);
+        if (id.Session is { } session
+            && CdrRules.Refuse(state, context, session, out _) is { } refusal)
         {
-            if (CdrRules.Refuse(state, context, session, out Cdr? cdr) is { } refusal)
-            {
-                return refusal;
-            }
-
-            charge = new Charge(PeriodRules.ClaimOf(cdr!), cdr!.SettledIn);
-        }
-        else if (state.Of(Tables.BrokenLegs).TryGet(id.Leg, out BrokenLeg? broken))
-        {
-            charge = new Charge(broken.Claim, broken.SettledIn);
+            return refusal;
         }
 
-        return charge is not { Claim: { Amount.Amount: > 0 } claim }
-            || claim.Debtor == claim.Creditor
-            ? Outcome.Refused(ReasonCode.NothingToDispute)
-            : claim.Debtor != context.Sender
-            ? Outcome.Refused(ReasonCode.DisputeOfOther, claim.Debtor)
+        if (charge is not { Claim.MovesMoney: true })
+        {
+            return Outcome.Refused(ReasonCode.NothingToDispute);
+        }
+
+        return charge.Claim.Debtor == context.Sender
+            ? null
+            : Outcome.Refused(ReasonCode.DisputeOfOther, charge.Claim.Debtor);
+    }
+
+    /// <summary>Returns the charge, or null if the state has none with this id.</summary>
+    public static Charge? Of(Working state, ChargeId id)
+    {
+        if (id.Session is not { } session)
+        {
+            return state.Of(Tables.BrokenLegs).TryGet(id.Leg, out BrokenLeg? broken)
+                ? new Charge(broken.Claim, broken.SettledIn)
+                : null;
+        }
+
+        return state.Cdrs.TryGet(session, out Cdr? cdr)
+            ? new Charge(PeriodRules.ClaimOf(cdr), CdrRules.Standing(state, cdr).SettledIn)
             : null;
     }
 
@@ -84,7 +93,8 @@ internal sealed record Charge(Claim Claim, int? SettledIn)
     private static void Put(Working state, BrokenLeg broken) =>
         state.Of(Tables.BrokenLegs).Put(broken.Leg, broken);
 
-    private static void Move(Working state, Claim claim, AccountKind from, AccountKind to) =>
+    /// <summary>Moves an amount between two kinds of account, for both companies.</summary>
+    public static void Move(Working state, Claim claim, AccountKind from, AccountKind to) =>
         state.Post(
         [
             new Posting(

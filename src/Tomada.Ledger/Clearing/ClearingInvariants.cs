@@ -28,6 +28,7 @@ internal static class ClearingInvariants
         }
 
         Cdr[] standing = [.. rows.StandingCdrs];
+        Dispute[] credits = [.. rows.Disputes.Values.SelectMany(each => each.Parts())];
         foreach (Period period in rows.Periods.Values)
         {
             PeriodInvariants.Check(rows, period);
@@ -35,8 +36,7 @@ internal static class ClearingInvariants
             {
                 Claim[] settled =
                 [
-                    .. Claims(
-                        standing, rows.BrokenLegs.Values, rows.Disputes.Values, period.Number),
+                    .. Claims(standing, rows.BrokenLegs.Values, credits, period.Number),
                 ];
                 PeriodInvariants.CheckNetting(period, [], settled);
                 PeriodInvariants.CheckGross(state.Of(Tables.GrossDebts), period, settled);
@@ -104,6 +104,7 @@ internal static class ClearingInvariants
         }
 
         // What a block settles for a period never changes again.
+        disputes = [.. disputes.SelectMany(each => NewParts(state, each))];
         SortedDictionary<int, Claim[]> cutOff = DueInvariants.CheckChanged(state);
         foreach (int number in cdrs.Select(cdr => cdr.SettledIn)
             .Concat(broken.Select(each => each.SettledIn))
@@ -121,6 +122,12 @@ internal static class ClearingInvariants
 
         CheckChangedAccounts(state);
     }
+
+    /// <summary>Lists the claims of a dispute that were not netted before this block.</summary>
+    private static IEnumerable<Dispute> NewParts(Working state, Dispute dispute) =>
+        state.Parent.Of(Tables.Disputes).TryGetValue(dispute.Session, out Dispute? before)
+            ? dispute.Parts().ExceptBy(before.Parts().Select(x => x.SettledIn), x => x.SettledIn)
+            : dispute.Parts();
 
     private static void CheckChangedAccounts(Working state)
     {
@@ -333,7 +340,12 @@ internal static class ClearingInvariants
             .Select(each => (
                 each.Claim, each.IsOpen ? AccountKind.Clearing : AccountKind.Suspense))
             .Concat(rows.Disputes.Values.Where(each => each.AwaitsNetting)
-                .Select(each => (each.Claim, AccountKind.Clearing))))
+                .Select(each => (each.Claim, AccountKind.Clearing)))
+            .Concat(
+                from each in rows.Disputes.Values
+                where each is { Suspends: true, Undisputed: not null }
+                let released = new Claim(each.Creditor, each.Debtor, each.Undisputed!.Value)
+                select (released, AccountKind.Suspense)))
         {
             Add(claim.Creditor, kind, claim.Amount);
             Add(claim.Debtor, kind, -claim.Amount);

@@ -58,4 +58,25 @@ public static class ClearingLimits
     /// creditor does not respond. With more open disputes, the other members vote instead.
     /// </summary>
     public const int DisputesByDefaultMax = 20;
+
+    /// <summary>
+    /// Number of periods that have netted changes of one charge, from which on a further credit or
+    /// dispute of it is rejected.
+    /// </summary>
+    public const int NettedChangesMax = 6;
+
+    /// <summary>
+    /// Maximum number of unpaid debts that one period sets off. The largest go first, and the rest
+    /// wait for the next period.
+    /// </summary>
+    public const int SetOffsMax = 8;
+
+    /// <summary>Unpaid periods of one debtor, oldest first, in which a set-off looks.</summary>
+    public const int SetOffPeriodsMax = 32;
+
+    /// <summary>
+    /// Most positions of a period in which former and overdue members are settled directly, and
+    /// most direct payments. Beyond it they are netted, and a loss is shared afterwards.
+    /// </summary>
+    public const int DirectPositionsMax = 200;
 }

@@ -8,8 +8,8 @@ namespace Tomada.Ledger;
 /// decide. A creditor that denies a payment sets it a deadline, and so does the first vote about
 /// one that is silent, so that it is heard. After a denial more than half of the judges decide at
 /// once. At the deadline most votes count, if they are more than may lie; without them the
-/// creditor's word does, and where it gave none nothing has changed: silence condemns nobody. What
-/// was found not to be paid stays its creditor's loss: nobody who votes gains by either end.
+/// creditor's word does, and where it gave none nothing has changed: silence condemns nobody.
+/// Before edition 4, the loss of a payment that was found unpaid stays with its creditor.
 /// <para>
 /// If the debtor reports such a payment again, it stays overdue and the judges can vote again.
 /// Earlier votes stand, there is no deadline, and only more than half of the judges can overturn
@@ -135,6 +135,16 @@ internal static class ContestRules
     /// <summary>Whether it was decided that the payment had not been done.</summary>
     public static bool HasEnded(Working state, PaymentId id) => Of(state, id).EndedAt is not null;
 
+    /// <summary>
+    /// Returns whether a denied payment was found unpaid less than a payment time ago. Sharing its
+    /// loss is final, so the debtor gets that long to convince the judges.
+    /// </summary>
+    public static bool MayBeOverturned(Working state, Period period, Payment payment) =>
+        Of(state, new PaymentId(period.Number, payment.Number))
+            is { Denial: not null, EndedAt: { } at }
+        && state.Rules.PaymentMs is { } length
+        && state.Time < Outages.Extend(state, at, new Timestamp(at.UnixMs + length));
+
     /// <summary>Lets the judges vote again about a payment that was found unpaid.</summary>
     public static void Reopen(Working state, PaymentId id)
     {
@@ -189,12 +199,23 @@ internal static class ContestRules
 
         PaymentId id = new(period.Number, payment.Number);
         Deadlines.Clear(state, DeadlineKind.PaymentContest, id.ToString());
-        state.Of(Tables.PaymentContests).Put(id, contest with { EndedAt = state.Time });
-        PeriodRules.Replace(state, period, payment with
+
+        // Otherwise the debtor could choose who bears its loss, by reporting a payment falsely.
+        bool isShared = state.Edition.SharesEveryLoss;
+        Timestamp endedAt = isShared ? contest.EndedAt ?? state.Time : state.Time;
+        state.Of(Tables.PaymentContests).Put(id, contest with { EndedAt = endedAt });
+        period = PeriodRules.Replace(state, period, payment with
         {
             State = PaymentState.Overdue,
-            Kind = payment.Kind == PaymentKind.Loss ? PaymentKind.Loss : PaymentKind.Kept,
+            Kind = isShared || payment.Kind == PaymentKind.Loss ? payment.Kind : PaymentKind.Kept,
         });
+        if (isShared
+            && Deadlines.Find(state, DeadlineKind.PeriodPayments, PeriodClosing.IdOf(id.Period))
+                is null)
+        {
+            PaymentWindow.Open(state, period);
+        }
+
         state.Emit(new PaymentLate(id.Period, id.Number, PaymentState.Overdue));
     }
 

@@ -17,7 +17,9 @@ public static class CreditRules
 
     /// <summary>What the debtor owes the creditor, holds included, in minor units.</summary>
     public static long OwedIn(LedgerState state, DebtId debt) =>
-        state.Of(Tables.Debts).TryGetValue(debt, out long sum) ? sum : 0;
+        state.Edition.CountsCreditByCreditor
+            ? CreditUse.Of(new Working(state, state.Time), debt)
+            : state.Of(Tables.Debts).GetValueOrDefault(debt);
 
     internal static Outcome Apply(
         Working state, TransactionContext context, SetCreditLimit body)
@@ -50,7 +52,7 @@ public static class CreditRules
 
         Money set = new(most, body.Currency);
         Put(state, debt.Between, [.. others.Append(set).OrderBy(limit => limit.Currency)]);
-        long owed = Debts.SumOf(state, debt);
+        long owed = CreditUse.Of(state, debt);
         if (IsNear(owed, set))
         {
             state.Emit(new CreditNearLimit(context.Sender, body.Debtor, owed, set));
@@ -79,7 +81,7 @@ public static class CreditRules
             in claims.GroupBy(claim => claim.Amount.Currency))
         {
             long byRules = 0;
-            bool isByRules = false;
+            List<CompanyId> creditors = [];
             foreach ((DebtId debt, long asked) in Asked(inCurrency))
             {
                 if (state.Edition.ExemptsOwnHolds && debt.Between.Creditor == home)
@@ -89,10 +91,10 @@ public static class CreditRules
 
                 if (Find(state, debt) is not { } limit)
                 {
-                    isByRules = true;
+                    creditors.Add(debt.Between.Creditor);
                     byRules += asked;
                 }
-                else if (Debts.SumOf(state, debt) is var owed
+                else if (CreditUse.Of(state, debt) is var owed
                     && (owed + asked > limit.Amount || IsBarred(state, limit)))
                 {
                     return Outcome.Refused(
@@ -105,8 +107,9 @@ public static class CreditRules
                 }
             }
 
-            if (isByRules && RefuseByRules(state, home, new Money(byRules, inCurrency.Key))
-                is { } refusal)
+            if (creditors.Count > 0
+                && RefuseByRules(state, home, new Money(byRules, inCurrency.Key), creditors)
+                    is { } refusal)
             {
                 return refusal;
             }
@@ -130,7 +133,7 @@ public static class CreditRules
     internal static void TellIfNear(Working state, DebtId debt, long added)
     {
         if (Find(state, debt) is { } limit
-            && Debts.SumOf(state, debt) is var owed
+            && CreditUse.Of(state, debt) is var owed
             && IsNear(owed, limit) && !IsNear(owed - added, limit))
         {
             state.Emit(new CreditNearLimit(
@@ -153,10 +156,19 @@ public static class CreditRules
     private static bool IsBarred(Working state, Money limit) =>
         state.Edition.FreesBlockedEvses && limit.Amount == 0;
 
-    private static Outcome? RefuseByRules(Working state, CompanyId home, Money asked)
+    private static Outcome? RefuseByRules(
+        Working state, CompanyId home, Money asked, List<CompanyId> creditors)
     {
         Money limit = new(state.Rules.CreditLimit, asked.Currency);
         Money exposure = ClearingRules.Exposure(state, home, asked.Currency);
+
+        // Both sums bound what creditors without a limit can lose. The second takes more work.
+        if (state.Edition.CountsCreditByCreditor && exposure.Amount + asked.Amount > limit.Amount)
+        {
+            long used = CreditUse.OfNetworkLimit(state, home, asked.Currency, creditors);
+            exposure = exposure with { Amount = Math.Min(exposure.Amount, used) };
+        }
+
         return exposure.Amount + asked.Amount > limit.Amount
             ? Outcome.Refused(ReasonCode.CreditExceeded, home, exposure, asked, limit)
             : null;
@@ -170,7 +182,7 @@ public static class CreditRules
     public static bool IsNear(long owed, Money limit) =>
         (Int128)owed * 1_000 >= (Int128)limit.Amount * LedgerLimits.NearLimitPermille;
 
-    private static Money? Find(Working state, DebtId debt) =>
+    internal static Money? Find(Working state, DebtId debt) =>
         state.Of(Tables.CreditLimits).TryGet(debt.Between, out CreditLimits? limits)
             ? limits.In(debt.Currency)
             : null;

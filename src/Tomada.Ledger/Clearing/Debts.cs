@@ -62,8 +62,7 @@ internal static class Debts
                 .Where(cdr => cdr.StandingIn(open).State
                     is not (CdrState.Settled or CdrState.Credited))
                 .Select(PeriodRules.ClaimOf))
-            .Concat(rows.Of(Tables.Disputes).Values
-                .Where(dispute => dispute.AwaitsNetting).Select(PeriodRules.ClaimOf))
+            .Concat(rows.Of(Tables.Disputes).Values.Select(DisputeBooks.DebtOf))
             .Concat(rows.Of(Tables.BrokenLegs).Values
                 .Where(broken => broken.IsOwed).Select(broken => broken.Claim))
             .Concat(rows.Of(Tables.Periods).Values.SelectMany(period => period.Payments)

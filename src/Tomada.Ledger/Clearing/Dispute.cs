@@ -26,6 +26,9 @@ public enum DisputeReason
 
     /// <summary>The other company, its station or its driver was the cause.</summary>
     OtherSide = 6,
+
+    /// <summary>The tariff was not the one that applied, or its price is unacceptable.</summary>
+    WrongPrice = 7,
 }
 
 /// <summary>
@@ -97,6 +100,20 @@ public sealed record DisputeVote(CompanyId Company, bool Upholds) : IVote
         .Field(2, "upholds", x => x.Upholds, Codecs.Bool);
 }
 
+/// <summary>A change in how much of a disputed or credited charge has been netted.</summary>
+/// <param name="Period">The period that netted the change.</param>
+/// <param name="From">The netted amount before it, in minor units.</param>
+/// <param name="To">The netted amount after it, in minor units.</param>
+/// <param name="At">The block time of the change.</param>
+public sealed record NettedChange(int Period, long From, long To, Timestamp At)
+{
+    public static Codec<NettedChange> Codec { get; } = RecordCodec<NettedChange>.Part()
+        .Field(1, "period", x => x.Period, Codecs.Int(1, LedgerLimits.PeriodMax))
+        .Field(2, "from", x => x.From, Codecs.Long(0, Money.AmountMax))
+        .Field(3, "to", x => x.To, Codecs.Long(0, Money.AmountMax))
+        .Field(4, "at", x => x.At, Timestamp.Codec);
+}
+
 /// <summary>A debtor's claim that it owes only part of a charge, or none of it.</summary>
 /// <param name="Session">The disputed charge. Each charge can be disputed once.</param>
 /// <param name="Debtor">The company that disputes the charge: the eMSP for a CDR or a no-show fee,
@@ -118,6 +135,15 @@ public sealed record DisputeVote(CompanyId Company, bool Upholds) : IVote
 /// <param name="SettledIn">The period that netted the credit.</param>
 /// <param name="Revoked">True if the CPO revoked the CDR, which credits all of it. If the eMSP had
 /// no open dispute, the reason is OTHER_SIDE and the evidence is all zeros.</param>
+/// <param name="Undisputed">The part that is netted while the dispute is open: the admitted amount,
+/// or all that the debtor had accepted.</param>
+/// <param name="Plausible">The price with the most energy that the EVSE can deliver. Present if the
+/// CDR has more. Unless the judges uphold the CDR, at most this amount is owed.</param>
+/// <param name="Lowered">The amount to which the creditor lowered the charge without a dispute.
+/// Present until a dispute about that amount has ended.</param>
+/// <param name="Replaced">Present if a new CDR replaced this one in the same transaction: the
+/// amount that the debtor had accepted.</param>
+/// <param name="Earlier">The changes that earlier periods netted, oldest first.</param>
 public sealed record Dispute(
     ChargeId Session,
     CompanyId Debtor,
@@ -133,7 +159,12 @@ public sealed record Dispute(
     ImmutableArray<DisputeVote> Votes,
     Timestamp? EndedAt,
     int? SettledIn,
-    bool? Revoked = null)
+    bool? Revoked = null,
+    Money? Undisputed = null,
+    Money? Plausible = null,
+    Money? Lowered = null,
+    Money? Replaced = null,
+    ImmutableArray<NettedChange>? Earlier = null)
 {
     public static Codec<Dispute> Codec { get; } = RecordCodec<Dispute>.Versioned(1)
         .Field(1, "session", x => x.Session, ChargeId.Codec)
@@ -151,20 +182,82 @@ public sealed record Dispute(
             12, "votes", x => x.Votes, Codecs.List(DisputeVote.Codec, 0, LedgerLimits.MembersMax))
         .OptionalValue(13, "endedAt", x => x.EndedAt, Timestamp.Codec)
         .OptionalValue(14, "settledIn", x => x.SettledIn, Codecs.Int(1, LedgerLimits.PeriodMax))
-        .OptionalValue(15, "revoked", x => x.Revoked, Codecs.Bool);
+        .OptionalValue(15, "revoked", x => x.Revoked, Codecs.Bool)
+        .OptionalValue(16, "undisputed", x => x.Undisputed, Money.Codec)
+        .OptionalValue(17, "plausible", x => x.Plausible, Money.Codec)
+        .OptionalValue(18, "lowered", x => x.Lowered, Money.Codec)
+        .OptionalValue(19, "replaced", x => x.Replaced, Money.Codec)
+        .OptionalValue(
+            20, "earlier", x => x.Earlier,
+            Codecs.List(NettedChange.Codec, 1, 2 * ClearingLimits.NettedChangesMax));
 
     /// <summary>Whether it has not ended.</summary>
     public bool IsOpen => State is DisputeState.AwaitsOwner or DisputeState.AwaitsVotes;
 
-    /// <summary>
-    /// What a credit brings to netting: the admitted part of a charge that no period had netted, or
-    /// back what one had netted too much.
+    /// <summary>Whether the ledger shows that the charge is too high by the disputed amount.
     /// </summary>
-    public Claim Claim => Corrects is null
-        ? new Claim(Debtor, Creditor, Admitted)
-        : new Claim(Creditor, Debtor, Total - Admitted);
+    public bool IsProven => Plausible is { } most && Admitted.Amount >= most.Amount;
 
-    /// <summary>Whether its credit still waits for netting.</summary>
-    public bool AwaitsNetting =>
-        State == DisputeState.Credited && Claim.Amount.Amount > 0 && SettledIn is null;
+    /// <summary>
+    /// What its newest change brings to netting: the difference between what is owed now and what
+    /// earlier periods netted.
+    /// </summary>
+    public Claim Claim => Level >= NettedBefore
+        ? new Claim(Debtor, Creditor, Total with { Amount = Level - NettedBefore })
+        : new Claim(Creditor, Debtor, Total with { Amount = NettedBefore - Level });
+
+    /// <summary>Whether its newest change still waits for netting.</summary>
+    public bool AwaitsNetting => Level != NettedBefore && SettledIn is null;
+
+    /// <summary>Whether it keeps its charge in suspense.</summary>
+    internal bool Suspends => IsOpen && Corrects is null && Lowered is null;
+
+    /// <summary>
+    /// How much of the charge should stand netted. A charge that was in suspense and then stood
+    /// is netted by itself, so it counts as zero here.
+    /// </summary>
+    internal long Level => this switch
+    {
+        { State: DisputeState.Credited } => Admitted.Amount,
+        { Lowered: { } lowered } => lowered.Amount,
+        { Corrects: not null } => Total.Amount,
+        { IsOpen: true, Undisputed: { } undisputed } => undisputed.Amount,
+        _ => 0,
+    };
+
+    /// <summary>What its claims add up to: below zero for a refund.</summary>
+    internal long Contribution => Level - (Corrects is null ? 0 : Total.Amount);
+
+    /// <summary>The level that was netted before its newest change.</summary>
+    internal long NettedBefore => (Corrects is null ? 0 : Total.Amount)
+        + (Earlier?.Sum(each => each.To - each.From) ?? 0);
+
+    /// <summary>
+    /// Lists its claims, oldest first, each as a credit that is netted once: a reduced charge, or a
+    /// refund for the period that it corrects. Statements and audits read these.
+    /// </summary>
+    public IEnumerable<Dispute> Parts()
+    {
+        int? charged = null;
+        bool followsCharge = false;
+        foreach (NettedChange each in Earlier ?? [])
+        {
+            yield return Part(each.From, each.To, each.Period, each.At);
+            followsCharge = each.To > each.From;
+            charged = followsCharge ? each.Period : charged;
+        }
+
+        if (Level != NettedBefore)
+        {
+            yield return Part(NettedBefore, Level, SettledIn, EndedAt ?? At);
+        }
+
+        Dispute Part(long from, long to, int? period, Timestamp at) => new(
+            Session, Debtor, Creditor, Reason, Evidence,
+            Total: to > from ? Total : Total with { Amount = from },
+            Admitted: Total with { Amount = to > from ? to - from : to },
+            DisputeState.Credited, At,
+            Corrects: to > from ? null : followsCharge ? charged : Corrects ?? charged,
+            Answer, Votes, at, period, Revoked);
+    }
 }

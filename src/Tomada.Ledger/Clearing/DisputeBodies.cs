@@ -33,11 +33,18 @@ public sealed record WithdrawDispute(ChargeId Session) : Body
         .Field(1, "session", x => x.Session, ChargeId.Codec);
 }
 
-/// <summary>The creditor cancels a disputed charge. The admitted amount is owed instead.</summary>
-public sealed record CreditCdr(ChargeId Session) : Body
+/// <summary>
+/// The creditor lowers a CDR, a penalty or a no-show fee. Before edition 4, it must be disputed.
+/// </summary>
+/// <param name="Session">The charge.</param>
+/// <param name="Owed">The amount that remains owed. If absent, it is the admitted amount of the
+/// open dispute, or zero for a charge that was never disputed or credited. It needs edition
+/// 4.</param>
+public sealed record CreditCdr(ChargeId Session, Money? Owed = null) : Body
 {
     public static new Codec<CreditCdr> Codec { get; } = RecordCodec<CreditCdr>.Versioned(1)
-        .Field(1, "session", x => x.Session, ChargeId.Codec);
+        .Field(1, "session", x => x.Session, ChargeId.Codec)
+        .OptionalValue(2, "owed", x => x.Owed, Money.Codec);
 }
 
 /// <summary>

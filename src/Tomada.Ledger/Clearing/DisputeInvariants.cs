@@ -27,7 +27,7 @@ internal static class DisputeInvariants
         Invariant.Require(
             rows.OpenCredits.ContainsKey(id) == dispute.AwaitsNetting
                 && (dispute.SettledIn is not { } number
-                    || (dispute.State == DisputeState.Credited
+                    || (dispute.Claim.MovesMoney
                         && number > (dispute.Corrects ?? 0)
                         && rows.Periods.TryGetValue(number, out Period? settled)
                         && settled.State != PeriodState.Open)),
@@ -42,9 +42,9 @@ internal static class DisputeInvariants
             return default;
         }
 
-        bool isThere = dispute.IsOpen
+        bool isThere = dispute.Suspends
             ? cdr.State == CdrState.Disputed
-            : dispute.State == DisputeState.Credited
+            : dispute.State == DisputeState.Credited || dispute.Lowered is not null
             ? cdr.State == CdrState.Credited
             : cdr.State is CdrState.Accepted or CdrState.Settled;
         return (PeriodRules.ClaimOf(cdr), cdr.StandingIn(rows.OpenPeriod).SettledIn, isThere);
@@ -58,9 +58,10 @@ internal static class DisputeInvariants
             return default;
         }
 
-        PenaltyState? expected = dispute.IsOpen
+        bool isCredited = dispute.State == DisputeState.Credited || dispute.Lowered is not null;
+        PenaltyState? expected = dispute.Suspends
             ? PenaltyState.Disputed
-            : dispute.State == DisputeState.Credited ? PenaltyState.Credited : null;
+            : isCredited ? PenaltyState.Credited : null;
         return (broken.Claim, broken.SettledIn, broken.State == expected);
     }
 }

@@ -12,7 +12,7 @@ public static class DisputeOffer
     public static bool Stands(
         LedgerState state, CompanyId company, ChargeId charge, Currency currency)
     {
-        if (state.Of(Tables.Disputes).ContainsKey(charge))
+        if (state.Of(Tables.Disputes).GetValueOrDefault(charge)?.IsOpen == true)
         {
             return false;
         }

@@ -1,15 +1,12 @@
-using System.Collections.Immutable;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Disputes about CDRs, and about what is owed for legs that were not kept. The creditor answers
-/// within the rules' acceptance time, and its silence credits, as a home company's silence accepts.
-/// If it stands by the charge, the members that are no party vote for as long again: more than half
-/// of them decide at once, most votes at the deadline if they are more than may lie. Else, and
-/// where there is nobody to vote, the charge stands: the rules made it of what is on the ledger.
-/// A debtor with a flood of open disputes gets no credit by silence: the members vote instead.
+/// Disputes about CDRs, penalties and no-show fees. The creditor responds within the acceptance
+/// time, and otherwise the charge is credited. If it upholds the charge, the other members vote for
+/// as long again. Without enough votes the charge stands, except for energy that the EVSE cannot
+/// have delivered. Silence credits nothing in a flood of disputes or against a suspended creditor.
 /// </summary>
 internal static class DisputeRules
 {
@@ -20,30 +17,25 @@ internal static class DisputeRules
             return refusal;
         }
 
-        Money total = charge!.Claim.Amount;
-        if (body.Admitted.Currency != total.Currency
-            || body.Admitted.Amount < 0 || body.Admitted.Amount >= total.Amount)
+        state.Of(Tables.Disputes).TryGet(body.Session, out Dispute? known);
+        Money owed = known?.Lowered ?? charge!.Claim.Amount;
+        if (body.Admitted.Currency != owed.Currency
+            || body.Admitted.Amount < 0 || body.Admitted.Amount >= owed.Amount)
         {
-            return Outcome.Refused(ReasonCode.AdmittedOutOfRange, body.Admitted, total);
+            return Outcome.Refused(ReasonCode.AdmittedOutOfRange, body.Admitted, owed);
         }
 
-        if (state.Of(Tables.Disputes).TryGet(body.Session, out Dispute? known))
+        if (known is not (null or { IsOpen: false, Lowered: not null }))
         {
             return AdmitMore(state, known, body);
         }
 
-        if (charge.SettledIn is { } period && LastTimeFor(state.Periods.Get(period)) is var last
-            && state.Time >= last)
+        if (RefuseLate(state, charge!.SettledIn ?? known?.SettledIn) is { } late)
         {
-            return Outcome.Refused(ReasonCode.DisputedTooLate, period, last);
+            return late;
         }
 
-        Charge.Suspend(state, body.Session);
-        Count(state, Debts.IdOf(charge.Claim).Between, 1);
-        Wait(state, new Dispute(
-            body.Session, charge.Claim.Debtor, charge.Claim.Creditor, body.Reason, body.Evidence,
-            total, body.Admitted, DisputeState.AwaitsOwner, state.Time, charge.SettledIn, null, [],
-            null, null));
+        Open(state, body, charge, known);
         return Outcome.Applied;
     }
 
@@ -53,19 +45,7 @@ internal static class DisputeRules
             ?? RefuseOther(context, dispute!.Debtor);
         if (refusal is null)
         {
-            End(state, dispute!, DisputeState.Withdrawn);
-        }
-
-        return refusal ?? Outcome.Applied;
-    }
-
-    public static Outcome Apply(Working state, TransactionContext context, CreditCdr body)
-    {
-        Outcome? refusal = Find(state, body.Session, out Dispute? dispute)
-            ?? RefuseOther(context, dispute!.Creditor);
-        if (refusal is null)
-        {
-            End(state, dispute!, DisputeState.Credited);
+            Conclude(state, dispute!, DisputeState.Withdrawn);
         }
 
         return refusal ?? Outcome.Applied;
@@ -104,39 +84,12 @@ internal static class DisputeRules
         {
             Votes = jury.With(dispute.Votes, new DisputeVote(context.Sender, body.Upholds)),
         };
-        state.Of(Tables.Disputes).Put(dispute.Session, dispute);
+        DisputeBooks.Put(state, dispute);
         if (jury.IsMajority(dispute.Votes.Count(vote => vote.Upholds == body.Upholds)))
         {
-            End(state, dispute, body.Upholds ? DisputeState.Upheld : DisputeState.Credited);
+            Conclude(state, dispute, body.Upholds ? DisputeState.Upheld : DisputeState.Credited);
         }
 
-        return Outcome.Applied;
-    }
-
-    /// <summary>
-    /// Credits a whole CDR for its CPO. A revocation allows a new report, so the CPO cannot use it
-    /// to escape a vote or a credit.
-    /// </summary>
-    public static Outcome Revoke(Working state, Cdr cdr)
-    {
-        Money nothing = cdr.Total with { Amount = 0 };
-        state.Of(Tables.Disputes).TryGet(cdr.Session, out Dispute? dispute);
-        if (dispute is null or { State: DisputeState.Withdrawn or DisputeState.Upheld })
-        {
-            dispute = new Dispute(
-                cdr.Session, cdr.Home, cdr.Owner, DisputeReason.OtherSide, Evidence: default,
-                cdr.Total, nothing, DisputeState.AwaitsOwner, state.Time, cdr.SettledIn, null, [],
-                null, null);
-            Charge.Suspend(state, cdr.Session);
-            Count(state, PartiesOf(dispute), 1);
-        }
-        else if ((Find(state, cdr.Session, out _)
-            ?? RefuseState(dispute, DisputeState.AwaitsOwner)) is { } refusal)
-        {
-            return refusal;
-        }
-
-        End(state, dispute with { Admitted = nothing, Revoked = true }, DisputeState.Credited);
         return Outcome.Applied;
     }
 
@@ -144,7 +97,7 @@ internal static class DisputeRules
     public static void Decide(Working state, ChargeId session)
     {
         Dispute dispute = state.Of(Tables.Disputes).Get(session);
-        if (dispute.State == DisputeState.AwaitsOwner && IsFlood(state, dispute))
+        if (dispute.State == DisputeState.AwaitsOwner && NeedsVote(state, dispute))
         {
             PutToVote(state, dispute);
             return;
@@ -153,36 +106,153 @@ internal static class DisputeRules
         Jury jury = JuryOf(state, dispute);
         DisputeVote[] votes = [.. jury.Heard(dispute.Votes)];
         int upheld = votes.Count(vote => vote.Upholds);
-        bool isCredited = dispute.State == DisputeState.AwaitsOwner
-            || jury.Carries(votes.Length - upheld, upheld);
-        End(state, dispute, isCredited ? DisputeState.Credited : DisputeState.Upheld);
+        if (dispute.State == DisputeState.AwaitsOwner
+            || jury.Carries(votes.Length - upheld, upheld))
+        {
+            Conclude(state, dispute, DisputeState.Credited);
+        }
+        else if (jury.Carries(upheld, votes.Length - upheld))
+        {
+            Conclude(state, dispute, DisputeState.Upheld);
+        }
+        else
+        {
+            ConcludeWithoutVotes(state, dispute);
+        }
     }
 
-    public static DebtorId PartiesOf(Dispute dispute) => new(dispute.Creditor, dispute.Debtor);
+    /// <summary>
+    /// Ends a dispute and books the result. If it is credited, the admitted amount is owed. What a
+    /// period has netted stays as it is, and the difference goes into the next.
+    /// </summary>
+    public static void End(Working state, Dispute dispute, DisputeState end)
+    {
+        state.Of(Tables.Disputes).TryGet(dispute.Session, out Dispute? before);
+        Money? lowered = before?.State == DisputeState.Credited ? before.Admitted : before?.Lowered;
+        if (before is { Suspends: true, Undisputed: { } undisputed })
+        {
+            DisputeBooks.Release(state, before, -undisputed.Amount);
+        }
 
-    public static IEnumerable<KeyValuePair<DebtorId, long>> DeriveOpen(StateRows rows) => Sums.Of(
-        from dispute in rows.Of(Tables.Disputes).Values
-        where dispute.IsOpen
-        select (PartiesOf(dispute), 1L));
+        // A charge that its creditor had lowered stays lowered.
+        dispute = dispute with { State = end, EndedAt = state.Time };
+        if (end != DisputeState.Credited && lowered is { } stays)
+        {
+            dispute = dispute with { State = DisputeState.Credited, Admitted = stays };
+        }
+
+        DisputeBooks.Put(state, dispute);
+        Deadlines.Clear(state, DeadlineKind.Dispute, dispute.Session.ToString());
+        if (!state.Of(Tables.OpenDisputes).Contains(DisputeBooks.PartiesOf(dispute)))
+        {
+            state.Of(Tables.DisputeFloods).Remove(DisputeBooks.PartiesOf(dispute));
+        }
+
+        Money owed = dispute.State == DisputeState.Credited ? dispute.Admitted : dispute.Total;
+        state.Emit(new DisputeEnded(dispute.Session, end, owed));
+        bool isSuspended = dispute.Corrects is null && lowered is null;
+        if (end == DisputeState.Credited)
+        {
+            Credit(state, dispute, lowered ?? dispute.Total, isSuspended);
+        }
+        else if (isSuspended)
+        {
+            Charge.Stand(state, dispute.Session);
+        }
+    }
+
+    /// <summary>A dispute that has not ended; its deadline counts, not the sweep.</summary>
+    public static Outcome? Find(Working state, ChargeId session, out Dispute? dispute) =>
+        !state.Of(Tables.Disputes).TryGet(session, out dispute)
+            ? Outcome.Refused(ReasonCode.NoDispute)
+        : !dispute.IsOpen
+            ? Outcome.Refused(ReasonCode.DisputeHasEnded, dispute.State.ToString())
+        : Deadlines.Find(state, DeadlineKind.Dispute, session.ToString()) is { } until
+            && until <= state.Time
+            ? Outcome.Refused(ReasonCode.DisputeDecided, until)
+        : null;
+
+    public static Outcome? RefuseOther(TransactionContext context, CompanyId allowed) =>
+        context.Sender == allowed ? null : Outcome.Refused(ReasonCode.DisputeOfOther, allowed);
+
+    public static Outcome? RefuseState(Dispute dispute, DisputeState needed) =>
+        dispute.State == needed
+            ? null
+            : Outcome.Refused(
+                ReasonCode.DisputeInOtherState, dispute.State.ToString(), needed.ToString());
+
+    private static void Open(Working state, DisputeCdr body, Charge charge, Dispute? lowered)
+    {
+        (CompanyId debtor, CompanyId creditor, Money total) = charge.Claim;
+        Dispute dispute = new(
+            body.Session, debtor, creditor, body.Reason, body.Evidence, total, body.Admitted,
+            DisputeState.AwaitsOwner, state.Time, charge.SettledIn, null, [], null, null,
+            Lowered: lowered?.Lowered);
+        if (state.Edition.ChecksDisputes && body.Session.Session is { } session)
+        {
+            Money? plausible = EnergyCheck.PlausibleCost(state, state.Cdrs.Get(session));
+            bool isLess = plausible?.Amount < (dispute.Lowered ?? total).Amount;
+            dispute = dispute with { Plausible = isLess ? plausible : null };
+        }
+
+        if (dispute.Suspends)
+        {
+            dispute = dispute with { Undisputed = UndisputedOf(state, dispute) };
+            Charge.Suspend(state, body.Session);
+            DisputeBooks.Release(state, dispute, dispute.Undisputed?.Amount ?? 0);
+        }
+
+        Wait(state, dispute);
+        if (state.Edition.ChecksDisputes && IsFloodNow(state, dispute))
+        {
+            state.Of(Tables.DisputeFloods).Put(DisputeBooks.PartiesOf(dispute), state.Time);
+        }
+    }
+
+    /// <summary>
+    /// A debtor could otherwise move a whole month's CDRs into the next period, by disputing them
+    /// just before the cut-off and withdrawing just after it.
+    /// </summary>
+    private static Money? UndisputedOf(Working state, Dispute dispute)
+    {
+        if (!state.Edition.NetsUndisputedPart)
+        {
+            return null;
+        }
+
+        long accepted = dispute.Session.Session is { } session
+            ? Replacements.Accepted(state, session).Amount
+            : 0;
+        long amount = Math.Max(accepted, dispute.Admitted.Amount);
+        return amount == 0 ? null : dispute.Total with { Amount = amount };
+    }
+
+    private static bool NeedsVote(Working state, Dispute dispute)
+    {
+        if (dispute.IsProven)
+        {
+            return false;
+        }
+
+        bool wasFlood = state.Of(Tables.DisputeFloods)
+            .TryGet(DisputeBooks.PartiesOf(dispute), out Timestamp at) && at >= dispute.At;
+        return wasFlood
+            || IsFloodNow(state, dispute)
+            || FormerMembers.IsFrozen(state, dispute.Creditor);
+    }
 
     // People answer disputes, so a debtor could win by sending more than they can read.
-    private static bool IsFlood(Working state, Dispute dispute) =>
+    private static bool IsFloodNow(Working state, Dispute dispute) =>
         state.Edition.VotesOnDisputeFloods
-        && state.Of(Tables.OpenDisputes).Get(PartiesOf(dispute))
-            > ClearingLimits.DisputesByDefaultMax;
-
-    private static void Count(Working state, DebtorId parties, int more)
-    {
-        Sums.Add(state.Of(Tables.OpenDisputes), parties, more);
-        Obligations.Count(state, parties, more);
-    }
+        && state.Of(Tables.OpenDisputes).TryGet(DisputeBooks.PartiesOf(dispute), out long open)
+        && open > ClearingLimits.DisputesByDefaultMax;
 
     private static void PutToVote(Working state, Dispute dispute)
     {
         dispute = dispute with { State = DisputeState.AwaitsVotes };
         if (JuryOf(state, dispute).IsEmpty)
         {
-            End(state, dispute, DisputeState.Upheld);
+            ConcludeWithoutVotes(state, dispute);
         }
         else
         {
@@ -190,9 +260,63 @@ internal static class DisputeRules
         }
     }
 
-    /// <summary>From when on a period's CDRs can be disputed no more.</summary>
-    private static Timestamp LastTimeFor(Period settled) =>
-        new(settled.Until!.Value.UnixMs + LedgerLimits.EndedStaysMs);
+    private static void ConcludeWithoutVotes(Working state, Dispute dispute)
+    {
+        if (dispute.Plausible is { } most)
+        {
+            Money owed = dispute.IsProven ? dispute.Admitted : most;
+            Conclude(state, dispute with { Admitted = owed }, DisputeState.Credited);
+        }
+        else
+        {
+            Conclude(state, dispute, DisputeState.Upheld);
+        }
+    }
+
+    /// <summary>Ends a dispute for good, and counts it in public if it failed.</summary>
+    private static void Conclude(Working state, Dispute dispute, DisputeState end)
+    {
+        End(state, dispute with { Lowered = null }, end);
+        if (state.Edition.ChecksDisputes && end != DisputeState.Credited)
+        {
+            ConductRules.Count(
+                state,
+                dispute.Debtor,
+                day => day with { FailedDisputes = (day.FailedDisputes ?? 0) + 1 });
+        }
+    }
+
+    private static void Credit(Working state, Dispute dispute, Money reversed, bool isSuspended)
+    {
+        if (isSuspended)
+        {
+            Charge.TakeBack(state, dispute.Session);
+        }
+
+        // A charge that was credited in full can still be revoked, and then nothing moves.
+        if (reversed.Amount > 0)
+        {
+            DisputeBooks.PostCredit(
+                state, dispute, reversed,
+                isSuspended ? AccountKind.Suspense : AccountKind.Clearing);
+        }
+    }
+
+    /// <summary>A netted charge can be disputed for some days after its period ended.</summary>
+    private static Outcome? RefuseLate(Working state, int? settledIn)
+    {
+        if (settledIn is not { } period)
+        {
+            return null;
+        }
+
+        Timestamp end = state.Periods.Get(period).Until!.Value;
+        Timestamp last =
+            Outages.Extend(state, end, new Timestamp(end.UnixMs + LedgerLimits.EndedStaysMs));
+        return state.Time >= last
+            ? Outcome.Refused(ReasonCode.DisputedTooLate, period, last)
+            : null;
+    }
 
     private static Outcome AdmitMore(Working state, Dispute known, DisputeCdr body)
     {
@@ -208,12 +332,17 @@ internal static class DisputeRules
             return Outcome.Refused(ReasonCode.AdmittedBefore, known.Admitted);
         }
 
-        state.Of(Tables.Disputes).Put(known.Session, known with
+        long more = body.Admitted.Amount - (known.Undisputed?.Amount ?? 0);
+        bool releases = state.Edition.NetsUndisputedPart
+            && known.Suspends && more > 0 && !DisputeBooks.IsFull(known);
+        DisputeBooks.Put(state, known with
         {
             Reason = body.Reason,
             Evidence = body.Evidence,
             Admitted = body.Admitted,
+            Undisputed = releases ? body.Admitted : known.Undisputed,
         });
+        DisputeBooks.Release(state, known, releases ? more : 0);
         return Outcome.Applied;
     }
 
@@ -223,80 +352,8 @@ internal static class DisputeRules
     private static void Wait(Working state, Dispute dispute)
     {
         Timestamp until = new(state.Time.UnixMs + state.Rules.AcceptanceMs);
-        state.Of(Tables.Disputes).Put(dispute.Session, dispute);
+        DisputeBooks.Put(state, dispute);
         Deadlines.Set(state, DeadlineKind.Dispute, dispute.Session.ToString(), until);
         state.Emit(new DisputeWaits(dispute.Session, dispute.State, until));
     }
-
-    private static void End(Working state, Dispute dispute, DisputeState end)
-    {
-        dispute = dispute with { State = end, EndedAt = state.Time };
-        state.Of(Tables.Disputes).Put(dispute.Session, dispute);
-        Deadlines.Clear(state, DeadlineKind.Dispute, dispute.Session.ToString());
-        Count(state, PartiesOf(dispute), -1);
-        bool isCredited = end == DisputeState.Credited;
-        state.Emit(new DisputeEnded(
-            dispute.Session, end, isCredited ? dispute.Admitted : dispute.Total));
-        if (isCredited)
-        {
-            Credit(state, dispute);
-        }
-        else if (dispute.Corrects is null)
-        {
-            Charge.Stand(state, dispute.Session);
-        }
-    }
-
-    /// <summary>
-    /// The charge's whole amount goes back where it stands, and the admitted part is owed anew.
-    /// What a period has netted stays as it is: the difference goes into the next.
-    /// </summary>
-    private static void Credit(Working state, Dispute dispute)
-    {
-        Money total = dispute.Total;
-        AccountKind kind = AccountKind.Clearing;
-        if (dispute.Corrects is null)
-        {
-            kind = AccountKind.Suspense;
-            Charge.TakeBack(state, dispute.Session);
-        }
-
-        Debts.Add(state, dispute.Claim);
-        if (dispute.AwaitsNetting)
-        {
-            state.Of(Tables.OpenCredits).Put(dispute.Session, true);
-        }
-
-        ImmutableArray<Posting> credit =
-        [
-            new Posting(
-                Books.Of(dispute.Debtor, kind, total),
-                Books.Of(dispute.Creditor, kind, total),
-                total),
-        ];
-        state.Post(dispute.Admitted.Amount == 0 ? credit : credit.Add(new Posting(
-            Books.Of(dispute.Creditor, AccountKind.Clearing, total),
-            Books.Of(dispute.Debtor, AccountKind.Clearing, total),
-            dispute.Admitted)));
-    }
-
-    /// <summary>A dispute that has not ended; its deadline counts, not the sweep.</summary>
-    private static Outcome? Find(Working state, ChargeId session, out Dispute? dispute) =>
-        !state.Of(Tables.Disputes).TryGet(session, out dispute)
-            ? Outcome.Refused(ReasonCode.NoDispute)
-            : !dispute.IsOpen
-            ? Outcome.Refused(ReasonCode.DisputeHasEnded, dispute.State.ToString())
-            : Deadlines.Find(state, DeadlineKind.Dispute, session.ToString()) is { } until
-                && until <= state.Time
-            ? Outcome.Refused(ReasonCode.DisputeDecided, until)
-            : null;
-
-    private static Outcome? RefuseOther(TransactionContext context, CompanyId allowed) =>
-        context.Sender == allowed ? null : Outcome.Refused(ReasonCode.DisputeOfOther, allowed);
-
-    private static Outcome? RefuseState(Dispute dispute, DisputeState needed) =>
-        dispute.State == needed
-            ? null
-            : Outcome.Refused(
-                ReasonCode.DisputeInOtherState, dispute.State.ToString(), needed.ToString());
 }

@@ -109,6 +109,18 @@ public sealed record GrossDebts(ImmutableArray<GrossDebt> Creditors)
         return at < 0 ? 0 : debts[at].Amount;
     }
 
+    /// <summary>
+    /// Whom the debtor owed more than they owed it. Whose trade with it was balanced lost nothing
+    /// by it, and would else pay for debts that the debtor invented with a friend.
+    /// </summary>
+    internal static ImmutableArray<GrossDebt> Exposed(Working state, GrossId debtor) =>
+    [
+        .. from owed in Of(state, debtor)
+           let back = Owed(state, debtor with { Debtor = owed.Creditor }, debtor.Debtor)
+           where owed.Amount > back
+           select owed with { Amount = owed.Amount - back },
+    ];
+
     /// <summary>All is paid. Whoever owed something has a position.</summary>
     internal static void Forget(Working state, Period period)
     {

@@ -57,7 +57,8 @@ internal sealed class LossReturning
     public static ImmutableArray<Payment> Run(Working state, Period period)
     {
         LossReturning cycle = new(state, period);
-        foreach (var debtor in period.Payments.Where(MayReturn)
+        foreach (var debtor in period.Payments
+            .Where(each => MayReturn(each) && !ContestRules.MayBeOverturned(state, period, each))
             .GroupBy(payment => (payment.Amount.Currency, payment.From))
             .OrderBy(group => group.Key))
         {
@@ -65,14 +66,23 @@ internal sealed class LossReturning
                 [.. debtor]);
         }
 
-        cycle.Cover();
-        if (cycle._changed.Count > 0)
+        return cycle.Finish();
+    }
+
+    /// <summary>
+    /// Shares the loss of one open payment now. Returns the period's payments, or null if the loss
+    /// is already where it belongs.
+    /// </summary>
+    public static ImmutableArray<Payment>? TryShare(Working state, Period period, Payment payment)
+    {
+        if (payment.Kind is not (null or PaymentKind.Cover))
         {
-            state.Emit(new LossesReturned(
-                period.Number, [.. cycle._changed.Select(number => cycle._payments[number - 1])]));
+            return null;
         }
 
-        return [.. cycle._payments];
+        LossReturning cycle = new(state, period);
+        cycle.Return(new GrossId(period.Number, payment.From, payment.Amount.Currency), [payment]);
+        return cycle._payments[payment.Number - 1].IsOpen ? null : cycle.Finish();
     }
 
     /// <summary>
@@ -96,12 +106,24 @@ internal sealed class LossReturning
         return [.. parts];
     }
 
-    private static Int128 SumOf(IEnumerable<long> amounts) =>
+    internal static Int128 SumOf(IEnumerable<long> amounts) =>
         amounts.Aggregate(Int128.Zero, (all, amount) => all + amount);
+
+    private ImmutableArray<Payment> Finish()
+    {
+        Cover();
+        if (_changed.Count > 0)
+        {
+            _state.Emit(new LossesReturned(
+                _period, [.. _changed.Select(number => _payments[number - 1])]));
+        }
+
+        return [.. _payments];
+    }
 
     private void Return(GrossId debtor, ImmutableArray<Payment> lost)
     {
-        ImmutableArray<GrossDebt> owed = Exposed(debtor);
+        ImmutableArray<GrossDebt> owed = GrossDebts.Exposed(_state, debtor);
         _state.Work.Add(owed.Length + lost.Length);
         long amount = lost.Sum(payment => payment.Amount.Amount);
         if (SumOf(owed.Select(each => each.Amount)) < amount || !HasRoom(debtor, owed, lost))
@@ -131,6 +153,7 @@ internal sealed class LossReturning
             Set(payment with { State = PaymentState.Returned });
             AddCover(payment.To, payment.Amount.Amount);
             ForgetWriteOffVotes(new PaymentId(_period, payment.Number));
+            ContestRules.Forget(_state, new PaymentId(_period, payment.Number));
         }
 
         foreach ((CompanyId creditor, long share) in losers)
@@ -171,18 +194,6 @@ internal sealed class LossReturning
         // Who does not pay a cover either leaves a loss to whom it owed, this one among them.
         GrossDebts.Add(_state, _period, covers.Select(Debts.OfPayment));
     }
-
-    /// <summary>
-    /// Whom the debtor owed more than they owed it. Whose trade with it was balanced lost nothing
-    /// by it, and would else pay for debts that the debtor invented with a friend.
-    /// </summary>
-    private ImmutableArray<GrossDebt> Exposed(GrossId debtor) =>
-    [
-        .. from owed in GrossDebts.Of(_state, debtor)
-           let back = GrossDebts.Owed(_state, debtor with { Debtor = owed.Creditor }, debtor.Debtor)
-           where owed.Amount > back
-           select owed with { Amount = owed.Amount - back },
-    ];
 
     /// <summary>Covers take fewer payments than there are companies.</summary>
     private bool HasRoom(

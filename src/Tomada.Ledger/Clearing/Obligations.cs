@@ -36,7 +36,7 @@ public static class Obligations
             .Concat(HoldRules.All(rows)
                 .Where(hold => !hold.MovesMoney).Select(hold => Debts.IdOf(hold).Between))
             .Concat(rows.Of(Tables.Disputes).Values
-                .Where(dispute => dispute.IsOpen).Select(DisputeRules.PartiesOf))
+                .Where(dispute => dispute.IsOpen).Select(DisputeBooks.PartiesOf))
             .SelectMany(parties => new[] { (parties.Debtor, 1L), (parties.Creditor, 1L) }));
 
     private static bool HasByScan(

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -62,7 +63,14 @@ internal static class PaymentWindow
             }
         }
 
-        Period after = before with { Payments = [.. payments] };
+        Store(state, before, [.. payments]);
+    }
+
+    /// <summary>Stores a period's changed and added payments, and starts a new payment time.
+    /// </summary>
+    public static void Store(Working state, Period before, ImmutableArray<Payment> payments)
+    {
+        Period after = before with { Payments = payments };
         PeriodClosing.Put(state, after);
         for (int i = 0; i < payments.Length; i++)
         {

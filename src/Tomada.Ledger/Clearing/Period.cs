@@ -40,6 +40,9 @@ public enum PaymentState
 
     /// <summary>End: it was not paid, and a quorum of members wrote it off.</summary>
     WrittenOff = 7,
+
+    /// <summary>End: no money moves, because a debt in the other direction canceled it.</summary>
+    SetOff = 8,
 }
 
 /// <summary>What made a payment that netting did not make, or that stays as it is.</summary>
@@ -59,6 +62,12 @@ public enum PaymentKind
     /// payments, or nobody knows who owed whom.
     /// </summary>
     Kept = 3,
+
+    /// <summary>
+    /// A former or overdue member pays a company that it owed before netting. Its loss stays with
+    /// that company.
+    /// </summary>
+    Direct = 4,
 }
 
 /// <summary>
@@ -94,8 +103,8 @@ public sealed record Payment(
         .OptionalValue(7, "kind", x => x.Kind, Codecs.Enum<PaymentKind>());
 
     /// <summary>Whether its amount is still owed.</summary>
-    public bool IsOpen =>
-        State is not (PaymentState.Confirmed or PaymentState.Returned or PaymentState.WrittenOff);
+    public bool IsOpen => State is PaymentState.Instructed or PaymentState.Reported
+        or PaymentState.Overdue or PaymentState.Contested;
 }
 
 /// <summary>A settlement period on the ledger.</summary>

@@ -32,6 +32,7 @@ internal static class PeriodClosing
     public static void Put(Working state, Period period)
     {
         state.Work.Add(PeriodLineSteps * (period.Positions.Length + period.Payments.Length));
+        UnpaidPeriods.Update(state, period);
         state.Periods.Put(period.Number, period);
     }
 
@@ -87,10 +88,19 @@ internal static class PeriodClosing
             return false;
         }
 
+        DirectSettlement direct = new(state, period);
+        ImmutableArray<Payment> payments = direct.Plan();
+        if (payments != period.Payments)
+        {
+            Replace(state, period.Payments, payments.RemoveAll(each => !each.IsOpen));
+        }
+
         Finish(state, period with
         {
-            State = period.Payments.IsEmpty ? PeriodState.Final : PeriodState.Closed,
+            State = payments.Any(each => each.IsOpen) ? PeriodState.Closed : PeriodState.Final,
+            Payments = payments,
         });
+        direct.Book();
         return true;
     }
 
@@ -126,9 +136,7 @@ internal static class PeriodClosing
             Scan(state, Tables.OpenPenalties).Select(state.Of(Tables.BrokenLegs).Get)
                 .Where(broken => broken.OpenSince <= until),
             Scan(state, Tables.OpenCredits).Select(state.Of(Tables.Disputes).Get)
-                // What this very period has netted is corrected by the next.
-                .Where(credited => credited.EndedAt <= until
-                    && credited.Corrects != period.Number));
+                    .Where(credited => DueCredits.IsDue(state, credited, period)));
     }
 
     private static IEnumerable<TKey> Scan<TKey>(Working state, Table<TKey, bool> waiting)

@@ -49,8 +49,15 @@ internal static class PeriodInvariants
             Netting.Positions(Netting.WithPosition(period, settled), before);
         ImmutableArray<Payment> payments = Netting.Payments(positions);
         Invariant.Require(
-            positions.SequenceEqual(period.Positions)
-                && payments.SequenceEqual(period.Payments.Take(payments.Length).Select(payment =>
+            positions.SequenceEqual(period.Positions),
+            $"I5 period {period.Number} settles its CDRs and penalties, and nothing else");
+        if (IsSettledDirectly(period))
+        {
+            return;
+        }
+
+        Invariant.Require(
+            payments.SequenceEqual(period.Payments.Take(payments.Length).Select(payment =>
                     payment with
                     {
                         State = PaymentState.Instructed,
@@ -80,6 +87,11 @@ internal static class PeriodInvariants
         Invariant.Require(
             period.State != PeriodState.Final,
             $"I5 who owed whom in period {period.Number} is forgotten when all is paid");
+        if (IsSettledDirectly(period))
+        {
+            return;
+        }
+
         int netted = Netting.Payments(period.Positions).Length;
         IEnumerable<Claim> covers = period.Payments
             .Where(payment => payment.Number > netted
@@ -109,4 +121,8 @@ internal static class PeriodInvariants
             }
         }
     }
+
+    // Its payments depend on earlier periods. They still have to add up to its positions.
+    private static bool IsSettledDirectly(Period period) => period.Payments.Any(
+        each => each.State == PaymentState.SetOff || each.Kind == PaymentKind.Direct);
 }

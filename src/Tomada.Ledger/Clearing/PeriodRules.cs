@@ -72,7 +72,8 @@ internal static class PeriodRules
             return RefuseBefore(open.From.UnixMs + length, ReasonCode.PeriodTooShort);
         }
 
-        if (state.Rules.PaymentMs is not { } paymentMs)
+        // A new network has a payment time that its members never voted for.
+        if (state.Rules.PaymentMs is not { } paymentMs || state.Rules.MonthEnd == true)
         {
             return null;
         }
@@ -110,9 +111,12 @@ internal static class PeriodRules
         }
 
         PaymentId id = new(body.Period, body.Number);
-        PaymentState next = payment!.State == PaymentState.Overdue
-            ? PaymentState.Contested
-            : PaymentState.Reported;
+
+        // A suspended creditor cannot confirm, so the judges may do that at once.
+        PaymentState next =
+            payment!.State == PaymentState.Overdue || FormerMembers.IsFrozen(state, payment.To)
+                ? PaymentState.Contested
+                : PaymentState.Reported;
         if (ContestRules.HasEnded(state, id))
         {
             // A debtor that was found not to have paid stays barred until somebody agrees.
@@ -187,13 +191,25 @@ internal static class PeriodRules
     /// </summary>
     internal static void Finish(Working state, Period period, Payment payment, Effect effect)
     {
-        Money amount = payment.Amount;
-        AccountKind end = Books.KindOf(payment);
         PaymentId id = new(period.Number, payment.Number);
         Period after = Replace(state, period, payment);
         ContestRules.Forget(state, id);
         state.Of(Tables.WriteOffVotes).Remove(id);
         state.Emit(effect);
+        PostEnd(state, payment);
+        if (!after.Payments.Any(each => each.IsOpen))
+        {
+            state.Periods.Put(period.Number, after with { State = PeriodState.Final });
+            GrossDebts.Forget(state, after);
+            state.Emit(new PeriodFinal(period.Number));
+        }
+    }
+
+    /// <summary>Moves the amount of an ended payment out of the settlement accounts.</summary>
+    internal static void PostEnd(Working state, Payment payment)
+    {
+        Money amount = payment.Amount;
+        AccountKind end = Books.KindOf(payment);
         state.Post(
         [
             new Posting(
@@ -205,12 +221,6 @@ internal static class PeriodRules
                 Books.Of(payment.To, AccountKind.Settlement, amount),
                 amount),
         ]);
-        if (!after.Payments.Any(each => each.IsOpen))
-        {
-            state.Periods.Put(period.Number, after with { State = PeriodState.Final });
-            GrossDebts.Forget(state, after);
-            state.Emit(new PeriodFinal(period.Number));
-        }
     }
 
     internal static Period Replace(Working state, Period period, Payment payment)

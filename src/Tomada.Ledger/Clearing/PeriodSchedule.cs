@@ -14,10 +14,15 @@ public static class PeriodSchedule
     /// <summary>Returns the first time after now at which the rules end a period, if any.</summary>
     public static Timestamp? NextEnd(Rules rules, Timestamp now) => rules switch
     {
-        { PeriodTimeZone: { } zone } => CalendarMonths.NextStart(Edition.Of(rules), zone, now),
+        _ when MonthZone(rules) is { } zone =>
+            CalendarMonths.NextStart(Edition.Of(rules), zone, now),
         { PeriodMs: { } length } => new Timestamp(((now.UnixMs / length) + 1) * length),
         _ => null,
     };
+
+    /// <summary>Returns the time zone in which each month's end closes a period, if any.</summary>
+    public static string? MonthZone(Rules rules) =>
+        rules.PeriodTimeZone ?? (rules is { MonthEnd: true, PeriodMs: null } ? "UTC" : null);
 
     /// <summary>
     /// Once at the end of a block: what waits for netting has a time, and without it there is none:
@@ -26,7 +31,7 @@ public static class PeriodSchedule
     internal static void Run(Working state)
     {
         UndatedCdrs.Schedule(state);
-        if (state.Rules is { PeriodMs: null, PeriodTimeZone: null })
+        if (state.Rules.PeriodMs is null && MonthZone(state.Rules) is null)
         {
             return;
         }

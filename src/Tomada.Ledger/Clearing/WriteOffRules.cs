@@ -42,7 +42,9 @@ public sealed record WriteOffVotes(ImmutableArray<CompanyId> Companies)
 
 /// <summary>
 /// A quorum ends a payment that will never be made, for example because its debtor is bankrupt or
-/// its creditor has left. The debtor's vote does not count, and the creditor bears the loss.
+/// its creditor has left. The debtor's vote does not count, and the creditor bears the loss. From
+/// edition 4 on, the quorum first shares a loss that belongs to others, and then votes on
+/// the shares.
 /// </summary>
 internal static class WriteOffRules
 {
@@ -73,8 +75,15 @@ internal static class WriteOffRules
         {
             table.Put(id, new WriteOffVotes(votes));
         }
+        else if (state.Edition.SharesEveryLoss
+            && LossReturning.TryShare(state, period!, payment!) is { } shared)
+        {
+            PaymentWindow.Store(state, period!, shared);
+            PaymentWindow.Keep(state, state.Periods.Get(id.Period));
+        }
         else
         {
+            SetOffs.RememberWriteOff(state, payment!);
             PeriodRules.Finish(
                 state,
                 period!,

@@ -22,6 +22,8 @@ namespace Tomada.Ledger;
 /// transactions; an owner may accept many legs at once; companies say where their pages are.</item>
 /// <item>3: no member can fork or halt the ledger, or shift its costs to another member. The
 /// properties that compare with 3 name each change.</item>
+/// <item>4: a member loses no more than the credit that it gave, and an outage costs nobody
+/// anything. The properties that compare with 4 name each change.</item>
 /// </list>
 /// </summary>
 /// <param name="Number">From 1.</param>
@@ -33,7 +35,7 @@ public readonly record struct Edition(int Number)
     public static Edition First { get; } = new(1);
 
     /// <summary>The newest that this program follows.</summary>
-    public static Edition Newest { get; } = new(3);
+    public static Edition Newest { get; } = new(4);
 
     /// <summary>The edition that rules name.</summary>
     public static Edition Of(Rules rules) => new(rules.Edition ?? First.Number);
@@ -193,6 +195,54 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether the rules can restrict who reads entries, and can name auditors.</summary>
     public bool RestrictsAudit => Number >= 3;
 
+    /// <summary>Whether the rules can detect an outage, which then extends deadlines.</summary>
+    public bool SurvivesOutages => Number >= 4;
+
+    /// <summary>Whether a shorter report time leaves signed vouchers as they are.</summary>
+    public bool KeepsReportTime => Number >= 4;
+
+    /// <summary>Whether a period nets the undisputed part of a disputed charge.</summary>
+    public bool NetsUndisputedPart => Number >= 4;
+
+    /// <summary>
+    /// Whether the rules check a disputed CDR's energy, remember a flood of disputes, and count
+    /// the disputes that fail.
+    /// </summary>
+    public bool ChecksDisputes => Number >= 4;
+
+    /// <summary>Whether a creditor can lower any charge, and replace a CDR in one step.</summary>
+    public bool CorrectsCharges => Number >= 4;
+
+    /// <summary>
+    /// Whether a loss is also shared after a withdrawn or false report, and before a write-off.
+    /// </summary>
+    public bool SharesEveryLoss => Number >= 4;
+
+    /// <summary>
+    /// Whether unpaid debts are set off against new claims, and former and overdue members pay
+    /// their creditors directly.
+    /// </summary>
+    public bool SettlesDefaultsDirectly => Number >= 4;
+
+    /// <summary>
+    /// Whether a debt uses the credit of the company that gave it, even after netting, and never
+    /// that of a third company while it is disputed.
+    /// </summary>
+    public bool CountsCreditByCreditor => Number >= 4;
+
+    /// <summary>
+    /// Whether a former member can report its vouchers, has a small share of each block, and
+    /// gives nothing away while it is suspended.
+    /// </summary>
+    public bool LimitsFormerMembers => Number >= 4;
+
+    /// <summary>Whether a candidate may have the TLS key hash that a member claims.</summary>
+    public bool AdmitsAnyTlsKey => Number >= 4;
+
+    /// <summary>Whether votes for rules expire, and a restricted audit ends after a delay.
+    /// </summary>
+    public bool GuardsRulesVotes => Number >= 4;
+
     /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest
     /// last. Every program of the edition carries them (<see cref="ZoneData"/>), so a version of
@@ -207,6 +257,7 @@ public readonly record struct Edition(int Number)
     /// </summary>
     public bool Reads(Body body) => body switch
     {
+        _ when Number < 4 && NeedsEdition4(body) => false,
         VoteWriteOff => WritesOffPayments,
         WithdrawPaymentReport => WithdrawsPaymentReports,
         SetRules { Rules: { RestrictedAudit: not null } or { Auditors: not null } } =>
@@ -242,4 +293,21 @@ public readonly record struct Edition(int Number)
     };
 
     public override string ToString() => $"edition {Number}";
+
+    private static bool NeedsEdition4(Body body) => body switch
+    {
+        SetRules each => each.Rules is { HeartbeatMs: not null } or { MonthEnd: not null },
+        DisputeCdr each => each.Reason == DisputeReason.WrongPrice,
+        CreditCdr each => each.Owed is not null,
+        ReportMeter each => each.Activity is not null,
+        EndSession each => each.Activity is not null,
+        ReportLeg each => each is { Replaces: not null } or { Most: not null }
+            || each.Periods.Any(IsUnbilled),
+        ReportCharge each => each is { Replaces: not null } or { Most: not null }
+            || each.Voucher.Voucher.Standing is not null
+            || each.Periods.Any(IsUnbilled),
+        _ => false,
+    };
+
+    private static bool IsUnbilled(ReportedPeriod period) => period.Activity == Activity.Unbilled;
 }

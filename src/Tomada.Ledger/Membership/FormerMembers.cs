@@ -25,6 +25,17 @@ internal static class FormerMembers
         }
     }
 
+    /// <summary>
+    /// Returns whether a company is suspended and still has the keys of that time. A thief may
+    /// hold them, so the company gives up no claim, neither by a transaction nor by silence.
+    /// </summary>
+    public static bool IsFrozen(Working state, CompanyId company) =>
+        state.Edition.LimitsFormerMembers
+        && state.Parties.TryGet(company, out Party? party)
+        && party.Status == PartyStatus.Suspended
+        && !state.MemberHistory.Rows.Values.Any(each => each.At > party.Since
+            && each.Change is MemberChange.ReplaceKeys keys && keys.Company == company);
+
     /// <summary>Keeps the EVSEs of a company that has joined again.</summary>
     public static void Readmit(Working state, CompanyId company) =>
         Deadlines.Clear(state, DeadlineKind.FormerMemberEvses, company.ToString());

@@ -16,7 +16,10 @@ internal static class MemberKeys
             .Where(each => each.Company != joining.Company);
         foreach (MemberRecord other in others)
         {
-            if (other.IdentityKey == joining.IdentityKey || other.TlsKeyHash == joining.TlsKeyHash)
+            // A TLS key hash comes without a proof, so a member could claim a candidate's.
+            bool isTlsTaken =
+                !state.Edition.AdmitsAnyTlsKey && other.TlsKeyHash == joining.TlsKeyHash;
+            if (other.IdentityKey == joining.IdentityKey || isTlsTaken)
             {
                 return Outcome.Refused(ReasonCode.MemberKeyTaken, other.Company);
             }

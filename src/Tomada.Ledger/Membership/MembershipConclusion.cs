@@ -47,7 +47,7 @@ internal static class MembershipConclusion
     {
         state.Parties.Put(company, new Party(state.Members.Get(company), status, state.Time));
         state.Members.Remove(company);
-        state.RulesVotes.Remove(company);
+        RulesVoting.Forget(state, company);
         CreditRules.Forget(state, company);
         PageRules.Forget(state, company);
         FormerMembers.Schedule(state, company);

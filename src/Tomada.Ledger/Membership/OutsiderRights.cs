@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Primitives;
 
 namespace Tomada.Ledger;
@@ -8,25 +7,21 @@ namespace Tomada.Ledger;
 /// sessions, CDRs and payments to their end, as long as there are any. A company that an approved
 /// change would make a member: that it is ready. Nobody else anything.
 /// </summary>
-internal sealed class OutsiderRights(
-    ImmutableSortedDictionary<CompanyId, MemberRecord> members,
-    ImmutableSortedDictionary<CompanyId, Party> parties,
-    ImmutableSortedDictionary<Digest, MemberProposal> proposals,
-    Func<CompanyId, bool> hasObligations)
+internal sealed class OutsiderRights(Working state)
 {
     /// <summary>Whose key must have signed; null with a reason when the company may not.</summary>
     public (MemberRecord? Signer, string? Why) SignerOf(CompanyId company, Body body)
     {
         if (body is Ready ready)
         {
-            return proposals.TryGetValue(ready.Proposal, out MemberProposal? proposal)
+            return state.Proposals.TryGet(ready.Proposal, out MemberProposal? proposal)
                 && proposal.Change.Joining is { } joining && joining.Member.Company == company
-                && MemberChanges.IsApproved(members, proposal)
+                && MemberChanges.IsApproved(state.Members.Rows, proposal)
                     ? (joining.Member, null)
                     : (null, $"company: {company} is not a member, nor about to be one");
         }
 
-        if (!parties.TryGetValue(company, out Party? party))
+        if (!state.Parties.TryGet(company, out Party? party))
         {
             return (null, $"company: {company} is not a member");
         }
@@ -38,22 +33,31 @@ internal sealed class OutsiderRights(
                 $"company: {company} is a member no more; it may only end what is open");
         }
 
-        return hasObligations(company)
+        if (GivesAway(body) && FormerMembers.IsFrozen(state, company))
+        {
+            return (null, $"company: {company} is suspended, so it cannot give up a claim");
+        }
+
+        return Obligations.Has(state, company) || (body is ReportCharge && MayHaveVouchers(party))
             ? (party.Member, null)
             : (null, $"company: {company} is a member no more and has nothing open");
     }
 
-    public static OutsiderRights Of(LedgerState state) => new(
-        state.Members,
-        state.Parties,
-        state.Proposals,
-        company => Obligations.Has(state, company));
+    public static OutsiderRights Of(LedgerState state) => new(new Working(state, state.Time));
 
-    public static OutsiderRights Of(Working state) => new(
-        state.Members.Rows,
-        state.Parties.Rows,
-        state.Proposals.Rows,
-        company => Obligations.Has(state, company));
+    public static OutsiderRights Of(Working state) => new(state);
+
+    // The ledger does not know a voucher until it is reported.
+    private bool MayHaveVouchers(Party party)
+    {
+        Timestamp last = new(party.Since.UnixMs + VoucherLimits.ExtraReportMs + Rules.ReportMostMs);
+        return state.Edition.LimitsFormerMembers
+            && state.Time <= Outages.Extend(state, party.Since, last);
+    }
+
+    private static bool GivesAway(Body body) => body
+        is ConfirmPayment or WithdrawPaymentReport or WithdrawDispute or CreditCdr or RevokeCharge
+        or ReportCharge { Replaces: true } or ReportLeg { Replaces: true };
 
     private static bool EndsSomething(Body body) => body
         is AnswerLeg or AcceptLegs or BreakLeg or StartSession or ReportMeter or EndSession

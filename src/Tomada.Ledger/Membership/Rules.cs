@@ -54,6 +54,11 @@ namespace Tomada.Ledger;
 /// admitted auditors. If absent, anyone can read them. It needs edition 3.</param>
 /// <param name="Auditors">The outside auditors who may read a restricted ledger, each with a name
 /// and a public key. It needs edition 3.</param>
+/// <param name="HeartbeatMs">The longest time without a block. A longer gap is an outage, which
+/// extends deadlines. Edition 4 sets it to one hour, and a vote that omits it keeps it.</param>
+/// <param name="MonthEnd">Whether a period also closes at the end of each month in UTC, unless a
+/// period length or calendar months are set. Members can still close it at any time. A vote that
+/// omits it keeps it. It needs edition 4.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -75,7 +80,9 @@ public sealed record Rules(
     string? PeriodTimeZone = null,
     bool? ReverseCharge = null,
     bool? RestrictedAudit = null,
-    Auditors? Auditors = null)
+    Auditors? Auditors = null,
+    long? HeartbeatMs = null,
+    bool? MonthEnd = null)
 {
     /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
@@ -95,6 +102,9 @@ public sealed record Rules(
 
     private const long MinuteMs = 60_000;
     private const long DayMs = 24 * 60 * MinuteMs;
+
+    // Two payment times end within a month, so a loss is shared before the next period closes.
+    private const long NewPaymentMs = 14 * DayMs;
 
     public static Codec<Rules> Codec { get; } = RecordCodec<Rules>.Versioned(1)
         .Field(1, "version", x => x.Version, Codecs.Int(1, int.MaxValue))
@@ -119,9 +129,11 @@ public sealed record Rules(
         .Optional(18, "periodTimeZone", x => x.PeriodTimeZone, Codecs.Text(1, 64))
         .OptionalValue(19, "reverseCharge", x => x.ReverseCharge, Codecs.Bool)
         .OptionalValue(20, "restrictedAudit", x => x.RestrictedAudit, Codecs.Bool)
-        .Optional(21, "auditors", x => x.Auditors, Ledger.Auditors.Codec);
+        .Optional(21, "auditors", x => x.Auditors, Ledger.Auditors.Codec)
+        .OptionalValue(22, "heartbeatMs", x => x.HeartbeatMs, Codecs.Long(MinuteMs, 366 * DayMs))
+        .OptionalValue(23, "monthEnd", x => x.MonthEnd, Codecs.Bool);
 
-    /// <summary>The rules of a new network.</summary>
+    /// <summary>The rules of a new network, without those that act as time passes.</summary>
     public static Rules Default { get; } = new(
         Version: 1,
         ValidityMaxMs: 10 * MinuteMs,
@@ -136,6 +148,29 @@ public sealed record Rules(
         BreakPenaltyPermille: 200,
         IdleCapPermille: 1_000,
         Edition: Ledger.Edition.Newest.Number);
+
+    /// <summary>Returns the rules of a new network whose founders all support an edition.</summary>
+    /// <param name="edition">The newest edition that they support.</param>
+    /// <param name="isSimulated">A simulated network closes no period by itself, because its
+    /// fast clock would reach the end of a month at an arbitrary moment.</param>
+    public Rules ForNewNetwork(Edition edition, bool isSimulated)
+    {
+        if (edition.Number < Ledger.Edition.Of(this).Number)
+        {
+            int? number = edition == Ledger.Edition.First ? null : edition.Number;
+            return (this with { Edition = number }).ForNewNetwork(edition, isSimulated);
+        }
+
+        if (!Ledger.Edition.Of(this).SurvivesOutages)
+        {
+            return this;
+        }
+
+        Rules rules = this with { HeartbeatMs = HeartbeatMs ?? Outages.HeartbeatMs };
+        return isSimulated
+            ? rules
+            : rules with { MonthEnd = true, PaymentMs = PaymentMs ?? NewPaymentMs };
+    }
 }
 
 /// <summary>

@@ -375,4 +375,19 @@ public enum ReasonCode
     MovedTooOften = 248,
     /// <summary>A move must not give the driver less than was reserved.</summary>
     EvseNotEquivalent = 249,
+
+    // Corrections and standing vouchers.
+    /// <summary>Only an amount that is still owed can be credited.</summary>
+    NothingToCredit = 250,
+    /// <summary>A credit lowers a charge, and during a dispute at least to the admitted amount.
+    /// </summary>
+    OwedOutOfRange = 251,
+    /// <summary>A partial credit must not skip the eMSP's acceptance.</summary>
+    CreditBeforeAcceptance = 252,
+    /// <summary>The record of a charge has room for a few corrections.</summary>
+    ChangedTooOften = 253,
+    /// <summary>The CPO's own limit has the session's currency and is not negative.</summary>
+    MostOutOfRange = 254,
+    /// <summary>A standing voucher covers no more than its total.</summary>
+    StandingVoucherUsedUp = 255,
 }

@@ -75,6 +75,36 @@ internal static class VoucherReasons
             "session: o reembolso dela no período {period} não foi pago",
             "Period {period} netted the refund of this session's revoked CDR, and your payments "
             + "in it are not confirmed. Pay them, then bill the session again."),
+        new(ReasonCode.NothingToCredit, OutcomeCode.NotFound,
+            "session: nothing is owed for it",
+            "session: nada é devido por ela",
+            "The ledger's current state has no charge with this ID for which anything is owed. "
+                + "Check the ID with 'tomada company cdrs'."),
+        new(ReasonCode.OwedOutOfRange, OutcomeCode.OutOfRules,
+            "owed: {owed} is not between 0 and {most}",
+            "owed: {owed} não está entre 0 e {most}",
+            "The charge cannot be lowered to {owed}. Choose an amount between 0 and {most}. To "
+                + "ask for more than a dispute admits, uphold the charge."),
+        new(ReasonCode.CreditBeforeAcceptance, OutcomeCode.WrongState,
+            "session: its CDR is not accepted yet",
+            "session: o CDR dela ainda não foi aceito",
+            "The eMSP has not accepted this CDR yet, so it can be credited only in full. Wait "
+                + "until it is accepted, or bill the session again."),
+        new(ReasonCode.ChangedTooOften, OutcomeCode.LimitExceeded,
+            "session: {periods} periods have netted changes of it",
+            "session: {periods} períodos já compensaram alterações dela",
+            "More than {periods} periods have netted changes of this charge, which is the limit. "
+                + "Settle a further credit outside the ledger."),
+        new(ReasonCode.MostOutOfRange, OutcomeCode.OutOfRules,
+            "most: {most} is not an amount of zero or more in {currency}",
+            "most: {most} não é um valor de zero ou mais em {currency}",
+            "The session cannot be limited to {most}. Use an amount of zero or more in "
+                + "{currency}."),
+        new(ReasonCode.StandingVoucherUsedUp, OutcomeCode.LimitExceeded,
+            "voucher: {total} is more than the {left} that its standing voucher has left",
+            "voucher: {total} é mais do que os {left} que restam no voucher permanente",
+            "The session costs {total}, but the eMSP's standing voucher has only {left} left. Ask "
+                + "the eMSP for a voucher for this session."),
     ];
 
     public static FrozenDictionary<ReasonCode, ReasonForm> Forms { get; } = s_all

@@ -50,6 +50,7 @@ public static class RecoveryBlocks
             MembershipConclusion.End(state, proposal, ProposalEnd.Void);
         }
 
+        Outages.Record(state);
         OutageDeadlines.Postpone(state);
         List<Entry> entries =
         [

@@ -30,14 +30,18 @@ internal static class RetiringQueues
     }
 
     /// <summary>All whose time has come, by period and then by time.</summary>
-    public static IEnumerable<(int Period, Retirement Each)> Due(Working state) =>
-        state.Of(Tables.Retiring).Rows
+    public static IEnumerable<(int Period, Retirement Each)> Due(Working state)
+    {
+        // An outage extends the time to report and to dispute, so the records must stay longer.
+        long nowMs = state.Time.UnixMs - Outages.TotalMs(state);
+        return state.Of(Tables.Retiring).Rows
             .TakeWhile(queue => queue.Key == 0
                 || (state.Periods.Get(queue.Key).Until is { } until
-                    && until.UnixMs + LedgerLimits.EndedStaysMs <= state.Time.UnixMs))
+                    && until.UnixMs + LedgerLimits.EndedStaysMs <= nowMs))
             .SelectMany(queue => queue.Value
-                .TakeWhile(each => each.At <= state.Time)
+                .TakeWhile(each => each.At.UnixMs <= nowMs)
                 .Select(each => (queue.Key, each)));
+    }
 
     private static ImmutableSortedSet<Retirement> Of(Working state, int period) =>
         state.Of(Tables.Retiring).TryGet(period, out ImmutableSortedSet<Retirement>? queue)

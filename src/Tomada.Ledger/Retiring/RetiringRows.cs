@@ -40,6 +40,7 @@ internal sealed record RetiringRows(
         Disputes.TryGetValue(id, out Dispute? dispute);
         return isOwed || dispute is { IsOpen: true } or { AwaitsNetting: true }
             ? null
-            : new LastEvent(dispute?.EndedAt?.UnixMs ?? 0, dispute?.SettledIn ?? period ?? 0);
+            : new LastEvent(
+                dispute?.EndedAt?.UnixMs ?? 0, Math.Max(dispute?.SettledIn ?? 0, period ?? 0));
     }
 }

@@ -40,6 +40,12 @@ public enum DeadlineKind
     /// </summary>
     ParkedWork = 11,
 
+    /// <summary>A vote for new rules expires; the subject is the member.</summary>
+    RulesVote = 12,
+
+    /// <summary>A restricted audit ends; the subject is "all".</summary>
+    PublicAudit = 13,
+
     /// <summary>Silence decides a dispute; the subject is the session.</summary>
     Dispute = 20,
 
@@ -126,6 +132,9 @@ public readonly record struct Deadline(Timestamp At, DeadlineSubject Subject)
 /// </summary>
 public static class Deadlines
 {
+    /// <summary>The subject of a kind that has only one deadline.</summary>
+    public const string All = "all";
+
     /// <summary>Sets or moves a subject's deadline.</summary>
     public static void Set(Working state, DeadlineKind kind, string id, Timestamp at)
     {
@@ -143,17 +152,63 @@ public static class Deadlines
         {
             state.Of(Tables.Deadlines).Remove(new Deadline(at, subject));
             state.Of(Tables.DeadlineTimes).Remove(subject);
+            state.Of(Tables.ExtendedAt).Remove(subject);
             ParkedWork.Forget(state, subject);
         }
     }
 
-    /// <summary>When the subject's deadline is; null when it has none.</summary>
-    public static Timestamp? Find(Working state, DeadlineKind kind, string id) =>
-        state.Of(Tables.DeadlineTimes).TryGet(new DeadlineSubject(kind, id), out Timestamp at)
-            ? at
-            : null;
+    /// <summary>Returns the subject's deadline, extended by outages. Null if it has none.
+    /// </summary>
+    public static Timestamp? Find(LedgerState state, DeadlineKind kind, string id) =>
+        Find(new Working(state, state.Time), kind, id);
+
+    /// <summary>The same while a block runs.</summary>
+    public static Timestamp? Find(Working state, DeadlineKind kind, string id)
+    {
+        DeadlineSubject subject = new(kind, id);
+        if (!state.Of(Tables.DeadlineTimes).TryGet(subject, out Timestamp at))
+        {
+            return null;
+        }
+
+        if (!state.Edition.SurvivesOutages || ResponseMs(state.Rules, kind) is not { } lengthMs)
+        {
+            return at;
+        }
+
+        // The row has no start, so the rules' length gives it, unless the deadline has moved.
+        Timestamp start = state.Of(Tables.ExtendedAt).TryGet(subject, out Timestamp moved)
+            ? moved
+            : new Timestamp(Math.Max(0, at.UnixMs - lengthMs));
+        return Outages.Extend(state, start, at);
+    }
+
+    /// <summary>Moves a due deadline that outages have extended. Returns whether it did.</summary>
+    internal static bool TryExtend(Working state, DeadlineSubject subject)
+    {
+        Timestamp until = Find(state, subject.Kind, subject.Id)!.Value;
+        if (until <= state.Time || until == state.Of(Tables.DeadlineTimes).Get(subject))
+        {
+            return false;
+        }
+
+        Set(state, subject.Kind, subject.Id, until);
+        state.Of(Tables.ExtendedAt).Put(subject, state.Time);
+        state.Emit(new DeadlineExtended(subject, until));
+        return true;
+    }
 
     /// <summary>What is due at the block's time and not yet swept, soonest first.</summary>
     public static IEnumerable<Deadline> Due(Working state) =>
         state.Of(Tables.Deadlines).Rows.Keys.TakeWhile(each => each.At <= state.Time);
+
+    /// <summary>Returns the time that a member has to respond. Null for other deadlines.</summary>
+    private static long? ResponseMs(Rules rules, DeadlineKind kind) => kind switch
+    {
+        DeadlineKind.LegUnused or DeadlineKind.SessionSilence => rules.SessionGraceMs,
+        DeadlineKind.CdrSilence or DeadlineKind.UndatedCdrs => rules.AcceptanceMs,
+        DeadlineKind.Dispute or DeadlineKind.PaymentContest => rules.AcceptanceMs,
+        DeadlineKind.PeriodPayments => rules.PaymentMs,
+        _ => null,
+    };
 }

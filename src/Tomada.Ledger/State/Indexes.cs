@@ -40,7 +40,8 @@ internal static class Indexes
         Ledger.Debts.All(rows)
             .Where(claim => claim.Debtor != claim.Creditor && claim.Amount.Amount != 0)
             .GroupBy(Ledger.Debts.IdOf, claim => claim.Amount.Amount)
-            .Select(debt => KeyValuePair.Create(debt.Key, debt.Sum()));
+            .Select(debt => KeyValuePair.Create(debt.Key, debt.Sum()))
+            .Where(debt => debt.Value != 0);
 
     public static IEnumerable<KeyValuePair<LocationId, int>> Booked(StateRows rows)
     {

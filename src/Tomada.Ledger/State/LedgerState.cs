@@ -142,6 +142,14 @@ public sealed class LedgerState
         }
     }
 
+    /// <summary>When a block is due even if nothing happens; null without a heartbeat.</summary>
+    public Timestamp? NextHeartbeat =>
+        Outages.IntervalMs(Rules) is { } ms ? new Timestamp(Time.UnixMs + ms) : null;
+
+    /// <summary>The earlier of the next deadline and the next heartbeat.</summary>
+    public Timestamp? NextBlockDue =>
+        NextDeadline is { } deadline && !(NextHeartbeat < deadline) ? deadline : NextHeartbeat;
+
     /// <summary>
     /// Whether a snapshot of this state would behave exactly like it. That is false only on
     /// edition 2, for the block in which a tariff content becomes loose.

@@ -246,6 +246,30 @@ public static class Tables
     public static Table<SessionId, ReportedSession> Reports { get; } = Proven(
         "report", SessionId.Codec, ReportedSession.Codec, row => row.Report.Periods.Length / 4);
 
+    /// <summary>One row, while there are outages that can still extend a deadline.</summary>
+    public static Table<int, ImmutableArray<TimeWindow>> Outages { get; } =
+        Proven("outages", s_onlyRow, Ledger.Outages.RowCodec, row => row.Length / 4);
+
+    /// <summary>When a deadline was last moved for an outage; at most one of each.</summary>
+    public static Table<DeadlineSubject, Timestamp> ExtendedAt { get; } =
+        Proven("extended-at", DeadlineSubject.Codec, Timestamp.Codec);
+
+    /// <summary>One row, once a vote has shortened the report time.</summary>
+    public static Table<int, EarlierReportTime> EarlierReportTime { get; } =
+        Proven("earlier-report-time", s_onlyRow, Ledger.EarlierReportTime.Codec);
+
+    /// <summary>
+    /// When a debtor last had a flood of open disputes with a creditor; until all have ended.
+    /// </summary>
+    public static Table<DebtorId, Timestamp> DisputeFloods { get; } =
+        Proven("dispute-flood", DebtorId.Codec, Timestamp.Codec);
+
+    /// <summary>
+    /// Debts that were written off and not set off since; one for each two companies and currency.
+    /// </summary>
+    public static Table<DebtId, long> WrittenOffDebts { get; } =
+        Proven("written-off-debt", DebtId.Codec, Codecs.Long(1, long.MaxValue));
+
     // Indexes, each with how it follows from the rows above.
 
     /// <summary>The trips that wait for an EVSE, who is next first; no row is empty.</summary>
@@ -313,9 +337,25 @@ public static class Tables
     public static Table<CompanyId, long> OpenMatters { get; } = Index(
         "open-matters", CompanyId.Codec, Codecs.Long(1, long.MaxValue), Obligations.Derive);
 
-    /// <summary>How many open disputes a debtor has with a creditor; none is zero.</summary>
+    /// <summary>The disputed part of each debt, in minor units; none is zero.</summary>
+    public static Table<DebtId, long> Disputed { get; } = Index(
+        "disputed", DebtId.Codec, Codecs.Long(1, long.MaxValue), DisputeBooks.DeriveDisputed);
+
+    /// <summary>The periods in which a company has an open payment to make; no row is empty.
+    /// </summary>
+    public static Table<CompanyId, ImmutableArray<int>> UnpaidPeriods { get; } = Index(
+        "unpaid-periods", CompanyId.Codec, Ledger.UnpaidPeriods.RowCodec,
+        Ledger.UnpaidPeriods.Derive);
+
+    /// <summary>The sum of the CDRs under standing vouchers, with tax; none is zero.</summary>
+    public static Table<DebtId, long> StandingUse { get; } = Index(
+        "standing-use", DebtId.Codec, Codecs.Long(1, long.MaxValue), StandingVouchers.Derive);
+
+    /// <summary>
+    /// How many open disputes a debtor has with a creditor, without proven ones; none is zero.
+    /// </summary>
     public static Table<DebtorId, long> OpenDisputes { get; } = Index(
-        "open-disputes", DebtorId.Codec, Codecs.Long(1, long.MaxValue), DisputeRules.DeriveOpen);
+        "open-disputes", DebtorId.Codec, Codecs.Long(1, long.MaxValue), DisputeBooks.DeriveOpen);
 
     /// <summary>
     /// How many payments of a company are overdue; none is zero.

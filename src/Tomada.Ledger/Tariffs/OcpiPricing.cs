@@ -143,7 +143,7 @@ public static class OcpiPricing
         bool isParking = piece.Activity == Activity.Parking;
         PriceDimension time = isParking ? PriceDimension.ParkingTime : PriceDimension.Time;
         long lengthMs = piece.Window.Until.UnixMs - piece.Window.From.UnixMs;
-        if (billsTime)
+        if (billsTime && piece.Activity != Activity.Unbilled)
         {
             AddOne(time, lengthMs);
         }

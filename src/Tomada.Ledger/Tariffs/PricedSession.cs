@@ -15,6 +15,10 @@ public enum Activity
 
     /// <summary>The car was plugged in and took nothing.</summary>
     Parking = 3,
+
+    /// <summary>The time is not billed, for example because it is uncertain. Its energy is.
+    /// </summary>
+    Unbilled = 4,
 }
 
 /// <summary>A stretch of a session in which one thing was done (OCPI ChargingPeriod).</summary>

@@ -29,9 +29,10 @@ public static class TariffEngine
     /// <param name="tariff">The pinned tariff.</param>
     /// <param name="period">Start to end, <see cref="LedgerLimits.SessionMsMax"/> at most.</param>
     /// <param name="energyWh">0 to <see cref="LedgerLimits.EnergyWhMax"/>.</param>
+    /// <param name="unbilledMs">The part of the period whose time is not billed.</param>
     /// <returns>One line per priced dimension, and their sum rounded once.</returns>
     public static (ImmutableArray<CdrLine> Lines, Money Total) Price(
-        Tariff tariff, TimeWindow period, long energyWh)
+        Tariff tariff, TimeWindow period, long energyWh, long unbilledMs = 0)
     {
         long lengthMs = period.Until.UnixMs - period.From.UnixMs;
         Invariant.Require(
@@ -46,7 +47,7 @@ public static class TariffEngine
         {
             if (FirstOf(tariff, dimension) is { } component)
             {
-                lines.Add(Line(component, lengthMs, energyWh));
+                lines.Add(Line(component, lengthMs - unbilledMs, energyWh));
             }
         }
 

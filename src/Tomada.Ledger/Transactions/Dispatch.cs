@@ -51,7 +51,7 @@ internal static class Dispatch
         SetCreditLimit each => CreditRules.Apply(state, context, each),
         DisputeCdr each => DisputeRules.Apply(state, context, each),
         WithdrawDispute each => DisputeRules.Apply(state, context, each),
-        CreditCdr each => DisputeRules.Apply(state, context, each),
+        CreditCdr each => ChargeCredits.Apply(state, context, each),
         UpholdCdr each => DisputeRules.Apply(state, context, each),
         VoteDispute each => DisputeRules.Apply(state, context, each),
         _ => throw new UnreachableException(body.GetType().Name),

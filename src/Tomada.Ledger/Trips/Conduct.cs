@@ -45,6 +45,8 @@ public readonly record struct ConductId(CompanyId Company, int Day) : IComparabl
 /// <param name="Used">Legs of theirs at which they charged.</param>
 /// <param name="Unused">Legs of theirs to which nobody came.</param>
 /// <param name="Emergencies">Trips of theirs that went before all others.</param>
+/// <param name="FailedDisputes">Its disputes that it withdrew or lost. Absent if there are none.
+/// </param>
 public sealed record Conduct(
     long Accepted = 0,
     long Refused = 0,
@@ -54,7 +56,8 @@ public sealed record Conduct(
     long Trips = 0,
     long Used = 0,
     long Unused = 0,
-    long Emergencies = 0)
+    long Emergencies = 0,
+    long? FailedDisputes = null)
 {
     public static Codec<Conduct> Codec { get; } = RecordCodec<Conduct>.Versioned(1)
         .Field(1, "accepted", x => x.Accepted, Count)
@@ -65,7 +68,8 @@ public sealed record Conduct(
         .Field(6, "trips", x => x.Trips, Count)
         .Field(7, "used", x => x.Used, Count)
         .Field(8, "unused", x => x.Unused, Count)
-        .Field(9, "emergencies", x => x.Emergencies, Count);
+        .Field(9, "emergencies", x => x.Emergencies, Count)
+        .OptionalValue(10, "failedDisputes", x => x.FailedDisputes, Count);
 
     private static Codec<long> Count => Codecs.Long(0, long.MaxValue);
 
@@ -79,5 +83,6 @@ public sealed record Conduct(
         Trips + other.Trips,
         Used + other.Used,
         Unused + other.Unused,
-        Emergencies + other.Emergencies);
+        Emergencies + other.Emergencies,
+        (FailedDisputes + other.FailedDisputes) ?? FailedDisputes ?? other.FailedDisputes);
 }

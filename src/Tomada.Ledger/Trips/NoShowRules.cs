@@ -33,6 +33,13 @@ public static class NoShowRules
     /// <summary>The leg ends without a session.</summary>
     internal static void End(Working state, LegId id)
     {
+        // The driver could not cancel a window that began in an outage.
+        if (TripRules.FindLeg(state, id) is { } unused
+            && Outages.Contains(state, unused.Request.Window.From))
+        {
+            TripRules.Replace(state, id, unused with { Faulted = true });
+        }
+
         TripRules.EndLeg(state, id, LegState.Unused);
         Trip trip = state.Trips.Get(id.Trip);
         Leg leg = trip.Legs[id.Number - 1];

@@ -11,11 +11,12 @@ internal static class Corrections
     private const int PaymentsPerStep = 16;
 
     /// <summary>Records a revocation, and credits the whole CDR if it moves money.</summary>
-    public static Outcome Credit(Working state, SessionId id)
+    public static Outcome Credit(Working state, SessionId id, bool isReplaced)
     {
         state.Emit(new ChargeRevoked(id));
-        Cdr cdr = CdrRules.Standing(state, state.Cdrs.Get(id));
-        return Books.Moves(cdr) ? DisputeRules.Revoke(state, cdr) : Outcome.Applied;
+        return Books.Moves(state.Cdrs.Get(id))
+            ? ChargeCredits.Revoke(state, id, isReplaced)
+            : Outcome.Applied;
     }
 
     /// <summary>
@@ -55,10 +56,16 @@ internal static class Corrections
 
     /// <summary>
     /// Rejects a report while the CPO has not paid a period that netted the refund of an earlier
-    /// attempt. It could otherwise collect every attempt and pay none of the refunds.
+    /// attempt. It could otherwise collect every attempt and pay none of the refunds. A replacement
+    /// collects only a difference, so it needs no such check.
     /// </summary>
-    public static Outcome? RefuseUnpaidRefund(Working state, SessionId id)
+    public static Outcome? RefuseUnpaidRefund(Working state, SessionId id, bool? replaces)
     {
+        if (replaces == true)
+        {
+            return null;
+        }
+
         for (int attempt = 1; attempt < id.Attempt; attempt++)
         {
             SessionId earlier = id with { Attempt = attempt };

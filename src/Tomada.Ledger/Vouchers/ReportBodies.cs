@@ -21,7 +21,7 @@ public enum ChargeWitness
 /// A part of a reported session. It lasts until the next period starts or the session ends.
 /// </summary>
 /// <param name="From">The start of the period, in ledger time.</param>
-/// <param name="Activity">CHARGING or PARKING.</param>
+/// <param name="Activity">CHARGING, PARKING or, from edition 4 on, UNBILLED.</param>
 /// <param name="EnergyWh">The energy delivered in this period, in Wh. 0 while parking.</param>
 public sealed record ReportedPeriod(Timestamp From, Activity Activity, long EnergyWh)
 {
@@ -45,6 +45,10 @@ public sealed record ReportedPeriod(Timestamp From, Activity Activity, long Ener
 /// <param name="Witness">The source of the energy and the times.</param>
 /// <param name="SignedData">A salted hash of the values that the meter signed.</param>
 /// <param name="Content">The tariff itself. Required if the state no longer contains it.</param>
+/// <param name="Replaces">True to revoke the CDR of the previous attempt in the same step, so that
+/// only the difference is netted. It needs edition 4.</param>
+/// <param name="Most">The most that the CPO asks, taxes included, if that is less than the tariff
+/// gives. It needs edition 4.</param>
 public sealed record ReportCharge(
     SignedVoucher Voucher,
     int Attempt,
@@ -54,7 +58,9 @@ public sealed record ReportCharge(
     Timestamp End,
     ChargeWitness Witness,
     Digest? SignedData = null,
-    TariffContent? Content = null) : Body
+    TariffContent? Content = null,
+    bool? Replaces = null,
+    Money? Most = null) : Body
 {
     public static new Codec<ReportCharge> Codec { get; } = RecordCodec<ReportCharge>.Versioned(1)
         .Field(1, "voucher", x => x.Voucher, SignedVoucher.Codec)
@@ -69,7 +75,9 @@ public sealed record ReportCharge(
         .Field(6, "end", x => x.End, Timestamp.Codec)
         .Field(7, "witness", x => x.Witness, Codecs.Enum<ChargeWitness>())
         .OptionalValue(8, "signedData", x => x.SignedData, Digest.Codec)
-        .Optional(9, "content", x => x.Content, TariffContent.Codec);
+        .Optional(9, "content", x => x.Content, TariffContent.Codec)
+        .OptionalValue(10, "replaces", x => x.Replaces, Codecs.Bool)
+        .OptionalValue(11, "most", x => x.Most, Money.Codec);
 
     /// <summary>The id of the session and of its CDR.</summary>
     public SessionId Session => new(Voucher.Voucher.Leg, Attempt);

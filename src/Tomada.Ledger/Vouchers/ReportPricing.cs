@@ -23,6 +23,7 @@ public static class ReportPricing
         ReportedPeriods session = new(report.Periods, report.End);
         (ImmutableArray<CdrLine> lines, SessionPrice? price, Money total) =
             PriceInDetail(tariff, voucher.TimeZone, session);
+        long most = Math.Min(voucher.Cap.Amount, (report.Most ?? voucher.Cap).Amount);
         Cdr cdr = new(
             id,
             voucher.Home,
@@ -31,7 +32,7 @@ public static class ReportPricing
             session.Window,
             session.EnergyWh,
             lines,
-            total with { Amount = Math.Min(total.Amount, voucher.Cap.Amount) },
+            total with { Amount = Math.Min(total.Amount, most) },
             CdrState.Issued,
             issuedAt,
             AcknowledgedAt: null,
@@ -63,8 +64,8 @@ public static class ReportPricing
             return ([], price, price.AfterTaxes);
         }
 
-        (ImmutableArray<CdrLine> lines, Money total) =
-            TariffEngine.Price(tariff.Simple!, session.Window, session.EnergyWh);
+        (ImmutableArray<CdrLine> lines, Money total) = TariffEngine.Price(
+            tariff.Simple!, session.Window, session.EnergyWh, session.UnbilledMs);
         return (lines, null, total);
     }
 }

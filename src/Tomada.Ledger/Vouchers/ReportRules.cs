@@ -11,7 +11,9 @@ internal static class ReportRules
 {
     public static Outcome Apply(Working state, TransactionContext context, ReportCharge body)
     {
-        if (Refuse(state, context, body, out TariffContent? tariff) is { } refusal)
+        TariffContent? tariff = null;
+        if ((Replacements.RevokePrevious(state, context, body.Session, body.Replaces)
+            ?? Refuse(state, context, body, out tariff)) is { } refusal)
         {
             return refusal;
         }
@@ -22,25 +24,33 @@ internal static class ReportRules
         cdr = ReverseCharging.Apply(
             cdr, price, ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner));
         Claim claim = PeriodRules.ClaimOf(cdr);
-        if (DebtBounds.Refuse(state, [(Debts.IdOf(claim), cdr.Total.Amount)]) is { } overflow)
+        if ((StandingVouchers.RefuseTotal(state, body.Voucher.Voucher, cdr)
+            ?? DebtBounds.Refuse(state, [(Debts.IdOf(claim), cdr.Total.Amount)])) is { } tooMuch)
         {
-            return overflow;
+            return tooMuch;
         }
 
         KeepTariff(state, body.Tariff, tariff!);
-        state.Of(Tables.Reports).Put(cdr.Session, new ReportedSession(
-            body with { Content = null }, KeepUntil(state.Rules, body.Voucher.Voucher)));
+        ReportedSession reported =
+            new(body with { Content = null }, KeepUntil(state, body.Voucher.Voucher));
+        state.Of(Tables.Reports).Put(cdr.Session, reported);
+        StandingVouchers.Count(state, reported, cdr, 1);
         CdrRules.Issue(state, cdr, price);
         CreditRules.TellIfNear(state, Debts.IdOf(claim), cdr.Total.Amount);
         Corrections.ContinueDispute(state, context, cdr);
+        Replacements.AcceptIfCovered(state, cdr.Session);
         return Outcome.Applied;
     }
 
-    public static Outcome Apply(Working state, TransactionContext context, RevokeCharge body)
+    public static Outcome Apply(Working state, TransactionContext context, RevokeCharge body) =>
+        Revoke(state, context, body.Session, isReplaced: false);
+
+    public static Outcome Revoke(
+        Working state, TransactionContext context, SessionId id, bool isReplaced)
     {
-        if (!state.Of(Tables.Reports).TryGet(body.Session, out ReportedSession? reported))
+        if (!state.Of(Tables.Reports).TryGet(id, out ReportedSession? reported))
         {
-            return BackendSessionRules.Revoke(state, context, body.Session);
+            return BackendSessionRules.Revoke(state, context, id, isReplaced);
         }
 
         Voucher voucher = reported.Report.Voucher.Voucher;
@@ -59,12 +69,13 @@ internal static class ReportRules
             return late;
         }
 
-        state.Of(Tables.Reports).Put(body.Session, reported with
+        StandingVouchers.Count(state, reported, state.Cdrs.Get(id), -1);
+        state.Of(Tables.Reports).Put(id, reported with
         {
             RevokedAt = state.Time,
-            Dispute = Corrections.UnansweredDispute(state, body.Session),
+            Dispute = Corrections.UnansweredDispute(state, id),
         });
-        return Corrections.Credit(state, body.Session);
+        return Corrections.Credit(state, id, isReplaced);
     }
 
     /// <summary>Returns why the report is rejected. Otherwise returns null and its tariff.
@@ -93,7 +104,8 @@ internal static class ReportRules
         }
 
         return RefuseAttempt(state, body.Session)
-            ?? Corrections.RefuseUnpaidRefund(state, body.Session)
+            ?? Corrections.RefuseUnpaidRefund(state, body.Session, body.Replaces)
+            ?? RefuseMost(body.Most, voucher.Cap)
             ?? VoucherRules.RefuseUse(state, voucher, body.Evse, body.Tariff, body.Periods[0].From)
             ?? VoucherRules.RefuseTariff(state, voucher, tariff)
             ?? RefusePeriods(body.Periods, body.End)
@@ -119,6 +131,11 @@ internal static class ReportRules
             ? null
             : Outcome.Refused(ReasonCode.AttemptWrong, id.Attempt, last + 1);
     }
+
+    public static Outcome? RefuseMost(Money? most, Money cap) =>
+        most is { } asked && (asked.Currency != cap.Currency || asked.Amount < 0)
+            ? Outcome.Refused(ReasonCode.MostOutOfRange, asked, cap.Currency)
+            : null;
 
     public static Outcome? RefusePeriods(ImmutableArray<ReportedPeriod> periods, Timestamp end)
     {
@@ -151,11 +168,11 @@ internal static class ReportRules
     /// Covers the deadline of every voucher with this start, and this voucher's own deadline under
     /// any later rules.
     /// </summary>
-    private static Timestamp KeepUntil(Rules rules, Voucher voucher)
+    private static Timestamp KeepUntil(Working state, Voucher voucher)
     {
         long byRulesMs =
-            voucher.Start.From.UnixMs + VoucherLimits.ExtraReportMs + rules.ReportTimeMs;
-        Timestamp own = Vouchers.DeadlineOf(rules with { ReportMs = Rules.ReportMostMs }, voucher);
+            voucher.Start.From.UnixMs + VoucherLimits.ExtraReportMs + ReportTimes.LongestMs(state);
+        Timestamp own = Vouchers.DeadlineOf(voucher, Rules.ReportMostMs);
         return new Timestamp(Math.Max(byRulesMs, own.UnixMs));
     }
 

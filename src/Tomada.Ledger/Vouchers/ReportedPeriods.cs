@@ -12,10 +12,17 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
 
     public long EnergyWh => Periods.Sum(each => each.EnergyWh);
 
+    /// <summary>The length of the periods whose time is not billed.</summary>
+    public long UnbilledMs => Periods
+        .Select((each, i) => each.Activity != Activity.Unbilled
+            ? 0
+            : (i + 1 < Periods.Length ? Periods[i + 1].From : End).UnixMs - each.From.UnixMs)
+        .Sum();
+
     /// <summary>
     /// Builds periods that the rules accept from any readings: charging where the energy rises,
-    /// and parking where it does not. Time and energy beyond the limits of a session are left out.
-    /// A session without any time lasts 1 ms.
+    /// and parking where it does not, unless a reading names the activity. Time and energy beyond
+    /// the limits of a session are left out. A session without any time lasts 1 ms.
     /// </summary>
     /// <param name="start">The start of the session.</param>
     /// <param name="readings">In order of time, each with the energy since the start.</param>
@@ -31,7 +38,7 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
             Timestamp at = new(Math.Min(reading.At.UnixMs, lastMs));
             if (at > end)
             {
-                Add(periods, PeriodOf(end, totalWh - billedWh));
+                Add(periods, PeriodOf(end, totalWh - billedWh, reading.Activity));
                 (end, billedWh) = (at, totalWh);
             }
         }
@@ -43,7 +50,8 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
 
         if (totalWh > billedWh)
         {
-            periods[^1] = PeriodOf(periods[^1].From, periods[^1].EnergyWh + totalWh - billedWh);
+            (Timestamp from, Activity activity, long energyWh) = periods[^1];
+            periods[^1] = PeriodOf(from, energyWh + totalWh - billedWh, activity);
         }
 
         while (periods.Count > VoucherLimits.PeriodsMax)
@@ -65,12 +73,26 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
         ReservationExpired: false,
         timeZone);
 
-    private static ReportedPeriod PeriodOf(Timestamp from, long energyWh) =>
-        new(from, energyWh > 0 ? Activity.Charging : Activity.Parking, energyWh);
+    internal static ReportedPeriod PeriodOf(
+        Timestamp from, long energyWh, Activity? stated = null) =>
+        new(from, ActivityOf(energyWh, stated), energyWh);
+
+    /// <summary>Time with energy is never parking. Other time is, unless it is stated otherwise.
+    /// </summary>
+    internal static Activity ActivityOf(long energyWh, Activity? stated)
+    {
+        if (stated is Activity.Charging or Activity.Unbilled)
+        {
+            return stated.Value;
+        }
+
+        return energyWh > 0 ? Activity.Charging : Activity.Parking;
+    }
 
     private static void Add(List<ReportedPeriod> periods, ReportedPeriod next)
     {
-        if (next.EnergyWh > 0 || periods.Count == 0 || periods[^1].EnergyWh > 0)
+        if (next.EnergyWh > 0 || periods.Count == 0 || periods[^1].EnergyWh > 0
+            || periods[^1].Activity != next.Activity)
         {
             periods.Add(next);
         }
@@ -82,8 +104,9 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
         int first = Enumerable.Range(0, periods.Count - 1).MinBy(i => (
             periods[i].Activity != periods[i + 1].Activity,
             (i + 2 < periods.Count ? periods[i + 2].From : end).UnixMs - periods[i].From.UnixMs));
-        periods[first] = PeriodOf(
-            periods[first].From, periods[first].EnergyWh + periods[first + 1].EnergyWh);
+        (ReportedPeriod one, ReportedPeriod other) = (periods[first], periods[first + 1]);
+        Activity activity = other.Activity == Activity.Unbilled ? other.Activity : one.Activity;
+        periods[first] = PeriodOf(one.From, one.EnergyWh + other.EnergyWh, activity);
         periods.RemoveAt(first + 1);
     }
 }

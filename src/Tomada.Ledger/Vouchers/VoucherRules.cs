@@ -33,11 +33,11 @@ internal static class VoucherRules
             return Outcome.Refused(ReasonCode.StartOutsideVoucher, start, voucher.Start);
         }
 
-        return RefuseLate(state, voucher);
+        return StandingVouchers.RefuseTerms(voucher) ?? RefuseLate(state, voucher);
     }
 
     public static Outcome? RefuseLate(Working state, Voucher voucher) =>
-        Vouchers.DeadlineOf(state.Rules, voucher) is var deadline && state.Time > deadline
+        Vouchers.DeadlineOf(state, voucher) is var deadline && state.Time > deadline
             ? Outcome.Refused(ReasonCode.VoucherExpired, deadline)
             : null;
 

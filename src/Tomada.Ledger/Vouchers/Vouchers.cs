@@ -16,12 +16,18 @@ public static class Vouchers
     /// Returns the last block time at which the voucher can be reported or its CDR revoked. The
     /// rules bound what the eMSP signed, so that an old key and an old voucher both expire.
     /// </summary>
-    public static Timestamp DeadlineOf(Rules rules, Voucher voucher)
-    {
-        long firstMs = Math.Min(voucher.Start.From.UnixMs, voucher.IssuedAt.UnixMs);
-        return new Timestamp(Math.Min(
-            voucher.ReportBy.UnixMs, firstMs + VoucherLimits.ExtraReportMs + rules.ReportTimeMs));
-    }
+    public static Timestamp DeadlineOf(LedgerState state, Voucher voucher) =>
+        DeadlineOf(new Working(state, state.Time), voucher);
+
+    internal static Timestamp DeadlineOf(Working state, Voucher voucher) => Outages.Extend(
+        state, FirstTimeOf(voucher), DeadlineOf(voucher, ReportTimes.LongestMs(state)));
+
+    internal static Timestamp DeadlineOf(Voucher voucher, long reportMs) => new(Math.Min(
+        voucher.ReportBy.UnixMs,
+        FirstTimeOf(voucher).UnixMs + VoucherLimits.ExtraReportMs + reportMs));
+
+    private static Timestamp FirstTimeOf(Voucher voucher) =>
+        voucher.Start.From < voucher.IssuedAt ? voucher.Start.From : voucher.IssuedAt;
 
     /// <summary>
     /// Returns the voucher with a higher cap. It keeps the id and the start, so the ledger accepts
@@ -88,7 +94,8 @@ public static class Vouchers
         LedgerState state, ReportCharge report, Timestamp now, VerifySignature verify)
     {
         TransactionContext context = new(default, report.Evse.Company, verify);
-        return ReportRules.Refuse(new Working(state, now), context, report, out _);
+        Outcome outcome = ReportRules.Apply(new Working(state, now), context, report);
+        return outcome.IsApplied ? null : outcome;
     }
 
     /// <summary>

@@ -166,14 +166,14 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
             ReportMeter each => NextBound(each.Reading.Session.Leg),
             EndSession each => NextBound(each.End.Session.Leg),
             ReportLeg each => Find(each.Session.Leg)?.ReportBy,
-            ReportCharge each => Vouchers.DeadlineOf(state().Rules, each.Voucher.Voucher),
+            ReportCharge each => Vouchers.DeadlineOf(state(), each.Voucher.Voucher),
             RevokeCharge each => RevokeBy(each.Session),
             _ => null,
         };
 
         Timestamp? RevokeBy(SessionId session) =>
             state().Of(Tables.Reports).GetValueOrDefault(session) is { } reported
-                ? Vouchers.DeadlineOf(state().Rules, reported.Report.Voucher.Voucher)
+                ? Vouchers.DeadlineOf(state(), reported.Report.Voucher.Voucher)
                 : Find(session.Leg)?.ReportBy;
 
         Timestamp? DecideBy(LegId leg) => state().Trips.GetValueOrDefault(leg.Trip)?.DecideBy;

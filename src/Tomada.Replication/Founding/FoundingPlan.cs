@@ -18,9 +18,7 @@ public sealed record FoundingPlan(
     /// The first rules when programs take part that follow editions up to this one: what they
     /// cannot read they cannot sign, and a network can raise its edition later.
     /// </summary>
-    public Rules RulesFor(Edition newest) => newest.Number >= Edition.Of(Rules).Number
-        ? Rules
-        : Rules with { Edition = newest == Edition.First ? null : newest.Number };
+    public Rules RulesFor(Edition newest) => Rules.ForNewNetwork(newest, Simulated);
 
     /// <summary>Whether the owner of this identity key may be a founder.</summary>
     public bool Admits(MemberRecord member) =>
@@ -40,7 +38,7 @@ public sealed record FoundingPlan(
         : !Edition.Of(rules).IsKnown
             ? $"its initial rules need {Edition.Of(rules)}, but this node supports only up to "
                 + $"{Edition.Newest}; update this node"
-        : rules with { Edition = Rules.Edition } != Rules
+        : rules with { Edition = null } != RulesFor(Edition.Of(rules)) with { Edition = null }
             ? "its initial rules differ; run the same version on all founders"
         : null;
 

@@ -96,7 +96,7 @@ internal sealed class VoucherChecks(
             && voucher.Start.From <= now.Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor);
         Timestamp start = startedAt ?? (isAhead ? voucher.Start.From : now);
         long reportMs = state.Rules.ReportTimeMs;
-        if (Vouchers.DeadlineOf(state.Rules, voucher).UnixMs < start.UnixMs + (reportMs / 2))
+        if (Vouchers.DeadlineOf(state, voucher).UnixMs < start.UnixMs + (reportMs / 2))
         {
             return "the voucher expires before the session could be reported";
         }

@@ -1,0 +1,47 @@
+namespace Tomada.Ledger;
+
+/// <summary>Decides whether a period that was cut off nets a change of a disputed charge.</summary>
+internal static class DueCredits
+{
+    public static bool IsDue(Working state, Dispute dispute, Period period)
+    {
+        if ((dispute.EndedAt ?? dispute.At) > period.Until!.Value)
+        {
+            return false;
+        }
+
+        // What this very period has netted is corrected by the next.
+        if (dispute.Corrects == period.Number || dispute.Earlier?[^1].Period == period.Number)
+        {
+            return false;
+        }
+
+        if (!state.Edition.CorrectsCharges || dispute.State != DisputeState.Credited)
+        {
+            return true;
+        }
+
+        return dispute.Replaced is null
+            ? !AwaitsPayment(state, dispute)
+            : Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period.Number);
+    }
+
+    /// <summary>
+    /// A refund waits until its receiver has paid the corrected period, or until that debt can be
+    /// set off. Without a payment time it could wait forever, so it does not wait at all.
+    /// </summary>
+    private static bool AwaitsPayment(Working state, Dispute dispute)
+    {
+        if (state.Rules.PaymentMs is null
+            || dispute.Parts().Last().Corrects is not { } number
+            || !state.Periods.TryGet(number, out Period? corrected)
+            || Deadlines.Find(state, DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number))
+                is null)
+        {
+            return false;
+        }
+
+        return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
+            .Any(each => each.State == PaymentState.Instructed || LossReturning.MayReturn(each));
+    }
+}

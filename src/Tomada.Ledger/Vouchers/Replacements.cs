@@ -1,0 +1,95 @@
+using Tomada.Primitives;
+
+namespace Tomada.Ledger;
+
+/// <summary>
+/// Replaces a CDR in one transaction. The refund of the old CDR and the new one are netted by the
+/// same period, so a correction changes a debt only by the difference.
+/// </summary>
+internal static class Replacements
+{
+    /// <summary>Revokes the attempt before a report that replaces it.</summary>
+    public static Outcome? RevokePrevious(
+        Working state, TransactionContext context, SessionId id, bool? replaces)
+    {
+        if (replaces != true)
+        {
+            return null;
+        }
+
+        Outcome outcome = id.Attempt == 1
+            ? Outcome.Refused(ReasonCode.NoReport)
+            : ReportRules.Revoke(
+                state, context, id with { Attempt = id.Attempt - 1 }, isReplaced: true);
+        return outcome.IsApplied ? null : outcome;
+    }
+
+    /// <summary>Accepts a new CDR that asks no more than the eMSP had accepted.</summary>
+    public static void AcceptIfCovered(Working state, SessionId id)
+    {
+        if (Inherited(state, id) is { } accepted
+            && state.Cdrs.Get(id) is { State: CdrState.Issued } cdr
+            && accepted == cdr.Total)
+        {
+            CdrRules.Accept(state, id);
+        }
+    }
+
+    /// <summary>Returns how much of a CDR its eMSP has accepted, also of one that it replaced.
+    /// </summary>
+    public static Money Accepted(Working state, SessionId id)
+    {
+        Cdr cdr = state.Cdrs.Get(id);
+        state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
+        if (dispute is { IsOpen: true } or { State: DisputeState.Credited })
+        {
+            return cdr.Total with { Amount = dispute.Level };
+        }
+
+        return cdr.State is CdrState.Accepted or CdrState.Settled
+            ? cdr.Total
+            : Inherited(state, id) ?? cdr.Total with { Amount = 0 };
+    }
+
+    /// <summary>Returns whether the CDR that replaced this one is in a period or an earlier one.
+    /// </summary>
+    public static bool IsNettedBy(Working state, SessionId replaced, int period)
+    {
+        SessionId id = replaced with { Attempt = replaced.Attempt + 1 };
+        state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
+        if (dispute?.Replaced is not null)
+        {
+            return IsNettedBy(state, id, period);
+        }
+
+        Cdr cdr = state.Cdrs.Get(id);
+        Timestamp until = state.Periods.Get(period).Until!.Value;
+        if (cdr.NettedBy <= period || dispute?.Parts().Any(x => x.SettledIn <= period) == true)
+        {
+            return true;
+        }
+
+        return cdr.State switch
+        {
+            CdrState.Issued or CdrState.Acknowledged => false,
+            CdrState.Accepted => cdr.DueIn is null && cdr.AcceptedAt <= until,
+            _ => (dispute?.EndedAt ?? dispute?.At) <= until,
+        };
+    }
+
+    /// <summary>Returns the part of a CDR that was accepted of the one that it replaced.</summary>
+    private static Money? Inherited(Working state, SessionId id)
+    {
+        if (id.Attempt == 1
+            || !state.Of(Tables.Disputes).TryGet(id with { Attempt = id.Attempt - 1 }, out var old)
+            || old.Replaced is not { } accepted)
+        {
+            return null;
+        }
+
+        Money total = state.Cdrs.Get(id).Total;
+        return total.Currency == accepted.Currency
+            ? total with { Amount = Math.Min(total.Amount, accepted.Amount) }
+            : null;
+    }
+}
