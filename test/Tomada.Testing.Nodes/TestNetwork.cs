@@ -20,6 +20,9 @@ internal sealed class TestNetwork(int founders, TestClock? clock = null) : IAsyn
     private static readonly Lazy<InvitationHash> s_code =
         new(() => InvitationHash.Of(Name, "abra-te-sesamo"));
 
+    // A node makes the block once every clock has passed the heartbeat.
+    private static readonly TimeSpan s_heartbeatDelay = TimeSpan.FromSeconds(10);
+
     private readonly List<TestNode> _nodes = [];
     private ImmutableArray<HostPort> _seeds = [];
 
@@ -89,13 +92,28 @@ internal sealed class TestNetwork(int founders, TestClock? clock = null) : IAsyn
         }
     }
 
-    /// <summary>Moves the test clock in one jump, and settles before and after.</summary>
+    /// <summary>
+    /// Moves the test clock, and settles before and after. It stops at every heartbeat, because the
+    /// ledger would take a longer jump for an outage.
+    /// </summary>
     public async Task AdvanceAsync(TimeSpan by)
     {
         await SettleAsync();
-        clock!.Advance(by);
-        await SettleAsync();
+        do
+        {
+            TimeSpan step = UntilHeartbeat() is { } next && next < by ? next : by;
+            clock!.Advance(step);
+            await SettleAsync();
+            by -= step;
+        }
+        while (by > TimeSpan.Zero);
     }
+
+    private TimeSpan? UntilHeartbeat() =>
+        _nodes.OfType<InProcessNode>().FirstOrDefault(each => each.IsStarted)?.Ledger is { } ledger
+        && ledger.State.NextHeartbeat is { } due && due.Plus(s_heartbeatDelay) > ledger.Now()
+            ? due.Plus(s_heartbeatDelay).Since(ledger.Now())
+            : null;
 
     /// <summary>
     /// Lets the test clock run at about real speed until a task ends. A start needs that, and so

@@ -71,6 +71,8 @@ public sealed record CompanyAnswer(
 /// <param name="Used">Legs on which its drivers charged.</param>
 /// <param name="Unused">Legs for which its drivers did not show up.</param>
 /// <param name="Emergencies">Trips of its drivers that had emergency priority.</param>
+/// <param name="FailedDisputes">Its disputes that it withdrew or lost. They are counted from
+/// edition 4 on.</param>
 public sealed record ConductAnswer(
     long Accepted,
     long Refused,
@@ -80,11 +82,13 @@ public sealed record ConductAnswer(
     long Trips,
     long Used,
     long Unused,
-    long Emergencies)
+    long Emergencies,
+    long FailedDisputes = 0)
 {
     public static ConductAnswer Of(Conduct conduct) => new(
         conduct.Accepted, conduct.Refused, conduct.Silent, conduct.Served, conduct.Broken,
-        conduct.Trips, conduct.Used, conduct.Unused, conduct.Emergencies);
+        conduct.Trips, conduct.Used, conduct.Unused, conduct.Emergencies,
+        conduct.FailedDisputes ?? 0);
 }
 
 /// <summary>A pending membership change.</summary>

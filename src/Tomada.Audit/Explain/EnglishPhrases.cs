@@ -149,6 +149,8 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
                 + $"{each.Admitted}"),
         WithdrawDispute each => new(
             "withdrew", "withdraw", $"its dispute of the charge for {SubjectOf(each.Session)}"),
+        CreditCdr { Owed: { } owed } each => new(
+            "lowered", "lower", $"the charge for {SubjectOf(each.Session)} to {owed}"),
         CreditCdr each => new("credited", "credit", $"the charge for {SubjectOf(each.Session)}"),
         UpholdCdr each => new("upheld", "uphold", $"the charge for {SubjectOf(each.Session)}"),
         VoteDispute { Upholds: true } each => new(
@@ -231,6 +233,13 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
 
     private string? ClearingEffectOf(Effect effect) => effect switch
     {
+        Heartbeat => "the network is idle and can decide",
+        OutageRecorded each =>
+            $"the network was down from {Time(each.Gap.From)}, which extends its deadlines",
+        DeadlineExtended each => $"after an outage, a deadline moved to {Time(each.Until)}",
+        PaymentSetOff each =>
+            $"{each.Payments[^1].Amount} that was overdue in period {each.Period} is set off "
+                + $"against a claim in period {each.Against}",
         ChargeRevoked => "nothing is owed for the revoked CDR",
         CreditNearLimit each =>
             $"{each.Debtor} owes {each.Creditor} {new Money(each.Owed, each.Limit.Currency)}, near "
@@ -350,6 +359,7 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
         DisputeReason.LessTime => "the car was there for less time",
         DisputeReason.CableLocked => "the station did not release the cable",
         DisputeReason.OtherDriver => "another driver charged",
+        DisputeReason.WrongPrice => "its price is wrong",
         DisputeReason.OtherSide => "the other company caused it",
         _ => "the driver paid at the station",
     };

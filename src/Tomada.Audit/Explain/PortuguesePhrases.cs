@@ -154,6 +154,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
                 + $"{each.Admitted}"),
         WithdrawDispute each => new(
             "retirou", "retirar", $"sua contestação da cobrança {SubjectOf(each.Session)}"),
+        CreditCdr { Owed: { } owed } each => new(
+            "reduziu", "reduzir", $"a cobrança {SubjectOf(each.Session)} para {owed}"),
         CreditCdr each => new("estornou", "estornar", $"a cobrança {SubjectOf(each.Session)}"),
         UpholdCdr each => new("manteve", "manter", $"a cobrança {SubjectOf(each.Session)}"),
         VoteDispute { Upholds: true } each => new(
@@ -244,6 +246,13 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         PaymentConfirmed each =>
             $"o pagamento {each.Number} do período {each.Period} foi concluído",
         PeriodFinal each => $"o período {each.Period} está encerrado",
+        Heartbeat => "a rede está ociosa e consegue decidir",
+        OutageRecorded each =>
+            $"a rede ficou parada desde {Time(each.Gap.From)}, o que prorroga seus prazos",
+        DeadlineExtended each => $"após uma parada, um prazo passou para {Time(each.Until)}",
+        PaymentSetOff each =>
+            $"{each.Payments[^1].Amount} em atraso no período {each.Period} foi compensado com um "
+                + $"crédito do período {each.Against}",
         ChargeRevoked => "nada é devido pelo CDR revogado",
         CreditNearLimit each =>
             $"{each.Debtor} deve {new Money(each.Owed, each.Limit.Currency)} a {each.Creditor}, "
@@ -365,6 +374,7 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
         DisputeReason.LessTime => "o carro ficou lá menos tempo",
         DisputeReason.CableLocked => "a estação não liberou o cabo",
         DisputeReason.OtherDriver => "outra pessoa carregou",
+        DisputeReason.WrongPrice => "o preço está errado",
         DisputeReason.OtherSide => "a outra empresa o causou",
         _ => "o motorista pagou na estação",
     };

@@ -33,7 +33,7 @@ internal sealed class BrokenInvariant(
     internal static string? AboutOf(Effect effect) => effect switch
     {
         Posted => "I1",
-        PeriodClosed or LossesReturned => "I2",
+        PeriodClosed or LossesReturned or PaymentSetOff => "I2",
         TripExpired => "I4",
         CdrAccepted => "I5",
         SessionStarted or AttemptFailed => "I6",

@@ -137,6 +137,9 @@ public static class SettlementTrail
                         case DisputeEnded ended:
                             _places[CreditOf(ended.Session)] = block.FirstIndex + i;
                             break;
+                        case DisputeWaits { State: DisputeState.AwaitsOwner } opened:
+                            _places[CreditOf(opened.Session)] = block.FirstIndex + i;
+                            break;
                         case PeriodClosed closed when closed.Period.Number == number:
                             (Closed, ClosedAt) = (closed.Period, block.FirstIndex + i);
                             break;
@@ -164,9 +167,7 @@ public static class SettlementTrail
         {
             for (int i = 0; i < block.Entries.Length && _payments.Count > 0; i++)
             {
-                foreach (Payment each in EffectsOf(block.Entries[i]).OfType<LossesReturned>()
-                    .Where(returned => returned.Period == number)
-                    .SelectMany(returned => returned.Payments))
+                foreach (Payment each in EffectsOf(block.Entries[i]).SelectMany(ChangedPayments))
                 {
                     _payments[each.Number] =
                         _payments.TryGetValue(each.Number, out SettledPayment? known)
@@ -192,6 +193,13 @@ public static class SettlementTrail
                 }
             }
         }
+
+        private IEnumerable<Payment> ChangedPayments(Effect effect) => effect switch
+        {
+            LossesReturned each when each.Period == number => each.Payments,
+            PaymentSetOff each when each.Period == number => each.Payments,
+            _ => [],
+        };
 
         /// <summary>Notes the payments that an entry confirmed or wrote off.</summary>
         private void TakeEnds(Entry entry, long index)
@@ -259,7 +267,7 @@ public static class SettlementTrail
                 select new SettledClaim(
                     each.Claim, null, each, null, _places[each.Leg.ToString()], null);
             IEnumerable<SettledClaim> credits =
-                from each in state.Of(Tables.Disputes).Values
+                from each in state.Of(Tables.Disputes).Values.SelectMany(x => x.Parts())
                 where each.SettledIn == number
                 select new SettledClaim(
                     each.Claim, null, null, each, _places[CreditOf(each.Session)], null);

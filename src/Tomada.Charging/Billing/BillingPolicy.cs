@@ -75,7 +75,7 @@ public static class BillingPolicy
     public static Timestamp? DeadlineOf(LedgerState state, CpoSession session) => session switch
     {
         { Voucher: { } voucher } => Vouchers.DeadlineOf(state, voucher),
-        { Leg: { } leg } => state.FindLeg(leg)?.ReportBy
+        { Leg: { } leg } => LegReports.DeadlineOf(state, leg)
             ?? new Timestamp(session.Start.UnixMs + state.Rules.ReportTimeMs),
         _ => null,
     };

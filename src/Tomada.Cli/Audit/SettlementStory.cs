@@ -51,6 +51,7 @@ internal static class SettlementStory
     private static string StateOf(SettledPayment settled, SettlementWords words) => settled switch
     {
         { Payment.State: PaymentState.Returned } => Text(words.Returned, settled.Payment.From),
+        { Payment.State: PaymentState.SetOff } => words.SetOff,
         { WrittenOffAt: { } entry } => Text(words.WrittenOff, entry),
         { ConfirmedAt: { } entry, ReportedAt: null } => Text(words.OnlyConfirmed, entry),
         { ConfirmedAt: { } entry } => Text(words.Confirmed, settled.ReportedAt, entry),
@@ -126,7 +127,8 @@ internal sealed record SettlementWords(
     string Returned,
     string Loss,
     string Cover,
-    string WrittenOff)
+    string WrittenOff,
+    string SetOff)
 {
     public static SettlementWords English { get; } = new(
         "Period {0} ran from {1} to {2}. Entry {3} closed it. Claims: {4}.",
@@ -148,7 +150,8 @@ internal sealed record SettlementWords(
         "not paid in time; the loss falls on the original creditors of {0}.",
         "its share of an unpaid debt; not reported yet.",
         "compensation for a netted payment that failed; not reported yet.",
-        "not paid; written off by a quorum in entry {0}.");
+        "not paid; written off by a quorum in entry {0}.",
+        "no money moves; it was set off against an unpaid debt between the two.");
 
     public static SettlementWords Portuguese { get; } = new(
         "O período {0} foi de {1} a {2}. A entrada {3} o fechou. Lançamentos: {4}.",
@@ -170,5 +173,6 @@ internal sealed record SettlementWords(
         "não pago no prazo; a perda fica com os credores originais de {0}.",
         "sua parte de uma dívida não paga; ainda não informado.",
         "cobertura de um pagamento compensado que falhou; ainda não informado.",
-        "não pago; baixado como perda por um quórum na entrada {0}.");
+        "não pago; baixado como perda por um quórum na entrada {0}.",
+        "nenhum dinheiro circula; foi compensado com uma dívida não paga entre as duas.");
 }

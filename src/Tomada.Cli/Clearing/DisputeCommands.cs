@@ -23,6 +23,7 @@ internal static class DisputeCommands
           other-driver  Someone else charged on the driver's reservation.
           paid-there    The driver paid at the charging station.
           other-side    The other company, its charging station or its driver was the cause.
+          wrong-price   The tariff is not the one that applied, or its price is unacceptable.
 
         Example:
           tomada company dispute-cdr 5d41402a --reason less-time --evidence log.pdf --data aratu
@@ -88,20 +89,39 @@ internal static class DisputeCommands
             + "full amount."),
     }.Create();
 
-    private static Command Credit() => new ActionCommand<CreditCdr>("credit-cdr", """
-        Accept a dispute and credit the charge.
-
-        The debtor then owes only the amount that it admitted. You cannot undo this.
-
-        Example: tomada company credit-cdr 5d41402a --data baoba
-        """, CreditCdr.Codec)
+    private static Command Credit()
     {
-        Subject = Charges.Subject,
-        Build = async (word, _, node) => new((await Charges.FindAsync(word, node)).Id),
-        Describe = (body, _) => Task.FromResult(
-            $"You credited charge {Charges.ShortId(body.Session)}. The debtor owes only the "
-            + "amount that it admitted."),
-    }.Create();
+        Option<string?> to = new("--to")
+        {
+            HelpName = "amount",
+            Description = "The amount that remains owed, in the charge's currency, such as 12.50.",
+        };
+        return new ActionCommand<CreditCdr>("credit-cdr", """
+            Credit a CDR, penalty or no-show fee that you are owed.
+
+            If the charge is disputed, the debtor then owes the amount that it admitted. Otherwise
+            it owes nothing, or the amount in --to. You cannot undo this.
+
+            Examples:
+              tomada company credit-cdr 5d41402a --data baoba
+              tomada company credit-cdr 5d41402a --to 12.50 --data baoba
+            """, CreditCdr.Codec)
+        {
+            Subject = Charges.Subject,
+            Values = [to],
+            Build = async (word, parsed, node) =>
+            {
+                (ChargeId id, Money total) = await Charges.FindAsync(word, node);
+                return parsed.GetValue(to) is { } amount
+                    ? new(id, Typed.Amount("--to", amount, total.Currency))
+                    : new(id);
+            },
+            Describe = (body, _) => Task.FromResult(
+                $"You credited charge {Charges.ShortId(body.Session)}. " + (body.Owed is { } owed
+                    ? $"The debtor owes {owed}."
+                    : "The debtor owes only what it admitted in a dispute, if anything.")),
+        }.Create();
+    }
 
     private static Command Uphold()
     {

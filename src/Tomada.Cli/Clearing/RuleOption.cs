@@ -18,7 +18,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     private const string Off = "off";
     private const string On = "on";
 
-    /// <summary>Every rule except the version, the edition and the auditors.</summary>
+    /// <summary>Every rule except the version, edition, heartbeat and auditors.</summary>
     public static RuleOption[] All { get; } =
     [
         new("--period", "periodMs", "1m to 366d, or off",
@@ -26,6 +26,8 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
         new("--calendar-months", "periodTimeZone",
             "a time zone such as America/Sao_Paulo, or off",
             "Close a period at the end of each calendar month, instead of using --period"),
+        new("--month-end", "monthEnd", "on or off",
+            "Without the two above, close a period when each month ends in UTC"),
         new("--payment-time", "paymentMs", "1m to 90d, or off",
             "The time from the end of a period until its payments are overdue"),
         new("--acceptance-time", "acceptanceMs", "1m to 90d",
@@ -76,7 +78,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
 
     private bool IsZone => Field == "periodTimeZone";
 
-    private bool IsSwitch => Field is "reverseCharge" or "restrictedAudit";
+    private bool IsSwitch => Field is "reverseCharge" or "restrictedAudit" or "monthEnd";
 
     /// <summary>Returns the rule's value as it is typed.</summary>
     public string Show(Rules rules) => this switch
@@ -106,6 +108,11 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
         if (text != Off)
         {
             json[Field] = Parse(text);
+        }
+        else if (Field == "monthEnd" && rules.MonthEnd == true)
+        {
+            // A vote that omits this rule keeps it.
+            json[Field] = false;
         }
 
         using JsonDocument changed = JsonDocument.Parse(json.ToJsonString());

@@ -41,8 +41,11 @@ public static class LegReports
     }
 
     /// <summary>Returns the last block time for a leg's report. Null until it was used.</summary>
-    public static Timestamp? DeadlineOf(LedgerState state, Leg leg) =>
-        DeadlineOf(new Working(state, state.Time), leg);
+    public static Timestamp? DeadlineOf(LedgerState state, LegId id)
+    {
+        Working working = new(state, state.Time);
+        return TripRules.FindLeg(working, id) is { } leg ? DeadlineOf(working, leg) : null;
+    }
 
     internal static Timestamp? DeadlineOf(Working state, Leg leg) => leg.ReportBy is { } deadline
         ? Outages.Extend(state, leg.Request.Window.Until, deadline)

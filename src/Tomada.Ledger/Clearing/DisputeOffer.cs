@@ -5,6 +5,10 @@ namespace Tomada.Ledger;
 /// <summary>What a company can still dispute, for pages that offer it.</summary>
 public static class DisputeOffer
 {
+    /// <summary>Returns whether the judges decide if the creditor does not respond.</summary>
+    public static bool GoesToVote(LedgerState state, Dispute dispute) =>
+        DisputeRules.NeedsVote(new Working(state, state.Time), dispute);
+
     /// <summary>
     /// Whether the company could begin a dispute now: the rules themselves try it, on a copy of the
     /// state that is thrown away.

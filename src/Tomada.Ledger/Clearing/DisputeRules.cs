@@ -227,7 +227,8 @@ internal static class DisputeRules
         return amount == 0 ? null : dispute.Total with { Amount = amount };
     }
 
-    private static bool NeedsVote(Working state, Dispute dispute)
+    /// <summary>Returns whether the judges decide if the creditor does not respond.</summary>
+    internal static bool NeedsVote(Working state, Dispute dispute)
     {
         if (dispute.IsProven)
         {

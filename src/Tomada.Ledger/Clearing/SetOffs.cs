@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -8,14 +9,15 @@ namespace Tomada.Ledger;
 /// only a part was, that part is a new payment, and the overdue one is smaller.
 /// </summary>
 /// <param name="Period">The period of the overdue payment.</param>
-/// <param name="Number">The number of the payment that is now SET_OFF.</param>
 /// <param name="Against">The later period.</param>
-public sealed record PaymentSetOff(int Period, int Number, int Against) : Effect
+/// <param name="Payments">The payments that were changed or added, with their new values.</param>
+public sealed record PaymentSetOff(int Period, int Against, ImmutableArray<Payment> Payments)
+    : Effect
 {
     public static new Codec<PaymentSetOff> Codec { get; } = RecordCodec<PaymentSetOff>.Part()
         .Field(1, "period", x => x.Period, Codecs.Int(1, LedgerLimits.PeriodMax))
-        .Field(2, "number", x => x.Number, Codecs.Int(1, LedgerLimits.MembersMax * 10))
-        .Field(3, "against", x => x.Against, Codecs.Int(1, LedgerLimits.PeriodMax));
+        .Field(2, "against", x => x.Against, Codecs.Int(1, LedgerLimits.PeriodMax))
+        .Field(3, "payments", x => x.Payments, Codecs.List(Payment.Codec, 1, 2));
 }
 
 /// <summary>A part of an unpaid debt that a new claim of its debtor cancels.</summary>
@@ -61,6 +63,7 @@ internal static class SetOffs
 
         Period period = state.Periods.Get(id.Period);
         Payment payment = period.Payments[id.Number - 1];
+        ImmutableArray<Payment> changed = [];
         if (amount != payment.Amount)
         {
             Payment rest = payment with { Amount = payment.Amount - amount };
@@ -74,15 +77,14 @@ internal static class SetOffs
             {
                 Payments = period.Payments.SetItem(id.Number - 1, rest).Add(payment),
             };
+            changed = [rest];
             Debts.Remove(state, setOff.Debt);
             PaymentWindow.Replace(state, null, payment);
         }
 
+        payment = payment with { State = PaymentState.SetOff };
         PeriodRules.Finish(
-            state,
-            period,
-            payment with { State = PaymentState.SetOff },
-            new PaymentSetOff(id.Period, payment.Number, against));
+            state, period, payment, new PaymentSetOff(id.Period, against, changed.Add(payment)));
     }
 
     /// <summary>Keeps a written-off debt, because its period will leave the state.</summary>

@@ -165,7 +165,7 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
             StartSession each => NextBound(each.Start.Session.Leg),
             ReportMeter each => NextBound(each.Reading.Session.Leg),
             EndSession each => NextBound(each.End.Session.Leg),
-            ReportLeg each => Find(each.Session.Leg)?.ReportBy,
+            ReportLeg each => LegReports.DeadlineOf(state(), each.Session.Leg),
             ReportCharge each => Vouchers.DeadlineOf(state(), each.Voucher.Voucher),
             RevokeCharge each => RevokeBy(each.Session),
             _ => null,
@@ -174,7 +174,7 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
         Timestamp? RevokeBy(SessionId session) =>
             state().Of(Tables.Reports).GetValueOrDefault(session) is { } reported
                 ? Vouchers.DeadlineOf(state(), reported.Report.Voucher.Voucher)
-                : Find(session.Leg)?.ReportBy;
+                : LegReports.DeadlineOf(state(), session.Leg);
 
         Timestamp? DecideBy(LegId leg) => state().Trips.GetValueOrDefault(leg.Trip)?.DecideBy;
 

@@ -142,6 +142,7 @@ internal static class PortugueseRejections
         nameof(PaymentState.Overdue) => "vencido",
         nameof(PaymentState.Contested) or "Denied" => "contestado",
         nameof(PaymentState.Returned) => "perda dividida",
+        nameof(PaymentState.SetOff) => "compensado",
         nameof(PaymentState.WrittenOff) => "baixado",
         nameof(DisputeState.AwaitsOwner) => "aguardando resposta",
         nameof(DisputeState.AwaitsVotes) => "em votação",

@@ -46,8 +46,7 @@ internal static class MoneyOverview
     private static IEnumerable<OpenDisputeAnswer> Disputes(LedgerState state) =>
         from dispute in state.Of(Tables.Disputes).Values
         where dispute.IsOpen
-        let until = state.Of(Tables.DeadlineTimes)[
-            new DeadlineSubject(DeadlineKind.Dispute, dispute.Session.ToString())]
+        let until = Deadlines.Find(state, DeadlineKind.Dispute, dispute.Session.ToString())!.Value
         let cdr = dispute.Session.Session is { } id ? state.Cdrs.GetValueOrDefault(id) : null
         orderby until
         select new OpenDisputeAnswer(

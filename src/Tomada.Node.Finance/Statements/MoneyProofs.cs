@@ -46,10 +46,17 @@ internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
     public long? IndexOf(BrokenLeg broken) => IndexOf(
         broken.At, effect => effect is LegBroken ended && ended.Broken.Leg == broken.Leg);
 
-    /// <summary>Log index of the entry that ended the dispute; null where it is not kept.
+    /// <summary>
+    /// Log index of the entry that ended the dispute, or that opened it for its undisputed part.
+    /// Null where it is not kept.
     /// </summary>
     public long? IndexOf(Dispute dispute) => dispute.EndedAt is { } at
-        ? IndexOf(at, effect => effect is DisputeEnded ended && ended.Session == dispute.Session)
+        ? IndexOf(at, effect => dispute.Session == effect switch
+        {
+            DisputeEnded ended => ended.Session,
+            DisputeWaits waits => waits.Session,
+            _ => (ChargeId?)null,
+        })
         : null;
 
     private long? IndexOf(Timestamp at, Func<Effect, bool> isIt) => BlockAt(at)?.Entries

@@ -114,7 +114,7 @@ internal sealed class StatementPages(
                 Broken: broken, Index: proofs.IndexOf(broken), Fee: FeeOf(history, source, broken));
         }
 
-        foreach (Dispute credited in source.Disputes.Where(each =>
+        foreach (Dispute credited in source.Credits.Where(each =>
             (each.Debtor == party || each.Creditor == party)
             && isIn(each.SettledIn, each.AwaitsNetting)))
         {

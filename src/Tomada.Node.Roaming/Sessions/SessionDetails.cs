@@ -143,12 +143,8 @@ internal sealed class SessionDetails(
         {
             detail = detail with
             {
-                DisputeUntil = state.Of(Tables.DeadlineTimes)[
-                    new DeadlineSubject(DeadlineKind.Dispute, open.Session.ToString())],
-                DisputeFlood = state.Edition.VotesOnDisputeFloods
-                    && state.Of(Tables.OpenDisputes).GetValueOrDefault(
-                        new DebtorId(open.Creditor, open.Debtor))
-                    > ClearingLimits.DisputesByDefaultMax,
+                DisputeUntil = Deadlines.Find(state, DeadlineKind.Dispute, open.Session.ToString()),
+                DisputeFlood = DisputeOffer.GoesToVote(state, open),
             };
         }
 

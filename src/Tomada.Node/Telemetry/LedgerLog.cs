@@ -128,6 +128,9 @@ internal sealed partial class LedgerLog(CompanyId self, ILoggerFactory logs)
             case LossesReturned losses:
                 WritePayments(block, losses.Period, losses.Payments);
                 break;
+            case PaymentSetOff setOff:
+                WritePayments(block, setOff.Period, setOff.Payments);
+                break;
             case PaymentConfirmed paid:
                 WritePayment(block, paid.Period, paid.Number, PaymentState.Confirmed);
                 break;

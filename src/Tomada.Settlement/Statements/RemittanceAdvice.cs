@@ -47,7 +47,8 @@ public sealed class RemittanceAdvice
             (Money amount, string party, string side) = each.To == company
                 ? (each.Amount, payment.From, PartnerTotals.Receivable)
                 : (-each.Amount, payment.To, PartnerTotals.Payable);
-            if (each.Number > netted)
+            if (each.Kind is PaymentKind.Loss or PaymentKind.Cover
+                || (each.Kind == PaymentKind.Kept && each.Number > netted))
             {
                 added.Add(new(party, side, null, "LOSS_SHARING", amount, payment));
             }

@@ -147,7 +147,11 @@ public sealed record StatementLine(
         ImmutableArray<TaxPart> taxes = TaxSplit.Reduce(charge.Taxes, credited.Admitted);
         if (credited.Corrects is not null)
         {
-            taxes = [.. charge.Taxes.Zip(taxes, (whole, admitted) => whole.Minus(admitted))];
+            // An earlier credit may have reduced the charge already.
+            ImmutableArray<TaxPart> before = credited.Total == charge.Total
+                ? charge.Taxes
+                : TaxSplit.Reduce(charge.Taxes, credited.Total);
+            taxes = [.. before.Zip(taxes, (whole, admitted) => whole.Minus(admitted))];
         }
 
         return charge with

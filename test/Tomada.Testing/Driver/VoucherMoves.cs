@@ -84,7 +84,7 @@ internal static class VoucherMoves
         {
             Voucher voucher = known.Report.Voucher.Voucher;
             Timestamp end =
-                turn.Dice.Of(known.KeepUntil, Vouchers.DeadlineOf(turn.State.Rules, voucher));
+                turn.Dice.Of(known.KeepUntil, Vouchers.DeadlineOf(turn.State, voucher));
             turn.AdvanceTo(end.UnixMs + turn.Dice.Of(0, 1));
         }
     }

@@ -97,7 +97,7 @@ internal static class NettingRows
                         each => Has(each, AccountKind.Settlement) || Has(each, AccountKind.Paid))
                     && DebtOf(posted.Postings) is { } debt)
                 {
-                    yield return (at, Suspends(entry, posted)
+                    yield return (at, Suspends(posted)
                         ? new Claim(debt.Creditor, debt.Debtor, -debt.Amount)
                         : debt);
                 }
@@ -106,9 +106,8 @@ internal static class NettingRows
     }
 
     /// <summary>Returns whether the postings take an accepted charge out of netting.</summary>
-    private static bool Suspends(EntryView entry, Posted posted) =>
-        entry.Transaction?.Content.Body is DisputeCdr or RevokeCharge
-        && Has(posted.Postings[0], AccountKind.Suspense);
+    private static bool Suspends(Posted posted) => posted.Postings[0]
+        is { Debit.Kind: AccountKind.Suspense, Credit.Kind: AccountKind.Clearing };
 
     private static bool Has(Posting posting, AccountKind kind) =>
         posting.Debit.Kind == kind || posting.Credit.Kind == kind;

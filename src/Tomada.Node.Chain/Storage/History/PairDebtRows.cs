@@ -55,13 +55,14 @@ internal static class PairDebtRows
             return null;
         }
 
+        // A period can take back more than it adds, if an earlier one netted an undisputed part.
         Claim[] debts =
         [
-            .. Sums(Read(connection, period.From.UnixMs, until.UnixMs))
+            .. Sums(Sums(Read(connection, period.From.UnixMs, until.UnixMs)).Select(each =>
+                each.Amount.Amount < 0 ? new(each.Creditor, each.Debtor, -each.Amount) : each))
                 .Where(each => each.Amount.Amount != 0),
         ];
-        return debts.All(each => each.Amount.Amount > 0)
-            && Owing(Netting.Positions(debts)).SequenceEqual(Owing(period.Positions))
+        return Owing(Netting.Positions(debts)).SequenceEqual(Owing(period.Positions))
             ? debts
             : null;
 

@@ -69,7 +69,7 @@ internal static class PaymentEvidence
             return match.HasPending ? MatchResult.Pending : MatchResult.None;
         }
 
-        if (net != 0 && payment.State is PaymentState.WrittenOff or PaymentState.Returned)
+        if (net != 0 && payment is { IsOpen: false, State: not PaymentState.Confirmed })
         {
             return payment.State == PaymentState.WrittenOff
                 ? MatchResult.WrittenOff

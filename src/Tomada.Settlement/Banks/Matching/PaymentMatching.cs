@@ -128,7 +128,7 @@ public static class PaymentMatching
 
         // Sending the money back is right for a payment that was written off or replaced.
         MatchResult.Returned =>
-            match.Own.Payment.State is not (PaymentState.WrittenOff or PaymentState.Returned)
+            match.Own.Payment is { IsOpen: true } or { State: PaymentState.Confirmed }
             && !(match.IsOwed && match.Orders is [.., var last]
                 && last.ReturnsBefore >= match.Returns && !LacksEarlierTransfer(match)),
         _ => true,

@@ -1,0 +1,66 @@
+using Tomada.Ledger.Tests.Clearing;
+using Tomada.Primitives;
+using Xunit;
+using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
+using static Tomada.Testing.LedgerWorld;
+
+namespace Tomada.Ledger.Tests.AdHoc;
+
+/// <summary>A CPO bills offline sessions within what the eMSP signed in advance.</summary>
+public class StandingVoucherTests
+{
+    private readonly LedgerWorld _world = WithStations();
+    private readonly AdHocSession _session;
+    private readonly StandingVoucher _standing;
+
+    public StandingVoucherTests()
+    {
+        _session = new AdHocSession(_world);
+        _standing = new(
+            A, B, Brl(3_000), Brl(7_000), _session.At(0), _session.At(60),
+            _session.Voucher.ReportBy);
+    }
+
+    [Fact]
+    public void Each_session_is_capped_and_all_of_them_stay_within_the_total()
+    {
+        _world.Apply(B, Report(1));
+        _world.Apply(B, Report(2));
+
+        Assert.Equal(Brl(1_000), StandingVouchers.Left(_world.State, _standing));
+        Assert.Equal(ReasonCode.StandingVoucherUsedUp, _world.ReasonOf(B, Report(3)));
+        _world.Apply(B, Report(2) with { Attempt = 2, Replaces = true, Most = Brl(1_000) });
+        _world.Apply(B, Report(3));
+        Assert.Equal(Brl(0), StandingVouchers.Left(_world.State, _standing));
+    }
+
+    [Fact]
+    public void The_CPO_cannot_change_what_was_signed()
+    {
+        Voucher voucher = Report(1).Voucher.Voucher;
+        Timestamp later = _session.At(61);
+        Voucher[] changed =
+        [
+            voucher with { Cap = Brl(3_001) },
+            voucher with { Start = voucher.Start with { Until = later } },
+            voucher with { ReportBy = new Timestamp(voucher.ReportBy.UnixMs + 1) },
+            voucher with { Home = C },
+            voucher with { Standing = _standing with { Total = Brl(9_000) } },
+            voucher with { Standing = null },
+        ];
+
+        Assert.All(changed, each => Assert.NotNull(_world.ReasonOf(
+            B, Report(1) with { Voucher = Report(1).Voucher with { Voucher = each } })));
+    }
+
+    [Fact]
+    public void Edition_3_does_not_read_it() =>
+        Assert.False(new Edition(3).Reads(Report(1)));
+
+    private ReportCharge Report(int number) => _session.Report with
+    {
+        Voucher = StandingVouchers.For(
+            _standing, Sign(KeyOf(A), _standing.SignedMessage(_world.State.Network)),
+            Digest.Of(Secret(number)), (Location(B), "America/Bahia"), Price.Hash()),
+    };
+}

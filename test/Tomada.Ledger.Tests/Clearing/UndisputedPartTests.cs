@@ -1,0 +1,100 @@
+using Tomada.Ledger.Tests.AdHoc;
+using Tomada.Primitives;
+using Xunit;
+using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
+using static Tomada.Testing.LedgerWorld;
+
+namespace Tomada.Ledger.Tests.Clearing;
+
+/// <summary>A dispute delays only the disputed amount, and silence respects the ledger.</summary>
+public class UndisputedPartTests
+{
+    private readonly LedgerWorld _world = OfFive();
+
+    [Theory]
+    [InlineData(true, false, "aaa>bbb 1000", null)]
+    [InlineData(true, true, "aaa>bbb 1000", "bbb>aaa 100")]
+    [InlineData(false, false, "aaa>bbb 900", "aaa>bbb 100")]
+    [InlineData(false, true, "aaa>bbb 900", null)]
+    public void A_dispute_over_the_cut_off_moves_only_the_difference(
+        bool wasAccepted, bool isCredited, string first, string? second)
+    {
+        SessionId id = _world.Owes(A, B, 1_000, wasAccepted);
+        _world.Apply(A, Dispute(id, 900));
+
+        Assert.Equal([first], _world.Due(_world.CloseOpen()));
+        _world.Apply(isCredited ? B : A, isCredited ? new CreditCdr(id) : new WithdrawDispute(id));
+        Assert.Equal(second, _world.Due(_world.CloseOpen()).SingleOrDefault());
+        Assert.Equal(isCredited ? null : 1, ConductRules.Of(_world.State, A).FailedDisputes);
+    }
+
+    [Fact]
+    public void Admitting_more_after_the_cut_off_nets_the_increase()
+    {
+        SessionId id = _world.Owes(A, B, 1_000, accepts: false);
+        _world.Apply(A, Dispute(id, 300));
+        _world.CloseOpen();
+        _world.Apply(A, Dispute(id, 700));
+
+        Assert.Equal(["aaa>bbb 400"], _world.Due(_world.CloseOpen()));
+        _world.Apply(B, new CreditCdr(id, Brl(100)));
+        Assert.Equal(["bbb>aaa 600"], _world.Due(_world.CloseOpen()));
+        Assert.Equal(
+            [(1, null, 300), (2, null, 400), (3, 2, 600)],
+            _world.State.Of(Tables.Disputes)[id].Parts()
+                .Select(each => (each.SettledIn!.Value, each.Corrects, each.Claim.Amount.Amount)));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Impossible_energy_is_credited_by_silence_also_in_a_flood(bool upholds)
+    {
+        SessionId[] ids = [.. Enumerable.Range(0, 21).Select(_ => Impossible())];
+        foreach (SessionId id in ids)
+        {
+            _world.Apply(A, EnergyCheck.DisputeOf(_world.State, _world.State.Cdrs[id], 150_000)!);
+            if (upholds)
+            {
+                _world.Apply(B, new UpholdCdr(id, Digest.Zero));
+            }
+        }
+
+        _world.PassDays(3);
+        _world.Drain();
+
+        // 150 kW for an hour and 10 s, plus 10% and 1 kWh, at 2.00.
+        Assert.Equal([$"aaa>bbb {21 * 33_292}"], _world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
+    public void Without_votes_a_debtor_that_admits_too_little_owes_the_plausible_amount()
+    {
+        SessionId id = Impossible();
+        _world.Apply(A, Dispute(id, 0));
+        _world.Apply(B, new UpholdCdr(id, Digest.Zero));
+        _world.PassDays(3);
+
+        Assert.Equal(["aaa>bbb 33292"], _world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
+    public void Withdrawing_most_of_a_flood_does_not_win_the_rest()
+    {
+        SessionId[] ids = [.. Enumerable.Range(0, 21).Select(_ => _world.Owes(A, B, 100))];
+        _world.SubmitAll(A, ids.Select(id => Dispute(id, 0)));
+        _world.SubmitAll(A, ids.Skip(1).Select(id => new WithdrawDispute(id)));
+
+        _world.PassDays(3);
+
+        Assert.Equal(DisputeState.AwaitsVotes, _world.State.Of(Tables.Disputes)[ids[0]].State);
+        _world.PassDays(3);
+        Assert.Empty(_world.State.Of(Tables.DisputeFloods));
+    }
+
+    private static DisputeCdr Dispute(SessionId id, long admitted) =>
+        new(id, DisputeReason.WrongPrice, Digest.Zero, Brl(admitted));
+
+    /// <summary>400 kWh in an hour, at an EVSE of 150 kW.</summary>
+    private SessionId Impossible() => _world.Owes(A, B, 80_000, accepts: false);
+}
