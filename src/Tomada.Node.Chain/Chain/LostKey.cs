@@ -61,18 +61,20 @@ internal sealed partial class LostKey
             _store.ReadSoundVotes(state.Height + 1, out IReadOnlyList<VoteRecord> damaged);
         // The database was malformed or restored, so an unknown number of votes is lost.
         bool areLost = _store.ReadMeta(Salvage.VotesLostKey) is not null;
-        if ((!areLost && damaged.Count == 0)
-            || !state.Members.TryGetValue(self, out MemberRecord? member))
+        if (!areLost && damaged.Count == 0)
         {
             _willRetire = false;
             return votes;
         }
 
-        // The lost blocks may have made a newer key valid, so any key in keys/ may have voted.
+        // The lost blocks may have admitted the company or made a newer key valid, so any key in
+        // keys/ may have voted.
+        PublicKey[] named =
+            state.Members.TryGetValue(self, out MemberRecord? member) ? [member.VotingKey] : [];
         _keys.DiscardNextVotingKey();
         _store.Write(new StoreBatch
         {
-            Meta = [Retire([member.VotingKey, .. _keys.StoredVotingKeys()])],
+            Meta = [Retire([.. named, .. _keys.StoredVotingKeys()])],
             Also = connection =>
             {
                 VoteRows.Remove(connection, damaged);
@@ -144,6 +146,13 @@ internal sealed partial class LostKey
     public bool IsNamed(LedgerClient desk) =>
         desk.State.Members.TryGetValue(desk.Self, out MemberRecord? member)
         && IsLost(member.VotingKey);
+
+    /// <summary>
+    /// Returns whether admitting this candidate would stop the network. Two members need both
+    /// votes, so they could never replace its retired key.
+    /// </summary>
+    public bool WouldStopNetwork(LedgerState state) =>
+        state.Members.Count == 1 && IsLost(_keys.VotingKey);
 
     // Without the current identity key, the ledger would reject every request.
     private bool IsUnknown(LedgerClient desk) =>

@@ -120,6 +120,7 @@ internal sealed partial class MembershipService(
         // There are usually no proposals. A node that cannot vote is not ready.
         if (!state.Proposals.IsEmpty
             && !lostKey.IsNamed(desk)
+            && !lostKey.WouldStopNetwork(state)
             && MemberDuties.NextReady(
                 state,
                 new MemberRecord(

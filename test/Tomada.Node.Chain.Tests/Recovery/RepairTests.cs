@@ -50,6 +50,28 @@ public sealed class RepairTests
     }
 
     [Fact]
+    public async Task A_backup_from_before_the_admission_retires_the_voting_key_only_once()
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        node.Open(Never);
+        node.Store.Write(new StoreBatch { Meta = [new MetaRecord(Salvage.VotesLostKey, [1])] });
+        LostKey restored = new(node.Store, node.Keys, node);
+        Assert.False(restored.WouldStopNetwork(node.Desk.State));
+
+        // The stored chain does not list this company yet.
+        restored.ReadVotes(node.Desk.State, LoneNode.Peer);
+
+        Assert.Null(restored.SignerOf(node.Keys.VotingKey));
+        Assert.True(restored.WouldStopNetwork(node.Desk.State));
+        KeyChange.VotingKey next = (KeyChange.VotingKey)node.Keys.Prepare(
+            KeyKind.Voting, node.Genesis.NetworkId, LoneNode.Self, TimeProvider.System);
+        LostKey restarted = new(node.Store, node.Keys, node);
+        restarted.ReadVotes(node.Desk.State, LoneNode.Self);
+        Assert.NotNull(restarted.SignerOf(next.Key));
+    }
+
+    [Fact]
     public async Task A_restore_also_retires_voting_keys_that_are_newer_than_its_ledger()
     {
         using TempDirectory directory = new();
