@@ -24,6 +24,9 @@ public sealed class SettlementAnswerTests(OneCompany company)
             [
                 new Payment(
                     1, debtor, OneCompany.Company, amount, PaymentState.Reported, Digest.Zero),
+                new Payment(
+                    2, debtor, OneCompany.Company, amount, PaymentState.Instructed, null,
+                    PaymentKind.Cover),
             ]);
         byte[] bytes = ApiJson.Bytes(SettlementAnswers.Of(
             new HistoryView(company.Desk.State, company.Store.History), period));
@@ -37,5 +40,8 @@ public sealed class SettlementAnswerTests(OneCompany company)
         Assert.Equal("br-ddd", payment.GetProperty("from").GetString());
         Assert.Equal("REPORTED", payment.GetProperty("state").GetString());
         Assert.Equal(Digest.Zero.ToString(), payment.GetProperty("reference").GetString());
+        Assert.False(payment.TryGetProperty("kind", out _));
+        Assert.Equal(
+            "COVER", settlement.GetProperty("payments")[1].GetProperty("kind").GetString());
     }
 }

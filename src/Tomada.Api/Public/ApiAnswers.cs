@@ -26,7 +26,7 @@ namespace Tomada.Api.Public;
         typeof(OpenEnumConverter<DisputeState>),
         typeof(OpenEnumConverter<PeriodState>), typeof(OpenEnumConverter<PaymentState>),
         typeof(OpenEnumConverter<PriorityClass>), typeof(OpenEnumConverter<EvidenceKind>),
-        typeof(OpenEnumConverter<RecoveryKind>),
+        typeof(OpenEnumConverter<RecoveryKind>), typeof(OpenEnumConverter<PaymentKind>),
     ])]
 [JsonSerializable(typeof(NetworkAnswer))]
 [JsonSerializable(typeof(ConsensusAnswer))]

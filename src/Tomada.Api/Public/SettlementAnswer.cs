@@ -47,5 +47,9 @@ public sealed record DebtAnswer(CompanyId From, CompanyId To, Money Amount);
 /// <param name="Amount">The amount to pay.</param>
 /// <param name="State">The state of the payment.</param>
 /// <param name="Reference">The hash of the payment reference.</param>
+/// <param name="Kind">`LOSS` is a debtor's share of a payment that it did not make. `COVER` pays
+/// that payment's creditor instead. `KEPT` is an unpaid payment whose loss stays with its creditor.
+/// Absent for an ordinary payment.</param>
 public sealed record PaymentAnswer(
-    int Number, CompanyId From, CompanyId To, Money Amount, PaymentState State, Digest? Reference);
+    int Number, CompanyId From, CompanyId To, Money Amount, PaymentState State, Digest? Reference,
+    PaymentKind? Kind = null);

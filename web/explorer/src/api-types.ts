@@ -3495,6 +3495,8 @@ export interface components {
             state: string;
             /** @description The hash of the payment reference. */
             reference?: components["schemas"]["Digest"];
+            /** @description `LOSS` is a debtor's share of a payment that it did not make. `COVER` pays that payment's creditor instead. `KEPT` is an unpaid payment whose loss stays with its creditor. Absent for an ordinary payment. One of LOSS, COVER, KEPT, or what later rules add. */
+            kind?: string;
         };
         /** @description The result is not available yet. Retry after Retry-After seconds. */
         Pending: {

@@ -197,7 +197,7 @@ export const readProposal = part<Contract['Proposal']>()({
 
 const payment = part<Contract['Payment']>()({
   number: maybe(integer), from: text, to: text, amount: money, state: or(text, ''),
-  reference: maybe(text),
+  reference: maybe(text), kind: maybe(text),
 });
 
 const position = part<Contract['LedgerPosition']>()({ company: text, net: money });

@@ -151,8 +151,8 @@ export const settlementClaim = (period: string): Claim<Settlement> => ({
       period: String(row.number), state: row.state, from: row.from, until: row.until,
       currencies: [...new Set(row.positions.map(({ net }) => net.currency))],
       month: row.month, timeZone: row.timeZone, positions: row.positions,
-      payments: row.payments.map(({ number, from, to, amount, state, referenceHash }) =>
-        ({ number, from, to, amount, state, reference: referenceHash })),
+      payments: row.payments.map(({ number, from, to, amount, state, referenceHash, kind }) =>
+        ({ number, from, to, amount, state, reference: referenceHash, kind })),
     };
   },
 });

@@ -24,9 +24,9 @@ test('What a company owes another is all its debts to that one', () => {
 
 test('A payment that was returned makes way for those that stand for its loss', () => {
   const payments = [
-    { ...debt('a', 'c', 120), state: 'RETURNED', number: 1, reference: null },
+    { ...debt('a', 'c', 120), state: 'RETURNED', number: 1, reference: null, kind: null },
     ...[debt('a', 'b', 70), debt('a', 'c', 50), debt('b', 'c', 70)]
-      .map((each) => ({ ...each, state: 'INSTRUCTED', number: 2, reference: null })),
+      .map((each) => ({ ...each, state: 'INSTRUCTED', number: 2, reference: null, kind: null })),
   ];
   expect(makes(standing(payments), positions)).toBe(true);
 });

@@ -32,7 +32,8 @@ internal static class SettlementAnswers
             period.Until,
             period.Positions.Select(each => LedgerRecord.Of(Position.Codec, each)),
             period.Payments.Select(each => new PaymentAnswer(
-                each.Number, each.From, each.To, each.Amount, each.State, each.ReferenceHash)),
+                each.Number, each.From, each.To, each.Amount, each.State, each.ReferenceHash,
+                each.Kind)),
             history.Closing(period.Number),
             Debts: null,
             period.Month,

@@ -105,7 +105,10 @@
                   <td data-name={$t('settlement.amount')} class="number"
                     ><Amount value={payment.amount} /></td
                   >
-                  <td data-name={$t('settlement.state')}><State state={payment.state} /></td>
+                  <td data-name={$t('settlement.state')}>
+                    <State state={payment.state} />
+                    {#if payment.kind !== null}<State state={payment.kind} />{/if}
+                  </td>
                   <td data-name={$t('settlement.reference')}>
                     <Hash
                       value={reference(payment.number)}
