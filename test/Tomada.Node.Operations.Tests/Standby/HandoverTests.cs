@@ -13,6 +13,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
+using Tomada.Node.Peers;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -242,10 +243,16 @@ public sealed class HandoverTests
 
     [Theory]
     [InlineData("1.10.0+abc", "1.9.2+def", true)]
+    [InlineData("1.2.0+abc", "1.1.0+96e8ce3", true)]
+    [InlineData("1.1.0+96e8ce3", "1.2.0+abc", false)]
     [InlineData("1.2.0+abc", "1.2.0+def", false)]
     [InlineData("1.1.0", "1.2.0-rc.1", false)]
     public void Only_a_higher_release_number_is_newer(string version, string own, bool isNewer) =>
         Assert.Equal(isNewer, StandbyRole.IsNewer(version, own));
+
+    [Fact]
+    public void This_program_is_newer_than_the_first_release_with_a_standby() =>
+        Assert.True(StandbyRole.IsNewer(NodeProgram.Own.Version, "1.1.0+96e8ce3"));
 
     private static string[] Votes(PairMachine machine, long from) =>
         [.. machine.Store.ReadVotes(from).Select(each => Convert.ToHexString(each.Bytes))];
