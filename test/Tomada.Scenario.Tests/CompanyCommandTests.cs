@@ -113,7 +113,13 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         await TypeAsync(B, "set-rules --restricted-audit on", "now in force");
         rules["version"] = 4;
         Write("rules.json", $$"""{"rules": {{rules.ToJsonString()}} }""");
-        await TypeAsync(A, "set-rules rules.json", "omits restrictedAudit", Usage);
+        await TypeAsync(A, "set-rules rules.json", "You voted to keep the current rules.");
+        string auditor = $"--add-auditor ipe={new string('a', 64)}";
+        await TypeAsync(A, $"set-rules {auditor}", "1 more vote is needed.");
+        await TypeAsync(B, $"set-rules {auditor}", "now in force");
+        await TypeAsync(
+            A, "set-rules --restricted-audit off --remove-auditor ipe",
+            "You voted for restricted-audit off (now on), remove-auditor ipe.");
     }
 
     [Fact(Timeout = Waiting.TestMs)]

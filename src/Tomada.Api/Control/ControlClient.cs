@@ -222,6 +222,10 @@ public sealed class ControlClient : IDisposable
     public Task<SubmitAnswer> SubmitAsync(Body body, CancellationToken stop) =>
         SubmitJsonAsync(Body.Codec.EncodeJson(body), stop);
 
+    /// <summary>Submits a rules vote that removes all auditors instead of keeping them.</summary>
+    public Task<SubmitAnswer> SubmitWithoutAuditorsAsync(SetRules vote, CancellationToken stop) =>
+        DecideAsync("transactions?noAuditors=true", Body.Codec.EncodeJson(vote), stop);
+
     /// <param name="json">{"kind": …, "body": …} in UTF-8.</param>
     /// <param name="stop">Stops waiting.</param>
     public Task<SubmitAnswer> SubmitJsonAsync(byte[] json, CancellationToken stop) =>

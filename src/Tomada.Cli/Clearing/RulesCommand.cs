@@ -73,13 +73,6 @@ internal static class RulesCommand
         using ControlClient control = ControlClient.Open(folder);
         CompanyNode node = await CompanyNode.ReadAsync(control, stop);
         Poll poll = await Poll.ReadAsync(node);
-        if (vote is { Rules.RestrictedAudit: null } && poll.Current.RestrictedAudit == true)
-        {
-            throw Typed.Error(
-                $"'{file}' omits restrictedAudit, which would make the whole ledger public; set it "
-                + "to true to keep the restriction, or to false to end it");
-        }
-
         if (vote is null)
         {
             if (option is null)
@@ -98,11 +91,20 @@ internal static class RulesCommand
                 return ExitCodes.Passed;
             }
 
-            vote = new SetRules(asked with { Version = asked.Version + 1, Edition = null });
+            // The node keeps the restriction and the auditors unless a vote ends them explicitly.
+            bool? off = poll.Current.RestrictedAudit == true ? false : null;
+            vote = new SetRules(asked with
+            {
+                Version = asked.Version + 1,
+                Edition = null,
+                RestrictedAudit = asked.RestrictedAudit ?? off,
+            });
         }
 
-        return await Content.SubmitAsync(
-            control, vote, () => DescribeAsync(vote.Rules, node), stop);
+        SubmitAnswer answer = removed.Length > 0 && vote.Rules.Auditors is null
+            ? await control.SubmitWithoutAuditorsAsync(vote, stop)
+            : await control.SubmitAsync(vote, stop);
+        return await Content.ReportAsync(answer, vote, () => DescribeAsync(vote.Rules, node));
     }
 
     private static IEnumerable<string> Show(Poll poll, CompanyNames names)

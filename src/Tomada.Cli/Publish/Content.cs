@@ -71,9 +71,14 @@ internal static class Content
 
     /// <summary>Submits a transaction, prints its result, and returns the exit code.</summary>
     public static async Task<int> SubmitAsync(
-        ControlClient control, Body body, Func<Task<string>> describe, CancellationToken stop)
+        ControlClient control, Body body, Func<Task<string>> describe, CancellationToken stop) =>
+        await ReportAsync(await control.SubmitAsync(body, stop), body, describe);
+
+    /// <summary>Prints the result with the details of a success, and returns the exit code.
+    /// </summary>
+    public static async Task<int> ReportAsync(
+        SubmitAnswer answer, Body body, Func<Task<string>> describe)
     {
-        SubmitAnswer answer = await control.SubmitAsync(body, stop);
         string success = $"The {body.Kind} transaction was applied.";
         try
         {

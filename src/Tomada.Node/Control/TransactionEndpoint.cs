@@ -1,20 +1,50 @@
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 
 namespace Tomada.Node.Control;
 
 /// <summary>The route that submits any transaction in the company's name.</summary>
-internal static class TransactionEndpoint
+internal sealed class TransactionEndpoint(LedgerClient ledger)
 {
-    public static void MapTransactions(this ControlRoutes routes) => routes.Submit(
+    // The ledger's format has no empty list of auditors, so the body cannot express this.
+    private static readonly ControlParameter s_noAuditors = new(
+        "noAuditors", typeof(bool), "For `SetRules`: whether the vote removes all auditors.");
+
+    public static void Map(ControlRoutes routes, Func<TransactionEndpoint> self) => routes.Submit(
         new("/transactions", "submitTransaction",
             StaffRole.Operate | StaffRole.Money | StaffRole.Govern,
-            "Sign and submit a transaction, and wait for its result. The role depends on `kind`."),
+            "Sign and submit a transaction, and wait for its result. The role depends on `kind`.",
+            s_noAuditors),
         (Body body, HttpContext context) =>
         {
             StaffGuard.SetLogSubject(context, body.Kind);
             StaffGuard.RequireRole(context, TransactionRoles.Of(body.GetType()));
-            return body;
+            return body is SetRules vote
+                ? self().KeepAccess(vote.Rules, s_noAuditors.Flag(context))
+                : body;
         });
+
+    /// <summary>
+    /// Fills in who may read the ledger. The ledger takes an omitted rule as off, so a program that
+    /// does not know these two rules would vote to publish the whole history.
+    /// </summary>
+    private SetRules KeepAccess(Rules asked, bool removesAuditors)
+    {
+        if (removesAuditors && asked.Auditors is not null)
+        {
+            throw ControlProblem.BadRequest(
+                "The rules list auditors, but noAuditors is true. Send only one of the two.");
+        }
+
+        Rules current = ledger.State.Rules;
+        bool isRestricted = asked.RestrictedAudit ?? current.RestrictedAudit ?? false;
+        return new SetRules(asked with
+        {
+            RestrictedAudit = isRestricted ? true : null,
+            Auditors = removesAuditors ? null : asked.Auditors ?? current.Auditors,
+        });
+    }
 }

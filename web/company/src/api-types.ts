@@ -8473,7 +8473,10 @@ export interface operations {
     };
     submitTransaction: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description For `SetRules`: whether the vote removes all auditors. */
+                noAuditors?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -51,6 +51,17 @@ export class Control {
   submit(kind: TransactionKind, body: object): Promise<unknown> {
     return this.post('/transactions', { kind, body } as Body<'/transactions'>);
   }
+
+  /**
+   * Votes for exactly these rules. The node keeps the restricted audit and the auditors unless a
+   * vote ends them explicitly.
+   */
+  voteForRules(rules: { restrictedAudit?: boolean; auditors?: unknown }): Promise<unknown> {
+    const body = { rules: { ...rules, restrictedAudit: rules.restrictedAudit ?? false } };
+    return this.post(
+      '/transactions', { kind: 'SetRules', body } as Body<'/transactions'>,
+      { noAuditors: rules.auditors === undefined });
+  }
 }
 
 function nullBeforeNetwork(cause: unknown): null {

@@ -34,3 +34,19 @@ test('values go into the path or the query, and stay text', () => {
     .toBe('/control/v1/evses?location=br-aaa%2Fx%26y%3D1');
   expect(urlOf('/status', undefined)).toBe('/control/v1/status');
 });
+
+test('a rules vote ends the restriction and removes the auditors explicitly', async () => {
+  const sent: unknown[] = [];
+  const control = new Control((url, init) => {
+    sent.push([url, JSON.parse(init?.body as string)]);
+    return Promise.resolve(new Response('{}'));
+  });
+  const kept = { restrictedAudit: true, auditors: [{ name: 'ipe', key: 'aa' }] };
+  await control.voteForRules({});
+  await control.voteForRules(kept);
+  const vote = (rules: object) => ({ kind: 'SetRules', body: { rules } });
+  expect(sent).toEqual([
+    ['/control/v1/transactions?noAuditors=true', vote({ restrictedAudit: false })],
+    ['/control/v1/transactions?noAuditors=false', vote(kept)],
+  ]);
+});

@@ -26,7 +26,7 @@ internal sealed class LedgerFeature(
         .AddFeature<LedgerFeature, ReplicationLoop>()
         .AddStarted(all => all.GetRequiredService<ReplicationLoop>().Desk)
         .AddSingleton<HistoryReader>()
-        .AddRoutes((routes, _) => routes.MapTransactions())
+        .AddRoutes<TransactionEndpoint>(TransactionEndpoint.Map)
         .AddRoutes<LedgerClient>(RulesEndpoint.Map);
 
     public override Task<ReplicationLoop> StartAsync(CancellationToken cancellationToken)

@@ -57,7 +57,7 @@
   }
 
   async function propose() {
-    await control.submit('SetRules', { rules: proposed });
+    await control.voteForRules(proposed);
     edits = null;
     if (current.votesNeeded > 1) {
       go('#/network/votes');

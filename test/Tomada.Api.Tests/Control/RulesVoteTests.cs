@@ -1,0 +1,42 @@
+using System.Text;
+using System.Text.Json;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests.Control;
+
+public sealed class RulesVoteTests
+{
+    [Fact]
+    public async Task A_vote_changes_who_may_read_the_ledger_only_explicitly()
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        Auditors auditors = Auditors.Of([new("ipe", new PublicKey(Digest.Of([1])))])!;
+        await VoteAsync(
+            node, Rules.Default with { Version = 2, RestrictedAudit = true, Auditors = auditors });
+
+        Rules kept = await VoteAsync(node, Rules.Default with { Version = 3, PaymentMs = 60_000 });
+        Assert.Equal((60_000, true), (kept.PaymentMs, kept.RestrictedAudit));
+        Assert.Equal(auditors, kept.Auditors);
+
+        Rules lifted =
+            await VoteAsync(node, Rules.Default with { Version = 4, RestrictedAudit = false });
+        Assert.Null(lifted.RestrictedAudit);
+        Assert.Equal(auditors, lifted.Auditors);
+
+        await VoteAsync(node, lifted with { Version = 5 }, "?noAuditors=true", 400);
+        Rules last = await VoteAsync(node, Rules.Default with { Version = 5 }, "?noAuditors=true");
+        Assert.Null(last.Auditors);
+    }
+
+    /// <summary>Votes as the only member, and returns the rules that are then in force.</summary>
+    private static async Task<Rules> VoteAsync(
+        ControlNode node, Rules rules, string query = "", int status = 200)
+    {
+        string body = Encoding.UTF8.GetString(Body.Codec.EncodeJson(new SetRules(rules)));
+        await node.CallAsync($"POST /transactions{query}", body, status);
+        JsonElement json = (await node.CallAsync("GET /rules")).GetProperty("rules");
+        Assert.True(Rules.Codec.TryReadJson(json, out Rules? current, out string? why), why);
+        return current;
+    }
+}
