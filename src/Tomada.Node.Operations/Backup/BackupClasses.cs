@@ -54,6 +54,7 @@ public static class BackupClasses
         ("tomada.json", BackupClass.Essential),
         ("control.token", BackupClass.Essential),
         ("accounts.json", BackupClass.Essential),
+        ("revoked-tokens", BackupClass.Essential),
         ("invoices/*", BackupClass.Essential),
         ("keys/*", BackupClass.Essential),
         ("ocpp/*", BackupClass.Essential),

@@ -14,6 +14,11 @@ public static class ReaderLimits
     /// </summary>
     public static readonly TimeSpan RemainingMax = TimeSpan.FromDays(367);
 
+    /// <summary>
+    /// Largest list of revoked tokens, about 1,300 of them. Beyond it, every token is rejected.
+    /// </summary>
+    public const int RevokedBytesMax = 256 * 1024;
+
     /// <summary>Validity of the token with which the staff app opens the explorer.</summary>
     public static readonly TimeSpan StaffValidity = TimeSpan.FromHours(1);
 

@@ -20,7 +20,7 @@ internal sealed class ReaderTokenEndpoints(LedgerClient ledger, NodeKeys keys)
                 "Create a token that opens a restricted ledger."),
             (ReaderTokenRequest request, HttpContext _) => self().Create(request.ValidMs));
 
-        // Nobody can revoke a single token, so one for staff must not outlast their account long.
+        // The node keeps no copy to revoke, so a token must not outlast a staff account long.
         routes.Post(
             new("/reader-tokens/explorer", "createExplorerToken", StaffRole.Look,
                 "Create a token that opens a restricted ledger for one hour."),

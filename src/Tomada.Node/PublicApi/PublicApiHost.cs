@@ -86,7 +86,8 @@ public sealed class PublicApiHost : IAsyncDisposable
         ApiGuard guard = new(metrics, rate ?? AddressRate.Default, wall);
         application.Use(next => context => guard.PassAsync(context, next));
         application.Use(ReaderPlace.TakeForVisitorAsync);
-        application.Use(new ReaderGuard(desk, metrics, drivers?.IsDriverOf).PassAsync);
+        RevokedTokens revoked = new(store.DataDirectory, logger);
+        application.Use(new ReaderGuard(desk, metrics, revoked, drivers?.IsDriverOf).PassAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
         UsePagePolicy(application, desk, drivers?.Map?.TileOrigin());

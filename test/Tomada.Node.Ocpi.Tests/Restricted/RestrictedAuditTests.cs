@@ -4,6 +4,7 @@ using Tomada.Api;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Common;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
@@ -63,6 +64,7 @@ public class RestrictedAuditTests
         await WalkAsReaderAndStrangerAsync(world, walk);
         await ReadAsDriversAsync(world, walk);
         await RejectTokensAsync(world);
+        await RevokeTokenAsync(world);
         await WalkFollowerAsync(world, walk);
         await RemoveAuditorAsync(world);
     }
@@ -244,6 +246,26 @@ public class RestrictedAuditTests
         {
             await AssertDeniedAsync(world, null, "restricted", path);
         }
+    }
+
+    private static async Task RevokeTokenAsync(RestrictedWorld world)
+    {
+        string file = Path.Combine(world.Network.B.DataDirectory, "revoked-tokens");
+        (string leaked, string other) = (TokenOf(world, days: 2), TokenOf(world, days: 3));
+        using HttpResponseMessage stream = await world.OpenAsync("/v1/events", leaked);
+        await File.WriteAllTextAsync(file, "not a token\n\n", Stop);
+        Assert.Equal(HttpStatusCode.OK, (await world.SendAsync("/v1/trips", leaked)).Status);
+
+        await File.AppendAllTextAsync(file, $"{leaked}\r\n", Stop);
+        await AssertDeniedAsync(world, leaked, "revoked-token");
+        await world.Network.SetRulesAsync(rules => rules);
+        await AssertEndsBeforeAsync(world, stream);
+        Assert.Equal(HttpStatusCode.OK, (await world.SendAsync("/v1/trips", other)).Status);
+
+        // A list that cannot be read might contain any token.
+        await File.AppendAllTextAsync(file, new string(' ', ReaderLimits.RevokedBytesMax), Stop);
+        await AssertDeniedAsync(world, other, "revoked-token");
+        File.Delete(file);
     }
 
     /// <summary>A follower holds no key, so it checks tokens with the ledger alone.</summary>

@@ -13,9 +13,11 @@ namespace Tomada.Node.PublicApi.Http;
 /// </summary>
 /// <param name="ledger">Has the rule, the members and the auditors.</param>
 /// <param name="metrics">Counts rejections.</param>
+/// <param name="revoked">The tokens that this node rejects.</param>
 /// <param name="isDriverOf">Returns whether a driver's credential belongs to a leg.</param>
 internal sealed class ReaderGuard(
-    LedgerClient ledger, NodeMetrics metrics, Func<string, LegId, bool>? isDriverOf)
+    LedgerClient ledger, NodeMetrics metrics, RevokedTokens revoked,
+    Func<string, LegId, bool>? isDriverOf)
 {
     /// <summary>Browsers cannot add a header to an event stream or a download.</summary>
     private const string Cookie = "tomada-reader";
@@ -53,6 +55,7 @@ internal sealed class ReaderGuard(
 
     public Task PassAsync(HttpContext context, RequestDelegate next)
     {
+        context.Features.Set(revoked);
         context.Features.Set(this);
         return Admit(context) is { } problem ? problem.WriteAsync(context, metrics) : next(context);
     }
@@ -132,6 +135,11 @@ internal sealed class ReaderGuard(
         if (token.Expires.UnixMs - now > ReaderLimits.RemainingMax.TotalMilliseconds)
         {
             return new(Status, "bad-token", "The reader token is valid for more than 366 days.");
+        }
+
+        if (context.Features.Get<RevokedTokens>()?.WhyRejected(token) is { } why)
+        {
+            return new(Status, "revoked-token", why);
         }
 
         reader = OwnerOf(token.Key, state, ledger.Self);
