@@ -32,6 +32,9 @@ internal sealed class ChainServer(NodeStore store, IPeerChannel peers)
     private ImmutableSortedDictionary<CompanyId, int> _waiting =
         ImmutableSortedDictionary<CompanyId, int>.Empty;
 
+    /// <summary>Whether every request has been served. Thread-safe.</summary>
+    public bool IsIdle => Volatile.Read(ref _waiting).Values.All(count => count == 0);
+
     /// <summary>Takes a request, unless as many of the same peer wait as may.</summary>
     public void Ask(ChainRequest request)
     {

@@ -230,7 +230,7 @@ public sealed partial class ReplicationLoop
     {
         tasks.Add(Worker.Loop("consensus", RunAsync, () => IsIdle));
         tasks.Add(Worker.Loop("consensus ticks", TickAsync));
-        tasks.Add(Worker.Loop("block server", _server.RunAsync));
+        tasks.Add(Worker.Loop("block server", _server.RunAsync, () => _server.IsIdle));
         tasks.Add(_repair.Prepare());
         tasks.Add(Worker.Loop("public log", Log.RunAsync, () => Log.IsIdle));
         tasks.Add(new HistoryFill(Desk, _store, _wall, _logger).CreateWorker());

@@ -2,6 +2,7 @@ using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Replication;
 
 namespace Tomada.Node.Following;
@@ -18,6 +19,7 @@ internal sealed partial class FollowLoop(
 
     private readonly LedgerClient _ledger = chain.Client;
     private readonly long _startedAtMs = wall.MonotonicMs();
+    private readonly LoopWait _wait = new();
     private volatile FollowSource? _better;
     private FollowSource? _logged;
     private CheckpointSignatures? _checkpoint;
@@ -39,6 +41,10 @@ internal sealed partial class FollowLoop(
 
     /// <summary>The height that the current source reports. Thread-safe.</summary>
     public long SourceHeight => Math.Max(Interlocked.Read(ref _sourceHeight), _ledger.State.Height);
+
+    /// <summary>Whether it waits for the clock, or for its source's next block. Thread-safe.
+    /// </summary>
+    public bool IsIdle => _wait.IsIdle;
 
     public FollowerAnswer Describe() => new(
         SourceHeight, SourceHeight - _ledger.State.Height, LagMs, sources.All.Length,
@@ -94,7 +100,7 @@ internal sealed partial class FollowLoop(
             }
 
             FollowSource source = sources.Current;
-            await Task.Delay(sources.PauseOf(source), wall, stop);
+            await _wait.For(Task.Delay(sources.PauseOf(source), wall, stop));
             Task pace = Task.Delay(FollowLimits.PollPeriod, wall, stop);
             try
             {
@@ -107,11 +113,11 @@ internal sealed partial class FollowLoop(
                 sources.MoveOn();
             }
 
-            await pace;
+            await _wait.For(pace);
         }
 
         // The stored blocks are still served, and a health check reports the fault.
-        await Task.Delay(Timeout.Infinite, stop);
+        await _wait.For(Task.Delay(Timeout.Infinite, stop));
     }
 
     private async Task StepAsync(FollowSource source, CancellationToken stop)
@@ -120,7 +126,9 @@ internal sealed partial class FollowLoop(
         // The first request does not wait, so that the follower is ready at once.
         TimeSpan wait = _logged == source ? FollowLimits.PollWait : TimeSpan.Zero;
         long dueAtMs = wall.MonotonicMs() + (long)wait.TotalMilliseconds;
-        BlockBatch batch = await source.PollAsync(before + 1, _checkpoint, wait, stop);
+        Task<BlockBatch> poll = source.PollAsync(before + 1, _checkpoint, wait, stop);
+        bool expectsResponse = wait == TimeSpan.Zero || SourceHeight > before;
+        BlockBatch batch = await (expectsResponse ? poll : _wait.For(poll));
         // A response that arrives slowly describes the source as it was when it was due.
         long asOfMs = Math.Min(wall.MonotonicMs(), dueAtMs);
         RequireOwnNetwork(batch);

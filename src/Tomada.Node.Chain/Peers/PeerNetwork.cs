@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Net;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
@@ -25,6 +27,9 @@ namespace Tomada.Node.Peers;
 /// </summary>
 public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
 {
+    /// <summary>The delays after a loop fails unexpectedly.</summary>
+    private static readonly Backoff s_retry = new(PeerLimits.BackoffMax, PeerLimits.ResolvePeriod);
+
     private readonly CancellationTokenSource _stopping = new();
     private readonly Lock _gate = new();
     private readonly List<Task> _tasks = [];
@@ -42,12 +47,14 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     private readonly RejectionLog _refusals;
     private readonly PeerWatch _watch;
     private readonly ReaderThreads? _readers;
+    private readonly Supervisor? _supervisor;
     private WebApplication? _server;
 
     private PeerNetwork(
         NodeConfig config, NodeKeys keys, NodeStore store, bool takesOver,
-        TimeProvider wall, ILogger<PeerNetwork> log)
+        TimeProvider wall, ILogger<PeerNetwork> log, Supervisor? supervisor)
     {
+        _supervisor = supervisor;
         Self = keys.SignedMember(config.Company, config.Name);
         Invitation invitation = new(config.Network);
         _refusals = new RejectionLog(log, wall);
@@ -68,7 +75,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         _readers = ReaderThreads.TryStart();
         _connector = new PeerConnector(
             config.Company, keys, _links, _runner.RunAsync, _readers, wall, log, _stopping.Token);
-        _discovery.Found = peer => Run(_connector.KeepConnectedAsync(peer));
+        _discovery.Found = peer =>
+            Run($"connection to {peer.Company}", () => _connector.KeepConnectedAsync(peer));
     }
 
     /// <summary>Where the peer endpoint really listens.</summary>
@@ -114,16 +122,17 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// <summary>Listens, announces, and starts to connect.</summary>
     /// <exception cref="DataDirectoryException">The configured interface does not exist, or the
     /// peer endpoint cannot be bound.</exception>
-    public static async Task<PeerNetwork> StartAsync(
+    internal static async Task<PeerNetwork> StartAsync(
         NodeConfig config,
         NodeKeys keys,
         NodeStore store,
         TimeProvider wall,
         ILogger<PeerNetwork> log,
         CancellationToken stop,
-        bool takesOver = false)
+        bool takesOver = false,
+        Supervisor? supervisor = null)
     {
-        PeerNetwork network = new(config, keys, store, takesOver, wall, log);
+        PeerNetwork network = new(config, keys, store, takesOver, wall, log, supervisor);
         try
         {
             await network.ListenAsync(PeerAddress.Of(config, log), keys, wall, stop)
@@ -148,7 +157,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         _links.Enter(new Joined(new NetworkId(network), state, restrictedAt));
 
     /// <summary>Dials an endpoint that nobody announced, as an invitation names them.</summary>
-    public void AddSeed(HostPort seed) => Run(_connector.KeepSeedAsync(seed));
+    public void AddSeed(HostPort seed) =>
+        Run($"connection to {seed}", () => _connector.KeepSeedAsync(seed));
 
     /// <summary>
     /// Whom the ledger knows has changed: frames pass between this node and who is known by now.
@@ -223,26 +233,42 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     private void Begin(IEnumerable<HostPort> seeds)
     {
         _discovery.RecallEndPoints();
-        Run(_discovery.AnnounceAsync());
-        Run(Fence.RunAsync(_stopping.Token));
+        Run("peer announcements", _discovery.AnnounceAsync);
+        Run("fencing", () => Fence.RunAsync(_stopping.Token), () => Fence.IsIdle);
         if (_multicast is not null)
         {
-            Run(_discovery.ListenAsync(_multicast));
+            Run("multicast discovery", () => _discovery.ListenAsync(_multicast));
         }
 
         foreach (HostPort seed in seeds)
         {
-            Run(_connector.KeepSeedAsync(seed));
+            AddSeed(seed);
         }
     }
 
     /// <summary>What runs until the node stops, or ends by itself.</summary>
-    private void Run(Task task)
+    private void Run(string name, Func<Task> loop, Func<bool>? isIdle = null)
     {
+        Task task = _supervisor is null
+            ? loop()
+            : SuperviseAsync(_supervisor, Worker.Loop(name, _ => loop(), isIdle, s_retry));
         lock (_gate)
         {
             _tasks.RemoveAll(each => each.IsCompletedSuccessfully);
             _tasks.Add(task);
+        }
+    }
+
+    // Bootstrap needs these loops before the supervisor starts its own workers.
+    private async Task SuperviseAsync(Supervisor supervisor, Worker worker)
+    {
+        try
+        {
+            await supervisor.RunAsync(worker, _stopping.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
+        {
+            // The node stopped before a retry.
         }
     }
 }

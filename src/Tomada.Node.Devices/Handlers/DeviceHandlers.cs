@@ -36,6 +36,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
     private readonly ConflictHandler _conflicts;
     private readonly ChargingHandler _charging;
     private readonly ClearingHandler _clearing;
+    private readonly ReceiptHandler _receipts;
+    private readonly EndSearch _ends;
     private readonly OwnTrips _own;
     private readonly TripHandler _trips;
     private readonly RequestHandler _requests;
@@ -75,14 +77,14 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _ledger, broker, store, _submitter, _stations, _charging, options.Wall);
         _clearing = new ClearingHandler(
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
-        ReceiptHandler receipts = new(broker, store, options.Receipts);
+        _receipts = new ReceiptHandler(broker, store, options.Receipts);
         Statuses = new EvseStatuses(_ledger, _stations);
         Plans = new(_ledger, Statuses.ForPlans, options.Roads, options.Owners, options.Logger);
         BackendTrips = new BackendTrips(_ledger, Plans, _loop, options.Owners);
-        _own = new OwnTrips(
-            _ledger, store, new EndSearch(options.Store, _inputs.Writer.WriteAsync));
+        _ends = new EndSearch(options.Store, _inputs.Writer.WriteAsync);
+        _own = new OwnTrips(_ledger, store, _ends);
         _trips = new TripHandler(
-            _ledger, broker, store, _submitter, options.Wall, receipts,
+            _ledger, broker, store, _submitter, options.Wall, _receipts,
             new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
             options.Owners?.Silent ?? (() => []));
         _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
@@ -94,7 +96,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _ledger, cpo, broker, store, _stations, _conflicts, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
-            receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
+            _receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
     }
 
     /// <summary>Enrols and revokes devices.</summary>
@@ -190,6 +192,10 @@ public sealed class DeviceHandlers : IAsyncDisposable
         tasks.AddQueue(
             "device requests", () => IsIdle && _submitter.IsIdle && _loop.IsIdle
                 && _drivers?.Extender.IsIdle != false);
+        tasks.AddQueue("plans", () => Plans.IsIdle);
+        tasks.AddQueue("receipts", () => _receipts.IsIdle);
+        tasks.AddQueue("search for ended trips", () => _ends.IsIdle);
+        tasks.AddQueue("MQTT broker", () => Broker.IsIdle);
     }
 
     /// <summary>Lists the company's stations and backends with their statuses.</summary>

@@ -34,8 +34,8 @@ internal sealed class OcpiBridge : IAsyncDisposable
 
     public OcpiListener Listener { get; }
 
-    /// <summary>Whether every connection's work has been started.</summary>
-    public bool IsIdle => _added.IsIdle;
+    /// <summary>Whether every connection's work has started, and no request left any.</summary>
+    public bool IsIdle => _added.IsIdle && _server.IsIdle;
 
     public T Module<T>()
         where T : OcpiModule => _modules.OfType<T>().Single();

@@ -4,6 +4,7 @@ using Tomada.DeviceApi;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Node.Backup;
+using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
@@ -102,6 +103,48 @@ public sealed class TestClockTests
         await network.AdvanceAsync(hour);
         Assert.DoesNotContain(HealthCodes.TaskFailing, CodesOf(node));
         Assert.Equal(4, tries);
+    }
+
+    [Fact]
+    public async Task A_network_does_not_settle_while_a_transaction_is_pending()
+    {
+        await using TestNetwork network = new(founders: 2, _clock);
+        (InProcessNode first, InProcessNode second) = (network.Add(), network.Add());
+        await network.StartAsync(Stop);
+        await network.SettleAsync();
+        await network.TickDuringAsync(second.StopAsync());
+
+        // A caller that waits for the result would keep the node busy by itself.
+        using CancellationTokenSource caller = new();
+        Task result = first.Ledger.SubmitAsync(LedgerWorld.Site(first.Ledger.Self), caller.Token);
+        ReplicationLoop loop = first.Services.GetRequiredService<ReplicationLoop>();
+        await network.TickDuringAsync(Eventually.UntilAsync(() => loop.HasWork));
+        await caller.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => result);
+
+        // Settling moves the clock only while a node is busy and makes no progress.
+        DateTimeOffset later = _clock.GetUtcNow() + (3 * ReplicationLoop.TickPeriod);
+        Task settling = network.SettleAsync();
+        await Eventually.UntilAsync(() => settling.IsCompleted || _clock.GetUtcNow() >= later);
+        Assert.False(settling.IsCompleted);
+
+        second.Launch();
+        await network.TickDuringAsync(settling);
+        Assert.Single(first.Ledger.State.Locations);
+    }
+
+    [Fact]
+    public async Task A_settled_node_has_shipped_the_events_that_were_due()
+    {
+        await using TestNetwork network = new(founders: 1, _clock);
+        string target = Directory.CreateDirectory(Path.Combine(network.Folder, "shipped")).FullName;
+        InProcessNode node = network.Add(config => config with { Backup = new(ShipTo: target) });
+        await network.StartAsync(Stop);
+        DateTimeOffset due = _clock.GetUtcNow() + s_minute;
+
+        await network.AdvanceAsync(s_minute);
+
+        Assert.True(node.Services.GetRequiredService<EventShipper>().ShippedUntil >= due);
     }
 
     private static IEnumerable<string> CodesOf(InProcessNode node) =>

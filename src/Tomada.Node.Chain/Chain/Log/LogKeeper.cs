@@ -23,6 +23,8 @@ internal sealed partial class LogKeeper
     private readonly ILogger _logger;
     private readonly List<HashTile> _edge = [];
     private readonly ConcurrentDictionary<(int Level, long Number), HashTile> _tiles = [];
+    private readonly LoopWait _gap = new();
+    private volatile LedgerFollower? _follower;
     private LogView _view;
     private TaskCompletionSource _grown = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _keptSize;
@@ -35,6 +37,12 @@ internal sealed partial class LogKeeper
 
     /// <summary>The tree as far as it was read.</summary>
     public LogView View => Volatile.Read(ref _view);
+
+    /// <summary>Whether it pauses because a stored block is missing.</summary>
+    public bool IsAtGap => _gap.IsIdle;
+
+    /// <inheritdoc cref="LedgerFollower.CheckCaughtUp"/>
+    public bool CheckCaughtUp() => _follower?.CheckCaughtUp() == true;
 
     /// <summary>
     /// Returns the tree once it has a number of entries. It returns a smaller tree if the ledger
@@ -68,8 +76,8 @@ internal sealed partial class LogKeeper
     public Task RunAsync(
         Func<LedgerState, CancellationToken, ValueTask> stand, CancellationToken stop)
     {
-        LedgerFollower follower = new(HandlerLedger.Of(_desk), ResetAsync, ApplyAsync);
-        return follower.RunAsync(stop);
+        _follower = new LedgerFollower(HandlerLedger.Of(_desk), ResetAsync, ApplyAsync);
+        return _follower.RunAsync(stop);
 
         // Blocks that have left memory are in the database.
         async Task ResetAsync(LedgerState state, CancellationToken ct)
@@ -188,7 +196,7 @@ internal sealed partial class LogKeeper
             if (View.Height == from)
             {
                 // A gap. Peers will send the missing blocks.
-                await Task.Delay(NodeLimits.RepairPeriod, _desk.Wall, stop);
+                await _gap.For(Task.Delay(NodeLimits.RepairPeriod, _desk.Wall, stop));
             }
         }
 

@@ -37,10 +37,10 @@ public sealed partial class PublicLog
         new BoundedChannelOptions(LogLimits.WitnessMax) { SingleReader = true });
 
     private readonly SortedDictionary<CompanyId, PeerSecond> _seconds = [];
+    private readonly LoopWait _wait = new();
     private CosignedHead? _newest;
     private CosignedHead? _unkept;
     private TaskCompletionSource _moved = NewSignal();
-    private Task _awaitedAlarm = Task.CompletedTask;
     private long _keptAtMs;
     private (long Height, long AtMs) _stood;
     private bool _saidBlocked;
@@ -79,9 +79,9 @@ public sealed partial class PublicLog
     /// <summary>Why this company has stopped cosigning; null if it has not.</summary>
     public string? Blocked => _heads.Blocked;
 
-    /// <summary>Whether the log has every block, and no message or timer to handle.</summary>
-    internal bool IsIdle => !IsBehind && _heard.Reader.Count + _asked.Reader.Count == 0
-        && !Volatile.Read(ref _awaitedAlarm).IsCompleted;
+    /// <summary>Whether the log has no block, message or timer to handle.</summary>
+    internal bool IsIdle => (_keeper.IsAtGap || (_keeper.CheckCaughtUp() && !IsBehind))
+        && _heard.Reader.Count + _asked.Reader.Count == 0 && _wait.IsIdle;
 
     /// <summary>The tree.</summary>
     internal LogView View => _keeper.View;
@@ -185,9 +185,7 @@ public sealed partial class PublicLog
                     Task.Delay(TimeSpan.FromMilliseconds(waitMs), _wall, stop), nowMs + waitMs);
             }
 
-            Volatile.Write(ref _awaitedAlarm, alarm.Rings);
-            await Task.WhenAny(stands, heard, asked, alarm.Rings);
-            Volatile.Write(ref _awaitedAlarm, Task.CompletedTask);
+            await _wait.For(Task.WhenAny(stands, heard, asked, alarm.Rings));
             stop.ThrowIfCancellationRequested();
             Step();
         }

@@ -1,5 +1,6 @@
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
 using Tomada.Node.Storage;
@@ -27,6 +28,7 @@ public sealed partial class FoundingService : IAsyncDisposable
     private readonly TaskCompletionSource<Genesis> _founded =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly SortedDictionary<CompanyId, (MemberRecord Member, Edition Edition)> _up = [];
+    private readonly LoopWait _wait = new();
     private readonly Task _running;
     private volatile FoundingStatus _status;
     private volatile NetworkId? _joining;
@@ -80,6 +82,9 @@ public sealed partial class FoundingService : IAsyncDisposable
     /// </summary>
     public bool IsBound => Volatile.Read(ref _operatorAbandons) == 0
         && _status is FoundingStatus.Signing or FoundingStatus.GivingUp;
+
+    /// <summary>Whether it waits for its next tick. Thread-safe.</summary>
+    internal bool IsIdle => _wait.IsIdle;
 
     /// <summary>The stored genesis; null before there is one.</summary>
     public static Genesis? ReadGenesis(NodeStore store) =>
@@ -146,7 +151,8 @@ public sealed partial class FoundingService : IAsyncDisposable
                 Step(new FoundingInput.Tick(Now()));
                 TellNews();
             }
-            while (await timer.WaitForNextTickAsync(_stopping.Token).ConfigureAwait(false));
+            while (await _wait.For(timer.WaitForNextTickAsync(_stopping.Token).AsTask())
+                .ConfigureAwait(false));
         }
         catch (Exception fatal) when (fatal is not OperationCanceledException)
         {

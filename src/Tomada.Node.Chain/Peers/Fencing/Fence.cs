@@ -4,6 +4,7 @@ using System.Net;
 using System.Security.Cryptography;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Authentication;
 using Tomada.Node.Peers.Links;
@@ -33,6 +34,7 @@ internal sealed class Fence
     private readonly Digest _tag;
     private readonly PeerLinks _links;
     private readonly TimeProvider _wall;
+    private readonly LoopWait _wait = new();
     private volatile InstanceClaim _own;
     private volatile bool _isStale;
 
@@ -56,6 +58,9 @@ internal sealed class Fence
 
     /// <summary>This node's claim, which it sends with its Hello.</summary>
     public byte[] OwnClaim => InstanceClaim.Codec.Encode(_own);
+
+    /// <summary>Whether <see cref="RunAsync"/> waits for its next tick.</summary>
+    public bool IsIdle => _wait.IsIdle;
 
     /// <summary>The number that stands for a process in marks.</summary>
     public static long RunOf(ReadOnlySpan<byte> nonce) =>
@@ -94,7 +99,7 @@ internal sealed class Fence
         long? raisedAt = null;
         try
         {
-            while (await timer.WaitForNextTickAsync(stop).ConfigureAwait(false))
+            while (await _wait.For(timer.WaitForNextTickAsync(stop).AsTask()).ConfigureAwait(false))
             {
                 bool isDue = raisedAt is not { } at
                     || _wall.GetElapsedTime(at) >= PeerLimits.InstancePeriod;

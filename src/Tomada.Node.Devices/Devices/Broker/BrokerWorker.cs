@@ -63,6 +63,10 @@ internal sealed class BrokerWorker : IAsyncDisposable
     /// <summary>Completes when the worker is connected.</summary>
     public Task Connected => _connected.Task;
 
+    /// <summary>Whether it is disconnected, or has no queued message.</summary>
+    public bool IsIdle =>
+        !Connected.IsCompleted || _given.Reader.Count + _leaving.Reader.Count == 0;
+
     /// <summary>The name for logs. An ID from version 1.1 contains the secret group name.</summary>
     private string Name => $"Worker {_clientId[(_clientId.LastIndexOf('-') + 1)..]}";
 

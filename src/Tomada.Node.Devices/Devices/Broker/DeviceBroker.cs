@@ -79,6 +79,9 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
     /// <summary>Stops accepting messages before a handover.</summary>
     internal IntakeGate Gate { get; } = new();
 
+    /// <summary>Whether no message is queued on a working connection to another process.</summary>
+    internal virtual bool IsIdle => true;
+
     protected Channel<Received> Arrivals { get; } =
         Channel.CreateBounded<Received>(BrokerLimits.InboxMax);
 

@@ -51,6 +51,8 @@ public sealed class ExternalBroker : DeviceBroker
 
     public override bool KeepsOrder => _workers.Length == 1;
 
+    internal override bool IsIdle => _workers.All(each => each.IsIdle);
+
     /// <summary>
     /// Connects in the background and again for ever: a node whose broker is down still takes part
     /// in the ledger. What Mosquitto reads of the devices is kept in the data directory.

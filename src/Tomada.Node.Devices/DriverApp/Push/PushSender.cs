@@ -6,6 +6,7 @@ using System.Threading.Channels;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;
 using Tomada.Common;
+using Tomada.Node.Common.Work;
 
 namespace Tomada.Node.DriverApp.Push;
 
@@ -14,7 +15,7 @@ namespace Tomada.Node.DriverApp.Push;
 /// the queue is in memory, and the app shows the same facts when it is opened.
 /// </summary>
 internal sealed partial class PushSender(
-    AppSettings settings, Subscriptions subscriptions, TimeProvider wall, ILogger logger)
+    AppSettings settings, Subscriptions subscriptions, Supervisor tasks, ILogger logger)
 {
     private readonly Channel<Notice> _queue =
         Channel.CreateBounded<Notice>(DriverAppLimits.NoticesMax);
@@ -22,20 +23,25 @@ internal sealed partial class PushSender(
     private readonly Lazy<string[]> _keys =
         new(() => settings.GetOrCreate("vapid", CreateKeys).Split(' '));
 
-    private readonly TokenBuckets<string> _logs = new(1 / 60.0, 1, wall);
+    private readonly TokenBuckets<string> _logs = new(1 / 60.0, 1, tasks.Clock);
     private readonly Lock _gate = new();
     private readonly HashSet<string> _tags = new(StringComparer.Ordinal);
     private readonly Queue<string> _tagOrder = [];
+    private int _queued;
 
     /// <summary>The VAPID public key, which a browser needs in order to subscribe.</summary>
     public string PublicKey => _keys.Value[0];
 
+    /// <summary>Whether no notice is queued. Each delivery is a worker of its own.</summary>
+    public bool IsIdle => Volatile.Read(ref _queued) == 0;
+
     /// <summary>Queues a notice, unless a recent one was about the same event.</summary>
     public void Enqueue(Notice notice)
     {
-        if (settings.Current.Push.Enabled && IsNew(notice.English.Tag))
+        if (settings.Current.Push.Enabled && IsNew(notice.English.Tag)
+            && _queue.Writer.TryWrite(notice))
         {
-            _queue.Writer.TryWrite(notice);
+            Interlocked.Increment(ref _queued);
         }
     }
 
@@ -55,8 +61,13 @@ internal sealed partial class PushSender(
         };
         await Parallel.ForEachAsync(
             _queue.Reader.ReadAllAsync(ct), options,
-            async (notice, stop) => await Task.WhenAll(subscriptions.Of(notice.Driver)
-                .Select(each => DeliverAsync(handler, notice, each, stop))));
+            async (notice, stop) =>
+            {
+                Task delivered = Task.WhenAll(subscriptions.Of(notice.Driver)
+                    .Select(each => tasks.RunAsync(CreateDelivery(handler, notice, each), stop)));
+                Interlocked.Decrement(ref _queued);
+                await delivered;
+            });
     }
 
     private static string CreateKeys()
@@ -86,40 +97,49 @@ internal sealed partial class PushSender(
         }
     }
 
-    private async Task DeliverAsync(
-        HttpMessageHandler handler, Notice notice, AppSubscription to, CancellationToken ct)
+    private Worker CreateDelivery(HttpMessageHandler handler, Notice notice, AppSubscription to)
     {
-        AppNotification text = to.Language == "en" ? notice.English : notice.Portuguese;
-        for (int attempt = 1; settings.Current.Push.Allows(to.Endpoint); attempt++)
+        int attempt = 0;
+        return new Worker("push delivery", ct => DeliverAsync(handler, notice, to, ++attempt, ct));
+    }
+
+    private async Task<Due> DeliverAsync(
+        HttpMessageHandler handler, Notice notice, AppSubscription to, int attempt,
+        CancellationToken ct)
+    {
+        if (!settings.Current.Push.Allows(to.Endpoint))
         {
-            HttpStatusCode? status = await SendAsync(handler, text, to, ct);
-            if (status is HttpStatusCode.Created)
-            {
-                return;
-            }
-
-            if (status is HttpStatusCode.NotFound or HttpStatusCode.Gone)
-            {
-                subscriptions.Remove(notice.Driver, to.Endpoint);
-                return;
-            }
-
-            bool isTemporary = status
-                is null or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
-            if (!isTemporary || attempt == DriverAppLimits.PushAttemptsMax)
-            {
-                // The rest of the URL identifies the phone, so only the host is logged.
-                string host = new Uri(to.Endpoint).Host;
-                if (_logs.TryTake(host))
-                {
-                    LogDropped(logger, host, status is { } code ? $"{(int)code}" : "none");
-                }
-
-                return;
-            }
-
-            await Task.Delay(DriverAppLimits.PushRetry, wall, ct);
+            return Due.Done;
         }
+
+        AppNotification text = to.Language == "en" ? notice.English : notice.Portuguese;
+        HttpStatusCode? status = await SendAsync(handler, text, to, ct);
+        if (status is HttpStatusCode.Created)
+        {
+            return Due.Done;
+        }
+
+        if (status is HttpStatusCode.NotFound or HttpStatusCode.Gone)
+        {
+            subscriptions.Remove(notice.Driver, to.Endpoint);
+            return Due.Done;
+        }
+
+        bool isTemporary = status
+            is null or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
+        if (isTemporary && attempt < DriverAppLimits.PushAttemptsMax)
+        {
+            return Due.In(DriverAppLimits.PushRetry);
+        }
+
+        // The rest of the URL identifies the phone, so only the host is logged.
+        string host = new Uri(to.Endpoint).Host;
+        if (_logs.TryTake(host))
+        {
+            LogDropped(logger, host, status is { } code ? $"{(int)code}" : "none");
+        }
+
+        return Due.Done;
     }
 
     /// <summary>Returns the push service's status, or null if it did not respond.</summary>

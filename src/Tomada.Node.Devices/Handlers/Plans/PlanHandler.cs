@@ -27,6 +27,9 @@ internal sealed partial class PlanHandler(
     private readonly RoutePlanning? _planning = roads is null ? null : new RoutePlanning(roads);
     private int _running;
 
+    /// <summary>Whether no plan is in progress. Thread-safe.</summary>
+    public bool IsIdle => Volatile.Read(ref _running) == 0;
+
     public IEnumerable<HealthFinding> CheckHealth() => _planning?.CheckHealth() ?? [];
 
     /// <summary>

@@ -15,7 +15,10 @@ namespace Tomada.Node.Handlers.Trips;
 internal sealed class EndSearch(
     NodeStore blocks, Func<HandlerInput, CancellationToken, ValueTask> tell)
 {
-    private bool _runs;
+    private volatile bool _runs;
+
+    /// <summary>Whether no search runs, and its result has been taken. Thread-safe.</summary>
+    public bool IsIdle => !_runs;
 
     /// <summary>
     /// Looks for the ends of trips; results arrive as <see cref="HandlerInput.EndsFound"/>. While

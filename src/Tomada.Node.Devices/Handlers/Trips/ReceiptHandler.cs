@@ -14,6 +14,9 @@ internal sealed class ReceiptHandler(
 {
     private int _waiting;
 
+    /// <summary>Whether no car waits for a receipt. Thread-safe.</summary>
+    public bool IsIdle => Volatile.Read(ref _waiting) == 0;
+
     /// <summary>
     /// A trip was confirmed to its car: the receipt follows. While too many wait it does not; the
     /// car asks for it.

@@ -16,6 +16,10 @@ internal sealed class OcpiServer(
 {
     private readonly ConcurrentDictionary<Task, bool> _background = [];
     private readonly TokenBucket _warnings = new(1.0 / 60, 3, partners.Clock);
+    private int _responding;
+
+    /// <summary>Whether no response is being sent, and no work that followed one runs.</summary>
+    public bool IsIdle => Volatile.Read(ref _responding) == 0 && _background.IsEmpty;
 
     /// <summary>Completes when the work that followed responses has ended.</summary>
     public Task DrainAsync() => Task.WhenAll(_background.Keys);
@@ -40,6 +44,8 @@ internal sealed class OcpiServer(
                 caller.Partner.Name, $"The backend sent the wrong token. {reply.Message}");
         }
 
+        // The backend can have the response before the work that follows it has begun.
+        Interlocked.Increment(ref _responding);
         try
         {
             Prepare(exchange, reply, http.Response);
@@ -58,6 +64,7 @@ internal sealed class OcpiServer(
         finally
         {
             Follow(reply.Afterwards);
+            Interlocked.Decrement(ref _responding);
         }
     }
 

@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 
 namespace Tomada.Node.Backup.Shipping;
 
@@ -11,6 +12,7 @@ namespace Tomada.Node.Backup.Shipping;
 internal sealed partial class EventShipper(
     string directory, Func<Shipment> open, TimeProvider wall, ILogger logger)
 {
+    private readonly LoopWait _wait = new();
     private volatile Progress _progress = new(null, wall.GetTimestamp());
     private volatile string? _failure;
 
@@ -23,6 +25,9 @@ internal sealed partial class EventShipper(
 
     /// <summary>Why the last attempt failed; null if it succeeded.</summary>
     public string? Failure => _failure;
+
+    /// <summary>Whether it is pausing until the next shipment is due.</summary>
+    public bool IsIdle => _wait.IsIdle;
 
     public bool IsBehind => wall.GetElapsedTime(_progress.Timestamp) > ShippingLimits.LagMax;
 
@@ -89,13 +94,12 @@ internal sealed partial class EventShipper(
 
     private void Run(CancellationToken stop)
     {
-        // The token's own wait handle is disposed if the node stops while the target hangs.
-        using ManualResetEventSlim stopped = new();
-        using CancellationTokenRegistration registration = stop.Register(stopped.Set);
         using Shipment shipment = open();
         while (!stop.IsCancellationRequested)
         {
-            stopped.Wait(ShipOnce(shipment), CancellationToken.None);
+            // Unlike Wait, this does not throw when the node stops.
+            Task pause = _wait.For(Task.Delay(ShipOnce(shipment), wall, stop));
+            Task.WaitAny([pause], CancellationToken.None);
         }
 
         ShipOnce(shipment);

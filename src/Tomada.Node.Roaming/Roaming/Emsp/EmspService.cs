@@ -43,6 +43,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     // A block that does not fit is not lost: the session's next progress finds the card blocked.
     private readonly Channel<long> _blocked = Channel.CreateBounded<long>(EmspLimits.QueueMax);
     private ImmutableArray<Func<LegId, DriverLeg?>> _legSources;
+    private int _cardsToStop;
 
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
     /// </summary>
@@ -75,6 +76,9 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>The number of makers of reservations. It grows when OCPI starts.</summary>
     public int LegSourceCount => _legSources.Length;
+
+    /// <summary>Whether no write is queued, and no blocked card has sessions to stop.</summary>
+    public bool IsIdle => Volatile.Read(ref _cardsToStop) == 0 && _store.IsIdle;
 
     /// <summary>Works until it is canceled. A failure must stop the node.</summary>
     public async Task RunAsync(CancellationToken ct)
@@ -377,7 +381,13 @@ internal sealed partial class EmspService : IAsyncDisposable
         await _calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
 
-    private void OnBlocked(long card) => _blocked.Writer.TryWrite(card);
+    private void OnBlocked(long card)
+    {
+        if (_blocked.Writer.TryWrite(card))
+        {
+            Interlocked.Increment(ref _cardsToStop);
+        }
+    }
 
     private async Task StopBlockedAsync(CancellationToken ct)
     {
@@ -398,6 +408,7 @@ internal sealed partial class EmspService : IAsyncDisposable
             rows => rows.OpenOfCard(card, _ledger.Now()), ct).ConfigureAwait(false);
         await Task.WhenAll(open.Select(each => StopAsync(each, VoucherIssuer.CardInvalid, ct)))
             .ConfigureAwait(false);
+        Interlocked.Decrement(ref _cardsToStop);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Rejected a card at {Evse}: {Why}")]

@@ -34,6 +34,8 @@ internal sealed class EmspStore : IDisposable
     /// <inheritdoc cref="Database.Failed"/>
     public Task Failed => _database.Failed;
 
+    public bool IsIdle => _writes.IsIdle;
+
     /// <summary>Runs a function alone, and returns its result once its writes are on disk. An
     /// exception rolls them back.</summary>
     public Task<T> WriteAsync<T>(Func<SessionRows, T> work, CancellationToken ct) =>

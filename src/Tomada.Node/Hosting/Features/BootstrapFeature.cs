@@ -33,6 +33,7 @@ internal sealed class BootstrapFeature(
         await await Task.WhenAny(founding.Founded, peers.Fence.Stale)
             .WaitAsync(cancellationToken);
         tasks.Watch(founding.Completion);
+        tasks.AddQueue("bootstrap", () => founding.IsIdle);
         return await founding.Founded;
     }
 }

@@ -42,14 +42,14 @@ internal sealed class DriverAppFeature(
         AppSettings settings = new(store);
         FaultReports reports = new(store, chain, peers.Calls);
         Subscriptions subscriptions = new(store, registry, settings);
-        PushSender push = new(settings, subscriptions, clock, logger);
+        PushSender push = new(settings, subscriptions, tasks, logger);
         NoticeSource notices = new(chain, DriverOf, push.Enqueue);
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
             chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock);
         tasks.Add(reports.CreateWorker());
         tasks.Add(notices.CreateWorker());
-        tasks.Add(Worker.Loop("push notifications", push.RunAsync));
+        tasks.Add(Worker.Loop("push notifications", push.RunAsync, () => push.IsIdle));
         return Task.FromResult(service);
 
         string? DriverOf(TripId trip) => DeviceAddress.TryParseUser(

@@ -28,7 +28,7 @@ internal sealed class PeerFeature(
     public override async Task<PeerNetwork> StartAsync(CancellationToken cancellationToken)
     {
         PeerNetwork network = await PeerNetwork.StartAsync(
-            config, keys, store, clock, logger, cancellationToken, settings.TakesOver);
+            config, keys, store, clock, logger, cancellationToken, settings.TakesOver, tasks);
         tasks.Watch(network.Fence.Stale);
         health.Add(network.Fence.Findings);
         health.Add(network.Watch.Check);

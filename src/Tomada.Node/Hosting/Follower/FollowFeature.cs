@@ -49,8 +49,8 @@ internal sealed class FollowFeature(
             Loop.IsCurrent ? monitor.ListOutages() : [HealthCodes.FollowerBehind];
         health.Add(Loop.CheckHealth);
         health.Add(tasks.Check);
-        tasks.Add(Worker.Loop("following", FollowAsync));
-        tasks.Add(Worker.Loop("public log", Chain.Log.RunAsync));
+        tasks.Add(Worker.Loop("following", FollowAsync, () => Loop.IsIdle));
+        tasks.Add(Worker.Loop("public log", Chain.Log.RunAsync, () => Chain.Log.IsIdle));
         tasks.Add(downloads.CreateRepairWorker());
         tasks.Add(downloads.CreateForecastWorker(() => Loop.IsCurrent));
         tasks.Add(new HistoryFill(Client, store, clock, logger).CreateWorker());
