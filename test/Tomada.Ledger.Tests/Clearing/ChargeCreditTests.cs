@@ -1,6 +1,5 @@
 using Tomada.Ledger.Tests.AdHoc;
 using Tomada.Ledger.Tests.Backends;
-using Tomada.Ledger.Tests.Charging;
 using Tomada.Primitives;
 using Xunit;
 using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
@@ -16,7 +15,7 @@ public class ChargeCreditTests
     [Fact]
     public void A_reserved_session_is_credited_without_a_dispute_and_only_by_its_CPO()
     {
-        Plug plug = Plug.Charged(_world, A, Evse(B), slot: 1);
+        Charging.Plug plug = Charging.Plug.Charged(_world, A, Evse(B), slot: 1);
 
         Assert.Equal(ReasonCode.DisputeOfOther, _world.ReasonOf(A, new CreditCdr(plug.Id)));
         Assert.Equal(
@@ -126,7 +125,7 @@ public class ChargeCreditTests
             Currency.Brl, [new([new PriceComponent(TariffDimension.Time, 60_000_000, 1)])]);
         _world.Apply(B, new PutTariff(TariffOf(B), byTime));
         TripId trip = _world.Confirm(A, Leg(Evse(B), 1) with { Tariff = byTime.Hash() });
-        Plug plug = Plug.Of(_world, new LegId(trip, 1), Evse(B), 1);
+        Charging.Plug plug = Charging.Plug.Of(_world, new LegId(trip, 1), Evse(B), 1);
         _world.AppendAt(plug.At(22));
         plug.Begin();
 

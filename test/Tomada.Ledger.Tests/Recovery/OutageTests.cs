@@ -1,5 +1,4 @@
 using Tomada.Ledger.Tests.AdHoc;
-using Tomada.Ledger.Tests.Charging;
 using Tomada.Ledger.Tests.Clearing;
 using Tomada.Primitives;
 using Xunit;
@@ -93,7 +92,7 @@ public class OutageTests
     public void A_reserved_session_during_an_outage_is_billed_and_is_no_no_show()
     {
         TripId trip = _world.Confirm(A, Leg(Evse(B), 1));
-        Plug plug = Plug.Of(_world, new LegId(trip, 1), Evse(B), 1);
+        Charging.Plug plug = Charging.Plug.Of(_world, new LegId(trip, 1), Evse(B), 1);
 
         _world.PassDays(3);
 
