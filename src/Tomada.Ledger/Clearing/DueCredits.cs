@@ -23,7 +23,7 @@ internal static class DueCredits
 
         return dispute.Replaced is null
             ? !AwaitsPayment(state, dispute)
-            : Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period.Number);
+            : Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
     }
 
     /// <summary>

@@ -53,7 +53,7 @@ internal static class Replacements
 
     /// <summary>Returns whether the CDR that replaced this one is in a period or an earlier one.
     /// </summary>
-    public static bool IsNettedBy(Working state, SessionId replaced, int period)
+    public static bool IsNettedBy(Working state, SessionId replaced, Period period)
     {
         SessionId id = replaced with { Attempt = replaced.Attempt + 1 };
         state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
@@ -63,8 +63,8 @@ internal static class Replacements
         }
 
         Cdr cdr = state.Cdrs.Get(id);
-        Timestamp until = state.Periods.Get(period).Until!.Value;
-        if (cdr.NettedBy <= period || dispute?.Parts().Any(x => x.SettledIn <= period) == true)
+        (int number, Timestamp until) = (period.Number, period.Until!.Value);
+        if (cdr.NettedBy <= number || dispute?.Parts().Any(x => x.SettledIn <= number) == true)
         {
             return true;
         }

@@ -84,6 +84,7 @@ public class ContestTests
     [Fact]
     public void Who_may_lie_alone_does_not_outvote_a_creditor()
     {
+        _world = Reported(edition: 3);
         Say(LedgerWorld.B, new DenyPayment(1, 1, s_evidence));
         Say(LedgerWorld.C, new VotePayment(1, 1, false));
         Say(LedgerWorld.C, new VotePayment(1, 1, true));
@@ -167,6 +168,7 @@ public class ContestTests
     [Fact]
     public void Further_reports_erase_no_votes_and_start_no_deadline()
     {
+        _world = Reported(edition: 3);
         Say(LedgerWorld.B, new DenyPayment(1, 1, s_evidence));
         Say(s_d, new VotePayment(1, 1, false));
         Say(s_e, new VotePayment(1, 1, false));

@@ -9,7 +9,9 @@ public class DisputeTests
 {
     private static readonly Digest s_evidence = Digest.Of([1]);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    // Edition 4 also nets the undisputed part, which UndisputedPartTests covers.
+    private readonly LedgerWorld _world =
+        LedgerWorld.WithStations(Rules.Default with { Edition = 3 });
     private readonly Plug _plug;
 
     public DisputeTests() => _plug = Plug.Charged(

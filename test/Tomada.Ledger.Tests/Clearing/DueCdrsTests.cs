@@ -31,6 +31,7 @@ public class DueCdrsTests
     [Fact]
     public void A_disputed_one_leaves_the_sums_and_names_the_period_in_which_it_stands()
     {
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = 3 });
         Plug stays = Accepted(A, B, 0);
         Plug disputed = Accepted(C, B, 1);
         _world.Submit(C, new DisputeCdr(

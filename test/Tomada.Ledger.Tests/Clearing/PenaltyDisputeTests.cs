@@ -12,7 +12,9 @@ public class PenaltyDisputeTests
 {
     private static readonly Digest s_evidence = Digest.Of([1]);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    // Edition 4 also nets the undisputed part, which UndisputedPartTests covers.
+    private readonly LedgerWorld _world =
+        LedgerWorld.WithStations(Rules.Default with { Edition = 3 });
     private readonly LegId _leg;
 
     public PenaltyDisputeTests()

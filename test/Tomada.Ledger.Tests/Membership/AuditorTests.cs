@@ -30,6 +30,7 @@ public class AuditorTests
         LedgerWorld world = Empty(Rules.Default with { RestrictedAudit = true });
         world.Submit(A, new SetRules(Rules.Default with { Version = 2, RestrictedAudit = false }));
         world.Submit(B, new SetRules(Rules.Default with { Version = 2 }));
+        world.AppendAt(world.State.NextDeadline!.Value);
         Assert.Null(world.State.Rules.RestrictedAudit);
     }
 

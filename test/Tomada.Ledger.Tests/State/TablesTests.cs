@@ -15,6 +15,7 @@ public class TablesTests
             "cdr-price", "charged-until", "hold", "account", "period", "gross-debt",
             "payment-contest", "write-off-votes", "credit-limit", "dispute", "deadline",
             "free-for-waiting", "conduct", "pending-offer", "upgraded-to", "parked", "report",
+            "outages", "extended-at", "earlier-report-time", "dispute-flood", "written-off-debt",
         ],
         Tables.All.Where(table => table.IsProven).Select(table => table.Name));
 

@@ -160,8 +160,8 @@ public class BlockedEvseTests
         _world = WithStations(Rules.Default with { Edition = 2 });
         TripId trip = _world.Confirm(A, Leg(s_evse, 2));
         Remove(A);
-        _world.Submit(B, new SetRules(Rules.Default with { Version = 2 }));
-        _world.Submit(C, new SetRules(Rules.Default with { Version = 2 }));
+        _world.Submit(B, new SetRules(Rules.Default with { Version = 2, Edition = 3 }));
+        _world.Submit(C, new SetRules(Rules.Default with { Version = 2, Edition = 3 }));
         Assert.Equal(TripState.Confirmed, _world.State.Trips[trip].State);
 
         _world.Append();
