@@ -14,7 +14,12 @@ public class CoverageTests
     /// What no released program could write: the name of a transaction or effect, or a value such
     /// as "DeadlineKind.Snooze". A new reason code needs no entry here.
     /// </summary>
-    private static readonly string[] s_sinceTheLastRelease = [];
+    private static readonly string[] s_sinceTheLastRelease =
+    [
+        "Heartbeat", "OutageRecorded", "DeadlineExtended", "PaymentSetOff",
+        "DeadlineKind.RulesVote", "DeadlineKind.PublicAudit",
+        "PaymentState.SetOff", "PaymentKind.Direct",
+    ];
 
     private static readonly AppliedBlock[] s_blocks =
         [.. Release.All.SelectMany(each => each.Blocks)];

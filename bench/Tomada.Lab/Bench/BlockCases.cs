@@ -55,6 +55,10 @@ internal sealed class BlockCases
         ("retirement", (_, world) => Retirement(world)),
         ("removed-member", (_, world) => RemovedMember(world)),
         ("period", (_, world) => LargestPeriod(world)),
+        ("corrections", (_, world) => MoneyCases.Corrections(world)),
+        ("set-offs", (_, world) => MoneyCases.SetOffs(world)),
+        ("unpaid-periods", (_, world) => MoneyCases.UnpaidPeriods(world)),
+        ("outages", (_, world) => MoneyCases.Outages(world)),
         ("membership", (_, world) => Membership(world)),
         ("all-at-once", (cases, world) => cases.AllAtOnce(world)),
     ];

@@ -56,6 +56,8 @@ internal sealed class BlockWorld
 
     public static CompanyId Company(int number) => CompanyId.Parse($"br-{number:d3}");
 
+    public static byte[] SignAs(int member, byte[] message) => s_keys[member].Sign(message);
+
     public static Digest Hash(long number) => Digest.Of(BitConverter.GetBytes(number));
 
     /// <summary>Returns the time that is so long after genesis.</summary>

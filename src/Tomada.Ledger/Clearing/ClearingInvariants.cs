@@ -321,6 +321,12 @@ internal static class ClearingInvariants
         }
     }
 
+    private static IEnumerable<(Claim, AccountKind)> ReleasedFromSuspense(ClearingRows rows) =>
+        from each in rows.Disputes.Values
+        where each is { Suspends: true, Undisputed: not null }
+        let released = new Claim(each.Creditor, each.Debtor, each.Undisputed!.Value)
+        select (released, AccountKind.Suspense);
+
     /// <summary>Every balance is the sum of what the CDRs and payments in that stage say.</summary>
     private static void CheckBalances(ClearingRows rows)
     {
@@ -341,11 +347,7 @@ internal static class ClearingInvariants
                 each.Claim, each.IsOpen ? AccountKind.Clearing : AccountKind.Suspense))
             .Concat(rows.Disputes.Values.Where(each => each.AwaitsNetting)
                 .Select(each => (each.Claim, AccountKind.Clearing)))
-            .Concat(
-                from each in rows.Disputes.Values
-                where each is { Suspends: true, Undisputed: not null }
-                let released = new Claim(each.Creditor, each.Debtor, each.Undisputed!.Value)
-                select (released, AccountKind.Suspense)))
+            .Concat(ReleasedFromSuspense(rows)))
         {
             Add(claim.Creditor, kind, claim.Amount);
             Add(claim.Debtor, kind, -claim.Amount);

@@ -71,8 +71,11 @@ public static class ClearingLimits
     /// </summary>
     public const int SetOffsMax = 8;
 
-    /// <summary>Unpaid periods of one debtor, oldest first, in which a set-off looks.</summary>
-    public const int SetOffPeriodsMax = 32;
+    /// <summary>
+    /// Unpaid periods of one debtor that a rule reads, oldest first. With more, all that it owes
+    /// counts against each creditor's limit.
+    /// </summary>
+    public const int UnpaidPeriodsMax = 32;
 
     /// <summary>
     /// Most positions of a period in which former and overdue members are settled directly, and

@@ -11,33 +11,19 @@ internal static class CreditUse
     /// </summary>
     public static long Of(Working state, DebtId debt)
     {
-        long used = Debts.SumOf(state, debt);
+        (CompanyId creditor, CompanyId debtor) = debt.Between;
         if (!state.Edition.CountsCreditByCreditor)
         {
-            return used;
+            return Debts.SumOf(state, debt);
         }
 
-        (CompanyId creditor, CompanyId debtor) = debt.Between;
-        foreach (Period period in UnpaidPeriods.Of(state, debtor))
+        if (HasTooManyPeriods(state, debtor))
         {
-            GrossId gross = new(period.Number, debtor, debt.Currency);
-            if (GrossDebts.Of(state, gross).IsEmpty)
-            {
-                continue;
-            }
-
-            Payment[] netted =
-            [
-                .. UnpaidPeriods.PaymentsOf(state, period, debtor, debt.Currency)
-                    .Where(each => each.Kind is null or PaymentKind.Cover),
-            ];
-            long owed = GrossDebts.Owed(state, gross, creditor)
-                - GrossDebts.Owed(state, gross with { Debtor = creditor }, debtor);
-            used += Math.Clamp(owed, 0, netted.Sum(each => each.Amount.Amount))
-                - netted.Where(each => each.To == creditor).Sum(each => each.Amount.Amount);
+            return DebtsOf(state, debtor, debt.Currency).Sum(each => Debts.SumOf(state, each));
         }
 
-        return used;
+        return Debts.SumOf(state, debt)
+            + Corrections(state, debtor, debt.Currency, creditor).Sum(each => each.Amount);
     }
 
     /// <summary>
@@ -52,20 +38,67 @@ internal static class CreditUse
     public static long OfNetworkLimit(
         Working state, CompanyId debtor, Currency currency, IReadOnlyCollection<CompanyId> asked)
     {
+        bool isExact = !HasTooManyPeriods(state, debtor);
+        ILookup<CompanyId, long> corrections =
+            (isExact ? Corrections(state, debtor, currency, only: null) : [])
+            .ToLookup(each => each.Creditor, each => each.Amount);
         long used = 0;
-        foreach (CompanyId creditor in state.Members.Rows.Keys.Concat(state.Parties.Rows.Keys))
+        foreach (DebtId debt in DebtsOf(state, debtor, currency)
+            .Where(each => !isExact || CreditRules.Find(state, each) is null))
         {
-            state.Work.Add(1);
-            DebtId debt = new(new DebtorId(creditor, debtor), currency);
-            if (creditor == debtor || CreditRules.Find(state, debt) is not null)
+            CompanyId creditor = debt.Between.Creditor;
+            state.Of(Tables.Disputed).TryGet(debt, out long disputed);
+            long owed = Debts.SumOf(state, debt) + corrections[creditor].Sum();
+            used += Math.Max(0, owed - (asked.Contains(creditor) ? 0 : disputed));
+        }
+
+        return used;
+    }
+
+    private static bool HasTooManyPeriods(Working state, CompanyId debtor) =>
+        UnpaidPeriods.CountOf(state, debtor) > ClearingLimits.UnpaidPeriodsMax;
+
+    private static IEnumerable<DebtId> DebtsOf(Working state, CompanyId debtor, Currency currency)
+    {
+        state.Work.Add(state.Members.Rows.Count + state.Parties.Rows.Count);
+        return state.Members.Rows.Keys.Concat(state.Parties.Rows.Keys)
+            .Where(creditor => creditor != debtor)
+            .Select(creditor => new DebtId(new DebtorId(creditor, debtor), currency));
+    }
+
+    /// <summary>
+    /// Moves the debtor's netted payments from the companies that netting chose to those that it
+    /// owed before.
+    /// </summary>
+    private static IEnumerable<(CompanyId Creditor, long Amount)> Corrections(
+        Working state, CompanyId debtor, Currency currency, CompanyId? only)
+    {
+        foreach (Period period in UnpaidPeriods.Of(state, debtor))
+        {
+            GrossId gross = new(period.Number, debtor, currency);
+            Payment[] netted =
+            [
+                .. UnpaidPeriods.PaymentsOf(state, period, debtor, currency)
+                    .Where(each => each.Kind is null or PaymentKind.Cover),
+            ];
+            if (netted.Length == 0 || GrossDebts.Of(state, gross).IsEmpty)
             {
                 continue;
             }
 
-            state.Of(Tables.Disputed).TryGet(debt, out long disputed);
-            used += Math.Max(0, Of(state, debt) - (asked.Contains(creditor) ? 0 : disputed));
-        }
+            long unpaid = netted.Sum(each => each.Amount.Amount);
+            foreach ((CompanyId creditor, long owed) in GrossDebts.Of(state, gross)
+                .Where(each => each.Creditor == (only ?? each.Creditor)))
+            {
+                state.Work.Add(1);
+                long back = GrossDebts.Owed(state, gross with { Debtor = creditor }, debtor);
+                yield return (creditor, Math.Clamp(owed - back, 0, unpaid));
+            }
 
-        return used;
+            foreach (Payment payment in netted.Where(each => each.To == (only ?? each.To)))
+            {
+                yield return (payment.To, -payment.Amount.Amount);
+            }
+        }
     }
 }

@@ -123,7 +123,7 @@ internal static class SetOffs
 
         // A set-off can add a payment, so the period needs room.
         foreach (Period period in UnpaidPeriods.Of(state, back.Debtor)
-            .Take(ClearingLimits.SetOffPeriodsMax)
+            .Take(ClearingLimits.UnpaidPeriodsMax)
             .Where(each =>
                 each.Payments.Length + ClearingLimits.SetOffsMax <= LedgerLimits.PeriodPaymentsMax))
         {

@@ -19,6 +19,8 @@ internal static class UnpaidPeriods
     public static IEnumerable<Period> Of(Working state, CompanyId debtor) =>
         NumbersOf(state, debtor).Select(state.Periods.Get);
 
+    public static int CountOf(Working state, CompanyId debtor) => NumbersOf(state, debtor).Length;
+
     /// <summary>Lists a company's open payments in one period and currency.</summary>
     public static IEnumerable<Payment> PaymentsOf(
         Working state, Period period, CompanyId debtor, Currency currency)

@@ -109,6 +109,23 @@ public class DefaultTests
         Assert.Null(Vouchers.CheckCredit(_world.State, A, B, Brl(500)));
     }
 
+    [Fact]
+    public void Many_small_unpaid_periods_do_not_hide_a_large_one()
+    {
+        _world.Vote(rules => rules with { MonthEnd = true });
+        _world.Apply(B, new SetCreditLimit(A, Currency.Brl, 600));
+        for (int i = 0; i < ClearingLimits.UnpaidPeriodsMax; i++)
+        {
+            _world.Owes(A, C, 1);
+            _world.CloseOpen();
+        }
+
+        CloseChain();
+
+        Assert.NotNull(Vouchers.CheckCredit(_world.State, A, B, Brl(101)));
+        Assert.Null(Vouchers.CheckCredit(_world.State, A, B, Brl(50)));
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

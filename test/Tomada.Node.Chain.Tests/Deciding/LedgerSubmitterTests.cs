@@ -88,7 +88,7 @@ public sealed class LedgerSubmitterTests : IDisposable
             (new StartSession(new(session, s_evse, new byte[32], start, 0), new byte[64]), lapse),
             (new ReportMeter(new(session, 1, until, 9), new byte[64]), lapse),
             (new EndSession(new(session, 1, until, 9, EndReason.Driver), new byte[64]), lapse),
-            (report, Vouchers.DeadlineOf(_ledger.State.Rules, voucher)),
+            (report, Vouchers.DeadlineOf(_ledger.State, voucher)),
         ];
         Gen<Submission[]> failures = Pick(s_undecided, s_rejected, s_failed).Array[1, 9];
         Gen.Select(Pick(duties), Gen.Double[0, 0.9], failures).Sample((duty, at, ends) =>

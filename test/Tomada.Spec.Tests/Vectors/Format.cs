@@ -113,6 +113,7 @@ internal static class Format
         Of("ReportCharge", ReportCharge.Codec),
         Of("SignedVoucher", SignedVoucher.Codec),
         Of("Voucher", Voucher.Codec),
+        Of("StandingVoucher", StandingVoucher.Codec),
         Of("ReportedPeriod", ReportedPeriod.Codec),
         Of("TariffContent", TariffContent.Codec),
         Of("RevokeCharge", RevokeCharge.Codec),
@@ -189,7 +190,11 @@ internal static class Format
         Of("LossesReturned", LossesReturned.Codec),
         Of("PaymentDenied", PaymentDenied.Codec),
         Of("PaymentWrittenOff", PaymentWrittenOff.Codec),
+        Of("PaymentSetOff", PaymentSetOff.Codec),
         Of("DeadlineRan", DeadlineRan.Codec),
+        Of("DeadlineExtended", DeadlineExtended.Codec),
+        Of("Heartbeat", Heartbeat.Codec),
+        Of("OutageRecorded", OutageRecorded.Codec),
     ];
 
     public static IReadOnlyList<KnownType> State { get; } =
@@ -238,6 +243,7 @@ internal static class Format
         Of("DebtorId", DebtorId.Codec),
         Of("CreditLimits", CreditLimits.Codec),
         Of("Dispute", Dispute.Codec),
+        Of("NettedChange", NettedChange.Codec),
         Of("DisputeVote", DisputeVote.Codec),
         Of("StateEntry", StateEntry.Codec),
         Of("StateProof", StateProof.Codec),
@@ -245,6 +251,7 @@ internal static class Format
         Of("StateReceipt", StateReceipt.Codec),
         Of("TimerWork", TimerWork.Codec),
         Of("Parking", Parking.Codec),
+        Of("EarlierReportTime", EarlierReportTime.Codec),
         Of("WorkParked", WorkParked.Codec),
         Of("WorkReleased", WorkReleased.Codec),
         Of("DeadlineSubject", DeadlineSubject.Codec),

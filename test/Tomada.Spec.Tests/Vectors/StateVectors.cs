@@ -195,6 +195,13 @@ internal sealed class StateVectors
         rows.Add(Tables.UpgradedTo, Tables.OnlyRow, 3);
         rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
         rows.Add(Tables.Reports, AdHoc.Report.Session, AdHoc.Reported);
+        Timestamp at = AdHoc.Report.End;
+        DebtorId parties = new(Sample.B, Sample.A);
+        rows.Add(Tables.Outages, Tables.OnlyRow, [new(at, at.Plus(TimeSpan.FromDays(4)))]);
+        rows.Add(Tables.ExtendedAt, new DeadlineSubject(DeadlineKind.PeriodPayments, "1"), at);
+        rows.Add(Tables.EarlierReportTime, Tables.OnlyRow, new(Rules.ReportMostMs, at));
+        rows.Add(Tables.DisputeFloods, parties, at);
+        rows.Add(Tables.WrittenOffDebts, new DebtId(parties, Currency.Brl), 1_100);
         return rows;
     }
 

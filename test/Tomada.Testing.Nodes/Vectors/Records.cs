@@ -219,6 +219,12 @@ internal static class Records
         new WorkReleased(TimerWork.All(TimerKind.PeriodSchedule)),
         new ChargeRevoked(AdHoc.Report.Session),
         new LegMoved(Sample.Leg, Sample.Evse, EvseId.Parse($"{Sample.B}/spare")),
+        new Heartbeat(Dispute.At),
+        new OutageRecorded(new TimeWindow(Dispute.At, Dispute.At.Plus(TimeSpan.FromDays(4)))),
+        new DeadlineExtended(
+            new DeadlineSubject(DeadlineKind.PeriodPayments, "1"),
+            Dispute.At.Plus(TimeSpan.FromDays(7))),
+        new PaymentSetOff(1, 2, [Lost with { State = PaymentState.SetOff }]),
     ];
 
     public static IEnumerable<Entry> Entries()
