@@ -238,8 +238,8 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
             $"the network was down from {Time(each.Gap.From)}, which extends its deadlines",
         DeadlineExtended each => $"after an outage, a deadline moved to {Time(each.Until)}",
         PaymentSetOff each =>
-            $"{each.Payments[^1].Amount} that was overdue in period {each.Period} is set off "
-                + $"against a claim in period {each.Against}",
+            $"{each.Payments[^1].Amount} of period {each.Period} is set off against a debt in "
+                + "the other direction",
         ChargeRevoked => "nothing is owed for the revoked CDR",
         CreditNearLimit each =>
             $"{each.Debtor} owes {each.Creditor} {new Money(each.Owed, each.Limit.Currency)}, near "

@@ -251,8 +251,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             $"a rede ficou parada desde {Time(each.Gap.From)}, o que prorroga seus prazos",
         DeadlineExtended each => $"após uma parada, um prazo passou para {Time(each.Until)}",
         PaymentSetOff each =>
-            $"{each.Payments[^1].Amount} em atraso no período {each.Period} foi compensado com um "
-                + $"crédito do período {each.Against}",
+            $"{each.Payments[^1].Amount} do período {each.Period} foi compensado com uma dívida no "
+                + "sentido oposto",
         ChargeRevoked => "nada é devido pelo CDR revogado",
         CreditNearLimit each =>
             $"{each.Debtor} deve {new Money(each.Owed, each.Limit.Currency)} a {each.Creditor}, "

@@ -63,6 +63,11 @@ internal static class BackendSessionRules
         // The leg's hold is gone, so this is a new debt, like that of a voucher.
         SessionRules.CountPricing(state, session);
         (Cdr cdr, CdrPrice? price) = CdrRules.Price(state, session);
+        if (Replacements.RefuseIncrease(state, cdr, body.Replaces) is { } unpaid)
+        {
+            return unpaid;
+        }
+
         DebtId debt = Debts.IdOf(PeriodRules.ClaimOf(cdr));
         if (Books.Moves(cdr)
             && DebtBounds.Refuse(state, [(debt, cdr.Total.Amount)]) is { } overflow)

@@ -99,9 +99,10 @@ public static class CdrCheck
             : null;
     }
 
-    /// <summary>Returns a CDR with the fields that change after issue taken from another.</summary>
+    /// <summary>Returns a CDR with the fields that pricing leaves open taken from another.</summary>
     internal static Cdr InStateOf(Cdr priced, Cdr other) => priced with
     {
+        ExceededPowerW = other.ExceededPowerW,
         State = other.State,
         AcknowledgedAt = other.AcknowledgedAt,
         AcceptedAt = other.AcceptedAt,

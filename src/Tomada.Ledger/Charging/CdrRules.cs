@@ -26,12 +26,25 @@ internal static class CdrRules
         TimeWindow period = new(session.Start.At, session.LastAt);
         (ImmutableArray<CdrLine> lines, Money total) =
             TariffEngine.Price(tariff, period, session.EnergyWh, session.UnbilledMs ?? 0);
-        Money inWindow = idlePermille is null
-            ? total
-            : TariffEngine.Price(
-                tariff, period with { Until = request.Window.Until }, session.EnergyWh).Total;
-        Money owed = Bounded(request, inWindow, total, idlePermille);
+
+        // The session does not record whether its unbilled time was within the window.
+        Money owed = OwedWith(unbilledMs: 0);
+        if (session.UnbilledMs is { } ms && OwedWith(ms) is var less && less.Amount < owed.Amount)
+        {
+            owed = less;
+        }
+
         return Make(session, request, lines, owed, issuedAt, idlePermille);
+
+        Money OwedWith(long unbilledMs)
+        {
+            TimeWindow window = period with { Until = request.Window.Until };
+            unbilledMs = Math.Min(unbilledMs, window.Until.UnixMs - window.From.UnixMs);
+            Money inWindow = idlePermille is null
+                ? total
+                : TariffEngine.Price(tariff, window, session.EnergyWh, unbilledMs).Total;
+            return Bounded(request, inWindow, total, idlePermille);
+        }
     }
 
     /// <summary>The same by an OCPI tariff; its lines stand in the second record.</summary>
@@ -148,6 +161,7 @@ internal static class CdrRules
     /// <summary>Stores a new CDR, starts its acceptance time and posts its amount.</summary>
     public static void Issue(Working state, Cdr cdr, CdrPrice? price)
     {
+        cdr = cdr with { ExceededPowerW = EnergyCheck.ExceededPowerW(state, cdr) };
         state.Cdrs.Put(cdr.Session, cdr);
         state.Emit(new CdrIssued(cdr));
         if (price is not null)

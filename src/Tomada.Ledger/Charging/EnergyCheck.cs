@@ -80,15 +80,28 @@ public static class EnergyCheck
         CostOf(ClearingRows.Of(state), cdr, energyWh);
 
     /// <summary>
+    /// Returns the EVSE's power if a new CDR has more energy than that gives. The CDR keeps it, so
+    /// that a later change of the EVSE decides no dispute.
+    /// </summary>
+    internal static int? ExceededPowerW(Working state, Cdr cdr)
+    {
+        if (!state.Edition.ChecksDisputes)
+        {
+            return null;
+        }
+
+        int powerW = state.Evses.TryGet(cdr.Evse, out Evse? known)
+            ? PowerOf(known.Published)
+            : DcPowerMaxW;
+        return cdr.EnergyWh > MostWh(powerW, cdr.Period, state.Clock.Factor) ? powerW : null;
+    }
+
+    /// <summary>
     /// Returns the price of the most energy that is plausible. Null if the CDR has no more.
     /// </summary>
     internal static Money? PlausibleCost(Working state, Cdr cdr)
     {
-        int powerW = state.Evses.TryGet(cdr.Evse, out Evse? known)
-            ? PowerOf(known.Published)
-            : DcPowerMaxW;
-        long mostWh = MostWh(powerW, cdr.Period, state.Clock.Factor);
-        if (cdr.EnergyWh <= mostWh)
+        if (cdr.ExceededPowerW is not { } powerW)
         {
             return null;
         }
@@ -105,7 +118,7 @@ public static class EnergyCheck
                 state.Of(Tables.Reports).Get(cdr.Session).Report, TariffContent.Of(simple, ocpi)!));
         }
 
-        return CostOf(ClearingRows.Of(state), cdr, mostWh);
+        return CostOf(ClearingRows.Of(state), cdr, MostWh(powerW, cdr.Period, state.Clock.Factor));
     }
 
     private static Money CostOf(ClearingRows rows, Cdr cdr, long energyWh)

@@ -120,6 +120,8 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 /// trip, and its total is limited to the voucher's cap.</param>
 /// <param name="ReverseChargedTax">Present if the CDR is reverse-charged: the tariff's tax that was
 /// left out of the total, which is then the amount before tax.</param>
+/// <param name="ExceededPowerW">Present if the EVSE could not deliver this energy in this time: its
+/// power when the CDR was issued, in W.</param>
 public sealed record Cdr(
     SessionId Session,
     CompanyId Home,
@@ -138,7 +140,8 @@ public sealed record Cdr(
     int? DueIn = null,
     Digest? SignedData = null,
     Digest? Voucher = null,
-    Money? ReverseChargedTax = null)
+    Money? ReverseChargedTax = null,
+    int? ExceededPowerW = null)
 {
     public static Codec<Cdr> Codec { get; } = RecordCodec<Cdr>.Versioned(1)
         .Field(1, "session", x => x.Session, SessionId.Codec)
@@ -159,7 +162,8 @@ public sealed record Cdr(
         .OptionalValue(15, "dueIn", x => x.DueIn, Codecs.Int(1, LedgerLimits.PeriodMax))
         .OptionalValue(16, "signedData", x => x.SignedData, Digest.Codec)
         .OptionalValue(17, "voucher", x => x.Voucher, Digest.Codec)
-        .OptionalValue(18, "reverseChargedTax", x => x.ReverseChargedTax, Money.Codec);
+        .OptionalValue(18, "reverseChargedTax", x => x.ReverseChargedTax, Money.Codec)
+        .OptionalValue(19, "exceededPowerW", x => x.ExceededPowerW, Codecs.Int(0, int.MaxValue));
 
     /// <summary>The price with tax, which the caps limit and the driver sees.</summary>
     public Money DriverTotal => ReverseChargedTax is { } tax ? Total + tax : Total;

@@ -71,6 +71,10 @@ public static class ClearingLimits
     /// </summary>
     public const int SetOffsMax = 8;
 
+    /// <summary>Steps of work after which a search for overdue payments reads no more periods.
+    /// </summary>
+    public const int SetOffSearchStepsMax = 8_000;
+
     /// <summary>
     /// Unpaid periods of one debtor that a rule reads, oldest first. With more, all that it owes
     /// counts against each creditor's limit.

@@ -70,14 +70,15 @@ internal sealed class DirectSettlement(Working state, Period period)
 
     private void PlanSetOffs()
     {
+        SetOffs unpaid = new(state, period.Number);
         IEnumerable<SetOff> possible =
             from position in period.Positions
             from owed in GrossDebts.Exposed(state, GrossOf(position))
             let amount = position.Net with { Amount = Math.Min(owed.Amount, Money.AmountMax) }
-            from setOff in SetOffs.Against(state, new(position.Company, owed.Creditor, amount))
+            from setOff in unpaid.Take(new(position.Company, owed.Creditor, amount))
             orderby setOff.Debt.Amount.Amount descending
             select setOff;
-        state.Work.Add(period.Positions.Sum(x => GrossDebts.Of(state, GrossOf(x)).Length));
+        state.Work.Add(2 * period.Positions.Sum(x => GrossDebts.Of(state, GrossOf(x)).Length));
         _setOffs = [.. possible.Take(ClearingLimits.SetOffsMax)];
         foreach ((Claim debt, _) in _setOffs)
         {

@@ -30,7 +30,8 @@ internal static class DisputeRules
             return AdmitMore(state, known, body);
         }
 
-        if (RefuseLate(state, charge!.SettledIn ?? known?.SettledIn) is { } late)
+        if ((RefuseLate(state, charge!.SettledIn ?? known?.SettledIn)
+            ?? RefuseWhileNetted(state, known)) is { } late)
         {
             return late;
         }
@@ -42,7 +43,8 @@ internal static class DisputeRules
     public static Outcome Apply(Working state, TransactionContext context, WithdrawDispute body)
     {
         Outcome? refusal = Find(state, body.Session, out Dispute? dispute)
-            ?? RefuseOther(context, dispute!.Debtor);
+            ?? RefuseOther(context, dispute!.Debtor)
+            ?? RefuseWhileNetted(state, dispute);
         if (refusal is null)
         {
             Conclude(state, dispute!, DisputeState.Withdrawn);
@@ -302,6 +304,12 @@ internal static class DisputeRules
                 isSuspended ? AccountKind.Suspense : AccountKind.Clearing);
         }
     }
+
+    /// <summary>Between two netting steps, a debtor could take its undisputed part out.</summary>
+    private static Outcome? RefuseWhileNetted(Working state, Dispute? dispute) =>
+        state.Edition.NetsUndisputedPart && dispute is not null
+            ? PeriodClosing.RefuseWhileNetted(state, DueCdrs.OpenNumber(state) - 1)
+            : null;
 
     /// <summary>A netted charge can be disputed for some days after its period ended.</summary>
     private static Outcome? RefuseLate(Working state, int? settledIn)

@@ -1,3 +1,5 @@
+using Tomada.Primitives;
+
 namespace Tomada.Ledger;
 
 /// <summary>Decides whether a period that was cut off nets a change of a disputed charge.</summary>
@@ -16,15 +18,24 @@ internal static class DueCredits
             return false;
         }
 
-        if (!state.Edition.CorrectsCharges || dispute.State != DisputeState.Credited)
+        bool isCredit = dispute.State == DisputeState.Credited || dispute.Lowered is not null;
+        if (!state.Edition.CorrectsCharges || !isCredit)
         {
             return true;
         }
 
-        return dispute.Replaced is null
-            ? !AwaitsPayment(state, dispute)
-            : Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
+        if (dispute.Replaced is not null)
+        {
+            return Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
+        }
+
+        return WasReportedAgain(state, dispute) || !AwaitsPayment(state, dispute);
     }
+
+    // If its refund waited, the debtor would be billed for both reports.
+    private static bool WasReportedAgain(Working state, Dispute dispute) =>
+        dispute is { Revoked: true, Session.Session: { Attempt: < SessionId.AttemptMax } id }
+        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
 
     /// <summary>
     /// A refund waits until its receiver has paid the corrected period, or until that debt can be

@@ -52,6 +52,7 @@ internal static class PaymentWindow
     /// <summary>The time is over, for the first time or once more.</summary>
     public static void End(Working state, int number)
     {
+        SetOffs.BeforeOverdue(state, number);
         Period before = state.Periods.Get(number);
         Payment[] payments = [.. LossReturning.Run(state, before)];
         for (int i = 0; i < before.Payments.Length; i++)

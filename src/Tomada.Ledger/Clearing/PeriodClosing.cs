@@ -77,10 +77,13 @@ internal static class PeriodClosing
             { NetsInSteps: true } => LedgerLimits.NettingStepMax,
             _ => LedgerLimits.PeriodCdrsMax,
         };
-        PeriodContent content = WaitingFor(state, period, most);
+        CreditScan credits = new(state);
+        PeriodContent content = WaitingFor(state, period, most, credits);
         Settle(state, period.Number, content);
         period = Net(state, period, content.Claims);
-        if (state.Edition.NetsInSteps && content.Count == most)
+        bool continues = state.Edition.NetsInSteps && (content.Count == most || credits.HasMore);
+        credits.Save(continues);
+        if (continues)
         {
             Put(state, period);
             Deadlines.Set(
@@ -126,7 +129,8 @@ internal static class PeriodClosing
         return period with { Positions = positions, Payments = payments };
     }
 
-    private static PeriodContent WaitingFor(Working state, Period period, int most)
+    private static PeriodContent WaitingFor(
+        Working state, Period period, int most, CreditScan credits)
     {
         Timestamp until = period.Until!.Value;
         return PeriodContent.Take(
@@ -135,7 +139,8 @@ internal static class PeriodClosing
                 .Where(cdr => cdr.AcceptedAt is not { } at || at <= until),
             Scan(state, Tables.OpenPenalties).Select(state.Of(Tables.BrokenLegs).Get)
                 .Where(broken => broken.OpenSince <= until),
-            Scan(state, Tables.OpenCredits).Select(state.Of(Tables.Disputes).Get)
+            (state.Edition.CorrectsCharges ? credits.Keys() : Scan(state, Tables.OpenCredits))
+                .Select(state.Of(Tables.Disputes).Get)
                     .Where(credited => DueCredits.IsDue(state, credited, period)));
     }
 

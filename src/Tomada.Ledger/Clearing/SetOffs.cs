@@ -5,11 +5,12 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// An overdue payment was set off against what its creditor owed the debtor in a later period. If
-/// only a part was, that part is a new payment, and the overdue one is smaller.
+/// An unpaid payment was set off against what its creditor owed the debtor. If only a part was,
+/// that part is a new payment, and the unpaid one is smaller.
 /// </summary>
-/// <param name="Period">The period of the overdue payment.</param>
-/// <param name="Against">The later period.</param>
+/// <param name="Period">The period of the payment.</param>
+/// <param name="Against">The period of the other debt, or the same one for a written-off debt.
+/// </param>
 /// <param name="Payments">The payments that were changed or added, with their new values.</param>
 public sealed record PaymentSetOff(int Period, int Against, ImmutableArray<Payment> Payments)
     : Effect
@@ -29,25 +30,76 @@ internal sealed record SetOff(Claim Debt, PaymentId? Overdue);
 /// Finds and books set-offs, so that nobody pays a company that has not paid it. Only debts between
 /// the same two companies are set off.
 /// </summary>
-internal static class SetOffs
+internal sealed class SetOffs
 {
-    /// <summary>Lists the set-offs for what one company owes another in a new period.</summary>
-    public static IEnumerable<SetOff> Against(Working state, Claim claim)
-    {
-        long left = claim.Amount.Amount;
-        foreach (SetOff each in Unpaid(state, claim).OrderByDescending(x => x.Debt.Amount.Amount))
-        {
-            if (left == 0)
-            {
-                yield break;
-            }
+    private const int PaymentsPerStep = 4;
 
-            long amount = Math.Min(left, each.Debt.Amount.Amount);
+    /// <summary>The unpaid debts that are not used up yet, largest first.</summary>
+    private readonly Dictionary<DebtId, List<SetOff>> _unpaid = [];
+
+    /// <summary>Reads the overdue payments of other periods, and the written-off debts.</summary>
+    public SetOffs(Working state, int period)
+    {
+        state.Work.Add(state.Of(Tables.WrittenOffDebts).Rows.Count / PaymentsPerStep);
+        IEnumerable<SetOff> writtenOff =
+            from row in state.Of(Tables.WrittenOffDebts).Rows
+            let amount = new Money(Math.Min(row.Value, Money.AmountMax), row.Key.Currency)
+            select new SetOff(new(row.Key.Between.Debtor, row.Key.Between.Creditor, amount), null);
+        foreach (var debts in writtenOff.Concat(Overdue(state, period))
+            .GroupBy(each => Debts.IdOf(each.Debt)))
+        {
+            _unpaid[debts.Key] = [.. debts.OrderByDescending(each => each.Debt.Amount.Amount)];
+        }
+    }
+
+    /// <summary>Takes the set-offs for what one company owes another.</summary>
+    public List<SetOff> Take(Claim claim)
+    {
+        List<SetOff> taken = [];
+        Money left = claim.Amount;
+        _unpaid.TryGetValue(Debts.IdOf(new(claim.Creditor, claim.Debtor, left)), out var debts);
+        while (left.Amount > 0
+            && debts is [var debt, ..]
+            && taken.Count < ClearingLimits.SetOffsMax)
+        {
+            Money amount = left with { Amount = Math.Min(left.Amount, debt.Debt.Amount.Amount) };
+            taken.Add(debt with { Debt = debt.Debt with { Amount = amount } });
             left -= amount;
-            yield return each with
-            {
-                Debt = each.Debt with { Amount = claim.Amount with { Amount = amount } },
-            };
+            debts[0] = debt with { Debt = debt.Debt with { Amount = debt.Debt.Amount - amount } };
+            debts.RemoveAll(each => each.Debt.Amount.Amount == 0);
+        }
+
+        return taken;
+    }
+
+    /// <summary>
+    /// Sets off a period's unreported payments at their deadline. The other debt may have become
+    /// overdue only after this period closed.
+    /// </summary>
+    public static void BeforeOverdue(Working state, int number)
+    {
+        Period period = state.Periods.Get(number);
+        if (!state.Edition.SettlesDefaultsDirectly || !HasRoom(period))
+        {
+            return;
+        }
+
+        SetOffs unpaid = new(state, number);
+        (PaymentId Id, SetOff Old)[] found =
+        [
+            .. from payment in period.Payments
+               where payment.State == PaymentState.Instructed
+               from old in unpaid.Take(Debts.OfPayment(payment))
+               orderby old.Debt.Amount.Amount descending
+               select (new PaymentId(number, payment.Number), old),
+        ];
+
+        // Each one changes two periods.
+        foreach ((PaymentId id, SetOff old) in found.Take(ClearingLimits.SetOffsMax / 2))
+        {
+            Claim own = new(old.Debt.Creditor, old.Debt.Debtor, old.Debt.Amount);
+            Book(state, old, number);
+            Book(state, new SetOff(own, id), old.Overdue?.Period ?? number);
         }
     }
 
@@ -107,32 +159,27 @@ internal static class SetOffs
         }
     }
 
-    private static IEnumerable<SetOff> Unpaid(Working state, Claim claim)
+    // A set-off can add a payment.
+    private static bool HasRoom(Period period) =>
+        period.Payments.Length + ClearingLimits.SetOffsMax <= LedgerLimits.PeriodPaymentsMax;
+
+    private static IEnumerable<SetOff> Overdue(Working state, int except)
     {
-        Claim back = new(claim.Creditor, claim.Debtor, claim.Amount);
-        if (state.Of(Tables.WrittenOffDebts).TryGet(Debts.IdOf(back), out long lost))
+        long end = state.Work.Steps + ClearingLimits.SetOffSearchStepsMax;
+        foreach (Period period in state.Of(Tables.LatePayments).Rows.Keys
+            .SelectMany(each => UnpaidPeriods.Of(state, each).Take(ClearingLimits.UnpaidPeriodsMax))
+            .DistinctBy(each => each.Number)
+            .Where(each => each.Number != except && HasRoom(each))
+            .TakeWhile(_ => state.Work.Steps < end))
         {
-            Money amount = back.Amount with { Amount = Math.Min(lost, Money.AmountMax) };
-            yield return new SetOff(back with { Amount = amount }, null);
-        }
+            state.Work.Add(1 + period.Payments.Length);
 
-        if (!state.Of(Tables.LatePayments).Contains(back.Debtor))
-        {
-            yield break;
-        }
-
-        // A set-off can add a payment, so the period needs room.
-        foreach (Period period in UnpaidPeriods.Of(state, back.Debtor)
-            .Take(ClearingLimits.UnpaidPeriodsMax)
-            .Where(each =>
-                each.Payments.Length + ClearingLimits.SetOffsMax <= LedgerLimits.PeriodPaymentsMax))
-        {
-            foreach (Payment payment in UnpaidPeriods
-                .PaymentsOf(state, period, back.Debtor, back.Amount.Currency)
-                .Where(each => each.State == PaymentState.Overdue && each.To == back.Creditor))
+            // A set-off is final, so it waits while the judges may still find the payment made.
+            foreach (Payment each in period.Payments.Where(each =>
+                each.State == PaymentState.Overdue
+                && !ContestRules.MayBeOverturned(state, period, each)))
             {
-                yield return new SetOff(
-                    Debts.OfPayment(payment), new PaymentId(period.Number, payment.Number));
+                yield return new SetOff(Debts.OfPayment(each), new(period.Number, each.Number));
             }
         }
     }

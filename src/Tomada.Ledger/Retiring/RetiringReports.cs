@@ -69,11 +69,7 @@ internal static class RetiringReports
     {
         WorkingTable<SessionId, ReportedSession> reports = state.Of(Tables.Reports);
         SessionId[] sessions = [.. Vouchers.Attempts(reports.Contains, id)];
-        foreach (SessionId session in sessions)
-        {
-            StandingVouchers.Count(state, reports.Get(session), state.Cdrs.Get(session), -1);
-        }
-
+        StandingVouchers.Remove(state, id);
         return
         [
             .. sessions.Select(session => new RetiredReport(

@@ -270,6 +270,10 @@ public static class Tables
     public static Table<DebtId, long> WrittenOffDebts { get; } =
         Proven("written-off-debt", DebtId.Codec, Codecs.Long(1, long.MaxValue));
 
+    /// <summary>One row while a period is netted in steps: the credit to continue at.</summary>
+    public static Table<int, ChargeId> NettingCursor { get; } =
+        Proven("netting-cursor", s_onlyRow, ChargeId.Codec);
+
     // Indexes, each with how it follows from the rows above.
 
     /// <summary>The trips that wait for an EVSE, who is next first; no row is empty.</summary>

@@ -25,7 +25,8 @@ internal static class Corrections
     /// </summary>
     public static DisputeCdr? UnansweredDispute(Working state, SessionId id)
     {
-        if (!state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute))
+        if (!state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute)
+            || dispute is { IsOpen: false, Lowered: not null })
         {
             return DisputeBefore(state, id);
         }
@@ -57,7 +58,7 @@ internal static class Corrections
     /// <summary>
     /// Rejects a report while the CPO has not paid a period that netted the refund of an earlier
     /// attempt. It could otherwise collect every attempt and pay none of the refunds. A replacement
-    /// collects only a difference, so it needs no such check.
+    /// is checked once its price is known.
     /// </summary>
     public static Outcome? RefuseUnpaidRefund(Working state, SessionId id, bool? replaces)
     {

@@ -24,6 +24,23 @@ internal static class Replacements
         return outcome.IsApplied ? null : outcome;
     }
 
+    /// <summary>
+    /// Rejects a higher replacement while the CPO has not paid an earlier refund. It could
+    /// otherwise lower and raise the CDR in turns, and collect each increase.
+    /// </summary>
+    public static Outcome? RefuseIncrease(Working state, Cdr cdr, bool? replaces)
+    {
+        if (replaces != true)
+        {
+            return null;
+        }
+
+        Money before = state.Cdrs.Get(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }).Total;
+        return cdr.Total.Currency == before.Currency && cdr.Total.Amount <= before.Amount
+            ? null
+            : Corrections.RefuseUnpaidRefund(state, cdr.Session, replaces: null);
+    }
+
     /// <summary>Accepts a new CDR that asks no more than the eMSP had accepted.</summary>
     public static void AcceptIfCovered(Working state, SessionId id)
     {
@@ -57,16 +74,16 @@ internal static class Replacements
     {
         SessionId id = replaced with { Attempt = replaced.Attempt + 1 };
         state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
-        if (dispute?.Replaced is not null)
-        {
-            return IsNettedBy(state, id, period);
-        }
-
         Cdr cdr = state.Cdrs.Get(id);
         (int number, Timestamp until) = (period.Number, period.Until!.Value);
         if (cdr.NettedBy <= number || dispute?.Parts().Any(x => x.SettledIn <= number) == true)
         {
             return true;
+        }
+
+        if (dispute?.Replaced is not null)
+        {
+            return IsNettedBy(state, id, period);
         }
 
         return cdr.State switch

@@ -25,16 +25,16 @@ internal static class ReportRules
             cdr, price, ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner));
         Claim claim = PeriodRules.ClaimOf(cdr);
         if ((StandingVouchers.RefuseTotal(state, body.Voucher.Voucher, cdr)
+            ?? Replacements.RefuseIncrease(state, cdr, body.Replaces)
             ?? DebtBounds.Refuse(state, [(Debts.IdOf(claim), cdr.Total.Amount)])) is { } tooMuch)
         {
             return tooMuch;
         }
 
         KeepTariff(state, body.Tariff, tariff!);
-        ReportedSession reported =
-            new(body with { Content = null }, KeepUntil(state, body.Voucher.Voucher));
-        state.Of(Tables.Reports).Put(cdr.Session, reported);
-        StandingVouchers.Count(state, reported, cdr, 1);
+        StandingVouchers.Add(state, body.Voucher.Voucher, cdr);
+        state.Of(Tables.Reports).Put(cdr.Session, new ReportedSession(
+            body with { Content = null }, KeepUntil(state, body.Voucher.Voucher)));
         CdrRules.Issue(state, cdr, price);
         CreditRules.TellIfNear(state, Debts.IdOf(claim), cdr.Total.Amount);
         Corrections.ContinueDispute(state, context, cdr);
@@ -69,7 +69,6 @@ internal static class ReportRules
             return late;
         }
 
-        StandingVouchers.Count(state, reported, state.Cdrs.Get(id), -1);
         state.Of(Tables.Reports).Put(id, reported with
         {
             RevokedAt = state.Time,

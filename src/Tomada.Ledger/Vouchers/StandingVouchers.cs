@@ -84,25 +84,52 @@ public static class StandingVouchers
     /// </summary>
     internal static Outcome? RefuseTotal(Working state, Voucher voucher, Cdr cdr) =>
         voucher.Standing is { } standing
-        && Left(state, standing) is var left && cdr.DriverTotal.Amount > left.Amount
+        && Left(state, standing) is var left && Increase(state, cdr) > left.Amount
             ? Outcome.Refused(ReasonCode.StandingVoucherUsedUp, cdr.DriverTotal, left)
             : null;
 
-    /// <summary>Counts a CDR that is reported (1), or is revoked or leaves the state (−1).
-    /// </summary>
-    internal static void Count(Working state, ReportedSession reported, Cdr cdr, int sign)
+    /// <summary>Counts a CDR that is about to be stored.</summary>
+    internal static void Add(Working state, Voucher voucher, Cdr cdr)
     {
-        if (Counts(reported))
+        if (voucher.Standing is not null)
         {
-            Sums.Add(state.Of(Tables.StandingUse), DebtOf(cdr), sign * cdr.DriverTotal.Amount);
+            Sums.Add(state.Of(Tables.StandingUse), DebtOf(cdr), Increase(state, cdr));
+        }
+    }
+
+    /// <summary>Stops counting a session that is about to leave the state.</summary>
+    internal static void Remove(Working state, TripId id)
+    {
+        foreach ((DebtId debt, long amount) in Highest(CdrsOf(state, id)))
+        {
+            Sums.Add(state.Of(Tables.StandingUse), debt, -amount);
         }
     }
 
     internal static IEnumerable<KeyValuePair<DebtId, long>> Derive(StateRows rows) => Sums.Of(
-        from row in rows.Of(Tables.Reports)
-        where Counts(row.Value)
-        let cdr = rows.Of(Tables.Cdrs)[row.Key]
-        select (DebtOf(cdr), cdr.DriverTotal.Amount));
+        Highest(rows.Of(Tables.Reports)
+            .Where(row => IsStanding(row.Value)).Select(row => rows.Of(Tables.Cdrs)[row.Key])));
+
+    /// <summary>
+    /// A session counts with its highest report. If a revocation freed the total, a CPO could
+    /// collect it again and again before it pays any refund.
+    /// </summary>
+    private static IEnumerable<(DebtId Debt, long Amount)> Highest(IEnumerable<Cdr> cdrs) =>
+        from cdr in cdrs
+        group cdr.DriverTotal.Amount by (cdr.Session.Leg, Debt: DebtOf(cdr)) into attempts
+        select (attempts.Key.Debt, attempts.Max());
+
+    private static long Increase(Working state, Cdr cdr)
+    {
+        long counted = Highest(CdrsOf(state, cdr.Session.Leg.Trip))
+            .Where(each => each.Debt == DebtOf(cdr)).Sum(each => each.Amount);
+        return Math.Max(0, cdr.DriverTotal.Amount - counted);
+    }
+
+    private static IEnumerable<Cdr> CdrsOf(Working state, TripId id) =>
+        Vouchers.Attempts(state.Of(Tables.Reports).Contains, id)
+            .Where(session => IsStanding(state.Of(Tables.Reports).Get(session)))
+            .Select(state.Cdrs.Get);
 
     private static Money Left(Working state, StandingVoucher standing)
     {
@@ -111,8 +138,8 @@ public static class StandingVouchers
         return standing.Total with { Amount = Math.Max(0, standing.Total.Amount - used) };
     }
 
-    private static bool Counts(ReportedSession reported) =>
-        reported is { RevokedAt: null, Report.Voucher.Voucher.Standing: not null };
+    private static bool IsStanding(ReportedSession reported) =>
+        reported.Report.Voucher.Voucher.Standing is not null;
 
     private static DebtId DebtOf(Cdr cdr) => Debts.IdOf(PeriodRules.ClaimOf(cdr));
 }

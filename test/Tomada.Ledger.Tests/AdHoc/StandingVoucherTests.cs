@@ -29,9 +29,20 @@ public class StandingVoucherTests
 
         Assert.Equal(Brl(1_000), StandingVouchers.Left(_world.State, _standing));
         Assert.Equal(ReasonCode.StandingVoucherUsedUp, _world.ReasonOf(B, Report(3)));
-        _world.Apply(B, Report(2) with { Attempt = 2, Replaces = true, Most = Brl(1_000) });
-        _world.Apply(B, Report(3));
+        _world.Apply(B, Report(3) with { Most = Brl(1_000) });
         Assert.Equal(Brl(0), StandingVouchers.Left(_world.State, _standing));
+    }
+
+    [Fact]
+    public void A_revocation_does_not_free_the_total_and_a_correction_uses_it_once()
+    {
+        _world.Apply(B, Report(1));
+        _world.Apply(B, Report(2));
+        _world.Apply(B, new RevokeCharge(Report(1).Session));
+
+        Assert.Equal(ReasonCode.StandingVoucherUsedUp, _world.ReasonOf(B, Report(3)));
+        _world.Apply(B, Report(1) with { Attempt = 2 });
+        Assert.Equal(Brl(1_000), StandingVouchers.Left(_world.State, _standing));
     }
 
     [Fact]

@@ -90,6 +90,45 @@ public class ChargeCreditTests
     }
 
     [Fact]
+    public void Lowering_and_raising_in_turns_collects_nothing_before_the_refund_is_paid()
+    {
+        AdHocSession session = Settled();
+        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true, Most = Brl(1) });
+        int refund = _world.CloseOpen();
+        ReportCharge raise = session.Report with { Attempt = 3, Replaces = true };
+
+        Assert.Equal(ReasonCode.RefundUnpaid, _world.ReasonOf(B, raise));
+        _world.Apply(A, new ConfirmPayment(refund, 1, Digest.Zero));
+        _world.Apply(B, raise);
+    }
+
+    [Fact]
+    public void A_session_that_is_revoked_and_reported_again_is_billed_once()
+    {
+        _world.Vote(rules => rules with { PaymentMs = 30L * 24 * 60 * 60 * 1_000 });
+        AdHocSession session = Settled();
+        _world.Apply(B, new RevokeCharge(session.Id));
+        _world.Apply(B, session.Report with { Attempt = 2 });
+        _world.PassDays(3);
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
+    public void A_small_credit_between_replacements_does_not_end_a_dispute()
+    {
+        AdHocSession session = new(_world);
+        session.ReportAndAccept();
+        _world.Apply(A, new DisputeCdr(session.Id, DisputeReason.LessTime, Digest.Zero, Brl(100)));
+        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true, Most = Brl(100) });
+        _world.Apply(B, new CreditCdr(session.Id with { Attempt = 2 }, Brl(99)));
+
+        _world.Apply(B, session.Report with { Attempt = 3, Replaces = true });
+
+        Assert.Equal(CdrState.Disputed, _world.State.Cdrs[session.Id with { Attempt = 3 }].State);
+    }
+
+    [Fact]
     public void A_rejected_replacement_leaves_the_CDR_as_it_was()
     {
         AdHocSession session = Settled();

@@ -97,6 +97,47 @@ public class DefaultTests
     }
 
     [Fact]
+    public void Disputing_the_rest_of_a_credited_charge_does_not_release_its_refund()
+    {
+        SessionId id = _world.Owes(A, B, 500);
+        _world.CloseOpen();
+        _world.Apply(B, new CreditCdr(id, Brl(100)));
+        _world.Apply(A, new DisputeCdr(id, DisputeReason.LessTime, Digest.Zero, Brl(99)));
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
+    public void A_false_report_at_the_cut_off_only_delays_the_set_off()
+    {
+        _world.Owes(A, B, 1_000);
+        int first = _world.CloseOpen();
+        _world.PassDays(5);
+        _world.Owes(B, A, 400);
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        int second = _world.CloseOpen();
+        _world.Apply(A, new WithdrawPaymentReport(first, 1));
+
+        _world.PassDays(5);
+
+        Assert.Equal(["aaa>bbb 600"], _world.Due(first));
+        Assert.Equal(PeriodState.Final, _world.State.Periods[second].State);
+    }
+
+    [Fact]
+    public void A_denied_payment_is_not_set_off_while_the_judges_can_overturn_that()
+    {
+        _world.Owes(A, B, 1_000);
+        int first = _world.CloseOpen();
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        _world.Apply(B, new DenyPayment(first, 1, Digest.Zero));
+        _world.PassDays(3);
+        _world.Owes(B, A, 1_000);
+
+        Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
     public void Netting_does_not_free_the_credit_that_a_creditor_gave()
     {
         _world.Apply(B, new SetCreditLimit(A, Currency.Brl, 500));

@@ -79,6 +79,45 @@ public class UndisputedPartTests
     }
 
     [Fact]
+    public void Lowering_an_EVSE_s_power_afterwards_proves_no_dispute()
+    {
+        SessionId id = _world.Owes(A, B, 20_000);
+        PutEvse evse = Plug(Evse(B));
+        Connector slow = evse.Connectors[0] with { MaxPowerW = 22_000 };
+        _world.Apply(B, evse with { Connectors = [slow] });
+
+        _world.Apply(A, Dispute(id, 0));
+
+        Assert.Null(_world.State.Of(Tables.Disputes)[id].Plausible);
+    }
+
+    [Fact]
+    [FullCheck]
+    public void Waiting_refunds_and_a_withdrawal_keep_no_other_claim_out_of_a_period()
+    {
+        AdHocSession session = new(_world);
+        ReportCharge[] reports =
+        [
+            .. Enumerable.Range(0, 2 * ClearingLimits.NettingScanMax).Select(i =>
+                session.With(session.Voucher with { Id = Digest.Of(Secret(i)) })),
+        ];
+        _world.SubmitAll(B, reports.Select(each => each with { Most = Brl(1) }));
+        _world.PassDays(3);
+        _world.Drain();
+        _world.CloseOpen();
+        _world.SubmitAll(B, reports.Select(each => each with { Attempt = 2, Replaces = true }));
+        SessionId[] others = [.. Enumerable.Range(0, 8).Select(_ => _world.Owes(C, B, 100))];
+        _world.SubmitAll(C, others.Select(id => Dispute(id, 0)));
+
+        int period = _world.CloseOpen();
+
+        Assert.Equal(
+            ReasonCode.PeriodStillNetted, _world.ReasonOf(C, new WithdrawDispute(others.Max())));
+        _world.Drain();
+        Assert.Equal(["ccc>bbb 800"], _world.Due(period));
+    }
+
+    [Fact]
     public void Withdrawing_most_of_a_flood_does_not_win_the_rest()
     {
         SessionId[] ids = [.. Enumerable.Range(0, 21).Select(_ => _world.Owes(A, B, 100))];

@@ -16,6 +16,7 @@ public class TablesTests
             "payment-contest", "write-off-votes", "credit-limit", "dispute", "deadline",
             "free-for-waiting", "conduct", "pending-offer", "upgraded-to", "parked", "report",
             "outages", "extended-at", "earlier-report-time", "dispute-flood", "written-off-debt",
+            "netting-cursor",
         ],
         Tables.All.Where(table => table.IsProven).Select(table => table.Name));
 

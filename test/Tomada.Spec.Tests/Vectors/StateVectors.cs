@@ -202,6 +202,7 @@ internal sealed class StateVectors
         rows.Add(Tables.EarlierReportTime, Tables.OnlyRow, new(Rules.ReportMostMs, at));
         rows.Add(Tables.DisputeFloods, parties, at);
         rows.Add(Tables.WrittenOffDebts, new DebtId(parties, Currency.Brl), 1_100);
+        rows.Add(Tables.NettingCursor, Tables.OnlyRow, (ChargeId)AdHoc.Report.Session);
         return rows;
     }
 
