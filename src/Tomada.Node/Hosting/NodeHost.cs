@@ -159,6 +159,7 @@ public static class NodeHost
         .Add(PublicApiFeature.Register)
         .AddStarted(all => DevicesOf(all.GetRequiredService<DeviceHandlers>()))
         .AddFeature<EvidenceFeature>()
+        .AddFeature<JudgeFeature>()
         .AddFeature<BackupAgeFeature, LastBackup>()
         .AddFeature<PostgresFeature>()
         .AddFeature<PruningFeature>()

@@ -1,0 +1,21 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Judging;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>Votes on the disputes whose answer the ledger proves.</summary>
+internal sealed class JudgeFeature(
+    ReplicationLoop loop, Supervisor tasks, ILogger<DisputeJudge> logger) : NodeFeature
+{
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        DisputeJudge judge = new(HandlerLedger.Of(loop.Desk), logger);
+        foreach (Worker worker in judge.CreateWorkers())
+        {
+            tasks.Add(worker);
+        }
+
+        return Task.CompletedTask;
+    }
+}
