@@ -28,7 +28,7 @@ groups:
 
       # The delay lets another member restart for an upgrade without an alert.
       - alert: TomadaProblem
-        expr: tomada_health_problems{severity="warning"} > 0
+        expr: tomada_health_problems{severity=~"warning|notice"} > 0
         for: 2m
         labels: { severity: warning }
         annotations:

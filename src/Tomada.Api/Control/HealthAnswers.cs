@@ -21,16 +21,20 @@ public sealed record HealthAnswer(
 /// <param name="Code">The check's stable code, such as `no-quorum`. The runbook has an entry for
 /// each code.</param>
 /// <param name="Subject">What it concerns, such as a company ID; empty for the whole node.</param>
-/// <param name="Severity">`critical` or `warning`.</param>
+/// <param name="Severity">`critical`, `warning` or `notice`. A notice is a task for staff, and the
+/// node is healthy.</param>
 /// <param name="Message">What is wrong and what to do. The wording may change between
 /// releases.</param>
 /// <param name="Since">When it was first reported.</param>
 public sealed record HealthProblemAnswer(
-    string Code, string Subject, string Severity, string Message, string Since);
+    string Code, string Subject, string Severity, string Message, string Since)
+{
+    public const string Notice = "notice";
+}
 
 /// <summary>The result of one health check.</summary>
 /// <param name="Code">The check's stable code.</param>
-/// <param name="Severity">`critical` or `warning`.</param>
+/// <param name="Severity">`critical`, `warning` or `notice`.</param>
 /// <param name="Passed">Whether it finds no problem.</param>
 /// <param name="IsSetUp">False for `backup-old` until the first backup, and for `shipping-behind`
 /// while shipping is off. Such a check can pass although nothing is backed up.</param>

@@ -18,7 +18,8 @@ internal static class DoctorCommand
 
         Prints each problem with its code. The runbook in the manual has an entry for every
         code. Exits with code 0 if all checks pass, with code 1 if a check fails or the node has
-        not finished starting, and with code 4 if the node does not respond.
+        not finished starting, and with code 4 if the node does not respond. A notice, such as a
+        dispute that waits for you, does not change the exit code.
 
         Example: tomada doctor --data aratu
         """;
@@ -112,8 +113,14 @@ internal static class DoctorCommand
             await JsonFile.WriteAsync(json, health, ControlJson.Default.HealthAnswer, stop);
         }
 
-        return health is { Started: true, Problems: [] } ? ExitCodes.Passed : ExitCodes.Failed;
+        return ExitCodeOf(health);
     }
+
+    internal static int ExitCodeOf(HealthAnswer health) =>
+        health.Started && CountFailed(health) == 0 ? ExitCodes.Passed : ExitCodes.Failed;
+
+    private static int CountFailed(HealthAnswer health) =>
+        health.Problems.Count(each => each.Severity != HealthProblemAnswer.Notice);
 
     private static string Summarize(HealthAnswer health)
     {
@@ -123,9 +130,10 @@ internal static class DoctorCommand
                 + "waiting for.";
         }
 
-        int failed = health.Problems.Length;
+        int failed = CountFailed(health);
+        string notices = health.Problems is [] ? "" : " The notices above need your attention.";
         return failed == 0
-            ? "All health checks pass."
+            ? $"All health checks pass.{notices}"
             : $"Found {Display.Count(failed, "problem")}. The runbook "
                 + "in the manual (how-to/runbook.md) explains what to do.";
     }

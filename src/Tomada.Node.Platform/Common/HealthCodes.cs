@@ -39,6 +39,12 @@ public static class HealthCodes
     public const string OcpiReviewNeeded = "ocpi-review-needed";
     public const string PlannerLimit = "planner-limit";
     public const string TaskFailing = "task-failing";
+    public const string DisputeWaiting = "dispute-waiting";
+    public const string VoteWaiting = "vote-waiting";
+    public const string CdrUnaccepted = "cdr-unaccepted";
+    public const string PaymentUnconfirmed = "payment-unconfirmed";
+    public const string SettlementRulesMissing = "settlement-rules-missing";
+    public const string AuditBecomingPublic = "audit-becoming-public";
 
     /// <summary>Every check, the critical ones first. Each has an entry in the runbook.</summary>
     public static ImmutableArray<HealthCheck> All { get; } =
@@ -77,6 +83,12 @@ public static class HealthCodes
         new(OcpiReviewNeeded, HealthSeverity.Warning),
         new(PlannerLimit, HealthSeverity.Warning),
         new(TaskFailing, HealthSeverity.Warning),
+        new(DisputeWaiting, HealthSeverity.Notice),
+        new(VoteWaiting, HealthSeverity.Notice),
+        new(CdrUnaccepted, HealthSeverity.Notice),
+        new(PaymentUnconfirmed, HealthSeverity.Notice),
+        new(SettlementRulesMissing, HealthSeverity.Notice),
+        new(AuditBecomingPublic, HealthSeverity.Notice),
     ];
 }
 
@@ -93,4 +105,7 @@ public enum HealthSeverity
 
     /// <summary>The service is down or in danger, and someone must act now.</summary>
     Critical,
+
+    /// <summary>The node is healthy, but staff have something to decide.</summary>
+    Notice,
 }

@@ -89,6 +89,15 @@ public static class HealthLimits
     /// <summary>How long new proof against a member is reported, in ledger time.</summary>
     public static readonly TimeSpan ProofReportedFor = TimeSpan.FromDays(1);
 
+    /// <summary>
+    /// Time after which a CDR, dispute or vote that waits for the company is reported, but at most
+    /// a tenth of the acceptance time. Until then, the node may still respond by itself.
+    /// </summary>
+    public static readonly TimeSpan WaitingReportedAfter = TimeSpan.FromMinutes(10);
+
+    /// <summary>Interval at which the ledger's deadlines are searched, in ledger time.</summary>
+    public static readonly TimeSpan DeadlineSearchPeriod = TimeSpan.FromSeconds(10);
+
     /// <summary>How long `tomada doctor` waits for each response of the node.</summary>
     public static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(10);
 }

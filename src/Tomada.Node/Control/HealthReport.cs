@@ -65,8 +65,12 @@ internal sealed class HealthReport(
         problem.Code, problem.Subject, NameOf(problem.Severity), problem.Message,
         Format(problem.Since));
 
-    private static string NameOf(HealthSeverity severity) =>
-        severity == HealthSeverity.Critical ? "critical" : "warning";
+    private static string NameOf(HealthSeverity severity) => severity switch
+    {
+        HealthSeverity.Critical => "critical",
+        HealthSeverity.Notice => HealthProblemAnswer.Notice,
+        _ => "warning",
+    };
 
     private static string Format(DateTimeOffset time) =>
         new Timestamp(time.ToUnixTimeMilliseconds()).ToString();

@@ -21,8 +21,11 @@ internal sealed class LedgerHealthFeature(
     {
         LedgerClient client = loop.Desk;
         LedgerWatch records = new(client.Self);
+        DutyWatch duties = new(client.Self);
         health.Add(CheckChain);
         health.Add(() => records.Check(client.State, client.Now()));
+        health.Add(() => duties.Check(client.State, client.Now()));
+        health.Add(() => RulesWatch.Check(client.State));
         health.Add(loop.CheckRules);
         client.ListOutages = monitor.ListOutages;
         return Task.CompletedTask;

@@ -1,0 +1,59 @@
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Common;
+
+namespace Tomada.Node.Control;
+
+/// <summary>Finds network rules that the members should vote on.</summary>
+internal static class RulesWatch
+{
+    public static IEnumerable<HealthFinding> Check(LedgerState state)
+    {
+        if (!state.Simulated && DescribeMissing(state) is { } missing)
+        {
+            yield return new(HealthCodes.SettlementRulesMissing, "", missing);
+        }
+
+        if (Deadlines.Find(state, DeadlineKind.PublicAudit, Deadlines.All) is { } at)
+        {
+            yield return new(
+                HealthCodes.AuditBecomingPublic,
+                "",
+                "The members voted to end the restricted audit, so the whole history becomes "
+                + $"public at {Display.Time(at)}. To prevent that, a quorum must run 'tomada "
+                + "company set-rules --restricted-audit on' before then.");
+        }
+    }
+
+    private static string? DescribeMissing(LedgerState state)
+    {
+        Rules rules = state.Rules;
+        List<(string Problem, string Option)> missing = [];
+        if (rules is { PeriodMs: null, PeriodTimeZone: null, MonthEnd: not true })
+        {
+            missing.Add(("no period closes by itself", FindPeriodOption(state)));
+        }
+
+        if (rules.PaymentMs is null)
+        {
+            missing.Add(("payments have no deadline", "--payment-time 14d"));
+        }
+
+        string upgrade = state.Edition == Edition.First ? "'tomada network upgrade' and then " : "";
+        return missing.Count == 0
+            ? null
+            : $"In this network, {string.Join(" and ", missing.Select(each => each.Problem))}. "
+                + $"To change that, a quorum must run {upgrade}'tomada company set-rules "
+                + $"{string.Join(' ', missing.Select(each => each.Option))}'.";
+    }
+
+    private static string FindPeriodOption(LedgerState state)
+    {
+        if (state.Edition.Reads(new SetRules(state.Rules with { MonthEnd = true })))
+        {
+            return "--month-end on";
+        }
+
+        return state.Edition.HasCalendarMonths ? "--calendar-months UTC" : "--period 30d";
+    }
+}
