@@ -126,12 +126,15 @@ public sealed record LogHeadAnswer(long Size, Digest Root);
 /// <param name="Cdr">A charging session.</param>
 /// <param name="Price">The price breakdown of the CDR or the credited CDR, if it has one.</param>
 /// <param name="Broken">A penalty or a no-show fee.</param>
-/// <param name="Credit">A dispute that ended with a credit.</param>
+/// <param name="Credit">A reduced charge, the undisputed part of a charge, or a refund. It has the
+/// form of a dispute that ended with a credit.</param>
 /// <param name="Index">The log index of the entry that created the claim; absent if it was
 /// pruned.</param>
 /// <param name="CreditedCdr">The CDR that the credit corrects.</param>
 /// <param name="CreditedLeg">The penalty or no-show fee that the credit corrects.</param>
 /// <param name="Fee">The price breakdown of the no-show fee or the credited no-show fee.</param>
+/// <param name="Follows">If the credit is a further part of a charge, the amount that earlier
+/// periods netted.</param>
 public sealed record StatementItemAnswer(
     [property: JsonIgnore(Condition = WhenWritingNull)] Cdr? Cdr = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] CdrPrice? Price = null,
@@ -140,7 +143,8 @@ public sealed record StatementItemAnswer(
     [property: JsonIgnore(Condition = WhenWritingNull)] long? Index = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] Cdr? CreditedCdr = null,
     [property: JsonIgnore(Condition = WhenWritingNull)] BrokenLeg? CreditedLeg = null,
-    [property: JsonIgnore(Condition = WhenWritingNull)] FeePriceAnswer? Fee = null);
+    [property: JsonIgnore(Condition = WhenWritingNull)] FeePriceAnswer? Fee = null,
+    [property: JsonIgnore(Condition = WhenWritingNull)] Money? Follows = null);
 
 /// <summary>The price breakdown of a no-show fee, before the leg's price cap.</summary>
 /// <param name="Lines">The priced lines.</param>

@@ -29,6 +29,8 @@ internal static class LedgerRows
     private static readonly SqlTable s_sessions = new("sessions", "session_id, started_at");
     private static readonly SqlTable s_cdrs = new("cdrs", "session_id, issued_at");
     private static readonly SqlTable s_disputes = new("disputes", "charge_id, charge_issued_at");
+    private static readonly SqlTable s_earlier =
+        new("earlier_credits", "charge_id, charge_issued_at, part");
 
     /// <summary>Moves the decimal point left, and keeps trailing zeros.</summary>
     public static decimal Scaled(long value, int decimals) =>
@@ -157,7 +159,7 @@ internal static class LedgerRows
 
         void AddDispute(ChargeId id, Timestamp issuedAt, StatementLine charge) => rows.AddRange(
             source.Disputes.Where(each => each.Session == id)
-                .Select(each => Of(each, issuedAt, charge, trip)));
+                .SelectMany(each => Of(each, issuedAt, charge, trip)));
     }
 
     private static SqlRow Of(MemberRecord member, object status) => new(s_companies)
@@ -259,11 +261,42 @@ internal static class LedgerRows
         ["period"] = broken.SettledIn,
     };
 
-    private static SqlRow Of(
+    /// <summary>Netted parts never change or disappear, so no row has to be deleted.</summary>
+    private static IEnumerable<SqlRow> Of(
         Dispute dispute, Timestamp issuedAt, StatementLine charge, TripId? trip)
     {
-        StatementLine? credit =
-            dispute.State == DisputeState.Credited ? StatementLine.Of(dispute, charge, null) : null;
+        StatementLine[] parts =
+        [
+            .. CreditPart.List(dispute)
+                .Select(each => StatementLine.Of(each.Credit, charge, null, each.Follows)),
+        ];
+        int earlier = dispute.Earlier?.Length ?? 0;
+        return parts[..earlier].Select((each, index) => Of(each, issuedAt, index + 1))
+            .Append(Of(dispute, issuedAt, trip, parts.ElementAtOrDefault(earlier)));
+    }
+
+    private static SqlRow Of(StatementLine credit, Timestamp issuedAt, int part) => new(s_earlier)
+    {
+        ["charge_id"] = credit.Id,
+        ["charge_issued_at"] = issuedAt,
+        ["part"] = part,
+        ["debtor"] = credit.Debtor,
+        ["creditor"] = credit.Creditor,
+        ["occurred_at"] = credit.Time,
+        ["corrects_period"] = credit.Corrects?.Period,
+        ["energy_kwh"] = Scaled(credit.EnergyWh, 3),
+        ["currency"] = credit.Total.Currency,
+        ["net"] = credit.Net,
+        ["tax"] = credit.Tax,
+        ["total"] = credit.Total,
+        ["period"] = credit.Period,
+    };
+
+    private static SqlRow Of(
+        Dispute dispute, Timestamp issuedAt, TripId? trip, StatementLine? credit)
+    {
+        Money? none =
+            dispute.State == DisputeState.Credited ? Money.Zero(dispute.Total.Currency) : null;
         return new(s_disputes)
         {
             ["charge_id"] = dispute.Session,
@@ -279,11 +312,12 @@ internal static class LedgerRows
             ["currency"] = dispute.Total.Currency,
             ["total"] = dispute.Total,
             ["admitted"] = dispute.Admitted,
-            ["corrects_period"] = dispute.Corrects,
-            ["credit_energy_kwh"] = credit is null ? null : Scaled(credit.EnergyWh, 3),
-            ["credit_net"] = credit?.Net,
-            ["credit_tax"] = credit?.Tax,
-            ["credit_total"] = credit?.Total,
+            ["corrects_period"] = credit is null ? dispute.Corrects : credit.Corrects?.Period,
+            ["credit_energy_kwh"] =
+                (credit?.Total ?? none) is null ? null : Scaled(credit?.EnergyWh ?? 0, 3),
+            ["credit_net"] = credit?.Net ?? none,
+            ["credit_tax"] = credit?.Tax ?? none,
+            ["credit_total"] = credit?.Total ?? none,
             ["period"] = dispute.SettledIn,
         };
     }

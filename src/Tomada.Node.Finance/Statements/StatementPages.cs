@@ -114,16 +114,17 @@ internal sealed class StatementPages(
                 Broken: broken, Index: proofs.IndexOf(broken), Fee: FeeOf(history, source, broken));
         }
 
-        foreach (Dispute credited in source.Credits.Where(each =>
-            (each.Debtor == party || each.Creditor == party)
-            && isIn(each.SettledIn, each.AwaitsNetting)))
+        foreach ((Dispute credited, Money? follows) in source.Disputes
+            .Where(each => each.Debtor == party || each.Creditor == party)
+            .SelectMany(CreditPart.List)
+            .Where(each => isIn(each.Credit.SettledIn, each.Credit.AwaitsNetting)))
         {
             Cdr? cdr = source.Cdrs.FirstOrDefault(each => each.Session == credited.Session.Session);
             BrokenLeg? broken = source.Broken.FirstOrDefault(each => each.Leg == credited.Session);
             yield return new(
                 Price: cdr is null ? null : source.PriceOf(cdr), Credit: credited,
                 Index: proofs.IndexOf(credited), CreditedCdr: cdr, CreditedLeg: broken,
-                Fee: FeeOf(history, source, broken));
+                Fee: FeeOf(history, source, broken), Follows: follows);
         }
     }
 

@@ -35,7 +35,6 @@ public sealed class RemittanceAdvice
     {
         RemittanceAdvice advice = new(totals);
         advice.Offset();
-        int netted = Netting.Payments(period.Positions).Length;
         List<AdviceRowAnswer> added = [];
         List<(Money Amount, AdvicePaymentAnswer Payment, string Party)> payments = [];
         foreach (Payment each in period.Payments.Where(x => x.From == company || x.To == company))
@@ -47,8 +46,7 @@ public sealed class RemittanceAdvice
             (Money amount, string party, string side) = each.To == company
                 ? (each.Amount, payment.From, PartnerTotals.Receivable)
                 : (-each.Amount, payment.To, PartnerTotals.Payable);
-            if (each.Kind is PaymentKind.Loss or PaymentKind.Cover
-                || (each.Kind == PaymentKind.Kept && each.Number > netted))
+            if (SharesLoss(period, each))
             {
                 added.Add(new(party, side, null, "LOSS_SHARING", amount, payment));
             }
@@ -64,6 +62,21 @@ public sealed class RemittanceAdvice
         }
 
         return [.. advice.Finish(), .. added];
+    }
+
+    /// <summary>Returns whether a payment was added when a loss was shared.</summary>
+    private static bool SharesLoss(Period period, Payment payment)
+    {
+        if (payment.Kind != PaymentKind.Kept)
+        {
+            return payment.Kind is PaymentKind.Loss or PaymentKind.Cover;
+        }
+
+        // An unpaid cover follows the shares of its loss. A set-off splits an earlier payment.
+        Payment whole = payment.State != PaymentState.SetOff ? payment : period.Payments.First(
+            each => (each.From, each.To, each.Kind, each.Amount.Currency)
+                == (payment.From, payment.To, payment.Kind, payment.Amount.Currency));
+        return period.Payments.Take(whole.Number).Any(each => each.Kind == PaymentKind.Loss);
     }
 
     private void Offset()

@@ -103,9 +103,9 @@ public sealed record StatementLine(
         { Cdr: { } cdr } => Of(cdr, item.Price, item.Index),
         { Broken: { } broken } => Of(broken, item.Fee, item.Index),
         { Credit: { } credit, CreditedCdr: { } cdr } =>
-            Of(credit, Of(cdr, item.Price, null), item.Index),
+            Of(credit, Of(cdr, item.Price, null), item.Index, item.Follows),
         { Credit: { } credit, CreditedLeg: { } broken } =>
-            Of(credit, Of(broken, item.Fee, null), item.Index),
+            Of(credit, Of(broken, item.Fee, null), item.Index, item.Follows),
         _ => throw UserException.Failed(
             "The node returned a claim that this version cannot read. Use the same version of "
             + "Tomada as the node."),
@@ -142,7 +142,8 @@ public sealed record StatementLine(
     /// Gives a credit its share of the charge's tax and energy. A charge minus its credit note
     /// equals the reduced charge, so the result does not depend on when the dispute ended.
     /// </summary>
-    public static StatementLine Of(Dispute credited, StatementLine charge, long? entry)
+    public static StatementLine Of(
+        Dispute credited, StatementLine charge, long? entry, Money? follows = null)
     {
         ImmutableArray<TaxPart> taxes = TaxSplit.Reduce(charge.Taxes, credited.Admitted);
         if (credited.Corrects is not null)
@@ -152,6 +153,15 @@ public sealed record StatementLine(
                 ? charge.Taxes
                 : TaxSplit.Reduce(charge.Taxes, credited.Total);
             taxes = [.. before.Zip(taxes, (whole, admitted) => whole.Minus(admitted))];
+        }
+        else if (follows is { } netted)
+        {
+            // Parts that are rounded one by one would not add up to the tax of their sum.
+            taxes =
+            [
+                .. TaxSplit.Reduce(charge.Taxes, netted + credited.Admitted).Zip(
+                    TaxSplit.Reduce(charge.Taxes, netted), (now, before) => now.Minus(before)),
+            ];
         }
 
         return charge with

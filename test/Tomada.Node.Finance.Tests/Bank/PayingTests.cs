@@ -36,6 +36,15 @@ public sealed class PayingTests : IDisposable
     }
 
     [Fact]
+    public void A_file_orders_a_direct_payment_but_no_set_off()
+    {
+        _bank.Set(1, PaymentState.SetOff, isReported: false);
+        _bank.Set(2, PaymentKind.Direct);
+
+        Assert.Equal([Two, "TOMADA-0123abcd-3-1"], _bank.Pay(period: null).File!.References);
+    }
+
+    [Fact]
     public void Each_return_allows_one_new_file_with_a_new_id()
     {
         string first = _bank.Pay().File!.Id;

@@ -74,6 +74,9 @@ internal sealed class TestBank : IDisposable
             ReferenceHash = isReported ? Digest.Of("any text"u8) : null,
         };
 
+    public void Set(int period, PaymentKind kind) =>
+        _payments[period] = _payments[period] with { Kind = kind };
+
     /// <summary>Replaces the payment of period 1 by a share of its loss.</summary>
     public void ShareLoss()
     {

@@ -23,8 +23,9 @@ public sealed class HistoryTests(Database database)
         [
             .. Release.All.SelectMany(x => x.ChainNames, (each, chain) => $"{each.Name}/{chain}"),
             .. Enumerable.Range(2, 40).Select(seed => $"random/{seed}"),
+            Corrected,
         ]
-        : [Disputes, "random/2"];
+        : [Disputes, "random/2", Corrected];
 
     [Theory]
     [MemberData(nameof(Chains))]
@@ -53,6 +54,29 @@ public sealed class HistoryTests(Database database)
             [$"{last}|{chain.Blocks.Sum(each => each.Transactions.Count(x => x is not null))}"],
             await database.QueryAsync(inSteps, "SELECT count(*), sum(transactions) FROM blocks"));
         await AssertLedgerAsync(chain.Newest, inSteps);
+    }
+
+    [Fact]
+    public async Task Credits_in_parts_and_set_offs_are_right_after_every_block()
+    {
+        await using StoredChain chain = new(Read(Corrected));
+        PostgresConfig schema = database.NewSchema();
+        int height = 0;
+        PostgresWriter writer = chain.Writer(schema, () => height);
+        while (++height <= chain.Blocks.Count)
+        {
+            await WriteAsync(writer);
+            await AssertPositionsAsync(
+                new HistoryView(chain.Blocks[height - 1].After, chain.Store.History), schema);
+        }
+
+        Assert.Equal(
+            ["4|5.95|OVERDUE|KEPT", "4|5.95|SET_OFF|KEPT", "5|5.95|SET_OFF|",
+                "5|11.90|CONFIRMED|DIRECT"],
+            await database.QueryAsync(
+                schema,
+                "SELECT period, amount::text, state, kind FROM payments WHERE period > 3 "
+                + "ORDER BY period, payment_number"));
     }
 
     /// <summary>Fails when a rule changes a record in a way that the writer does not notice.
@@ -224,7 +248,7 @@ public sealed class HistoryTests(Database database)
     ];
 
     /// <summary>Compares the sums of the lines with the positions that the ledger netted.</summary>
-    private async Task AssertLedgerAsync(HistoryView history, PostgresConfig schema)
+    private async Task AssertPositionsAsync(HistoryView history, PostgresConfig schema)
     {
         LedgerState state = history.State;
         IEnumerable<string> positions =
@@ -242,7 +266,12 @@ public sealed class HistoryTests(Database database)
               LATERAL (VALUES (creditor, total), (debtor, -total)) x (company, amount)
             GROUP BY period, company, currency HAVING sum(amount) <> 0
             """)).Order());
+    }
 
+    private async Task AssertLedgerAsync(HistoryView history, PostgresConfig schema)
+    {
+        LedgerState state = history.State;
+        await AssertPositionsAsync(history, schema);
         Assert.Equal(
             state.TariffHashes.Select(each => $"{each.Key}|{each.Value}").Order(),
             (await database.QueryAsync(

@@ -14,6 +14,7 @@ internal sealed class StoredChain : IAsyncDisposable
 {
     public const string Edition1 = "1f07707";
     public const string Edition2 = "80d72838";
+    public const string Corrected = "corrections";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tomada-chain-");
     private readonly List<PostgresTarget> _targets = [];
@@ -40,9 +41,15 @@ internal sealed class StoredChain : IAsyncDisposable
 
     public HistoryView Newest => new(Blocks[^1].After, Store.History);
 
-    /// <param name="name">A release and one of its chains, or "random" and a seed.</param>
+    /// <param name="name">A release and one of its chains, "random" and a seed, or
+    /// <see cref="Corrected"/>.</param>
     public static IReadOnlyList<AppliedBlock> Read(string name)
     {
+        if (name == Corrected)
+        {
+            return AdHocBilling.CreateCorrections().Blocks;
+        }
+
         string[] parts = name.Split('/');
         if (parts[0] != "random")
         {

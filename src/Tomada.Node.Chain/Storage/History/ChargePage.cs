@@ -15,9 +15,6 @@ internal sealed record ChargeSource(long Index, RetiredTrip? Trip, RetiredReport
     public IEnumerable<Dispute> Disputes =>
         Report?.Dispute is { } dispute ? [dispute] : Trip?.Disputes ?? [];
 
-    /// <summary>What the disputes bring to netting, one claim each.</summary>
-    public IEnumerable<Dispute> Credits => Disputes.SelectMany(each => each.Parts());
-
     public CdrPrice? PriceOf(Cdr cdr) =>
         Report?.Price ?? Trip?.Prices.FirstOrDefault(each => each.Session == cdr.Session);
 }
