@@ -76,7 +76,8 @@ public sealed class WaitingListTests(OneCompany shared)
         JsonElement conduct =
             (await company.Client.ReadAsync("/v1/companies/br-abc")).GetProperty("conduct");
         Assert.Equal(
-            "accepted 4 refused 1 silent 0 served 1 broken 1 trips 4 used 1 unused 0 emergencies 1",
+            "accepted 4 refused 1 silent 0 served 1 broken 1 trips 4 used 1 unused 0 emergencies 1"
+                + " failedDisputes 0",
             string.Join(' ', conduct.EnumerateObject().Select(x => $"{x.Name} {x.Value}")));
     }
 

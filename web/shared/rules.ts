@@ -18,6 +18,8 @@ const names: Record<string, [en: string, pt: string]> = {
   idleCapPermille: ['Overstay fee cap', 'Teto da taxa de permanência'],
   periodMs: ['Settlement period', 'Duração do período de liquidação'],
   periodTimeZone: ['Calendar months in time zone', 'Meses civis no fuso horário'],
+  monthEnd: ['Close at the end of each month (UTC)', 'Fechar no fim de cada mês (UTC)'],
+  heartbeatMs: ['Longest time between blocks', 'Intervalo máximo entre blocos'],
   reverseCharge: ['Reverse charge across borders', 'Cobrança reversa de imposto entre países'],
   restrictedAudit: ['Restricted audit', 'Auditoria restrita'],
   auditors: ['Admitted auditors', 'Auditores admitidos'],

@@ -69,7 +69,8 @@ internal static class DisputeCommands
             Describe = async (body, node) =>
                 $"You disputed charge {Charges.ShortId(body.Session)} and admitted {body.Admitted}"
                 + (await FindOpenAsync(body.Session, node) is var (dispute, until)
-                    ? $" of {dispute.Total}.\n{MoneyCommand.NextStep(dispute, until, node.Names)}"
+                    ? $" of {dispute.Lowered ?? dispute.Total}.\n"
+                        + MoneyCommand.NextStep(dispute, until, node.Names)
                     : "."),
         }.Create();
     }

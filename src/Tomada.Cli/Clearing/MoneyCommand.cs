@@ -99,6 +99,11 @@ internal static class MoneyCommand
                 "  Reported as paid, but found unpaid. It counts as overdue.",
             _ => "  Reported as paid, but not confirmed yet.",
         };
+        if (payment.Kind == PaymentKind.Direct)
+        {
+            yield return "  Not netted, because the debtor is overdue or no longer a member.";
+        }
+
         if (unpaid.OverdueSince is { } due)
         {
             yield return $"  OVERDUE since {Display.Time(due)}.";
@@ -121,15 +126,18 @@ internal static class MoneyCommand
     }
 
     internal static string Line(PaymentReference reference, Payment payment, CompanyNames names) =>
-        $"{reference}: {names[payment.From]} pays {names[payment.To]} {payment.Amount}";
+        $"{reference}: {names[payment.From]} pays {names[payment.To]} {payment.Amount}"
+        + (payment.State == PaymentState.SetOff ? " by set-off, so no money moves" : "");
 
     /// <summary>Describes who must act next in an open dispute, and by when.</summary>
     internal static string NextStep(Dispute dispute, Timestamp until, CompanyNames names) =>
         dispute.State == DisputeState.AwaitsOwner
             ? $"{names[dispute.Creditor]} must credit or uphold the charge by "
                 + $"{Display.Time(until)}."
-            : $"The other members can vote until {Display.Time(until)}. Without a decision, the "
-                + "charge stands.";
+            : $"The other members can vote until {Display.Time(until)}. Without a decision, "
+                + (dispute.Plausible is { } most
+                    ? $"the charge drops to {(dispute.IsProven ? dispute.Admitted : most)}."
+                    : "the charge stands.");
 
     private static IEnumerable<string> Lines(Dispute dispute, Timestamp until, CompanyNames names)
     {
@@ -144,8 +152,11 @@ internal static class MoneyCommand
         return
         [
             $"  {Charges.ShortId(dispute.Session)}: {names[dispute.Debtor]} admits "
-                + $"{dispute.Admitted} of {dispute.Total}",
+                + $"{dispute.Admitted} of {dispute.Lowered ?? dispute.Total}",
             $"    Reason: {reason}.",
+            .. dispute.Undisputed is { } netted
+                ? [$"    {netted} is netted while the dispute is open."]
+                : (string[])[],
             $"    {NextStep(dispute, until, names)}",
             .. from vote in dispute.Votes
                select $"    {names[vote.Company]} voted to {(vote.Upholds ? "uphold" : "credit")}.",

@@ -199,6 +199,9 @@ internal static class PaymentCommands
             Every member except the debtor can vote. When a quorum has voted, the payment is closed
             and the creditor bears the loss. You cannot undo a write-off. Needs edition 3.
 
+            From edition 4 on, if the debtor owed the money to other companies before netting, the
+            quorum shares the loss among them instead. You can then vote on each share.
+
             Example: tomada company vote-write-off TOMADA-1a2b3c4d-3-1 --data baoba
             """, VoteWriteOff.Codec)
         {
@@ -223,6 +226,13 @@ internal static class PaymentCommands
         }
 
         string voted = $"You voted to write off payment {reference} of {payment.Amount}.\n";
+        if (payment.State == PaymentState.Returned)
+        {
+            return $"{voted}The loss is now shared among the companies that "
+                + $"{node.Names[payment.From]} owed. 'tomada company money' lists the payments "
+                + "that replace this one.";
+        }
+
         if (await UnpaidAsync(body.Period, body.Number, node) is not { } unpaid)
         {
             return $"{voted}The payment is written off. {node.Names[payment.To]} bears the loss.";

@@ -10,6 +10,8 @@ namespace Tomada.Cli.Clearing;
 /// <summary><c>tomada company set-rules</c>: shows the network rules and votes on them.</summary>
 internal static class RulesCommand
 {
+    private const string KeepsRestriction = "keeping the audit restricted";
+
     private const string Help =
         """
         Show the network rules, or vote to change them.
@@ -17,7 +19,8 @@ internal static class RulesCommand
         Without options, it shows the current rules and the open votes. With options, it votes for
         the current rules with those changes. They take effect when a quorum of members has voted
         for exactly the same rules. Each member has one vote, so a new vote replaces your earlier
-        one. To raise the edition, use 'tomada network upgrade'.
+        one. To raise the edition, use 'tomada network upgrade'. From edition 4 on, a vote expires
+        after 30 days, and a restricted audit ends only after the key delay.
 
         A duration is a whole number with the unit s, m, h or d. A rule that you omit keeps its
         current value.
@@ -84,8 +87,9 @@ internal static class RulesCommand
             Rules asked = given.Aggregate(
                 AuditorOptions.Apply(poll.Current, added, removed),
                 (rules, each) => each.Apply(rules, parsed.GetValue<string>(each.Name)!));
-            // A vote for unchanged rules is how a member withdraws its earlier vote.
-            if (asked == poll.Current && !poll.Open.Any(each => each.Voters.Contains(node.Self)))
+            // A vote for unchanged rules withdraws an earlier vote, or keeps the audit restricted.
+            if (asked == poll.Current && poll.PublicAuditAt is null
+                && !poll.Open.Any(each => each.Voters.Contains(node.Self)))
             {
                 Console.WriteLine("The rules already have these values, so no vote is needed.");
                 return ExitCodes.Passed;
@@ -122,12 +126,17 @@ internal static class RulesCommand
             yield return $"  auditor {auditor.Name}: {auditor.Key}";
         }
 
-        yield return "";
-        Proposal[] open = [.. poll.Open.Where(each => Changes(poll.Current, each.Rules) != "")];
+        yield return DescribePublicAudit(poll);
+        Proposal[] open =
+        [
+            .. poll.Open.Where(each =>
+                poll.PublicAuditAt is not null || Changes(poll.Current, each.Rules) != ""),
+        ];
         yield return open.Length == 0 ? "There are no open votes." : "Open votes:";
         foreach ((Rules rules, CompanyId[] voters) in open)
         {
-            yield return $"  {names.List(voters)} voted for {Changes(poll.Current, rules)}.";
+            string changes = Changes(poll.Current, rules) is [_, ..] some ? some : KeepsRestriction;
+            yield return $"  {names.List(voters)} voted for {changes}.";
             yield return $"    {HowToAgree(poll, rules, voters.Length)}"
                 .Replace("\n", "\n    ", StringComparison.Ordinal);
         }
@@ -139,10 +148,11 @@ internal static class RulesCommand
         if (poll.Open.FirstOrDefault(each => each.Voters.Contains(node.Self)) is not { } own)
         {
             return $"Your vote completed the quorum. Version {asked.Version} of the rules is now "
-                + "in force.";
+                + $"in force.{DescribePublicAudit(poll).TrimEnd()}";
         }
 
         string changes = Changes(poll.Current, own.Rules);
+        changes = changes == "" && poll.PublicAuditAt is not null ? KeepsRestriction : changes;
         return changes == ""
             ? "You voted to keep the current rules. This replaces your earlier vote."
             : $"You voted for {changes}.\n"
@@ -150,6 +160,11 @@ internal static class RulesCommand
                     poll.Current, own.Rules, poll.Open.Select(each => each.Rules))
                 + HowToAgree(poll, own.Rules, own.Voters.Length);
     }
+
+    private static string DescribePublicAudit(Poll poll) => poll.PublicAuditAt is { } at
+        ? $"\nThe audit stays restricted until {Display.Time(at)}, and the whole history then "
+            + "becomes public. To prevent that, a quorum must vote for --restricted-audit on.\n"
+        : "";
 
     private static string Changes(Rules current, Rules asked) => string.Join(", ", [
         .. Edition.Of(asked) == Edition.Of(current) ? [] : (string[])[$"{Edition.Of(asked)}"],
@@ -163,6 +178,11 @@ internal static class RulesCommand
         string missing = VoteOptions.MoreNeeded(poll.VotesNeeded - votes);
         string options = string.Concat(
             Changed(poll.Current, asked).Select(each => $"{each.Name} {each.Show(asked)} "));
+
+        if (poll.PublicAuditAt is not null && asked.RestrictedAudit == true)
+        {
+            options += "--restricted-audit on ";
+        }
 
         // A key gets its own line, because a wrapped command cannot be pasted.
         string auditors = string.Concat(
@@ -183,7 +203,8 @@ internal static class RulesCommand
 
     private sealed record Proposal(Rules Rules, CompanyId[] Voters);
 
-    private sealed record Poll(Rules Current, int VotesNeeded, Proposal[] Open)
+    private sealed record Poll(
+        Rules Current, int VotesNeeded, Proposal[] Open, Timestamp? PublicAuditAt)
     {
         public static async Task<Poll> ReadAsync(CompanyNode node)
         {
@@ -194,7 +215,8 @@ internal static class RulesCommand
                 [
                     .. from each in rules.Asked
                        select new Proposal(each.Rules, [.. each.Votes.Select(CompanyId.Parse)]),
-                ]);
+                ],
+                rules.PublicAuditAt);
         }
     }
 }

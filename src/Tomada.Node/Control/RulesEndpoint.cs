@@ -19,5 +19,6 @@ internal static class RulesEndpoint
         [
             .. state.RulesVotes.GroupBy(each => each.Value, each => each.Key.Value)
                 .Select(same => new ProposedRulesAnswer(same.Key, [.. same])),
-        ]);
+        ],
+        Deadlines.Find(state, DeadlineKind.PublicAudit, Deadlines.All));
 }

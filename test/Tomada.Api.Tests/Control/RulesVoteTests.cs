@@ -21,13 +21,27 @@ public sealed class RulesVoteTests
 
         Rules lifted =
             await VoteAsync(node, Rules.Default with { Version = 4, RestrictedAudit = false });
-        Assert.Null(lifted.RestrictedAudit);
+        Assert.True(lifted.RestrictedAudit);
         Assert.Equal(auditors, lifted.Auditors);
+        Assert.NotNull(await ReadPublicAuditAtAsync(node));
+        await Eventually.UntilAsync(
+            () => node.CallAsync("GET /health"),
+            health => health.GetProperty("ready").GetBoolean()
+                && health.GetProperty("problems").EnumerateArray().Any(each =>
+                    $"{each.GetProperty("code")} {each.GetProperty("severity")}"
+                        == "audit-becoming-public notice"),
+            "a notice about the public audit");
 
         await VoteAsync(node, lifted with { Version = 5 }, "?noAuditors=true", 400);
         Rules last = await VoteAsync(node, Rules.Default with { Version = 5 }, "?noAuditors=true");
         Assert.Null(last.Auditors);
+        Assert.Null(await ReadPublicAuditAtAsync(node));
     }
+
+    private static async Task<string?> ReadPublicAuditAtAsync(ControlNode node) =>
+        (await node.CallAsync("GET /rules")).TryGetProperty("publicAuditAt", out JsonElement at)
+            ? at.GetString()
+            : null;
 
     /// <summary>Votes as the only member, and returns the rules that are then in force.</summary>
     private static async Task<Rules> VoteAsync(

@@ -307,7 +307,14 @@ public class RestrictedAuditTests
         await AssertEndsBeforeAsync(world, stream);
         await AssertDeniedAsync(world, TokenOf(world), "unknown-reader");
 
-        await world.Network.SetRulesAsync(rules => rules with { RestrictedAudit = null });
+        // The restriction ends after the key delay, with a further version of the rules.
+        Rules rules = world.Network.A.State.Rules;
+        SetRules vote = new(
+            rules with { Version = rules.Version + 1, RestrictedAudit = null, KeyDelayMs = 1_000 });
+        await Task.WhenAll(world.Network.Nodes.Select(
+            each => each.Ledger.Submit(vote, TestContext.Current.CancellationToken)));
+        await Eventually.UntilAsync(
+            () => world.Network.Nodes.All(each => each.State.Rules.RestrictedAudit is null));
         Assert.Equal(HttpStatusCode.OK, (await world.SendAsync("/v1/trips")).Status);
     }
 

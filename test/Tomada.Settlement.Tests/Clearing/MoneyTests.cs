@@ -82,6 +82,23 @@ public class MoneyTests
             Lines(Released + Open("AWAITS_VOTES"))[^1]);
     }
 
+    [Fact]
+    public void A_dispute_shows_its_netted_part_and_the_price_of_the_possible_energy()
+    {
+        string open = Open("AWAITS_VOTES").Replace(
+            "\"votes\"",
+            """
+            "undisputed": {"amount": 300, "currency": "BRL"},
+            "plausible": {"amount": 400, "currency": "BRL"}, "votes"
+            """,
+            StringComparison.Ordinal);
+
+        string[] lines = Lines(Released + open);
+
+        Assert.Equal("    3.00 BRL is netted while the dispute is open.", lines[^2]);
+        Assert.EndsWith("Without a decision, the charge drops to 4.00 BRL.", lines[^1]);
+    }
+
     private static readonly string s_due =
         Display.Time(Timestamp.Parse("2026-12-04T00:00:00.000Z"));
 

@@ -58,6 +58,7 @@ public class TypedValuesTests
             PeriodTimeZone = "America/Sao_Paulo",
             ReverseCharge = true,
             RestrictedAudit = true,
+            MonthEnd = true,
         };
         Assert.Equal(
             JsonNode.Parse(Rules.Codec.EncodeJson(all))!.AsObject().Select(each => each.Key)

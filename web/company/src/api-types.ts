@@ -4242,7 +4242,7 @@ export interface components {
         HealthCheck: {
             /** @description The check's stable code. */
             code: string;
-            /** @description `critical` or `warning`. */
+            /** @description `critical`, `warning` or `notice`. */
             severity: string;
             /** @description Whether it finds no problem. */
             passed: boolean;
@@ -4258,7 +4258,7 @@ export interface components {
             code: string;
             /** @description What it concerns, such as a company ID; empty for the whole node. */
             subject: string;
-            /** @description `critical` or `warning`. */
+            /** @description `critical`, `warning` or `notice`. A notice is a task for staff, and the node is healthy. */
             severity: string;
             /** @description What is wrong and what to do. The wording may change between releases. */
             message: string;
@@ -4528,6 +4528,8 @@ export interface components {
             revokedAt?: components["schemas"]["Time"];
             /** @description The eMSP's dispute that was unanswered at the revocation. It continues against the next CDR of this leg. */
             dispute?: components["schemas"]["LedgerDisputeCdr"];
+            /** @description The most that the CPO asked, taxes included. */
+            most?: components["schemas"]["Money"];
         };
         /** @description The content of a transaction. Later releases can add kinds. The numbers of the kinds are never reused. */
         LedgerBody: {
@@ -4802,6 +4804,8 @@ export interface components {
             voucher?: components["schemas"]["Digest"];
             /** @description Present if the CDR is reverse-charged: the tariff's tax that was left out of the total, which is then the amount before tax. */
             reverseChargedTax?: components["schemas"]["Money"];
+            /** @description Present if the EVSE could not deliver this energy in this time: its power when the CDR was issued, in W. An integer from 0 to 2147483647. */
+            exceededPowerW?: number;
         };
         /** @description One priced line of a CDR. */
         LedgerCdrLine: {
@@ -4853,10 +4857,12 @@ export interface components {
             /** @description The connector's own tariff. If absent, the EVSE's tariff applies. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff?: string;
         };
-        /** @description The creditor cancels a disputed charge. The admitted amount is owed instead. */
+        /** @description The creditor lowers a CDR, a penalty or a no-show fee. Before edition 4, it must be disputed. */
         LedgerCreditCdr: {
-            /** @description Trip/number/attempt of a session, or trip/number of a leg. */
+            /** @description The charge. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
+            /** @description The amount that remains owed. If absent, it is the admitted amount of the open dispute, or zero for a charge that was never disputed or credited. It needs edition 4. */
+            owed?: components["schemas"]["Money"];
         };
         /** @description The creditor denies that a reported payment has arrived. The members that are not a party to the payment then vote on it. */
         LedgerDenyPayment: {
@@ -4880,7 +4886,7 @@ export interface components {
             debtor: string;
             /** @description The company that must respond. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             creditor: string;
-            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
+            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE, WRONG_PRICE. */
             reason: string;
             /** @description The SHA-256 hash of the evidence, which the companies exchange outside the ledger. */
             evidence: components["schemas"]["Digest"];
@@ -4904,12 +4910,22 @@ export interface components {
             settledIn?: number;
             /** @description True if the CPO revoked the CDR, which credits all of it. If the eMSP had no open dispute, the reason is OTHER_SIDE and the evidence is all zeros. True or false. */
             revoked?: boolean;
+            /** @description The part that is netted while the dispute is open: the admitted amount, or all that the debtor had accepted. */
+            undisputed?: components["schemas"]["Money"];
+            /** @description The price with the most energy that the EVSE can deliver. Present if the CDR has more. Unless the judges uphold the CDR, at most this amount is owed. */
+            plausible?: components["schemas"]["Money"];
+            /** @description The amount to which the creditor lowered the charge without a dispute. Present until a dispute about that amount has ended. */
+            lowered?: components["schemas"]["Money"];
+            /** @description Present if a new CDR replaced this one in the same transaction: the amount that the debtor had accepted. */
+            replaced?: components["schemas"]["Money"];
+            /** @description The changes that earlier periods netted, oldest first. A list of 1 to 12 items. */
+            earlier?: components["schemas"]["LedgerNettedChange"][];
         };
         /** @description The debtor disputes all or part of a CDR, a penalty or a no-show fee. Until the creditor responds, the debtor can submit this again with a higher admitted amount. */
         LedgerDisputeCdr: {
             /** @description The session of the CDR, or the leg of the penalty or fee. An accepted CDR can still be disputed, and so can a settled charge for 7 days after the end of its period. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
-            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
+            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE, WRONG_PRICE. */
             reason: string;
             /** @description The SHA-256 hash of the evidence, which the companies exchange outside the ledger. */
             evidence: components["schemas"]["Digest"];
@@ -4933,6 +4949,8 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description True if the station keeps the reservation for another attempt. It has no effect if the session is too long or delivered too much energy for that. True or false. */
             failedAttempt?: boolean;
+            /** @description CHARGING, PARKING or UNBILLED, for the time since the previous reading. If absent, the energy decides. It needs edition 4. One of RESERVED, CHARGING, PARKING, UNBILLED. */
+            activity?: string;
         };
         /** @description Two signed votes that no honest member would both sign. Anyone can verify them offline with the signer's voting key. */
         LedgerEvidence: {
@@ -5037,6 +5055,17 @@ export interface components {
             /** @description The connector at the new EVSE. If absent, any equivalent one. An integer from 1 to 8. */
             connector?: number;
         };
+        /** @description A change in how much of a disputed or credited charge has been netted. */
+        LedgerNettedChange: {
+            /** @description The period that netted the change. An integer from 1 to 1000000. */
+            period: number;
+            /** @description The netted amount before it, in minor units. An integer from 0 to 1000000000000000. */
+            from: number;
+            /** @description The netted amount after it, in minor units. An integer from 0 to 1000000000000000. */
+            to: number;
+            /** @description The block time of the change. */
+            at: components["schemas"]["Time"];
+        };
         /** @description An OCPI TariffElement: price components that apply together while its restrictions are met. */
         LedgerOcpiElement: {
             /** @description One to four price components. Components of different types. */
@@ -5097,10 +5126,10 @@ export interface components {
             /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             to: string;
             amount: components["schemas"]["Money"];
-            /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF. */
+            /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, SET_OFF. */
             state: string;
             referenceHash?: components["schemas"]["Digest"];
-            /** @description One of LOSS, COVER, KEPT. */
+            /** @description One of LOSS, COVER, KEPT, DIRECT. */
             kind?: string;
         };
         /** @description The denial and the votes for a payment that its creditor has not confirmed. */
@@ -5377,6 +5406,10 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description The tariff itself. Required if the state no longer contains it. */
             content?: components["schemas"]["LedgerTariffContent"];
+            /** @description True to revoke the CDR of the previous attempt in the same step, so that only the difference is netted. It needs edition 4. True or false. */
+            replaces?: boolean;
+            /** @description The most that the CPO asks, taxes included, if that is less than the tariff gives. It needs edition 4. */
+            most?: components["schemas"]["Money"];
         };
         /** @description Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence. The members decide on any consequences. */
         LedgerReportEquivocation: {
@@ -5394,12 +5427,19 @@ export interface components {
             witness: string;
             /** @description A salted hash of the values that the meter signed. */
             signedData?: components["schemas"]["Digest"];
+            /** @description True to revoke the CDR of the previous attempt in the same step, so that only the difference is netted. It needs edition 4. True or false. */
+            replaces?: boolean;
+            /** @description The most that the CPO asks, taxes included, if that is less than the tariff gives. It needs edition 4. */
+            most?: components["schemas"]["Money"];
         };
         /** @description The CPO reports a meter reading of an active session. */
         LedgerReportMeter: {
+            /** @description The reading. */
             reading: components["schemas"]["LedgerMeterReading"];
-            /** @description 64 bytes. */
+            /** @description The charging station's signature of the reading. 64 bytes. */
             stationSignature: string;
+            /** @description CHARGING, PARKING or UNBILLED, for the time since the previous reading. If absent, the energy decides. It needs edition 4. One of RESERVED, CHARGING, PARKING, UNBILLED. */
+            activity?: string;
         };
         /** @description The debtor reports that it has paid outside the ledger, for example by Pix or SEPA. */
         LedgerReportPayment: {
@@ -5421,7 +5461,7 @@ export interface components {
         LedgerReportedPeriod: {
             /** @description The start of the period, in ledger time. */
             from: components["schemas"]["Time"];
-            /** @description CHARGING or PARKING. One of RESERVED, CHARGING, PARKING. */
+            /** @description CHARGING, PARKING or, from edition 4 on, UNBILLED. One of RESERVED, CHARGING, PARKING, UNBILLED. */
             activity: string;
             /** @description The energy delivered in this period, in Wh. 0 while parking. An integer from 0 to 1000000. */
             energyWh: number;
@@ -5485,6 +5525,10 @@ export interface components {
             restrictedAudit?: boolean;
             /** @description The outside auditors who may read a restricted ledger, each with a name and a public key. It needs edition 3. Auditors with different names and keys, ordered by key. */
             auditors?: components["schemas"]["LedgerAuditor"][];
+            /** @description The longest time without a block. A longer gap is an outage, which extends deadlines. Edition 4 sets it to one hour, and a vote that omits it keeps it. An integer from 60000 to 31622400000. */
+            heartbeatMs?: number;
+            /** @description Whether a period also closes at the end of each month in UTC, unless a period length or calendar months are set. Members can still close it at any time. A vote that omits it keeps it. It needs edition 4. True or false. */
+            monthEnd?: boolean;
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {
@@ -5508,6 +5552,8 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description Present if the session began with UseLeg. No station signed it, and its meter counts from 0. */
             backend?: components["schemas"]["LedgerBackendSession"];
+            /** @description The time that is not billed. Absent if there is none. An integer from 1 to 9223372036854775807. */
+            unbilledMs?: number;
         };
         /** @description The end of a session, as signed by the charging station. */
         LedgerSessionEnd: {
@@ -5606,6 +5652,23 @@ export interface components {
             trip: components["schemas"]["Digest"];
             /** @description The end of the snooze, which must be before the wait expires. A time in the past ends the snooze. */
             until: components["schemas"]["Time"];
+        };
+        /** @description An eMSP's promise to pay for sessions that a CPO starts while it cannot reach the eMSP. The eMSP signs it in advance, so it cannot change the terms after the energy has flowed. */
+        LedgerStandingVoucher: {
+            /** @description The eMSP, which signs and pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            home: string;
+            /** @description The CPO. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            owner: string;
+            /** @description The most that the eMSP pays for one session, taxes included. */
+            sessionCap: components["schemas"]["Money"];
+            /** @description The most for all sessions under this eMSP's standing vouchers that are in the state, which is about the last report time. It has the currency of the cap. */
+            total: components["schemas"]["Money"];
+            /** @description The ledger time of signing. Sessions can start from then on. */
+            issuedAt: components["schemas"]["Time"];
+            /** @description Sessions must start before this time. */
+            until: components["schemas"]["Time"];
+            /** @description The last block time at which a session can be reported. */
+            reportBy: components["schemas"]["Time"];
         };
         /** @description The CPO reports the start of a session. The secret proves that the car was at the EVSE. */
         LedgerStartSession: {
@@ -5733,6 +5796,8 @@ export interface components {
             issuedAt: components["schemas"]["Time"];
             /** @description The last block time at which the session can be reported. */
             reportBy: components["schemas"]["Time"];
+            /** @description Present if the CPO wrote this voucher under a standing one, which is then what the eMSP signed. It needs edition 4. */
+            standing?: components["schemas"]["LedgerStandingVoucher"];
         };
         /** @description The time limit and the alternatives for a trip on the waiting list. */
         LedgerWaitRequest: {
@@ -6804,6 +6869,8 @@ export interface components {
             votesNeeded: number;
             /** @description The proposed changes. */
             asked: components["schemas"]["ProposedRules"][];
+            /** @description When the restricted audit ends, if the members have voted for that. Until then, any change of the rules that keeps the restriction cancels it. */
+            publicAuditAt: null | components["schemas"]["Time"];
         };
         /** @description Adds or replaces a record. */
         SaveCompanyRecordRequest: {
@@ -7160,7 +7227,7 @@ export interface components {
             price?: components["schemas"]["LedgerCdrPrice"];
             /** @description A penalty or a no-show fee. */
             broken?: components["schemas"]["LedgerBrokenLeg"];
-            /** @description A dispute that ended with a credit. */
+            /** @description A reduced charge, the undisputed part of a charge, or a refund. It has the form of a dispute that ended with a credit. */
             credit?: components["schemas"]["LedgerDispute"];
             /**
              * Format: int64
@@ -7173,6 +7240,8 @@ export interface components {
             creditedLeg?: components["schemas"]["LedgerBrokenLeg"];
             /** @description The price breakdown of the no-show fee or the credited no-show fee. */
             fee?: components["schemas"]["FeePrice"];
+            /** @description If the credit is a further part of a charge, the amount that earlier periods netted. */
+            follows?: components["schemas"]["Money"];
         };
         /** @description A page of one company's claims in a settlement period, newest trip first. */
         StatementPage: {

@@ -53,11 +53,15 @@ export class Control {
   }
 
   /**
-   * Votes for exactly these rules. The node keeps the restricted audit and the auditors unless a
-   * vote ends them explicitly.
+   * Votes for exactly these rules. The restricted audit, the auditors and the month end stay unless
+   * a vote ends them explicitly.
    */
-  voteForRules(rules: { restrictedAudit?: boolean; auditors?: unknown }): Promise<unknown> {
-    const body = { rules: { ...rules, restrictedAudit: rules.restrictedAudit ?? false } };
+  voteForRules(
+    rules: { restrictedAudit?: boolean; auditors?: unknown; monthEnd?: boolean },
+    current: { monthEnd?: boolean },
+  ): Promise<unknown> {
+    const monthEnd = rules.monthEnd ?? (current.monthEnd ? false : undefined);
+    const body = { rules: { ...rules, restrictedAudit: rules.restrictedAudit ?? false, monthEnd } };
     return this.post(
       '/transactions', { kind: 'SetRules', body } as Body<'/transactions'>,
       { noAuditors: rules.auditors === undefined });

@@ -26,7 +26,10 @@ const behindMin = 10;
 function isTranslated(
   { code, subject }: Facts['status']['health'][number], self: string, notVoting: string,
 ): boolean {
-  return ['member-unreachable', 'member-faulty', 'node-behind', 'payment-overdue'].includes(code)
+  return [
+    'member-unreachable', 'member-faulty', 'node-behind', 'payment-overdue', 'dispute-waiting',
+    'vote-waiting', 'payment-unconfirmed',
+  ].includes(code)
     || (code === 'member-not-voting' && subject === self && notVoting !== '');
 }
 

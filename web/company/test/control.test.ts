@@ -42,11 +42,11 @@ test('a rules vote ends the restriction and removes the auditors explicitly', as
     return Promise.resolve(new Response('{}'));
   });
   const kept = { restrictedAudit: true, auditors: [{ name: 'ipe', key: 'aa' }] };
-  await control.voteForRules({});
-  await control.voteForRules(kept);
+  await control.voteForRules({}, { monthEnd: true });
+  await control.voteForRules(kept, {});
   const vote = (rules: object) => ({ kind: 'SetRules', body: { rules } });
   expect(sent).toEqual([
-    ['/control/v1/transactions?noAuditors=true', vote({ restrictedAudit: false })],
+    ['/control/v1/transactions?noAuditors=true', vote({ restrictedAudit: false, monthEnd: false })],
     ['/control/v1/transactions?noAuditors=false', vote(kept)],
   ]);
 });

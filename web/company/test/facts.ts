@@ -25,7 +25,7 @@ export const calm: Facts = {
     candidates: [], proposals: [], founding: '', troubles: [], upgrade: null, parties: [],
     recoveryKey: null,
   },
-  rules: { rules, votesNeeded: 2, asked: [] },
+  rules: { rules, votesNeeded: 2, asked: [], publicAuditAt: null },
   ocpi: null,
   atMs: nowMs,
 };

@@ -1478,6 +1478,12 @@ export interface components {
              * @description Trips of its drivers that had emergency priority.
              */
             emergencies: number;
+            /**
+             * Format: int64
+             * @description Its disputes that it withdrew or lost. They are counted from edition 4 on.
+             * @default 0
+             */
+            failedDisputes: number;
         };
         /** @description OCPI Connector. */
         Connector: {
@@ -1911,6 +1917,8 @@ export interface components {
             voucher?: components["schemas"]["Digest"];
             /** @description Present if the CDR is reverse-charged: the tariff's tax that was left out of the total, which is then the amount before tax. */
             reverseChargedTax?: components["schemas"]["Money"];
+            /** @description Present if the EVSE could not deliver this energy in this time: its power when the CDR was issued, in W. An integer from 0 to 2147483647. */
+            exceededPowerW?: number;
         };
         /** @description A CDR was accepted, either by the eMSP or automatically at its deadline. */
         LedgerCdrAccepted: {
@@ -2017,10 +2025,12 @@ export interface components {
             /** @description The connector's own tariff. If absent, the EVSE's tariff applies. Company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'. */
             tariff?: string;
         };
-        /** @description The creditor cancels a disputed charge. The admitted amount is owed instead. */
+        /** @description The creditor lowers a CDR, a penalty or a no-show fee. Before edition 4, it must be disputed. */
         LedgerCreditCdr: {
-            /** @description Trip/number/attempt of a session, or trip/number of a leg. */
+            /** @description The charge. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
+            /** @description The amount that remains owed. If absent, it is the admitted amount of the open dispute, or zero for a charge that was never disputed or credited. It needs edition 4. */
+            owed?: components["schemas"]["Money"];
         };
         /** @description A company's debt is close to the credit limit that its creditor set. This effect notifies both companies. */
         LedgerCreditNearLimit: {
@@ -2033,13 +2043,20 @@ export interface components {
             /** @description The limit. Reservations that would exceed it are rejected. */
             limit: components["schemas"]["Money"];
         };
+        /** @description A deadline moved, because the network had an outage while it ran. */
+        LedgerDeadlineExtended: {
+            /** @description The deadline. */
+            subject: components["schemas"]["LedgerDeadlineSubject"];
+            /** @description Its new time. */
+            until: components["schemas"]["Time"];
+        };
         /** @description A deadline was processed and had no other effect. It is recorded because a block without entries is never decided, so the deadline would otherwise stay due. */
         LedgerDeadlineRan: {
             subject: components["schemas"]["LedgerDeadlineSubject"];
         };
         /** @description Identifies a deadline by its kind and the id of its subject, such as a trip, leg or session. */
         LedgerDeadlineSubject: {
-            /** @description One of TRIP_DECISION, LEG_UNUSED, CDR_SILENCE, SESSION_SILENCE, MEMBER_PROPOSAL, MEMBER_CHANGE, SNOOZE, WAITING_OFFER, FORMER_MEMBER_TRIPS, FORMER_MEMBER_EVSES, PARKED_WORK, DISPUTE, PERIOD_END, PERIOD_PAYMENTS, PERIOD_NETTING, PAYMENT_CONTEST, UNDATED_CDRS. */
+            /** @description One of TRIP_DECISION, LEG_UNUSED, CDR_SILENCE, SESSION_SILENCE, MEMBER_PROPOSAL, MEMBER_CHANGE, SNOOZE, WAITING_OFFER, FORMER_MEMBER_TRIPS, FORMER_MEMBER_EVSES, PARKED_WORK, RULES_VOTE, PUBLIC_AUDIT, DISPUTE, PERIOD_END, PERIOD_PAYMENTS, PERIOD_NETTING, PAYMENT_CONTEST, UNDATED_CDRS. */
             kind: string;
             /** @description Text of 1 to 200 UTF-8 bytes without control characters. */
             id: string;
@@ -2062,7 +2079,7 @@ export interface components {
         LedgerDisputeCdr: {
             /** @description The session of the CDR, or the leg of the penalty or fee. An accepted CDR can still be disputed, and so can a settled charge for 7 days after the end of its period. Trip/number/attempt of a session, or trip/number of a leg. */
             session: string;
-            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE. */
+            /** @description The reason for the dispute. One of LESS_ENERGY, LESS_TIME, CABLE_LOCKED, OTHER_DRIVER, PAID_THERE, OTHER_SIDE, WRONG_PRICE. */
             reason: string;
             /** @description The SHA-256 hash of the evidence, which the companies exchange outside the ledger. */
             evidence: components["schemas"]["Digest"];
@@ -2089,9 +2106,9 @@ export interface components {
         };
         /** @description A change that a log entry caused, beyond what its transaction states. Nodes and auditors follow the log through these effects. The numbers of the kinds are never reused. */
         LedgerEffect: {
-            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, AttemptFailed, LegMoved, SessionStarted, CdrIssued, CdrPriced, ChargeRevoked, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, or what later releases add. */
+            /** @description One of RulesChanged, MemberProposed, MemberApproved, MembersChanged, MemberChangeWaits, MemberProposalEnded, EquivocationProven, DeadlineRan, WorkParked, WorkReleased, Heartbeat, OutageRecorded, DeadlineExtended, TripHeld, TripConfirmed, TripRefused, TripExpired, LegEnded, TripEnded, LegBroken, TripWaits, TripServed, LegExtended, LegGivenUp, LegPassedOver, AttemptFailed, LegMoved, SessionStarted, CdrIssued, CdrPriced, ChargeRevoked, CdrAccepted, Posted, PeriodClosed, PaymentConfirmed, PeriodFinal, CreditNearLimit, DisputeWaits, DisputeEnded, PaymentLate, PeriodCutOff, LossesReturned, PaymentDenied, PaymentWrittenOff, PaymentSetOff, or what later releases add. */
             kind: string;
-            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerAttemptFailed"] | components["schemas"]["LedgerLegMoved"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerChargeRevoked"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerRulesChanged"] | components["schemas"]["LedgerMemberProposed"] | components["schemas"]["LedgerMemberApproved"] | components["schemas"]["LedgerMembersChanged"] | components["schemas"]["LedgerMemberChangeWaits"] | components["schemas"]["LedgerMemberProposalEnded"] | components["schemas"]["LedgerEquivocationProven"] | components["schemas"]["LedgerDeadlineRan"] | components["schemas"]["LedgerWorkParked"] | components["schemas"]["LedgerWorkReleased"] | components["schemas"]["LedgerHeartbeat"] | components["schemas"]["LedgerOutageRecorded"] | components["schemas"]["LedgerDeadlineExtended"] | components["schemas"]["LedgerTripHeld"] | components["schemas"]["LedgerTripConfirmed"] | components["schemas"]["LedgerTripRefused"] | components["schemas"]["LedgerTripExpired"] | components["schemas"]["LedgerLegEnded"] | components["schemas"]["LedgerTripEnded"] | components["schemas"]["LedgerLegBroken"] | components["schemas"]["LedgerTripWaits"] | components["schemas"]["LedgerTripServed"] | components["schemas"]["LedgerLegExtended"] | components["schemas"]["LedgerLegGivenUp"] | components["schemas"]["LedgerLegPassedOver"] | components["schemas"]["LedgerAttemptFailed"] | components["schemas"]["LedgerLegMoved"] | components["schemas"]["LedgerSessionStarted"] | components["schemas"]["LedgerCdrIssued"] | components["schemas"]["LedgerCdrPriced"] | components["schemas"]["LedgerChargeRevoked"] | components["schemas"]["LedgerCdrAccepted"] | components["schemas"]["LedgerPosted"] | components["schemas"]["LedgerPeriodClosed"] | components["schemas"]["LedgerPaymentConfirmed"] | components["schemas"]["LedgerPeriodFinal"] | components["schemas"]["LedgerCreditNearLimit"] | components["schemas"]["LedgerDisputeWaits"] | components["schemas"]["LedgerDisputeEnded"] | components["schemas"]["LedgerPaymentLate"] | components["schemas"]["LedgerPeriodCutOff"] | components["schemas"]["LedgerLossesReturned"] | components["schemas"]["LedgerPaymentDenied"] | components["schemas"]["LedgerPaymentWrittenOff"] | components["schemas"]["LedgerPaymentSetOff"] | Record<string, unknown>;
         };
         /** @description The CPO reports the end of a session. The ledger computes the CDR in the same block. */
         LedgerEndSession: {
@@ -2103,6 +2120,8 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description True if the station keeps the reservation for another attempt. It has no effect if the session is too long or delivered too much energy for that. True or false. */
             failedAttempt?: boolean;
+            /** @description CHARGING, PARKING or UNBILLED, for the time since the previous reading. If absent, the energy decides. It needs edition 4. One of RESERVED, CHARGING, PARKING, UNBILLED. */
+            activity?: string;
         };
         /** @description A member is proven to have signed two conflicting messages. */
         LedgerEquivocationProven: {
@@ -2173,6 +2192,11 @@ export interface components {
         LedgerHeardVotes: {
             /** @description The heights in ascending order. Heights without votes are omitted. A list of 1 to 64 items. */
             heights: components["schemas"]["LedgerHeardHeight"][];
+        };
+        /** @description The network was idle, and made a block to show that it can decide. */
+        LedgerHeartbeat: {
+            /** @description The time of the previous block. */
+            since: components["schemas"]["Time"];
         };
         /** @description A new Ed25519 key that signs transactions. */
         LedgerIdentityKey: {
@@ -2383,6 +2407,11 @@ export interface components {
             /** @description The closing time, in minutes after midnight. 1440 is the end of the day. An integer from 1 to 1440. */
             untilMinute: number;
         };
+        /** @description The network made no block for longer than its heartbeat allows. That time counts against no member's deadline. */
+        LedgerOutageRecorded: {
+            /** @description From the previous block to this one. */
+            gap: components["schemas"]["Window"];
+        };
         /** @description A payment that settles a period. Netting n companies creates at most n − 1 payments per currency. Further payments can replace one that was not made. */
         LedgerPayment: {
             /** @description An integer from 1 to 1000. */
@@ -2392,10 +2421,10 @@ export interface components {
             /** @description Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             to: string;
             amount: components["schemas"]["Money"];
-            /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF. */
+            /** @description One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, SET_OFF. */
             state: string;
             referenceHash?: components["schemas"]["Digest"];
-            /** @description One of LOSS, COVER, KEPT. */
+            /** @description One of LOSS, COVER, KEPT, DIRECT. */
             kind?: string;
         };
         /** @description The creditor confirmed a payment. */
@@ -2419,8 +2448,17 @@ export interface components {
             period: number;
             /** @description The payment's number in that period. An integer from 1 to 1000. */
             number: number;
-            /** @description The new state. OVERDUE blocks the debtor's new reservations at other companies. CONTESTED means that the debtor has reported the payment. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF. */
+            /** @description The new state. OVERDUE blocks the debtor's new reservations at other companies. CONTESTED means that the debtor has reported the payment. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, SET_OFF. */
             state: string;
+        };
+        /** @description An unpaid payment was set off against what its creditor owed the debtor. If only a part was, that part is a new payment, and the unpaid one is smaller. */
+        LedgerPaymentSetOff: {
+            /** @description The period of the payment. An integer from 1 to 1000000. */
+            period: number;
+            /** @description The period of the other debt, or the same one for a written-off debt. An integer from 1 to 1000000. */
+            against: number;
+            /** @description The payments that were changed or added, with their new values. A list of 1 to 2 items. */
+            payments: components["schemas"]["LedgerPayment"][];
         };
         /** @description A quorum wrote off a payment. It was not paid, and it is no longer open. */
         LedgerPaymentWrittenOff: {
@@ -2721,6 +2759,10 @@ export interface components {
             signedData?: components["schemas"]["Digest"];
             /** @description The tariff itself. Required if the state no longer contains it. */
             content?: components["schemas"]["LedgerTariffContent"];
+            /** @description True to revoke the CDR of the previous attempt in the same step, so that only the difference is netted. It needs edition 4. True or false. */
+            replaces?: boolean;
+            /** @description The most that the CPO asks, taxes included, if that is less than the tariff gives. It needs edition 4. */
+            most?: components["schemas"]["Money"];
         };
         /** @description Publishes two conflicting votes of one member. The ledger only verifies and stores the evidence. The members decide on any consequences. */
         LedgerReportEquivocation: {
@@ -2738,12 +2780,19 @@ export interface components {
             witness: string;
             /** @description A salted hash of the values that the meter signed. */
             signedData?: components["schemas"]["Digest"];
+            /** @description True to revoke the CDR of the previous attempt in the same step, so that only the difference is netted. It needs edition 4. True or false. */
+            replaces?: boolean;
+            /** @description The most that the CPO asks, taxes included, if that is less than the tariff gives. It needs edition 4. */
+            most?: components["schemas"]["Money"];
         };
         /** @description The CPO reports a meter reading of an active session. */
         LedgerReportMeter: {
+            /** @description The reading. */
             reading: components["schemas"]["LedgerMeterReading"];
-            /** @description 64 bytes. */
+            /** @description The charging station's signature of the reading. 64 bytes. */
             stationSignature: string;
+            /** @description CHARGING, PARKING or UNBILLED, for the time since the previous reading. If absent, the energy decides. It needs edition 4. One of RESERVED, CHARGING, PARKING, UNBILLED. */
+            activity?: string;
         };
         /** @description The debtor reports that it has paid outside the ledger, for example by Pix or SEPA. */
         LedgerReportPayment: {
@@ -2765,7 +2814,7 @@ export interface components {
         LedgerReportedPeriod: {
             /** @description The start of the period, in ledger time. */
             from: components["schemas"]["Time"];
-            /** @description CHARGING or PARKING. One of RESERVED, CHARGING, PARKING. */
+            /** @description CHARGING, PARKING or, from edition 4 on, UNBILLED. One of RESERVED, CHARGING, PARKING, UNBILLED. */
             activity: string;
             /** @description The energy delivered in this period, in Wh. 0 while parking. An integer from 0 to 1000000. */
             energyWh: number;
@@ -2829,6 +2878,10 @@ export interface components {
             restrictedAudit?: boolean;
             /** @description The outside auditors who may read a restricted ledger, each with a name and a public key. It needs edition 3. Auditors with different names and keys, ordered by key. */
             auditors?: components["schemas"]["LedgerAuditor"][];
+            /** @description The longest time without a block. A longer gap is an outage, which extends deadlines. Edition 4 sets it to one hour, and a vote that omits it keeps it. An integer from 60000 to 31622400000. */
+            heartbeatMs?: number;
+            /** @description Whether a period also closes at the end of each month in UTC, unless a period length or calendar months are set. Members can still close it at any time. A vote that omits it keeps it. It needs edition 4. True or false. */
+            monthEnd?: boolean;
         };
         /** @description A quorum voted for these network rules. They apply from this block on. */
         LedgerRulesChanged: {
@@ -2963,6 +3016,23 @@ export interface components {
             /** @description The end of the snooze, which must be before the wait expires. A time in the past ends the snooze. */
             until: components["schemas"]["Time"];
         };
+        /** @description An eMSP's promise to pay for sessions that a CPO starts while it cannot reach the eMSP. The eMSP signs it in advance, so it cannot change the terms after the energy has flowed. */
+        LedgerStandingVoucher: {
+            /** @description The eMSP, which signs and pays. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            home: string;
+            /** @description The CPO. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            owner: string;
+            /** @description The most that the eMSP pays for one session, taxes included. */
+            sessionCap: components["schemas"]["Money"];
+            /** @description The most for all sessions under this eMSP's standing vouchers that are in the state, which is about the last report time. It has the currency of the cap. */
+            total: components["schemas"]["Money"];
+            /** @description The ledger time of signing. Sessions can start from then on. */
+            issuedAt: components["schemas"]["Time"];
+            /** @description Sessions must start before this time. */
+            until: components["schemas"]["Time"];
+            /** @description The last block time at which a session can be reported. */
+            reportBy: components["schemas"]["Time"];
+        };
         /** @description The CPO reports the start of a session. The secret proves that the car was at the EVSE. */
         LedgerStartSession: {
             start: components["schemas"]["LedgerSessionStart"];
@@ -3008,7 +3078,7 @@ export interface components {
             kind: string;
             /** @description The id of the item that the work applies to. Text of 1 to 200 UTF-8 bytes without control characters. */
             id: string;
-            /** @description The kind of deadline. Absent for all other work. One of TRIP_DECISION, LEG_UNUSED, CDR_SILENCE, SESSION_SILENCE, MEMBER_PROPOSAL, MEMBER_CHANGE, SNOOZE, WAITING_OFFER, FORMER_MEMBER_TRIPS, FORMER_MEMBER_EVSES, PARKED_WORK, DISPUTE, PERIOD_END, PERIOD_PAYMENTS, PERIOD_NETTING, PAYMENT_CONTEST, UNDATED_CDRS. */
+            /** @description The kind of deadline. Absent for all other work. One of TRIP_DECISION, LEG_UNUSED, CDR_SILENCE, SESSION_SILENCE, MEMBER_PROPOSAL, MEMBER_CHANGE, SNOOZE, WAITING_OFFER, FORMER_MEMBER_TRIPS, FORMER_MEMBER_EVSES, PARKED_WORK, RULES_VOTE, PUBLIC_AUDIT, DISPUTE, PERIOD_END, PERIOD_PAYMENTS, PERIOD_NETTING, PAYMENT_CONTEST, UNDATED_CDRS. */
             deadline?: string;
         };
         /** @description A new P-256 key for TLS. The next handshake proves that the company has the private key. */
@@ -3150,6 +3220,8 @@ export interface components {
             issuedAt: components["schemas"]["Time"];
             /** @description The last block time at which the session can be reported. */
             reportBy: components["schemas"]["Time"];
+            /** @description Present if the CPO wrote this voucher under a standing one, which is then what the eMSP signed. It needs edition 4. */
+            standing?: components["schemas"]["LedgerStandingVoucher"];
         };
         /** @description The time limit and the alternatives for a trip on the waiting list. */
         LedgerWaitRequest: {
@@ -3473,7 +3545,7 @@ export interface components {
             code: string;
             /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, EVSE_TAKES_NO_RESERVATIONS, SESSION_OF_STATION, USED_TOO_LATE, LEG_NOT_USED, LEG_REPORTED_BEFORE, LEG_REPORT_TOO_LATE, LEG_NOT_MOVABLE, MOVED_TOO_LATE, MOVED_TOO_OFTEN, EVSE_NOT_EQUIVALENT, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, EVSE_TAKES_NO_RESERVATIONS, SESSION_OF_STATION, USED_TOO_LATE, LEG_NOT_USED, LEG_REPORTED_BEFORE, LEG_REPORT_TOO_LATE, LEG_NOT_MOVABLE, MOVED_TOO_LATE, MOVED_TOO_OFTEN, EVSE_NOT_EQUIVALENT, NOTHING_TO_CREDIT, OWED_OUT_OF_RANGE, CREDIT_BEFORE_ACCEPTANCE, CHANGED_TOO_OFTEN, MOST_OUT_OF_RANGE, STANDING_VOUCHER_USED_UP, or what later rules add. */
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -3491,11 +3563,11 @@ export interface components {
             to: string;
             /** @description The amount to pay. */
             amount: components["schemas"]["Money"];
-            /** @description The state of the payment. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, or what later rules add. */
+            /** @description The state of the payment. One of INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF, SET_OFF, or what later rules add. */
             state: string;
             /** @description The hash of the payment reference. */
             reference?: components["schemas"]["Digest"];
-            /** @description `LOSS` is a debtor's share of a payment that it did not make. `COVER` pays that payment's creditor instead. `KEPT` is an unpaid payment whose loss stays with its creditor. Absent for an ordinary payment. One of LOSS, COVER, KEPT, or what later rules add. */
+            /** @description `LOSS` is a debtor's share of a payment that it did not make. `COVER` pays that payment's creditor instead. `KEPT` is an unpaid payment whose loss stays with its creditor. Absent for an ordinary payment. One of LOSS, COVER, KEPT, DIRECT, or what later rules add. */
             kind?: string;
         };
         /** @description The result is not available yet. Retry after Retry-After seconds. */

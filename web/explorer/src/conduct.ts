@@ -9,7 +9,7 @@ export interface Rate {
 }
 
 /** Those of a company that anything is known of. */
-export function rates(conduct: Conduct | null): Rate[] {
+export function rates(conduct: Omit<Conduct, 'failedDisputes'> | null): Rate[] {
   if (conduct === null) {
     return [];
   }

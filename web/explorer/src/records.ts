@@ -103,7 +103,7 @@ export const readWaiting = part<Contract['Waiting']>()({
 
 const conduct = part<Contract['Conduct']>()({
   accepted: integer, refused: integer, silent: integer, served: integer, broken: integer,
-  used: integer, unused: integer,
+  used: integer, unused: integer, failedDisputes: or(integer, 0),
 });
 
 export const readCompany = part<Contract['Company']>()({
@@ -187,6 +187,7 @@ export const readDispute = record({
   debtor: text, creditor: text, reason: text, evidence: text, total: money, admitted: money,
   state: text, at: text, answer: maybe(text), endedAt: maybe(text), settledIn: maybe(integer),
   votes: list(record({ company: text, upholds: truth })), revoked: maybe(truth),
+  undisputed: maybe(money), plausible: maybe(money), lowered: maybe(money),
 });
 
 export const readProposal = part<Contract['Proposal']>()({

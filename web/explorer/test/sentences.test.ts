@@ -77,6 +77,16 @@ describe('A transaction is a sentence', () => {
     );
   });
 
+  test.each([
+    ['Heartbeat', { since: '2026-12-01T00:00:00.000Z' }, 'to show that it is running'],
+    ['OutageRecorded', { gap: { from: '2026-12-01T00:00:00.000Z', until: '2026-12-02T00:00:00.000Z' } },
+      'The network was down from'],
+    ['DeadlineExtended', { until: '2026-12-02T00:00:00.000Z' }, 'the deadline is extended to'],
+    ['PaymentSetOff', { period: 1, against: 3 }, 'period 1 is set off against a debt'],
+  ])('with the effect %s', (kind, body, text) => {
+    expect(said('ClosePeriod', { period: 3 }, { effects: [{ kind, body }] })).toContain(text);
+  });
+
   test('also when it is about a dispute or a limit', () => {
     const stop = 'session ab12cd/2/1';
     expect(said('DisputeCdr', { session, reason: 'LESS_ENERGY', admitted })).toBe(
@@ -84,7 +94,11 @@ describe('A transaction is a sentence', () => {
         'accepting only R$12.50.',
     );
     expect(said('WithdrawDispute', { session })).toContain(`withdrew its dispute of the charge`);
-    expect(said('CreditCdr', { session })).toContain('credited the disputed charge');
+    expect(said('CreditCdr', { session })).toContain('credited the charge');
+    expect(said('CreditCdr', { session, owed: admitted }))
+      .toBe(`Axé Recarga lowered the charge for ${stop} to R$12.50.`);
+    expect(said('DisputeCdr', { session, reason: 'WRONG_PRICE', admitted }))
+      .toContain('because the price was wrong');
     expect(said('UpholdCdr', { session })).toContain('maintained the disputed charge');
     expect(said('VoteDispute', { session, upholds: true })).toContain('to uphold the charge');
     expect(said('VoteDispute', { session, upholds: false })).toContain('to credit the charge');

@@ -22,12 +22,19 @@
   const vote = $derived(dispute.votes.find((each) => each.company === self));
   const values = $derived({
     debtor: $named(dispute.debtor), creditor: $named(dispute.creditor),
-    total: $cash(dispute.total), admitted: $cash(dispute.admitted),
+    total: $cash((isOpen ? dispute.lowered : undefined) ?? dispute.total),
+    admitted: $cash(dispute.admitted),
     time: detail.disputeUntil ? $when(detail.disputeUntil, 'minute') : '',
   });
   const stage = $derived.by(() => {
     if (dispute.revoked) {
       return 'REVOKED';
+    }
+    if (!isOpen && dispute.lowered) {
+      return 'LOWERED';
+    }
+    if (dispute.state === 'AWAITS_VOTES' && dispute.plausible) {
+      return 'IMPOSSIBLE';
     }
     return awaitsReply && detail.disputeFlood ? 'FLOOD' : dispute.state;
   });
@@ -45,7 +52,10 @@
     <Badge text={$label(`stage.${dispute.state}`)} tone={isOpen ? 'wait' : 'calm'} />
   </div>
   <p class:note={isOpen}>{$label(`outcome.${stage}`, values)}</p>
-  {#if !/^0+$/.test(dispute.evidence) || !dispute.revoked}
+  {#if isOpen && dispute.undisputed}
+    <p>{$t('netted', { amount: $cash(dispute.undisputed) })}</p>
+  {/if}
+  {#if stage !== 'LOWERED' && (!/^0+$/.test(dispute.evidence) || !dispute.revoked)}
     <div class="grid">
       <div class="stack side">
         <h3>{$t('statement.of', { company: values.debtor })}</h3>

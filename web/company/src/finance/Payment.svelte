@@ -72,6 +72,7 @@
       <dd>{writeOffVotes.map((id) => $named(id)).join(', ')}</dd>
     {/if}
   </dl>
+  {#if payment.kind === 'DIRECT'}<p class="soft">{$t('pay.direct', values)}</p>{/if}
   {#if contest?.denial}
     <h3>{$t('pay.denial', values)}</h3>
     <Statement company={payment.to} hash={contest.denial} />
@@ -137,7 +138,11 @@
         needs="money"
         danger={approves}
         act={() => submit('VoteWriteOff', { approves })}
-      />
+      >
+        {#if approves && ($facts?.rules?.rules.edition ?? 1) >= 4}
+          <p class="note">{$t('writeOff.shares', values)}</p>
+        {/if}
+      </Action>
     {/if}
   </div>
 </article>

@@ -54,6 +54,20 @@ export const t = texts({
     'The charge was reduced from {total} to {admitted}.',
     'A cobrança caiu de {total} para {admitted}.',
   ],
+  'outcome.LOWERED': [
+    '{creditor} lowered the charge from {total} to {admitted} without a dispute.',
+    '{creditor} reduziu a cobrança de {total} para {admitted} sem contestação.',
+  ],
+  'outcome.IMPOSSIBLE': [
+    'The other members vote until {time}. Unless they uphold the charge of {total}, the energy '
+    + 'that the charge point cannot have delivered is credited.',
+    'Os outros membros votam até {time}. Se não mantiverem a cobrança de {total}, a energia que o '
+    + 'ponto de recarga não poderia ter fornecido é estornada.',
+  ],
+  netted: [
+    '{amount} is netted while the dispute is open.',
+    '{amount} entra na compensação enquanto a contestação está em aberto.',
+  ],
   'outcome.REVOKED': [
     '{creditor} canceled this CDR of {total}. It can issue a corrected one.',
     '{creditor} cancelou este CDR de {total} e pode emitir outro corrigido.',
@@ -68,6 +82,7 @@ export const t = texts({
   ],
   'reason.OTHER_DRIVER': ['Someone else used the reservation', 'Outra pessoa usou a reserva'],
   'reason.PAID_THERE': ['The driver paid on site', 'O motorista pagou no local'],
+  'reason.WRONG_PRICE': ['The price is wrong', 'O preço está errado'],
   'reason.OTHER_SIDE': [
     'The other company, its station or its driver caused this',
     'A causa foi a outra empresa, a estação dela ou o motorista dela',
@@ -129,6 +144,14 @@ export const t = texts({
     'The charge is reduced from {total} to {admitted}. You cannot undo this.',
     'A cobrança cai de {total} para {admitted}. Não é possível desfazer.',
   ],
+  lower: ['Lower charge', 'Reduzir cobrança'],
+  'lower.means': [
+    'You credit all or part of this charge of {total}. If it was already netted, a later period '
+    + 'refunds the difference. You cannot undo this.',
+    'Você estorna esta cobrança de {total}, no todo ou em parte. Se ela já foi compensada, um '
+    + 'período seguinte devolve a diferença. Não é possível desfazer.',
+  ],
+  'lower.to': ['Amount that remains owed ({currency})', 'Valor que continua devido ({currency})'],
   uphold: ['Uphold charge', 'Manter cobrança'],
   'uphold.means': [
     'The other members vote on whether {debtor} owes {total} or {admitted}. They see both '

@@ -171,6 +171,16 @@ export const t = texts({
     'Quando houver quórum, o pagamento é encerrado sem ser pago e {to} arca com a perda de '
     + '{amount}. Não é possível desfazer.',
   ],
+  'writeOff.shares': [
+    'If {from} owed this money to other companies before netting, the loss is shared among them '
+    + 'instead, and you can then vote on each share.',
+    'Se {from} devia este valor a outras empresas antes da compensação, a perda é rateada entre '
+    + 'elas, e você poderá votar sobre cada parte.',
+  ],
+  'pay.direct': [
+    'This payment was not netted, because {from} was overdue or no longer a member.',
+    'Este pagamento ficou fora da compensação, porque {from} estava em atraso ou já não era membro.',
+  ],
   'writeOff.withdraw': ['Withdraw write-off vote', 'Retirar voto pelo cancelamento'],
   'writeOff.withdrawMeans': [
     'Your vote to write off the {amount} owed to {to} no longer counts.',

@@ -6,7 +6,7 @@
   } from '../../../shared/rules';
   import type { RulesAnswer } from '../answers';
   import Action from '../parts/Action.svelte';
-  import { control, language, may } from '../world';
+  import { control, language, may, when } from '../world';
   import Auditors from './Auditors.svelte';
   import Changes from './Changes.svelte';
   import { label, t } from './network.texts';
@@ -24,9 +24,11 @@
    */
   let typed = $state.raw<{
     zone?: string; reverseCharge?: boolean; restrictedAudit?: boolean; auditors?: readonly Auditor[];
+    monthEnd?: boolean;
   }>({});
   const set = (change: typeof typed) => (typed = { ...typed, ...change });
   const zone = $derived(typed.zone ?? current.rules.periodTimeZone ?? '');
+  const monthEnd = $derived(typed.monthEnd ?? current.rules.monthEnd ?? false);
   const reverseCharge = $derived(typed.reverseCharge ?? current.rules.reverseCharge ?? false);
   const restrictedAudit = $derived(typed.restrictedAudit ?? current.rules.restrictedAudit ?? false);
   const auditors = $derived(typed.auditors ?? current.rules.auditors ?? []);
@@ -40,6 +42,7 @@
     ...rules,
     ...Object.fromEntries(fields.map((field) => [field.name, valueOf(field, entry(field))])),
     periodTimeZone: zone.trim() === '' ? undefined : zone.trim(),
+    monthEnd: monthEnd ? true : undefined,
     reverseCharge: reverseCharge ? true : undefined,
     restrictedAudit: restrictedAudit ? true : undefined,
     auditors: auditors.length > 0 ? auditors : undefined,
@@ -57,7 +60,7 @@
   }
 
   async function propose() {
-    await control.voteForRules(proposed);
+    await control.voteForRules(proposed, current.rules);
     edits = null;
     if (current.votesNeeded > 1) {
       go('#/network/votes');
@@ -144,6 +147,23 @@
             </span>
           {/if}
         </li>
+        {#if (current.rules.edition ?? 1) >= 4}
+          <li class="row spread">
+            <div class="name">
+              <p>{ruleName('monthEnd', $language)}</p>
+              <p class="soft small">{$t('help.monthEnd')}</p>
+            </div>
+            {#if edits === null}
+              <strong>{ruleValue('monthEnd', current.rules.monthEnd ?? false, $language)}</strong>
+            {:else}
+              <input
+                type="checkbox"
+                aria-label={ruleName('monthEnd', $language)}
+                bind:checked={() => monthEnd, (next) => set({ monthEnd: next })}
+              />
+            {/if}
+          </li>
+        {/if}
         <li class="row spread">
           <div class="name">
             <p>{ruleName('reverseCharge', $language)}</p>
@@ -165,6 +185,9 @@
           <div class="name">
             <p>{ruleName('restrictedAudit', $language)}</p>
             <p class="soft small">{$t('help.restrictedAudit')}</p>
+            {#if current.publicAuditAt}
+              <p class="note">{$t('rules.publicAt', { time: $when(current.publicAuditAt, 'minute') })}</p>
+            {/if}
           </div>
           {#if edits === null}
             <strong>{ruleValue('restrictedAudit', current.rules.restrictedAudit ?? false, $language)}</strong>
@@ -192,10 +215,11 @@
       meaning={$t('rules.means', { n: current.votesNeeded })}
       needs="govern"
       primary
-      ready={changes.length > 0}
+      ready={changes.length > 0 || (isValid && !!current.publicAuditAt)}
       act={propose}
     >
       {#if changes.length > 0}<Changes {changes} />
+      {:else if isValid && current.publicAuditAt}<p class="note">{$t('rules.keepRestricted')}</p>
       {:else}<p class="note">{$t(isValid ? 'rules.unchanged' : 'rules.invalid')}</p>{/if}
     </Action>
     <button type="button" class="button" onclick={() => (edits = null)}>{$t('rules.discard')}</button>

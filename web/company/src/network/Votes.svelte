@@ -76,7 +76,7 @@
     <h2>{$t('rules.proposal')}</h2>
     <Changes changes={changesOf(rules.rules, each.rules, $language)} />
     {@render ballot(each.votes, rules.votesNeeded, $t('rules.means', { n: rules.votesNeeded }),
-      () => control.voteForRules(each.rules), true)}
+      () => control.voteForRules(each.rules, rules.rules), true)}
   </article>
 {/each}
 {#if proposals.length + candidates.length + proposedRules.length === 0 && typeof upgrade?.next !== 'number'}

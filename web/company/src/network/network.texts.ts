@@ -175,14 +175,29 @@ export const t = texts({
     + 'contestação e para votar.',
   ],
   'help.periodMs': [
-    'A period closes automatically after this time. Without it and without calendar months, a '
+    'A period closes automatically after this time. Without it and without a monthly rule, a '
     + 'member must close it.',
-    'O período fecha automaticamente após este tempo. Sem esta regra e sem meses civis, um membro '
+    'O período fecha automaticamente após este tempo. Sem esta regra e sem regra mensal, um membro '
     + 'precisa fechá-lo.',
   ],
   'help.periodTimeZone': [
     'A period closes when each month ends in this time zone, such as America/Sao_Paulo.',
     'O período fecha ao fim de cada mês neste fuso horário, como America/Sao_Paulo.',
+  ],
+  'help.monthEnd': [
+    'Applies if neither a period length nor calendar months are set. Members can still close a '
+    + 'period earlier.',
+    'Vale quando não há duração de período nem meses civis. Os membros ainda podem fechar o '
+    + 'período antes.',
+  ],
+  'rules.publicAt': [
+    'The members voted to make the whole history public at {time}. Any change of the rules that '
+    + 'keeps the audit restricted cancels that.',
+    'Os membros votaram por tornar público todo o histórico em {time}. Qualquer mudança nas '
+    + 'regras que mantenha a auditoria restrita cancela essa decisão.',
+  ],
+  'rules.keepRestricted': [
+    'You vote to keep the audit restricted.', 'Você vota por manter a auditoria restrita.',
   ],
   'help.reverseCharge': [
     'A company owes an operator in another country only the amount before tax. Drivers still see '

@@ -8,6 +8,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import type { Facts } from '../answers';
+  import CreditForm from '../finance/CreditForm.svelte';
   import DisputeForm from '../finance/DisputeForm.svelte';
   import DisputePanel from '../finance/DisputePanel.svelte';
   import ExplorerLink from '../parts/ExplorerLink.svelte';
@@ -27,6 +28,8 @@
   );
   const row = $derived(detail.data?.session);
   const owed = $derived(row && asOwed(row).amount);
+  const mayLower = $derived((facts.rules?.rules.edition ?? 1) >= 4 && !!detail.data?.cdr
+    && row?.cpo === facts.signIn.company && ['ACCEPTED', 'SETTLED', 'CREDITED'].includes(row.state));
   const explorer = $derived(facts.signIn.explorer);
 </script>
 
@@ -37,6 +40,8 @@
 >
   {#if row && owed && detail.data?.disputable}
     <DisputeForm id={row.id} total={owed} isFee={!!detail.data.fee} done={detail.refresh} />
+  {:else if row && owed && owed.amount > 0 && mayLower}
+    <CreditForm id={row.id} total={owed} done={detail.refresh} />
   {/if}
 </PageHeader>
 

@@ -34,9 +34,10 @@
         <ul class="rows">
           {#each problems as problem (`${problem.code} ${problem.subject}`)}
             {@const isCritical = problem.severity === 'critical'}
+            {@const lesser = problem.severity === 'notice' ? 'notice' : 'warning'}
             <li>
               <p class="row">
-                <Badge text={$t(isCritical ? 'critical' : 'warning')} tone={isCritical ? 'bad' : 'wait'} />
+                <Badge text={$t(isCritical ? 'critical' : lesser)} tone={isCritical ? 'bad' : 'wait'} />
                 <strong>{title(problem)}</strong>
                 <span class="soft small">{$t('since', { time: $when(problem.since, 'minute') })}</span>
               </p>

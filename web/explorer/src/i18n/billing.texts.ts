@@ -98,6 +98,17 @@ export const t = texts({
     '{creditor} revoked this CDR, so {debtor} does not owe the {total}.',
     '{creditor} cancelou este CDR, por isso {debtor} não deve os {total}.',
   ],
+  'dispute.lowered': [
+    '{creditor} lowered this charge from {total} to {admitted} without a dispute.',
+    '{creditor} reduziu esta cobrança de {total} para {admitted} sem contestação.',
+  ],
+  'dispute.impossible': [
+    'The other companies now vote on the charge of {total}. Unless they uphold it, the energy '
+      + 'that the charge point cannot have delivered is credited.',
+    'As demais empresas votam agora sobre a cobrança de {total}. Se não a mantiverem, a energia '
+      + 'que o ponto de recarga não poderia ter fornecido é estornada.',
+  ],
+  'dispute.undisputed': ['Netted during the dispute', 'Compensado durante a contestação'],
   'dispute.by': ['Disputed by', 'Contestado por'],
   'dispute.reason': ['Reason', 'Motivo'],
   'dispute.total': ['Amount charged', 'Valor cobrado'],

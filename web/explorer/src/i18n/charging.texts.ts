@@ -232,6 +232,7 @@ export const t = texts({
   'company.locations': ['Locations', 'Locais'],
   'company.evses': ['Charge points', 'Pontos de recarga'],
   'company.accepted': ['Reservations accepted', 'Reservas aceitas'],
+  'company.failedDisputes': ['Disputes lost or withdrawn', 'Contestações perdidas ou retiradas'],
   'company.refused': ['Reservations rejected', 'Reservas recusadas'],
   'company.acceptance': ['Acceptance rate', 'Taxa de aceitação'],
   'company.kept': ['Reservations honored', 'Reservas cumpridas'],

@@ -65,19 +65,22 @@
   {/if}
 {/snippet}
 
-{#if dispute?.revoked}
+{#if dispute && (dispute.revoked === true || (dispute.lowered && dispute.state === 'CREDITED'))}
   <section class="card" aria-label={title}>
     <p class="result">
-      {$t('dispute.revoked', {
+      {$t(dispute.revoked ? 'dispute.revoked' : 'dispute.lowered', {
         debtor: $nameOf(dispute.debtor),
         creditor: $nameOf(dispute.creditor),
         total: visible(money(dispute.total, $language)),
+        admitted: visible(money(dispute.admitted, $language)),
       })}
     </p>
     {@render proven(false)}
   </section>
 {:else if dispute}
-  {@const result = results[dispute.state]}
+  {@const result = dispute.state === 'AWAITS_VOTES' && dispute.plausible
+    ? 'dispute.impossible'
+    : results[dispute.state]}
   <section class="card" aria-label={title}>
     <div class="row spread">
       <h2>{title}</h2>
@@ -88,7 +91,7 @@
         {$t(result, {
           debtor: $nameOf(dispute.debtor),
           creditor: $nameOf(dispute.creditor),
-          total: visible(money(dispute.total, $language)),
+          total: visible(money(dispute.lowered ?? dispute.total, $language)),
           admitted: visible(money(dispute.admitted, $language)),
         })}
       </p>
@@ -102,6 +105,10 @@
       <dd><Amount value={dispute.total} /></dd>
       <dt>{$t('dispute.admitted')}</dt>
       <dd><Amount value={dispute.admitted} /></dd>
+      {#if dispute.undisputed && !dispute.endedAt}
+        <dt>{$t('dispute.undisputed')}</dt>
+        <dd><Amount value={dispute.undisputed} /></dd>
+      {/if}
       <dt>{$t('dispute.since')}</dt>
       <dd><Time value={dispute.at} /></dd>
       {#if dispute.endedAt}

@@ -214,8 +214,12 @@ export const t = texts({
     '{who} [retirou|tentou retirar] a contestação da cobrança da {stop}',
   ],
   credit: [
-    '{who} [credited|tried to credit] the disputed charge for {stop}',
-    '{who} [estornou|tentou estornar] a cobrança contestada da {stop}',
+    '{who} [credited|tried to credit] the charge for {stop}',
+    '{who} [estornou|tentou estornar] a cobrança da {stop}',
+  ],
+  lower: [
+    '{who} [lowered|tried to lower] the charge for {stop} to {amount}',
+    '{who} [reduziu|tentou reduzir] a cobrança da {stop} para {amount}',
   ],
   uphold: [
     '{who} [maintained|tried to maintain] the disputed charge for {stop}',

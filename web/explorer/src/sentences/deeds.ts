@@ -215,7 +215,12 @@ export const deeds: Record<string, Deed> = {
   AcknowledgeCdr: ofBill('acknowledge'),
   AcceptCdr: ofBill('acceptCdr'),
   WithdrawDispute: ofBill('withdrawDispute'),
-  CreditCdr: ofBill('credit'),
+  CreditCdr: deed(
+    part<Contract['LedgerCreditCdr']>()({ session: text, owed: maybe(money) }),
+    ({ session: id, owed }, tell) => owed === null
+      ? ['credit', { stop: tell.charge(id) }]
+      : ['lower', { stop: tell.charge(id), amount: tell.money(owed) }],
+  ),
   UpholdCdr: ofBill('uphold'),
   DisputeCdr: deed(
     part<Contract['LedgerDisputeCdr']>()({ session: text, reason: text, admitted: money }),

@@ -9,6 +9,18 @@ export const t = texts({
   memberApproved: ['The change has enough votes', 'A mudança tem votos suficientes'],
   membersChanged: ['The membership has changed', 'Os membros mudaram'],
   deadlineRan: ['A scheduled task ran', 'Uma tarefa agendada foi executada'],
+  heartbeat: [
+    'The network made a block to show that it is running',
+    'A rede gerou um bloco para mostrar que está funcionando',
+  ],
+  outage: [
+    'The network was down from {from} to {time}, so deadlines are extended by that time',
+    'A rede ficou parada de {from} a {time}, e os prazos são prorrogados por esse tempo',
+  ],
+  deadlineExtended: [
+    'Because of an outage, the deadline is extended to {time}',
+    'Por causa de uma interrupção, o prazo foi prorrogado até {time}',
+  ],
   workParked: [
     'A scheduled task failed and is suspended until the rules change',
     'Uma tarefa agendada falhou e está suspensa até que as regras mudem',
@@ -103,6 +115,10 @@ export const t = texts({
     'Payment {number} of period {period} is written off',
     'O pagamento {number} do período {period} foi baixado como perda',
   ],
+  paymentSetOff: [
+    'A payment of period {period} is set off against a debt in the other direction',
+    'Um pagamento do período {period} foi abatido de uma dívida no sentido contrário',
+  ],
   paymentLate: [
     'Payment {number} of period {period} is overdue',
     'O pagamento {number} do período {period} está em atraso',
@@ -144,6 +160,7 @@ export const t = texts({
   'why.CABLE_LOCKED': ['the cable stayed locked', 'o cabo ficou travado'],
   'why.OTHER_DRIVER': ['another driver charged', 'outro motorista fez a recarga'],
   'why.OTHER_SIDE': ['the other company was at fault', 'a responsabilidade foi da outra empresa'],
+  'why.WRONG_PRICE': ['the price was wrong', 'o preço estava errado'],
   'why.PAID_THERE': [
     'the driver paid at the charging station',
     'o motorista pagou na estação de recarga',

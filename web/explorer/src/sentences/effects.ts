@@ -1,7 +1,7 @@
 // What followed from a transaction, or from a deadline. Effects that say again what the deed said,
 // and those of bookkeeping, have no words here.
 import type { components } from '../api-types';
-import { integer, list, any, maybe, part, text, type Read } from '../reading';
+import { integer, list, any, maybe, part, record, text, type Read } from '../reading';
 import { money } from './shapes';
 import type { Phrase, Telling } from './telling';
 
@@ -32,6 +32,15 @@ export const effects: Record<string, Consequence> = {
   MemberApproved: always('memberApproved'),
   MembersChanged: always('membersChanged'),
   DeadlineRan: always('deadlineRan'),
+  Heartbeat: always('heartbeat'),
+  OutageRecorded: effect(
+    part<Contract['LedgerOutageRecorded']>()({ gap: record({ from: text, until: text }) }),
+    ({ gap }, tell) => tell.say('outage', { from: tell.time(gap.from), time: tell.time(gap.until) }),
+  ),
+  DeadlineExtended: effect(
+    part<Contract['LedgerDeadlineExtended']>()({ until: text }),
+    (body, tell) => tell.say('deadlineExtended', { time: tell.time(body.until) }),
+  ),
   WorkParked: always('workParked'),
   WorkReleased: always('workReleased'),
   MemberChangeWaits: always('memberWaits'),
@@ -130,6 +139,10 @@ export const effects: Record<string, Consequence> = {
   ),
   PaymentConfirmed: effect(paid, (body, tell) => tell.say('paymentDone', body)),
   PaymentWrittenOff: effect(paid, (body, tell) => tell.say('paymentWrittenOff', body)),
+  PaymentSetOff: effect(
+    part<Contract['LedgerPaymentSetOff']>()({ period: integer }),
+    (body, tell) => tell.say('paymentSetOff', body),
+  ),
   PaymentLate: effect(
     part<Contract['LedgerPaymentLate']>()({ period: integer, number: integer, state: text }),
     (body, tell) => tell.say(body.state === 'OVERDUE' ? 'paymentLate' : 'paymentContested', body),

@@ -76,6 +76,10 @@
           {#each rates(company.conduct) as rate (rate.name)}
             {@render figure($t(rate.name), share(rate.part, rate.of, $language))}
           {/each}
+          {#if company.conduct?.failedDisputes}
+            {@render figure(
+              $t('company.failedDisputes'), integer(company.conduct.failedDisputes, $language))}
+          {/if}
         </dl>
         <details open={only !== ''}>
           <summary>{$t('company.keys')}</summary>

@@ -95,7 +95,7 @@
                     <code class="small">{payment.reference}</code>
                     <Badge
                       text={$label(`state.${payment.state}`)}
-                      tone={payment.state === 'CONFIRMED' ? 'good' : 'wait'}
+                      tone={['CONFIRMED', 'SET_OFF'].includes(payment.state) ? 'good' : 'wait'}
                     />
                   {:else}{$label(`by.${clearedBy}`)}{/if}
                 </td>

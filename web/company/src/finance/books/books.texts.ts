@@ -72,6 +72,7 @@ export const t = texts({
   'state.CONFIRMED': ['Confirmed', 'Confirmado'],
   'state.OVERDUE': ['Overdue', 'Vencido'],
   'state.RETURNED': ['Not paid, loss shared', 'Não pago, perda rateada'],
+  'state.SET_OFF': ['Set off, no money moves', 'Abatido de dívida, sem transferência'],
   'state.WRITTEN_OFF': ['Written off', 'Cobrança cancelada'],
 
   books: ['Compare with your books', 'Conciliar com sua contabilidade'],
