@@ -114,9 +114,13 @@ public static class OcppLimits
     public static TimeSpan ParkingStatusMax { get; } = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// Time without a message after which a parked car's session ends, at the last message.
+    /// Time without a status of its connector after which a parked car's session ends, at the last
+    /// status.
     /// </summary>
     public static TimeSpan ParkingSilenceMax { get; } = TimeSpan.FromMinutes(30);
+
+    /// <summary>Interval at which the status of a parked car's connector is requested.</summary>
+    public static TimeSpan ParkingAsked { get; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Longest parking that is billed after the end of a transaction.</summary>
     public static TimeSpan ParkingMax { get; } = TimeSpan.FromHours(12);

@@ -26,6 +26,9 @@ public sealed record Patience
     /// <summary>How long after a stop a status can show that the car is parked.</summary>
     public TimeSpan ParkingStatusMax { get; init; } = OcppLimits.ParkingStatusMax;
 
+    /// <inheritdoc cref="OcppLimits.ParkingAsked"/>
+    public TimeSpan ParkingAsked { get; init; } = OcppLimits.ParkingAsked;
+
     /// <summary>How long a charger may take to say what had flowed when it was stopped.</summary>
     public TimeSpan LastWordMax { get; init; } = OcppLimits.LastWordMax;
 

@@ -33,6 +33,27 @@ public class SessionEndTests
     }
 
     [Fact]
+    public async Task Parking_needs_a_status_which_the_gateway_requests()
+    {
+        await using GatewayWorld world =
+            await GatewayWorld.StartAsync(patience: new Patience { ParkingAsked = TimeSpan.Zero });
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
+        (BookedLeg leg, Told told) = await StartAsync(world, charger);
+        await charger.ShowAsync("Finishing");
+        await charger.StopAsync(told, 2_000);
+        Timestamp later = world.Ledger.Now().Plus(TimeSpan.FromMinutes(5));
+        await world.UntilAsync(later);
+        await charger.Line.CallAsync("Heartbeat", "{}");
+        await world.Heard.UntilAsync<ChargerEvent.Answered>(_ =>
+            world.Heard.All.OfType<ChargerEvent.Answered>().Count(x => x.Told == "status") > 2);
+
+        // The car has left unreported, and the next driver plugs in.
+        await charger.ShowAsync("Preparing");
+
+        Assert.True((await world.CdrAsync(leg.Leg)).Period.Until < later);
+    }
+
+    [Fact]
     public async Task Parking_is_not_billed_for_an_outage_in_which_the_car_left()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();

@@ -10,6 +10,7 @@ internal sealed class TransactionOrders(ChargerParts parts)
 
     private readonly Dictionary<int, Stopping> _stopping = [];
     private readonly Dictionary<int, DateTimeOffset> _readingAskedAt = [];
+    private readonly Dictionary<int, DateTimeOffset> _statusAskedAt = [];
 
     private DateTimeOffset Now => parts.Wall.GetUtcNow();
 
@@ -61,6 +62,19 @@ internal sealed class TransactionOrders(ChargerParts parts)
     {
         _readingAskedAt[transaction.Number] = Now;
         parts.Tell("reading", version => version.Trigger("MeterValues", transaction.Connector));
+    }
+
+    /// <summary>Requests the status of a parked car's connector if the last one is too old.
+    /// </summary>
+    public void AskForStatusIfDue(int connector, DateTimeOffset heardAt)
+    {
+        TimeSpan pause = parts.Patience.ParkingAsked;
+        if (parts.IsConnected && Now - heardAt > pause
+            && Now - _statusAskedAt.GetValueOrDefault(connector) > pause)
+        {
+            _statusAskedAt[connector] = Now;
+            parts.Tell("status", version => version.Trigger("StatusNotification", connector));
+        }
     }
 
     /// <summary>Ends the requests for a transaction that is over.</summary>

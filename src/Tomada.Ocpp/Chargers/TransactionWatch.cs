@@ -138,8 +138,10 @@ internal sealed class TransactionWatch(
         if (isThere == false)
         {
             // After an outage, only a status with a past timestamp shows when the car left.
-            bool isExact = known >= Contact.ConnectedAt || clock.IsLate(status!.Since);
-            flow.Leave(ended, known is not null && isExact ? status!.Since : known);
+            // The next driver's attempt does not show it either.
+            bool isExact = !status!.IsOccupied
+                && (known >= Contact.ConnectedAt || clock.IsLate(status.Since));
+            flow.Leave(ended, known is not null && isExact ? status.Since : known);
         }
         else if (Now - known > OcppLimits.ParkingSilenceMax
             || known - end.At > OcppLimits.ParkingMax)
@@ -148,7 +150,10 @@ internal sealed class TransactionWatch(
         }
         else if (isThere == true)
         {
-            flow.Park(ended, Contact.HeardAt);
+            // Some stations report a free connector only on request, so a heartbeat proves nothing.
+            DateTimeOffset seen = status!.HeardAt > ended.HeardAt ? status.HeardAt : ended.HeardAt;
+            flow.Park(ended, seen);
+            flow.Orders.AskForStatusIfDue(ended.Connector, seen);
         }
         else if (known is null
             ? Now - ended.HeardAt > parts.Patience.ParkingStatusMax
