@@ -85,6 +85,25 @@ public static class ChargingLimits
     /// <summary>How far the clock of an eMSP or a station may be ahead, in wall time.</summary>
     public static TimeSpan ClockAheadMax { get; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>The default of sessions.costMax, in euros. Other currencies get the same order of
+    /// magnitude. A truck's session of 1 MWh costs about a tenth of it.</summary>
+    public const long SessionCeilingEuros = 10_000;
+
+    /// <summary>The default of sessions.kwhPriceMax, in euros.</summary>
+    public const long KwhCeilingEuros = 100;
+
+    /// <summary>The default of sessions.dailyBudget, in euros. It covers 100,000 vouchers of 100
+    /// euros.</summary>
+    public const long DailyBudgetEuros = 10_000_000;
+
+    /// <summary>A new voucher must cover this much time at the EVSE's full power, so that it lasts
+    /// until the first meter reading.</summary>
+    public static TimeSpan FirstReading { get; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>A session at the OCPP gateway is held for staff if it ends with this much billed
+    /// parking, because its connector may only have failed to report that it is free.</summary>
+    public static TimeSpan DoubtfulParking { get; } = TimeSpan.FromHours(12);
+
     /// <summary>How many times the usual margin of a cap a CPO may ask for in advance.</summary>
     public const int NeededAheadMax = 4;
 

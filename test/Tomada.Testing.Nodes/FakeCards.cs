@@ -20,6 +20,9 @@ internal sealed class FakeCards(CompanyId home) : ICards
         Blocked?.Invoke(_cards[id].Number);
     }
 
+    public void ForbidOffline(string id, DateTimeOffset reliedOnUntil) =>
+        _cards[id] = _cards[id] with { Whitelist = Whitelist.Never, OfflineUntil = reliedOnUntil };
+
     public ListedCard? Find(string cardId) => _cards.TryGetValue(cardId, out OwnCard? card)
         ? new ListedCard(home, cardId, card.InvalidFrom is null, card.Whitelist, true)
         : null;

@@ -43,6 +43,19 @@ public static class AdHocPolicy
             new(code, next is null ? why : $"{why}: {next.Window}");
     }
 
+    /// <summary>Returns why a voucher's cap is too low to start a session, or null.</summary>
+    public static string? WhyCapTooLow(Grant grant, SessionCosts costs, Timestamp now)
+    {
+        Money cap = grant.Voucher!.Voucher.Cap;
+        Money least = grant.Offers.DistinctBy(each => (each.Tariff, each.PowerW))
+            .Select(each => CapPolicy.Least(costs.TariffOf(each), grant.TimeZone, each.PowerW, now))
+            .MaxBy(each => each.Amount);
+        return cap.Amount < least.Amount
+            ? $"{grant.Home} pays at most {cap}, but the session can cost {least} by its first "
+                + "meter reading"
+            : null;
+    }
+
     /// <summary>Returns whether too little time is left before the car would have to leave.
     /// </summary>
     public static bool IsTooLate(Timestamp? leaveBy, Timestamp now) =>

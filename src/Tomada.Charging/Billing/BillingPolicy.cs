@@ -1,3 +1,4 @@
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -144,6 +145,33 @@ public static class BillingPolicy
         };
     }
 
+    /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
+    public static string? WhyHeld(CpoSession session, SessionCosts costs)
+    {
+        if (session is not { State: CpoState.Reporting, Decided: null, Cost: { } cost }
+            || session.Grant is not { Voucher.Voucher.Cap: var cap } grant)
+        {
+            return null;
+        }
+
+        // The eMSP promised the offline limit when it listed the card.
+        if (grant.IsLate == true && cap.Amount < cost.Amount
+            && cap.Amount < costs.OfflineLimit(session).Amount)
+        {
+            return $"it started offline and cost {cost}, but {grant.Home} signed only for {cap}";
+        }
+
+        if (grant.StartOffer is { } first
+            && costs.Priced(session with { Offer = first }).Cost is { } due
+            && due != cost && (due.Currency != cost.Currency || due.Amount < cost.Amount))
+        {
+            return $"the tariff at its start gives {due}, but {grant.Home} signed only for a later "
+                + $"one, which gives {cost}";
+        }
+
+        return WhyParkingInDoubt(session, cost, costs);
+    }
+
     /// <summary>Creates the next transaction. A CDR that stands is revoked first.</summary>
     public static Body CreateTransaction(LedgerState state, CpoSession session, SessionCosts costs)
     {
@@ -180,5 +208,20 @@ public static class BillingPolicy
         return outcome.IsApplied || cdr?.Session != old?.Session || isLive != wasLive
             ? null
             : new(CpoState.Held, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
+    }
+
+    private static string? WhyParkingInDoubt(CpoSession session, Money cost, SessionCosts costs)
+    {
+        EnergyReading full = session.Readings().First(x => x.EnergyWh >= session.Total.EnergyWh);
+        if (session.Report.Gateway != true
+            || session.Total.At.Since(full.At) < ChargingLimits.DoubtfulParking)
+        {
+            return null;
+        }
+
+        Money parking = cost - costs.Priced(session with { Decided = full }).Cost!.Value;
+        return parking.Amount > 0
+            ? $"the parking is in doubt: it costs {parking}, and charging ended at {full.At}"
+            : null;
     }
 }

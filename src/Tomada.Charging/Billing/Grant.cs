@@ -57,9 +57,13 @@ public sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDef
 /// <param name="Alias">The eMSP's name for the card, while a voucher must still be requested.
 /// </param>
 /// <param name="Stop">If present, the session may not continue. This is the reason.</param>
+/// <param name="IsLate">True if its voucher was requested after the session had started.</param>
+/// <param name="StartOffer">The connector with its tariff at the session's start, if the eMSP
+/// signed only for a later tariff.</param>
 public sealed record Grant(
     Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
-    SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null)
+    SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null,
+    bool? IsLate = null, Offer? StartOffer = null)
 {
     private static readonly Codec<string> s_text = Codecs.Text(1, 1_024);
 
@@ -73,7 +77,9 @@ public sealed record Grant(
         .Field(5, "startBy", x => x.StartBy, Timestamp.Codec)
         .Optional(6, "voucher", x => x.Voucher, SignedVoucher.Codec)
         .Optional(7, "alias", x => x.Alias, s_text)
-        .Optional(8, "stop", x => x.Stop, s_text);
+        .Optional(8, "stop", x => x.Stop, s_text)
+        .OptionalValue(9, "isLate", x => x.IsLate, Codecs.Bool)
+        .Optional(10, "startOffer", x => x.StartOffer, Offer.Codec);
 
     /// <summary>The ledger time after which no session can be billed with it.</summary>
     public Timestamp ReportBy =>

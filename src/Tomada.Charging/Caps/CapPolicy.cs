@@ -38,35 +38,58 @@ public sealed record ProgressCall(
         .OptionalValue(11, "needed", x => x.Needed, Money.Codec);
 }
 
+/// <summary>A voucher's cap, and the limit that keeps it below what the session needs.</summary>
+public sealed record CapResult(Money Cap, LimitBreach? Breach = null);
+
 /// <summary>
 /// Computes the cap of a voucher. A CPO could invent a session or its cost, so a cap never runs far
 /// ahead of what the EVSE's power and the elapsed time make plausible.
 /// </summary>
 /// <param name="Tariffs">The tariffs that the voucher accepts, all in one currency.</param>
 /// <param name="PowerW">The highest power of the EVSEs.</param>
-/// <param name="Config">The company's limits for one session.</param>
+/// <param name="Limits">The company's limits in that currency.</param>
 /// <param name="ClockFactor">The speed of the ledger clock.</param>
 /// <param name="Quote">The terms that the driver accepted, if any.</param>
 public sealed record CapPolicy(
-    IReadOnlyList<TariffContent> Tariffs, int PowerW, SessionsConfig Config, int ClockFactor,
+    IReadOnlyList<TariffContent> Tariffs, int PowerW, SpendingLimits Limits, int ClockFactor,
     Quote? Quote = null)
 {
+    /// <summary>What was signed for the CPO today, in minor units. Null if no budget applies.
+    /// </summary>
+    public long? SignedToday { get; init; }
+
     public TimeSpan Ahead => ChargingLimits.Scaled(ChargingLimits.CapAhead, ClockFactor);
 
     private Currency Currency => Tariffs[0].Currency;
 
     private long AheadWh => Math.Min(
-        Config.StopAtWh, (long)PowerW * (Ahead.Ticks / TimeSpan.TicksPerSecond) / 3_600);
+        Limits.StopAtWh, (long)PowerW * (Ahead.Ticks / TimeSpan.TicksPerSecond) / 3_600);
 
-    /// <summary>Returns the cap of a new voucher.</summary>
-    public Money First(Timestamp now) => Limited(Most(now, Ahead, AheadWh));
+    /// <summary>Returns what a session can cost until its first meter reading.</summary>
+    public static Money Least(TariffContent tariff, string timeZone, int powerW, Timestamp start)
+    {
+        long energyWh = powerW * (ChargingLimits.FirstReading.Ticks / TimeSpan.TicksPerSecond);
+        TimedReading first = new(start.Plus(ChargingLimits.FirstReading), energyWh / 3_600);
+        return ReportPricing.Price(tariff, timeZone, ReportedPeriods.Of(start, [first]));
+    }
+
+    /// <summary>Returns the cap of a new voucher. With a breach, none may be signed.</summary>
+    public CapResult First(Timestamp start, string timeZone)
+    {
+        long least = Tariffs.Max(each => Least(each, timeZone, PowerW, start).Amount);
+        Money cap = Limited(Math.Max(least, Most(start, Ahead, AheadWh)));
+        LimitBreach? breach = Tariffs.Select(Limits.Check).FirstOrDefault(x => x is not null)
+            ?? Limits.CheckSession(new Money(least, Currency))
+            ?? CheckBudget(cap.Amount);
+        return new CapResult(cap, breach);
+    }
 
     /// <summary>Returns the cap that a session needs now. It never falls.</summary>
     /// <param name="voucher">The newest voucher.</param>
     /// <param name="progress">The CPO's report.</param>
     /// <param name="now">The ledger time.</param>
     /// <param name="energyPaidUntil">Present if the session was told to stop.</param>
-    public Money Next(
+    public CapResult Next(
         Voucher voucher, ProgressCall progress, Timestamp now, Timestamp? energyPaidUntil)
     {
         long cost = Math.Clamp(
@@ -84,9 +107,17 @@ public sealed record CapPolicy(
             margin = Math.Max(ahead, cost / 4);
         }
 
-        Money wanted = Limited(cost + margin);
-        bool isNear = voucher.Cap.Amount - cost < (margin + 1) / 2;
-        return isNear && wanted.Amount > voucher.Cap.Amount ? wanted : voucher.Cap;
+        long signed = voucher.Cap.Amount;
+        long affordable = signed + (Limits.Daily.Amount - SignedToday) ?? long.MaxValue;
+        bool isNear = signed - cost < (margin + 1) / 2;
+        long wanted = isNear ? Math.Min(Limited(cost + margin).Amount, affordable) : signed;
+        Money cap = new(Math.Max(signed, wanted), Currency);
+
+        // The maximum of a quote is the driver's choice, and no breach.
+        Money needed = new(Math.Min(cost, Quote?.Maximum.Amount ?? cost), Currency);
+        return needed.Amount <= cap.Amount
+            ? new CapResult(cap)
+            : new(cap, Limits.CheckSession(needed) ?? CheckBudget(needed.Amount - signed));
     }
 
     /// <summary>Returns which limit a running session has reached, or null.</summary>
@@ -103,22 +134,24 @@ public sealed record CapPolicy(
             return $"the session reached its maximum price of {Quote.Maximum}";
         }
 
-        if (progress.EnergyWh >= Config.StopAtWh)
+        if (progress.EnergyWh >= Limits.StopAtWh)
         {
-            return $"the session reached your provider's limit of {Config.StopAtWh / 1_000} kWh";
+            return $"the session reached your provider's limit of {Limits.StopAtWh / 1_000} kWh";
         }
 
-        if (progress.At.Since(progress.StartedAt) >= Config.StopAfter)
+        if (progress.At.Since(progress.StartedAt) >= Limits.StopAfter)
         {
             return "the session reached your provider's limit of "
-                + $"{(int)Config.StopAfter.TotalHours} hours";
+                + $"{(int)Limits.StopAfter.TotalHours} hours";
         }
 
-        Money most = new(Config.CostMaxIn(Currency), Currency);
-        return progress.Cost.Amount >= most.Amount
-            ? $"the session reached your provider's limit of {most}"
+        return progress.Cost.Amount >= Limits.Session.Amount
+            ? $"the session reached your provider's limit of {Limits.Session}"
             : null;
     }
+
+    private LimitBreach? CheckBudget(long more) =>
+        SignedToday is { } signed ? Limits.CheckDay(new Money(signed + more, Currency)) : null;
 
     /// <summary>Returns the most that the reported session can really have cost.</summary>
     private long Plausible(
@@ -128,10 +161,10 @@ public sealed record CapPolicy(
             progress.StartedAt.UnixMs, voucher.Start.From.UnixMs, voucher.Start.Until.UnixMs));
         long untilMs = Math.Min(
             Math.Min(progress.At.UnixMs, now.Plus(ChargingLimits.ClockSlack * ClockFactor).UnixMs),
-            from.Plus(Config.StopAfter + Ahead).UnixMs);
+            from.Plus(Limits.StopAfter + Ahead).UnixMs);
         long flowedUntilMs = Math.Min(untilMs, energyPaidUntil?.UnixMs ?? untilMs);
         long energyWh = Math.Min(
-            Math.Min(progress.EnergyWh, Config.StopAtWh + AheadWh),
+            Math.Min(progress.EnergyWh, Limits.StopAtWh + AheadWh),
             EnergyCheck.MostWh(PowerW, Window(from, flowedUntilMs), ClockFactor));
         return Most(from, Window(from, untilMs).Length, energyWh);
     }
@@ -150,7 +183,6 @@ public sealed record CapPolicy(
 
     // A free tariff still gets a cap above 0, so that a cost of 0 never reaches it.
     private Money Limited(long amount) => new(
-        Math.Clamp(
-            Math.Min(amount, Quote?.Maximum.Amount ?? amount), 1, Config.CostMaxIn(Currency)),
+        Math.Clamp(Math.Min(amount, Quote?.Maximum.Amount ?? amount), 1, Limits.Session.Amount),
         Currency);
 }

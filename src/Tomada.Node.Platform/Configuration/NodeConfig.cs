@@ -36,8 +36,8 @@ namespace Tomada.Node.Configuration;
 /// <param name="Page">The public URL of the company's web apps behind a reverse proxy, such as
 /// https://aratu.example. The node publishes it on the ledger. Default: the address of http.listen,
 /// if that is a single IPv4 address that other machines can reach.</param>
-/// <param name="Sessions">The most that the company pays for one session of its drivers. Default:
-/// 500 kWh and 72 hours.</param>
+/// <param name="Sessions">The most that the company pays for the sessions of its drivers. Default:
+/// limits well above real use.</param>
 /// <param name="Metrics">The listener that serves /metrics for Prometheus. It serves plain HTTP
 /// without authentication, so keep it on a private address. Default: off.</param>
 /// <param name="Log">The level and format of the log. Default: text at level info.</param>

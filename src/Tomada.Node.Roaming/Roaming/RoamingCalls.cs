@@ -79,7 +79,8 @@ internal sealed record AuthorizeResult(
 /// <summary>The eMSP's response to a session's progress.</summary>
 /// <param name="Voucher">For an ad hoc session, its newest voucher. The eMSP raises the cap when
 /// the cost comes near it.</param>
-/// <param name="Stop">If present, the CPO must stop the session. This is the reason.</param>
+/// <param name="Stop">If present, the CPO must stop the session. This is the reason. After the end,
+/// it names the limit for which a higher cap waits for the eMSP's staff.</param>
 internal sealed record ProgressResult(SignedVoucher? Voucher, string? Stop)
 {
     public static Codec<ProgressResult> Codec { get; } = RecordCodec<ProgressResult>.Versioned(1)

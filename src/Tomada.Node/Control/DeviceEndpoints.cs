@@ -39,9 +39,10 @@ internal sealed class DeviceEndpoints(
             "Create a token with which a device enrolls itself.",
             (registry, kind, id) =>
                 new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.IssueToken(kind, id)));
-        Post(
-            "/devices/revoked", "revokeDevice", "Revoke all credentials of a device.",
-            (_, kind, id) => self().Revoke(kind, id));
+        routes.Post(
+            Route("/devices/revoked", "revokeDevice", "Revoke all credentials of a device."),
+            (DeviceRequest device, HttpContext context) =>
+                self().RevokeAsync(Note(device, context), device.Id));
         routes.Post(
             Route("/devices/erased", "eraseDevice", "Erase this node's data about a revoked car."),
             async (DeviceRequest device, HttpContext context) =>
@@ -83,12 +84,18 @@ internal sealed class DeviceEndpoints(
             : throw ControlProblem.Invalid("id", device.Id, IdRules.NameAllowed);
     }
 
-    private TextAnswer Revoke(DeviceKind kind, string id)
+    private async Task<TextAnswer> RevokeAsync(DeviceKind kind, string id)
     {
         // A driver may have cards and no credential.
         bool hasCards = kind == DeviceKind.Car
             && cards.Own.Block(CardFilter.OfDriver(id)) is [_, ..];
-        return Registry.Revoke(kind, id) || hasCards
+        bool hadCredential = Registry.Revoke(kind, id);
+        if (kind == DeviceKind.Car)
+        {
+            await emsp.RevokeAsync(id, CancellationToken.None);
+        }
+
+        return hadCredential || hasCards
             ? new TextAnswer("revoked")
             : throw ControlProblem.NotFound(
                 $"Cannot revoke {DeviceAddress.KindName(kind)}/{id}, because it has no "

@@ -57,6 +57,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     /// <summary>The start and stop commands that stations received.</summary>
     public ConcurrentQueue<object> Commands { get; } = [];
 
+    /// <summary>The tariff that the node's history has for any past start.</summary>
+    public TariffContent? EarlierTariff { get; set; }
+
     /// <summary>Why signed meter values fail; null if they pass.</summary>
     public string? SignedFault { get; set; }
 
@@ -197,7 +200,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
                 SignedFor = home;
                 return Digest.Of([7]);
             },
-            UnusedMax);
+            UnusedMax, (_, _, _) => EarlierTariff);
         Cpo.AttachStations(this);
         _tasks = new Supervisor(_clock, NullLogger.Instance, _stop.Token);
         Cpo.AddWorkers(_tasks);

@@ -21,11 +21,11 @@ internal sealed class EmspWorld : IAsyncDisposable
     public const int UnbilledMax = 30;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("tomada-").FullName;
-    private readonly SessionsConfig _config;
     private readonly Calls _calls;
     private readonly CountingLogger _log = new();
     private CancellationTokenSource _stop = new();
     private Task _running;
+    private SessionsConfig _config;
     private int _ids;
 
     public EmspWorld(SessionsConfig? config = null, Rules? rules = null)
@@ -107,9 +107,12 @@ internal sealed class EmspWorld : IAsyncDisposable
         call.Reply.Decode(
             await _calls.RunAsync(from ?? Owner, call.Kind, call.Request.Encode(request)));
 
-    public async Task RestartAsync()
+    /// <summary>Restarts the service, optionally with other settings or after an outage.</summary>
+    public async Task RestartAsync(SessionsConfig? config = null, Action? meanwhile = null)
     {
         await CloseAsync();
+        meanwhile?.Invoke();
+        _config = config ?? _config;
         _stop = new CancellationTokenSource();
         Service = Open();
         _running = Service.RunAsync(_stop.Token);

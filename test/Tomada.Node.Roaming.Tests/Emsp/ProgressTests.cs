@@ -141,6 +141,26 @@ public class ProgressTests
     }
 
     [Fact]
+    public async Task A_CDR_above_the_ceiling_is_left_for_staff()
+    {
+        await using EmspWorld world = new();
+        await world.RestartAsync(new SessionsConfig(CostMax: [Brl(1_000)]));
+        Timestamp start = world.Now;
+        world.Wall.Advance(10 * s_minute);
+
+        // Staff raise the ceiling only for a while.
+        await world.RestartAsync(new SessionsConfig());
+        SignedVoucher voucher = (await world.AuthorizeAsync(startedAt: start)).Voucher!;
+        await world.RestartAsync(new SessionsConfig(CostMax: [Brl(1_000)]));
+        SessionId id = world.Report(voucher, start, 9_000);
+
+        Clear(world);
+
+        Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
+        Assert.Contains("not accepted", world.Service.Spending.CheckHealth().Single().Message);
+    }
+
+    [Fact]
     public async Task A_CDR_that_waits_for_a_block_is_not_read_again()
     {
         await using EmspWorld world = new();

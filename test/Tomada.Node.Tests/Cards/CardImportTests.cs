@@ -97,6 +97,19 @@ public sealed class CardImportTests : IAsyncDisposable
     }
 
     [Fact]
+    public void The_earlier_whitelist_and_expiry_of_a_card_count_for_another_day()
+    {
+        ImportCsv(A, "id\nCAFE01");
+        ImportCsv(A, "id,whitelist,expires\nCAFE01,never,2001-01-01", new(Replace: true));
+
+        OwnCard card = A.Cards.Resolve(A.Self, A.Cards.Find("CAFE01")!.Alias)!;
+
+        DateTimeOffset until = _world.Wall.GetUtcNow() + CardLimits.FreshFor;
+        Assert.Equal((until, until), (card.OfflineUntil, card.LiableUntil));
+        Assert.Equal(2001, card.InvalidFrom?.Year);
+    }
+
+    [Fact]
     public async Task A_company_cannot_exceed_its_limit()
     {
         await _world.RestartAsync(A, cardsMax: 2);

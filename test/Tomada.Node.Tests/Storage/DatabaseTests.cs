@@ -227,6 +227,8 @@ public sealed class DatabaseTests : IDisposable
                 {
                     "devices" => part with { Migrations = part.Migrations[..5] },
                     "kept-legs" => part with { Migrations = part.Migrations[..1] },
+                    _ when file is "cards.db" or "drivers.db" =>
+                        part with { Migrations = part.Migrations[..2] },
                     _ => part,
                 }),
             ],

@@ -10,7 +10,8 @@ namespace Tomada.Node.Handlers.Charging;
 /// Handles the CDRs that the company owes as eMSP. It disputes a CDR whose energy the EVSE could
 /// not have delivered, or that its signed meter values contradict. It acknowledges every other one,
 /// computes its price again, and accepts it if the price is the same. A CDR with another price is
-/// left for a person, and so is an ad hoc CDR that does not match the session as this node saw it.
+/// left for a person. So is one above the company's ceiling, and an ad hoc CDR that does not match
+/// the session as this node saw it.
 /// </summary>
 internal sealed partial class ClearingHandler(
     HandlerLedger ledger, Submitter submitter, ILogger logger, EmspService? emsp = null,
@@ -127,7 +128,7 @@ internal sealed partial class ClearingHandler(
             return cdr.State == CdrState.Issued ? new AcknowledgeCdr(cdr.Session) : null;
         }
 
-        if (WhyReview(state, cdr, adHoc) is { } why)
+        if ((WhyReview(state, cdr, adHoc) ?? emsp?.Spending.WhyNotAccept(cdr)) is { } why)
         {
             LogLeft(logger, cdr.Session, cdr.Owner, why);
             return null;

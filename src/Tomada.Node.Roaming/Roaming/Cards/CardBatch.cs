@@ -81,7 +81,7 @@ internal sealed class CardBatch : IDisposable
                     $"SELECT count(*) {Known} WHERE {Differs} "
                     + "OR (s.is_blocked AND c.blocked_at IS NULL)");
                 RequireRoom(db, Count - known, cardsMax);
-                Update(db, replaces);
+                Update(db, replaces, now);
                 blocked = db.Select(
                     $"SELECT c.number {Known} WHERE s.is_blocked AND c.blocked_at IS NULL",
                     row => row.GetInt64(0));
@@ -107,7 +107,7 @@ internal sealed class CardBatch : IDisposable
         }
     }
 
-    private void Update(SqliteConnection db, bool replaces)
+    private void Update(SqliteConnection db, bool replaces, long now)
     {
         if (!replaces)
         {
@@ -125,11 +125,14 @@ internal sealed class CardBatch : IDisposable
         // Lines are unique, so they can number the changes.
         db.Execute(
             $"""
-            UPDATE cards SET (type, label, driver, expires_at, whitelist, change) = (
+            UPDATE cards SET offline_until = iif(whitelist = ?2, ?1, offline_until),
+              valid_until = max(ifnull(valid_until, 0), min(ifnull(expires_at, ?1), ?1)),
+              (type, label, driver, expires_at, whitelist, change) = (
               SELECT s.type, s.label, s.driver, s.expires_at, s.whitelist, last_change + s.line
               FROM staged s, settings WHERE s.id = cards.id)
             WHERE number IN (SELECT c.number {Known} WHERE {Differs})
-            """);
+            """,
+            CardTables.ReliedOnUntil(now), (int)Whitelist.AllowedOffline);
         db.Execute("UPDATE settings SET last_change = last_change + ?1", _lastLine);
     }
 
@@ -141,7 +144,8 @@ internal sealed class CardBatch : IDisposable
             """
             INSERT INTO cards
             SELECT NULL, id, type, label, driver, expires_at, whitelist, ?1,
-              iif(is_blocked, ?1, NULL), 0, ?2 + row_number() OVER (ORDER BY id), NULL, NULL
+              iif(is_blocked, ?1, NULL), 0, ?2 + row_number() OVER (ORDER BY id), NULL, NULL,
+              NULL, NULL
             FROM staged s
             WHERE NOT EXISTS (SELECT 1 FROM cards c WHERE c.id = s.id AND c.is_removed = 0)
             """,

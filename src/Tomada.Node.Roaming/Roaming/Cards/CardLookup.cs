@@ -30,7 +30,8 @@ internal sealed class CardLookup(
         return database.Read(db => db.Select(
             """
             SELECT driver, whitelist, expires_at, blocked_at,
-              iif(b.card IS NULL, blocked_at, acknowledged_at), ended_at, erased_at, token
+              iif(b.card IS NULL, blocked_at, acknowledged_at), ended_at, erased_at, token,
+              offline_until, max(expires_at, ifnull(valid_until, 0))
             FROM cards
             LEFT JOIN blocks b ON b.card = number AND b.cpo = ?3
             LEFT JOIN sent_lists s ON s.cpo = ?3
@@ -51,9 +52,10 @@ internal sealed class CardLookup(
             (Whitelist)row.GetInt32(1),
             InvalidFrom: Earliest(expiresAt, blockedAt, endedAt),
             LiableUntil: Earliest(
-                expiresAt, row.TimeOrNull(4), blockedAt + CardLimits.FreshFor,
+                row.TimeOrNull(9), row.TimeOrNull(4), blockedAt + CardLimits.FreshFor,
                 row.TimeOrNull(6), endedAt + CardLimits.FreshFor),
-            row.NumberOrNull(7));
+            row.NumberOrNull(7),
+            row.TimeOrNull(8));
     }
 
     private static DateTimeOffset? Earliest(params DateTimeOffset?[] times) => times.Min();

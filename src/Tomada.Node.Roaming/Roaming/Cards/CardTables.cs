@@ -114,8 +114,16 @@ internal static class CardTables
         CREATE UNIQUE INDEX tokens_by_uid ON tokens (uid, type, source);
         """;
 
+    private const string EarlierTerms =
+        """
+        -- Until when a CPO may rely on a card's earlier whitelist and on its earlier expiry.
+        ALTER TABLE cards ADD COLUMN offline_until INTEGER;
+        ALTER TABLE cards ADD COLUMN valid_until INTEGER;
+        """;
+
     /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>
-    public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(Cards, Tokens) with
+    public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(
+        Cards, Tokens, EarlierTerms) with
     {
         OnCreated = db => db.Execute(
             "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32)),
@@ -132,6 +140,10 @@ internal static class CardTables
 
     /// <summary>Converts an optional value to a statement's parameter.</summary>
     public static object OrNull(object? value) => value ?? DBNull.Value;
+
+    /// <summary>Returns until when a CPO may rely on the values that a change replaces.</summary>
+    public static long ReliedOnUntil(long changedAtMs) =>
+        changedAtMs + (long)CardLimits.FreshFor.TotalMilliseconds;
 
     public static long NowMs(this TimeProvider wall) => wall.GetUtcNow().ToUnixTimeMilliseconds();
 }

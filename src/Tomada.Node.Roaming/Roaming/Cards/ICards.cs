@@ -31,9 +31,11 @@ internal sealed record ListedCard(
 /// started offline. It is null while the card has no end. For a blocked card, it is when the CPO
 /// acknowledged the block, and at most 24 hours after the block.</param>
 /// <param name="Token">The number of its token, if it came from an OCPI backend.</param>
+/// <param name="OfflineUntil">For a card that was once allowed offline, the wall time until which a
+/// CPO may still have relied on that.</param>
 internal sealed record OwnCard(
     long Number, string? Driver, Whitelist Whitelist, DateTimeOffset? InvalidFrom,
-    DateTimeOffset? LiableUntil, long? Token = null);
+    DateTimeOffset? LiableUntil, long? Token = null, DateTimeOffset? OfflineUntil = null);
 
 /// <summary>The company's own cards and the lists of other eMSPs. Safe on any thread.</summary>
 internal interface ICards

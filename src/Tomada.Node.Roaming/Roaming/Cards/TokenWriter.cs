@@ -139,10 +139,12 @@ internal sealed class TokenWriter(
         db.Execute(
             """
             UPDATE cards SET (type, whitelist, token, expires_at, change) =
-              (?2, ?3, ?4, NULL, max(change, ?5))
+              (?2, ?3, ?4, NULL, max(change, ?5)),
+              offline_until = iif(whitelist = ?7, ?6, offline_until)
             WHERE number = ?1 AND (type, whitelist, token) IS NOT (?2, ?3, ?4)
             """,
-            card.Number, (int)token.Type, (int)WhitelistOf(token), number, change);
+            card.Number, (int)token.Type, (int)WhitelistOf(token), number, change,
+            CardTables.ReliedOnUntil(now), (int)Whitelist.AllowedOffline);
         if (!token.IsValid && own.Block(db, card.Number))
         {
             blocked.Add(card.Number);

@@ -155,6 +155,11 @@ internal sealed class CardAuthorizer(
         LedgerState state, ListedCard card, Grant grant, ImmutableArray<EvseId> evses,
         Timestamp? startedAt)
     {
+        if (startedAt is null && checks.WhyCapTooLow(grant) is { } low)
+        {
+            return Rejected("invalid-voucher", ReplyCode.Unauthorized, low);
+        }
+
         // A reservation needs no further credit, so this is checked after the eMSP's response.
         string? noCredit = checks.WhyNoCredit(state, grant);
         string? stop = noCredit ?? WhyOutOfService(state, evses)
@@ -228,10 +233,15 @@ internal sealed class CardAuthorizer(
         return new Grant(
             IdOf(card, at.First(), startedAt),
             card.Home,
-            [.. at.Take(DeviceLimits.EvsesMax).SelectMany(each => pricing.Pin(state, each))],
+            [
+                .. at.Take(DeviceLimits.EvsesMax).SelectMany(each => startedAt is { } start
+                    ? pricing.Pin(state, each, start)
+                    : pricing.Pin(state, each)),
+            ],
             state.Locations[at.Key].TimeZone,
             ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
-            Alias: card.Alias);
+            Alias: card.Alias,
+            IsLate: startedAt is null ? null : true);
     }
 
     // Known cards are rejected too during the pause. Otherwise it would not slow down guessing.

@@ -26,12 +26,13 @@ internal sealed class CpoService
     public CpoService(
         NodeStore database, HandlerLedger ledger, IPeerCalls calls, ICards cards,
         TimeProvider wall, ILogger logger, CheckSignedValues? checkSigned = null,
-        KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax)
+        KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax,
+        FindEarlierTariff? findEarlier = null)
     {
         (_ledger, Wall) = (ledger, wall);
         Store = new CpoStore(database, wall);
         _book = new SessionBook(Store, logger);
-        SessionPricing pricing = new(Store);
+        SessionPricing pricing = new(Store, findEarlier);
         VoucherChecks checks = new(ledger, wall, logger, _book, pricing);
         EmspCalls emsp = new(ledger, calls, wall, _book, pricing, checks);
         LedgerSubmitter submitter = new(ledger);

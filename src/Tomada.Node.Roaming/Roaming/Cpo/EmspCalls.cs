@@ -13,8 +13,14 @@ internal sealed class EmspCalls(
     HandlerLedger ledger, IPeerCalls calls, TimeProvider wall, SessionBook book,
     SessionPricing pricing, VoucherChecks checks)
 {
+    private const string Waiting = "it waits for its eMSP: ";
+
     // One eMSP that does not respond must not delay the calls to another.
     private readonly ConcurrentDictionary<CompanyId, SemaphoreSlim> _slots = [];
+
+    /// <summary>Returns whether the eMSP has put off an ended session's voucher or cap.</summary>
+    public static bool IsWaiting(CpoSession session) =>
+        session.Review?.StartsWith(Waiting, StringComparison.Ordinal) == true;
 
     /// <summary>Requests the voucher of a session that was authorized offline.</summary>
     /// <returns>The updated session, or null if the request must be repeated.</returns>
@@ -24,7 +30,8 @@ internal sealed class EmspCalls(
         ReportRequest report = session.Report;
         if (ledger.Now() > grant.ReportBy)
         {
-            return await RejectAsync(session, $"{grant.Home} never responded");
+            string last = IsWaiting(session) ? session.Review![Waiting.Length..] : "no response";
+            return await RejectAsync(session, $"{grant.Home} never signed for it: {last}");
         }
 
         AuthorizeResult? result = await CallAsync(
@@ -32,6 +39,11 @@ internal sealed class EmspCalls(
             new(grant.Id, grant.Alias!, [report.Evse], report.StartedAt, IsAdHoc: true), ct);
         if (result is null or { IsTemporary: true })
         {
+            if (result?.Why is { } cause)
+            {
+                await book.UpdateAsync(session.Id, now => Changed(now!, NoteWait(now!, cause)));
+            }
+
             return null;
         }
 
@@ -41,12 +53,12 @@ internal sealed class EmspCalls(
             return await RejectAsync(session, $"{grant.Home} rejected the card: {why}");
         }
 
-        // The eMSP accepts today's tariffs, which may have replaced those of the offline start.
+        // An eMSP that does not know the tariff of the start signs for today's.
         LedgerState state = ledger.State();
         if (!grant.Offers.All(each => voucher.Voucher.Tariffs.Contains(each.Tariff))
             && pricing.Pin(state, report.Evse) is { IsEmpty: false } current)
         {
-            grant = grant with { Offers = current };
+            grant = grant with { Offers = current, StartOffer = session.Offer };
         }
 
         if (checks.WhyNot(state, grant, voucher, report.StartedAt) is { } wrong)
@@ -56,10 +68,13 @@ internal sealed class EmspCalls(
             return null;
         }
 
-        return await book.UpdateAsync(session.Id, now => pricing.Priced(now! with
+        grant = grant with { Voucher = voucher, Alias = null, IsLate = true };
+        string? noCredit = WhyNoCredit(session, grant);
+        return await book.UpdateAsync(session.Id, now => pricing.Priced(NoteWait(now!, null) with
         {
-            Grant = grant with { Voucher = voucher, Alias = null },
-            Offer = Offer.Pick(grant.Offers, report.Evse, now.Report.Connector),
+            Grant = grant,
+            Offer = Offer.Pick(grant.Offers, report.Evse, now!.Report.Connector),
+            Stop = now.Stop ?? noCredit,
         }));
     }
 
@@ -85,13 +100,17 @@ internal sealed class EmspCalls(
         }
 
         SignedVoucher? higher = session.Leg is null ? Higher(session, result.Voucher) : null;
+        string? noCredit =
+            higher is null ? null : WhyNoCredit(session, session.Grant! with { Voucher = higher });
         return await book.UpdateAsync(session.Id, now =>
         {
-            string? stop = isEnded ? now!.Stop : now!.Stop ?? result.Stop;
-            Grant? raised = higher is null ? now.Grant : now.Grant! with { Voucher = higher };
-            return higher is null && stop == now.Stop
-                ? null
-                : now with { Grant = raised, Stop = stop };
+            CpoSession next = now! with
+            {
+                Grant = higher is null ? now.Grant : now.Grant! with { Voucher = higher },
+                Stop = isEnded ? now.Stop : now.Stop ?? result.Stop ?? noCredit,
+            };
+            bool isShort = isEnded && result.Voucher is not null && next.CappedCost != next.Cost;
+            return Changed(now, NoteWait(next, isShort ? result.Stop : null));
         });
     }
 
@@ -122,6 +141,24 @@ internal sealed class EmspCalls(
             slots.Release();
         }
     }
+
+    private static CpoSession? Changed(CpoSession before, CpoSession after) =>
+        after == before ? null : after;
+
+    /// <summary>Shows staff why an ended session waits for its eMSP; null ends that.</summary>
+    private static CpoSession NoteWait(CpoSession session, string? why) =>
+        session.State == CpoState.Reporting && (why is not null || IsWaiting(session))
+            ? session with { Review = why is null ? null : Waiting + why }
+            : session;
+
+    /// <summary>
+    /// Checks the credit for a running session's new cap. The voucher is kept even without credit,
+    /// because it pays for the energy until the stop.
+    /// </summary>
+    private string? WhyNoCredit(CpoSession session, Grant grant) =>
+        session is { State: CpoState.Charging, Report.Reason: null }
+            ? checks.WhyNoCredit(ledger.State(), grant, session.Cost?.Amount ?? 0)
+            : null;
 
     private SignedVoucher? Higher(CpoSession session, SignedVoucher? offered)
     {

@@ -94,6 +94,7 @@ internal sealed class RemoteOrders(
 
         string? why = checks.WhyNoRoaming(state, grant.Home)
             ?? checks.WhyNot(state, grant, grant.Voucher!, null)
+            ?? checks.WhyCapTooLow(grant)
             ?? checks.WhyNoCredit(state, grant);
         if (why is not null)
         {

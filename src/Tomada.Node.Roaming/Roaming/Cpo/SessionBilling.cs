@@ -68,6 +68,11 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, result);
         }
 
+        if (BillingPolicy.WhyHeld(session, pricing) is { } why)
+        {
+            return await FinishAsync(session, new BillingResult(CpoState.Held, why));
+        }
+
         Body body = BillingPolicy.CreateTransaction(state, session, pricing) switch
         {
             ReportCharge report => report with { SignedData = KeepSigned(session, report.Session) },

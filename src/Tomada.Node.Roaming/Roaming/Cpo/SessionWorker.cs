@@ -120,7 +120,7 @@ internal sealed class SessionWorker(
         NoteCall(succeeded: true);
         _sent = session.Report;
         _calls.Reset(CpoLimits.ProgressPause);
-        return session with { Grant = updated.Grant };
+        return session with { Grant = updated.Grant, Stop = updated.Stop };
     }
 
     private void NoteCall(bool succeeded)
@@ -248,6 +248,11 @@ internal sealed class SessionWorker(
         if (ledger.Now() <= until)
         {
             if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)
+            {
+                return false;
+            }
+
+            if (updated.State == CpoState.Reporting && EmspCalls.IsWaiting(updated))
             {
                 return false;
             }

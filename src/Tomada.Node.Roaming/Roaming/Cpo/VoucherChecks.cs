@@ -66,14 +66,25 @@ internal sealed class VoucherChecks(
 
     /// <summary>Checks that the eMSP can pay for this session and for those that are running.
     /// </summary>
-    public string? WhyNoCredit(LedgerState state, Grant grant)
+    /// <param name="state">The ledger.</param>
+    /// <param name="grant">The authorization.</param>
+    /// <param name="counted">The cost so far, if the session is one of those that are running.
+    /// </param>
+    public string? WhyNoCredit(LedgerState state, Grant grant, long counted = 0)
     {
         Money asked = grant.Voucher?.Voucher.Cap
             ?? new Money(1, pricing.TariffOf(grant.Offers[0]).Currency);
+        asked = asked with { Amount = Math.Max(0, asked.Amount - counted) };
         return Explain(Vouchers.CheckCredit(
             state, grant.Home, ledger.Self,
             asked + book.UnbilledOf(grant.Home, asked.Currency)));
     }
+
+    /// <summary>Checks that a new session's voucher, if any, lasts until the first reading.
+    /// </summary>
+    public string? WhyCapTooLow(Grant grant) => grant.Voucher is { } signed
+        ? AdHocPolicy.WhyCapTooLow(grant, pricing, signed.Voucher.IssuedAt)
+        : null;
 
     /// <summary>Checks that the ledger will accept a voucher for any session of an authorization.
     /// </summary>

@@ -23,6 +23,8 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="IsUntilFull">True if a remote start allowed a reserved session more energy.</param>
 /// <param name="Quote">The terms that the driver accepted with an ad hoc remote start.</param>
 /// <param name="Backend">Present if the driver is a customer of an OCPI backend.</param>
+/// <param name="IsCapped">True if the CPO learned in time that a limit ends the rises of the cap.
+/// Any cost above the cap is then the CPO's loss, and does not wait for staff.</param>
 internal sealed record DriverSession(
     LegId Leg,
     ImmutableArray<EvseId> Evses,
@@ -36,7 +38,8 @@ internal sealed record DriverSession(
     BilledSession? Cdr = null,
     bool IsUntilFull = false,
     Quote? Quote = null,
-    BackendUse? Backend = null)
+    BackendUse? Backend = null,
+    bool? IsCapped = null)
 {
     public const string NoVoucher = "this node has no record of the CDR's voucher";
 
@@ -58,7 +61,8 @@ internal sealed record DriverSession(
         .Optional(10, "cdr", x => x.Cdr, BilledSession.Codec)
         .Field(11, "isUntilFull", x => x.IsUntilFull, Codecs.Bool)
         .Optional(12, "quote", x => x.Quote, s_quote)
-        .Optional(13, "backend", x => x.Backend, BackendUse.Codec);
+        .Optional(13, "backend", x => x.Backend, BackendUse.Codec)
+        .OptionalValue(14, "isCapped", x => x.IsCapped, Codecs.Bool);
 
     /// <summary>The id of the driver's car device. It is stored apart, so it can be erased.
     /// For a backend's customer, it is <see cref="BackendUse.Label"/>.</summary>

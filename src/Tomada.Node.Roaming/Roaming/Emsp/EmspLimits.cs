@@ -29,6 +29,14 @@ internal static class EmspLimits
     /// <summary>The most sessions on one page of the list for staff.</summary>
     public const int ListedMax = 1_000;
 
+    /// <summary>The most versions of the sessions setting that are kept. An older session is judged
+    /// by the oldest of them.</summary>
+    public const int SettingsKeptMax = 100;
+
+    /// <summary>How long the health warning about a spending limit lasts after the limit was last
+    /// reached, in ledger time.</summary>
+    public static TimeSpan BreachShownFor { get; } = TimeSpan.FromHours(24);
+
     /// <summary>A session must start within this time after its authorization.</summary>
     public static TimeSpan StartWithin { get; } = TimeSpan.FromMinutes(15);
 

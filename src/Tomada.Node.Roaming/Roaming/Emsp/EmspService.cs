@@ -40,8 +40,10 @@ internal sealed partial class EmspService : IAsyncDisposable
     private readonly ProgressTracker _tracker;
     private readonly TokenBuckets<CompanyId> _logs;
 
-    // A block that does not fit is not lost: the session's next progress finds the card blocked.
-    private readonly Channel<long> _blocked = Channel.CreateBounded<long>(EmspLimits.QueueMax);
+    // A stop that does not fit is not lost: the reply to the session's next progress carries it.
+    private readonly Channel<Func<CancellationToken, Task>> _stops =
+        Channel.CreateBounded<Func<CancellationToken, Task>>(EmspLimits.QueueMax);
+
     private ImmutableArray<Func<LegId, DriverLeg?>> _legSources;
 
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
@@ -55,8 +57,10 @@ internal sealed partial class EmspService : IAsyncDisposable
         (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
         _legSources = [findLeg];
         _store = new EmspStore(dataDirectory, rows => rows.Prune(ledger.Now()));
-        _issuer = new(ledger, cards, sign, FindLeg, config, areCardsHeld, unbilledPerCpoMax);
-        _tracker = new ProgressTracker(ledger, cards, FindLeg, config, _issuer);
+        Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
+        Tariffs = new TariffHistory(ledger, _store);
+        _issuer = new(ledger, cards, sign, FindLeg, Spending, areCardsHeld, unbilledPerCpoMax);
+        _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer);
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);
         _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, wall);
         calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
@@ -69,6 +73,10 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public BackendSessions Backends { get; }
 
+    public SpendingGuard Spending { get; }
+
+    public TariffHistory Tariffs { get; }
+
     public SessionsConfig Config { get; }
 
     public ILogger Logger { get; }
@@ -80,11 +88,12 @@ internal sealed partial class EmspService : IAsyncDisposable
     public async Task RunAsync(CancellationToken ct)
     {
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task blocks = StopBlockedAsync(stop.Token);
+        Task stops = SendStopsAsync(stop.Token);
+        Task tariffs = Tariffs.RunAsync(stop.Token);
         try
         {
-            Task ended =
-                await Task.WhenAny(_store.Failed, blocks).WaitAsync(ct).ConfigureAwait(false);
+            Task ended = await Task.WhenAny(_store.Failed, stops, tariffs).WaitAsync(ct)
+                .ConfigureAwait(false);
             await ended.ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
@@ -96,7 +105,8 @@ internal sealed partial class EmspService : IAsyncDisposable
             // A write that is acknowledged later would be missing from the last shipped events.
             await _store.CloseAsync().ConfigureAwait(false);
             await stop.CancelAsync().ConfigureAwait(false);
-            await blocks.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(stops, tariffs)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -202,6 +212,20 @@ internal sealed partial class EmspService : IAsyncDisposable
         LegId? leg = session.Voucher is null ? session.Leg : null;
         StopCall call = new(session.Authorization, leg, why);
         return await CallStopAsync(session.Owner, call, ct).ConfigureAwait(false);
+    }
+
+    /// <summary>Stops a revoked driver's sessions. The CPOs are called after this returns.
+    /// </summary>
+    public async Task RevokeAsync(string driver, CancellationToken ct)
+    {
+        const string Why = "the driver's account was revoked";
+        List<DriverSession> open = await _store.WriteAsync(
+            rows => rows.OpenOfDriver(driver, _ledger.Now()), ct).ConfigureAwait(false);
+        foreach (DriverSession session in open)
+        {
+            await MarkStoppedAsync(session.Leg, Why, ct).ConfigureAwait(false);
+            _stops.Writer.TryWrite(stop => StopAsync(session, Why, stop));
+        }
     }
 
     /// <summary>Asks the CPO to stop a reserved session.</summary>
@@ -377,9 +401,9 @@ internal sealed partial class EmspService : IAsyncDisposable
         await _calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
 
-    private void OnBlocked(long card) => _blocked.Writer.TryWrite(card);
+    private void OnBlocked(long card) => _stops.Writer.TryWrite(ct => StopCardAsync(card, ct));
 
-    private async Task StopBlockedAsync(CancellationToken ct)
+    private async Task SendStopsAsync(CancellationToken ct)
     {
         // One unreachable CPO must not delay the stops at the others.
         ParallelOptions options = new()
@@ -387,11 +411,12 @@ internal sealed partial class EmspService : IAsyncDisposable
             MaxDegreeOfParallelism = EmspLimits.BatchMax,
             CancellationToken = ct,
         };
-        await Parallel.ForEachAsync(_blocked.Reader.ReadAllAsync(ct), options, StopCardAsync)
+        await Parallel.ForEachAsync(
+            _stops.Reader.ReadAllAsync(ct), options, (send, stop) => new ValueTask(send(stop)))
             .ConfigureAwait(false);
     }
 
-    private async ValueTask StopCardAsync(long card, CancellationToken ct)
+    private async Task StopCardAsync(long card, CancellationToken ct)
     {
         // As a write, this also sees an authorization that is being stored right now.
         List<DriverSession> open = await _store.WriteAsync(

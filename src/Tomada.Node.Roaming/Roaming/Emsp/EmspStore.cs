@@ -26,7 +26,8 @@ internal sealed class EmspStore : IDisposable
     }
 
     public static DatabaseSpec Spec { get; } =
-        Databases.Drivers.WithSteps(SessionRows.Schema, SessionRows.BackendChanges);
+        Databases.Drivers.WithSteps(
+            SessionRows.Schema, SessionRows.BackendChanges, TermsRows.Schema);
 
     /// <summary>Completes when the next batch of writes is on disk.</summary>
     public Task Written => Volatile.Read(ref _written).Task;
@@ -38,6 +39,10 @@ internal sealed class EmspStore : IDisposable
     /// exception rolls them back.</summary>
     public Task<T> WriteAsync<T>(Func<SessionRows, T> work, CancellationToken ct) =>
         _writes.WriteAsync(db => work(new SessionRows(db)), ct: ct);
+
+    /// <summary>Writes at once, outside the queue. It is meant for the node's start.</summary>
+    public T Write<T>(Func<SessionRows, T> work) =>
+        _database.Write(db => work(new SessionRows(db)));
 
     /// <summary>Reads what is on disk, from any thread.</summary>
     public T Read<T>(Func<SessionRows, T> query) =>

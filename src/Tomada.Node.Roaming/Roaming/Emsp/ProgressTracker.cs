@@ -11,7 +11,7 @@ namespace Tomada.Node.Roaming.Emsp;
 /// inside the store's writes.
 /// </summary>
 internal sealed class ProgressTracker(
-    HandlerLedger ledger, ICards cards, Func<LegId, DriverLeg?> findLeg, SessionsConfig config,
+    HandlerLedger ledger, ICards cards, Func<LegId, DriverLeg?> findLeg, SpendingGuard guard,
     VoucherIssuer issuer)
 {
     /// <summary>Returns the reply for the CPO, and the session if its state changed.</summary>
@@ -36,9 +36,10 @@ internal sealed class ProgressTracker(
             && (before.Progress is { IsEnded: true } || call.At < before.Progress?.At);
         DriverSession after = isStale ? before : before with { Progress = call };
         after = after with { Stop = after.Stop ?? WhyCardStops(after, now) };
+        string? waitsFor = null;
         if (!isStale && after is { PowerW: > 0, Voucher.Voucher: var voucher })
         {
-            after = Fund(rows, after, voucher, call, now);
+            (after, waitsFor) = Fund(rows, after, voucher, call, now);
         }
 
         if (after != before)
@@ -47,7 +48,7 @@ internal sealed class ProgressTracker(
         }
 
         return (
-            new ProgressResult(after.Voucher, after.HasEnded ? null : after.Stop),
+            new ProgressResult(after.Voucher, after.HasEnded ? waitsFor : after.Stop),
             after.Progress == before.Progress ? null : after);
     }
 
@@ -99,27 +100,48 @@ internal sealed class ProgressTracker(
             : null;
 
     /// <summary>Applies the company's limits to an ad hoc session, and raises its cap.</summary>
-    private DriverSession Fund(
+    /// <returns>The session, and the limit for which its cost waits for staff, if any.</returns>
+    private (DriverSession Session, string? WaitsFor) Fund(
         SessionRows rows, DriverSession session, Voucher voucher, ProgressCall call, Timestamp now)
     {
+        int factor = ledger.State().Clock.Factor;
+        Currency currency = voucher.Cap.Currency;
+        Timestamp start = voucher.Start.From.Plus(ChargingLimits.ClockSlack * factor);
         CapPolicy policy = new(
-            [.. voucher.Tariffs.Select(rows.ReadTariff)], session.PowerW, config,
-            ledger.State().Clock.Factor, session.Quote);
+            [.. voucher.Tariffs.Select(rows.ReadTariff)], session.PowerW,
+            guard.LimitsAt(start, currency), factor, session.Quote)
+        {
+            SignedToday = guard.SignedToday(rows, session.Owner, currency),
+        };
         string? stop = session.Stop ?? policy.WhyStop(call);
 
         // The energy until the station has stopped is still paid for.
         Timestamp? paidUntil =
             session.EnergyPaidUntil ?? (stop is null ? null : now.Plus(policy.Ahead));
-        Money cap = now < voucher.ReportBy
+        (Money cap, LimitBreach? breach) = now < voucher.ReportBy
             ? policy.Next(voucher, call, now, paidUntil)
-            : voucher.Cap;
-        return session with
+            : new CapResult(voucher.Cap);
+        session = session with { Stop = stop, EnergyPaidUntil = paidUntil };
+        if (cap != voucher.Cap)
         {
-            Stop = stop,
-            EnergyPaidUntil = paidUntil,
-            Voucher = cap == voucher.Cap
-                ? session.Voucher
-                : issuer.SignVoucher(Vouchers.Raise(voucher, cap, now)),
-        };
+            Voucher raised = Vouchers.Raise(voucher, cap, now);
+            guard.Count(rows, raised, voucher.Cap);
+            session = session with { Voucher = issuer.SignVoucher(raised) };
+        }
+
+        if (breach is null || session.IsCapped == true)
+        {
+            return (session, null);
+        }
+
+        if (breach.Setting == LimitBreach.Budget && !call.IsEnded)
+        {
+            // The cap alone would not show the CPO why it has stopped rising.
+            session = session with { Stop = stop ?? breach.Why };
+        }
+
+        bool isInTime = call.Cost.Amount <= cap.Amount;
+        guard.Report(session.Owner, breach, isInTime ? "a session is stopped" : "a session waits");
+        return isInTime ? (session with { IsCapped = true }, null) : (session, breach.Why);
     }
 }

@@ -47,6 +47,8 @@ internal sealed class SessionRows(SqliteConnection connection)
     private const string Select =
         "SELECT number, leg, driver, request, bytes, sha256 FROM sessions";
 
+    public TermsRows Terms => new(connection);
+
     public DriverSession? Find(LegId leg) =>
         connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
 

@@ -18,16 +18,17 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Quote">The terms that the driver accepted, if any.</param>
 /// <param name="Backend">The token, if the driver is a backend's customer.</param>
 /// <param name="Stop">Present if the session is paid for, but must stop now.</param>
+/// <param name="HasHappened">True if it is too late to keep the session from charging.</param>
 internal sealed record VoucherRequest(
     Digest Id, ImmutableArray<EvseId> Evses, string? Driver, CardUse? Card = null,
     Timestamp? StartedAt = null, string? Request = null, Quote? Quote = null,
-    BackendUse? Backend = null, string? Stop = null);
+    BackendUse? Backend = null, string? Stop = null, bool HasHappened = false);
 
 /// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
 /// </summary>
 internal sealed class VoucherIssuer(
     HandlerLedger ledger, ICards cards, SignMessage sign, Func<LegId, DriverLeg?> findLeg,
-    SessionsConfig config, Func<bool> areCardsHeld, int unbilledPerCpoMax)
+    SpendingGuard guard, Func<bool> areCardsHeld, int unbilledPerCpoMax)
 {
     public const string CardInvalid = "the card is blocked or has expired";
 
@@ -62,7 +63,7 @@ internal sealed class VoucherIssuer(
             return Rejected("the authorization id belongs to another session");
         }
 
-        if (known is { Voucher: { } signed } && IsRepeated(state, known, call))
+        if (known is { Voucher: { } signed } && IsRepeated(state, rows, known, call))
         {
             return new AuthorizeResult(signed, null, null);
         }
@@ -84,7 +85,7 @@ internal sealed class VoucherIssuer(
         }
 
         // The CPO may start a whitelisted card by itself, so the energy until the stop is owed.
-        bool isOwed = call.StartedAt is not null && card.Whitelist != Whitelist.Never;
+        bool isOwed = call.StartedAt is { } start && IsWhitelisted(card, start);
         if (backend is { Why: { } denied } && (backend.IsTemporary || !isOwed))
         {
             return Rejected(denied) with { IsTemporary = backend.IsTemporary ? true : null };
@@ -93,7 +94,8 @@ internal sealed class VoucherIssuer(
         VoucherRequest request = new(
             call.Authorization, call.Evses, backend?.Use?.Driver ?? card.Driver,
             new CardUse(card.Number, call.Alias), call.StartedAt, Backend: backend?.Use,
-            Stop: backend?.Why);
+            Stop: backend?.Why,
+            HasHappened: call.IsAdHoc == true || IsOffline(state, call.StartedAt ?? now, now));
         return (known is null && call.IsAdHoc != true ? OpenReservation(rows, request) : null)
             ?? Issue(rows, request, known);
     }
@@ -113,7 +115,9 @@ internal sealed class VoucherIssuer(
         }
 
         PutEvse[] evses = [.. request.Evses.Select(each => state.Evses[each].Published)];
-        TariffContent[] tariffs = Accepted(state, rows, evses, unused?.Voucher!.Voucher);
+        Voucher? earlier = unused?.Voucher!.Voucher;
+        TariffContent[] tariffs =
+            VoucherTariffs.List(state, rows, evses, request.StartedAt, earlier);
 
         // With only the quoted tariff in the voucher, the ledger accepts no CDR at another price.
         tariffs = [.. tariffs.Where(each => request.Quote?.Tariff.Equals(each.Hash()) != false)];
@@ -122,42 +126,26 @@ internal sealed class VoucherIssuer(
             return Rejected("the quoted tariff does not apply here; request a new quote");
         }
 
-        ImmutableArray<Digest> hashes = [.. tariffs.Select(each => each.Hash())];
-        int powerW = evses.Max(EnergyCheck.PowerOf);
-        int factor = state.Clock.Factor;
+        LocationId location = evses[0].Location;
         Timestamp start = request.StartedAt ?? now;
-        Voucher voucher = new(
-            request.Id,
-            Self,
-            evses[0].Location,
-            state.Locations[evses[0].Location].TimeZone,
-            hashes,
-            new TimeWindow(
-                new Timestamp(Math.Max(
-                    0,
-                    start.UnixMs - ((long)ChargingLimits.ClockSlack.TotalMilliseconds * factor))),
-                start.Plus(ChargingLimits.Scaled(EmspLimits.StartWithin, factor))),
-            new CapPolicy(tariffs, powerW, config, factor, request.Quote).First(now),
-            now,
-            // All vouchers with one id expire together, so that the ledger bills only one of them.
-            unused?.Voucher!.Voucher.ReportBy ?? Vouchers.ReportBy(state.Rules, now));
-        SignedVoucher signed = SignVoucher(voucher);
-        foreach ((Digest hash, TariffContent tariff) in hashes.Zip(tariffs))
+        Currency currency = tariffs[0].Currency;
+        CapPolicy policy = new(
+            tariffs, evses.Max(EnergyCheck.PowerOf), guard.LimitsAt(start, currency),
+            state.Clock.Factor, request.Quote)
         {
-            rows.KeepTariff(hash, tariff);
+            SignedToday = guard.SignedToday(rows, location.Company, currency),
+        };
+        (Money cap, LimitBreach? breach) = policy.First(start, state.Locations[location].TimeZone);
+        if (breach is null)
+        {
+            return Sign(rows, request, policy, state.Locations[location], cap, earlier);
         }
 
-        rows.Put(
-            new DriverSession(voucher.Leg, request.Evses, powerW, now, signed, request.Card)
-            {
-                Driver = request.Driver,
-                Request = request.Request,
-                Quote = request.Quote,
-                Backend = request.Backend,
-                Stop = request.Stop,
-            },
-            now);
-        return new AuthorizeResult(signed, null, null);
+        // The CPO repeats the request for energy that has flowed, until staff raise the limit.
+        guard.Report(
+            location.Company, breach,
+            request.HasHappened ? "a session waits" : "a session was rejected");
+        return Rejected(breach.Why) with { IsTemporary = request.HasHappened ? true : null };
     }
 
     /// <summary>Finds the driver's reservation that is due at one of the EVSEs.</summary>
@@ -231,47 +219,63 @@ internal sealed class VoucherIssuer(
     private static bool MayHaveFailed(LedgerState state, SessionId id) =>
         state.Sessions.GetValueOrDefault(id)?.EnergyWh < LedgerLimits.FailedAttemptWh;
 
-    private static bool IsRepeated(LedgerState state, DriverSession known, AuthorizeCall call) =>
-        known.HasStarted || (known.Stop is null && Covers(state, known.Voucher!.Voucher, call));
+    /// <summary>A station may ask a moment after it began, which is not an offline start.</summary>
+    private static bool IsOffline(LedgerState state, Timestamp start, Timestamp now) =>
+        now.Since(start) > ChargingLimits.ClockSlack * state.Clock.Factor;
+
+    private static bool IsRepeated(
+        LedgerState state, SessionRows rows, DriverSession known, AuthorizeCall call) =>
+        known.HasStarted
+        || (known.Stop is null && Covers(state, rows, known.Voucher!.Voucher, call));
 
     // This node may have been behind the ledger when it signed, so the tariffs are compared too.
-    private static bool Covers(LedgerState state, Voucher voucher, AuthorizeCall call) =>
-        call.StartedAt is not { } at || (voucher.Start.Contains(at)
-            && TariffsOf(state, [.. call.Evses.Select(each => state.Evses[each].Published)])
-                .All(voucher.Tariffs.Contains));
+    private static bool Covers(
+        LedgerState state, SessionRows rows, Voucher voucher, AuthorizeCall call) =>
+        call.StartedAt is not { } at || (voucher.Start.Contains(at) && VoucherTariffs
+            .List(state, rows, [.. call.Evses.Select(x => state.Evses[x].Published)], at, null)
+            .All(each => voucher.Tariffs.Contains(each.Hash())));
 
-    /// <summary>Returns the tariffs of the EVSEs, then those of an earlier voucher.</summary>
-    private static TariffContent[] Accepted(
-        LedgerState state, SessionRows rows, PutEvse[] evses, Voucher? earlier)
+    private AuthorizeResult Sign(
+        SessionRows rows, VoucherRequest request, CapPolicy policy, PutLocation location, Money cap,
+        Voucher? earlier)
     {
-        ImmutableArray<Digest> hashes = TariffsOf(state, evses);
-        TariffContent[] current = [.. hashes.Select(each => TariffContent.Find(state, each)!)];
-        return
-        [
-            .. current.Concat((earlier?.Tariffs ?? []).Except(hashes).Select(rows.ReadTariff))
-                .Where(each => each.Currency == current[0].Currency)
-                .Take(VoucherLimits.TariffsMax),
-        ];
-    }
+        Timestamp now = ledger.Now();
+        Timestamp start = request.StartedAt ?? now;
+        int factor = policy.ClockFactor;
+        ImmutableArray<Digest> hashes = [.. policy.Tariffs.Select(each => each.Hash())];
+        Voucher voucher = new(
+            request.Id,
+            Self,
+            location.Location,
+            location.TimeZone,
+            hashes,
+            new TimeWindow(
+                new Timestamp(Math.Max(
+                    0,
+                    start.UnixMs - ((long)ChargingLimits.ClockSlack.TotalMilliseconds * factor))),
+                start.Plus(ChargingLimits.Scaled(EmspLimits.StartWithin, factor))),
+            cap,
+            now,
+            // All vouchers with one id expire together, so that the ledger bills only one of them.
+            earlier?.ReportBy ?? Vouchers.ReportBy(ledger.State().Rules, now));
+        guard.Count(rows, voucher, earlier?.Cap);
+        SignedVoucher signed = SignVoucher(voucher);
+        foreach ((Digest hash, TariffContent tariff) in hashes.Zip(policy.Tariffs))
+        {
+            rows.KeepTariff(hash, tariff);
+        }
 
-    /// <summary>Returns the tariffs of all connectors that share the first one's currency.
-    /// </summary>
-    private static ImmutableArray<Digest> TariffsOf(LedgerState state, PutEvse[] evses)
-    {
-        Digest[] all =
-        [
-            .. evses.SelectMany(evse => evse.Connectors.Select(each => each.Tariff ?? evse.Tariff))
-                .Concat(evses.Select(evse => evse.Tariff))
-                .Select(id => state.TariffHashes.GetValueOrDefault(id))
-                .Where(hash => TariffBook.CurrencyOf(state, hash) is not null)
-                .Distinct(),
-        ];
-        return
-        [
-            .. all.Where(each =>
-                    TariffBook.CurrencyOf(state, each) == TariffBook.CurrencyOf(state, all[0]))
-                .Take(VoucherLimits.TariffsMax),
-        ];
+        rows.Put(
+            new DriverSession(voucher.Leg, request.Evses, policy.PowerW, now, signed, request.Card)
+            {
+                Driver = request.Driver,
+                Request = request.Request,
+                Quote = request.Quote,
+                Backend = request.Backend,
+                Stop = request.Stop,
+            },
+            now);
+        return new AuthorizeResult(signed, null, null);
     }
 
     /// <summary>Returns the secret of the card holder's reservation, if one is due.</summary>
@@ -291,6 +295,10 @@ internal sealed class VoucherIssuer(
         return new AuthorizeResult(null, due, null);
     }
 
+    private bool IsWhitelisted(OwnCard card, Timestamp start) =>
+        card.Whitelist != Whitelist.Never
+        || (card.OfflineUntil is { } until && !HasPassed(until, start));
+
     /// <summary>Judges a card now, or for a session that its CPO has already started.</summary>
     private string? WhyNot(
         LedgerState state, CompanyId owner, OwnCard card, Timestamp? startedAt, Timestamp now)
@@ -307,9 +315,8 @@ internal sealed class VoucherIssuer(
             return $"the session's start, {start}, is in the future or too long ago";
         }
 
-        // A station may ask a moment after it began, which is not an offline start.
-        bool isOffline = now.Since(start) > slack;
-        if (card.Whitelist == Whitelist.Never && owner != Self && (isOffline || isInvalid))
+        bool isOffline = IsOffline(state, start, now);
+        if (!IsWhitelisted(card, start) && owner != Self && (isOffline || isInvalid))
         {
             return isInvalid ? CardInvalid : "the card may not start a session offline";
         }

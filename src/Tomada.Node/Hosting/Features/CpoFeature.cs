@@ -6,6 +6,7 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 
@@ -21,6 +22,7 @@ internal sealed class CpoFeature(
     LedgerClient ledger,
     CardService cards,
     SignedValueService signed,
+    EmspService emsp,
     Supervisor tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature<CpoService>
 {
@@ -35,7 +37,8 @@ internal sealed class CpoFeature(
     {
         CpoService service = new(
             store, HandlerLedger.Of(ledger), peers.Calls, cards.Cards, tasks.Clock, logger,
-            (evse, wh, values) => signed.Check(evse, wh, values).Failure, signed.Keep)
+            (evse, wh, values) => signed.Check(evse, wh, values).Failure, signed.Keep,
+            findEarlier: emsp.Tariffs.FindEarlier)
         {
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };

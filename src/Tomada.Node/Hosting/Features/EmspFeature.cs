@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Devices;
@@ -21,6 +22,7 @@ internal sealed class EmspFeature(
     PeerNetwork peers,
     LedgerClient ledger,
     CardService cards,
+    HealthSources health,
     Supervisor tasks,
     TimeProvider clock,
     ILogger<EmspService> logger) : NodeFeature<EmspService>
@@ -37,6 +39,7 @@ internal sealed class EmspFeature(
             keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
             settings.Config.Sessions ?? new SessionsConfig(),
             () => store.Holds.IsHeld(HoldKind.Cards), clock, logger);
+        health.Add(service.Spending.CheckHealth);
         tasks.Add(Worker.Loop("eMSP", service.RunAsync));
         return Task.FromResult(service);
     }

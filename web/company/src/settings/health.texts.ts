@@ -53,6 +53,7 @@ export const t = texts({
   'check.no-peers': ['Discovery of other nodes', 'Descoberta de outros nós'],
   'check.ocpi-backend-offline': ['Connection to OCPI backends', 'Conexão com os backends OCPI'],
   'check.ocpi-review-needed': ['OCPI billing problems', 'Pendências de cobrança do OCPI'],
+  'check.spending-limit': ['Spending limits', 'Limites de gastos'],
   'check.planner-limit': ['Trip planner coverage', 'Cobertura do planejador de viagens'],
   'check.task-failing': ['Background tasks', 'Tarefas em segundo plano'],
 });

@@ -1,0 +1,48 @@
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Emsp;
+
+/// <summary>Chooses the tariffs that a voucher accepts.</summary>
+internal static class VoucherTariffs
+{
+    /// <summary>Lists the tariffs of all connectors that share the first one's currency.</summary>
+    /// <param name="state">The ledger.</param>
+    /// <param name="rows">The store.</param>
+    /// <param name="evses">The EVSEs.</param>
+    /// <param name="startedAt">If present, the tariffs of that start replace today's.</param>
+    /// <param name="earlier">A voucher with the same id. Its tariffs stay accepted.</param>
+    public static TariffContent[] List(
+        LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt,
+        Voucher? earlier)
+    {
+        TariffContent[] all =
+        [
+            .. evses.SelectMany(evse => evse.Connectors.Select(each => each.Tariff ?? evse.Tariff))
+                .Concat(evses.Select(evse => evse.Tariff))
+                .Distinct()
+                .SelectMany(id => VersionsOf(state, rows, id, startedAt))
+                .Concat((earlier?.Tariffs ?? []).Select(rows.ReadTariff))
+                .DistinctBy(each => each.Hash()),
+        ];
+        return [.. all.Where(x => x.Currency == all[0].Currency).Take(VoucherLimits.TariffsMax)];
+    }
+
+    private static IEnumerable<TariffContent> VersionsOf(
+        LedgerState state, SessionRows rows, TariffId id, Timestamp? startedAt)
+    {
+        if (startedAt is not { } start)
+        {
+            return TariffHistory.FindCurrent(state, id) is { } current ? [current] : [];
+        }
+
+        // The CPO pins a tariff when the card is presented, which is some time before the start.
+        int factor = state.Clock.Factor;
+        long beforeMs = (long)EmspLimits.StartWithin.TotalMilliseconds * factor;
+        TimeWindow time = new(
+            new Timestamp(Math.Max(0, start.UnixMs - beforeMs)),
+            start.Plus(ChargingLimits.ClockSlack * factor));
+        return TariffHistory.During(state, rows, id, time);
+    }
+}
