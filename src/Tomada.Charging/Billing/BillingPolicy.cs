@@ -75,8 +75,8 @@ public static class BillingPolicy
     /// <summary>Returns the last ledger time at which the session can be reported.</summary>
     public static Timestamp? DeadlineOf(LedgerState state, CpoSession session) => session switch
     {
-        { Voucher: { } voucher } => Vouchers.DeadlineOf(state.Rules, voucher),
-        { Leg: { } leg } => state.FindLeg(leg)?.ReportBy
+        { Voucher: { } voucher } => Vouchers.DeadlineOf(state, voucher),
+        { Leg: { } leg } => LegReports.DeadlineOf(state, leg)
             ?? new Timestamp(session.Start.UnixMs + state.Rules.ReportTimeMs),
         _ => null,
     };
@@ -120,7 +120,7 @@ public static class BillingPolicy
         }
 
         Voucher voucher = session.Voucher!;
-        Timestamp deadline = Vouchers.DeadlineOf(state.Rules, voucher);
+        Timestamp deadline = Vouchers.DeadlineOf(state, voucher);
         return session.Cost!.Value.Amount <= voucher.Cap.Amount
             ? wallNow.Since(session.HeardAt) >= ChargingLimits.FinalProgressWait
             : now.UnixMs >= (session.Start.UnixMs + deadline.UnixMs) / 2;

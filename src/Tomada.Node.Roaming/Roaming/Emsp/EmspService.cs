@@ -45,6 +45,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         Channel.CreateBounded<Func<CancellationToken, Task>>(EmspLimits.QueueMax);
 
     private ImmutableArray<Func<LegId, DriverLeg?>> _legSources;
+    private int _unsentStops;
 
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
     /// </summary>
@@ -83,6 +84,9 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>The number of makers of reservations. It grows when OCPI starts.</summary>
     public int LegSourceCount => _legSources.Length;
+
+    /// <summary>Whether no write is queued, and no stop or tariff waits.</summary>
+    public bool IsIdle => Volatile.Read(ref _unsentStops) == 0 && Tariffs.IsIdle && _store.IsIdle;
 
     /// <summary>Works until it is canceled. A failure must stop the node.</summary>
     public async Task RunAsync(CancellationToken ct)
@@ -224,7 +228,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         foreach (DriverSession session in open)
         {
             await MarkStoppedAsync(session.Leg, Why, ct).ConfigureAwait(false);
-            _stops.Writer.TryWrite(stop => StopAsync(session, Why, stop));
+            QueueStop(stop => StopAsync(session, Why, stop));
         }
     }
 
@@ -401,7 +405,15 @@ internal sealed partial class EmspService : IAsyncDisposable
         await _calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
 
-    private void OnBlocked(long card) => _stops.Writer.TryWrite(ct => StopCardAsync(card, ct));
+    private void OnBlocked(long card) => QueueStop(ct => StopCardAsync(card, ct));
+
+    private void QueueStop(Func<CancellationToken, Task> send)
+    {
+        if (_stops.Writer.TryWrite(send))
+        {
+            Interlocked.Increment(ref _unsentStops);
+        }
+    }
 
     private async Task SendStopsAsync(CancellationToken ct)
     {
@@ -411,9 +423,11 @@ internal sealed partial class EmspService : IAsyncDisposable
             MaxDegreeOfParallelism = EmspLimits.BatchMax,
             CancellationToken = ct,
         };
-        await Parallel.ForEachAsync(
-            _stops.Reader.ReadAllAsync(ct), options, (send, stop) => new ValueTask(send(stop)))
-            .ConfigureAwait(false);
+        await Parallel.ForEachAsync(_stops.Reader.ReadAllAsync(ct), options, async (send, stop) =>
+        {
+            await send(stop).ConfigureAwait(false);
+            Interlocked.Decrement(ref _unsentStops);
+        }).ConfigureAwait(false);
     }
 
     private async Task StopCardAsync(long card, CancellationToken ct)

@@ -11,7 +11,23 @@ namespace Tomada.Node.Roaming.Emsp;
 /// </summary>
 internal sealed class TariffHistory(HandlerLedger ledger, EmspStore store)
 {
-    private ImmutableSortedDictionary<TariffId, Digest>? _seen;
+    private volatile ImmutableSortedDictionary<TariffId, Digest>? _seen;
+
+    /// <summary>Whether the newest tariffs are recorded. If not, it ends the delay of blocks.
+    /// </summary>
+    public bool IsIdle
+    {
+        get
+        {
+            bool isIdle = ReferenceEquals(_seen, ledger.State().TariffHashes);
+            if (!isIdle)
+            {
+                ledger.WakeFollowers();
+            }
+
+            return isIdle;
+        }
+    }
 
     /// <summary>Records every change until it is canceled.</summary>
     public Task RunAsync(CancellationToken ct) => new LedgerFollower(
