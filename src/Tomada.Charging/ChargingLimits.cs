@@ -96,6 +96,20 @@ public static class ChargingLimits
     /// euros.</summary>
     public const long DailyBudgetEuros = 10_000_000;
 
+    /// <summary>The most that a standing voucher pays for one session, in euros. A lower
+    /// sessions.costMax replaces it.</summary>
+    public const long StandingSessionEuros = 1_000;
+
+    /// <summary>The default of sessions.offlineBudget, in euros.</summary>
+    public const long OfflineBudgetEuros = 100_000;
+
+    /// <summary>How long sessions can start under a standing voucher, in ledger time.</summary>
+    public static TimeSpan StandingWindow { get; } = TimeSpan.FromDays(3);
+
+    /// <summary>How long after its end a session waits for the eMSP's own voucher before it is
+    /// reported under a standing voucher, in ledger time.</summary>
+    public static TimeSpan StandingWait { get; } = TimeSpan.FromHours(24);
+
     /// <summary>A new voucher must cover this much time at the EVSE's full power, so that it lasts
     /// until the first meter reading.</summary>
     public static TimeSpan FirstReading { get; } = TimeSpan.FromMinutes(1);

@@ -3,7 +3,7 @@ using Tomada.Primitives;
 
 namespace Tomada.Charging;
 
-/// <summary>What the policies read about legs and EVSEs.</summary>
+/// <summary>What the policies read about legs, EVSEs and deadlines.</summary>
 public static class LedgerQueries
 {
     public static Leg? FindLeg(this LedgerState state, LegId? id) => id is { } leg
@@ -16,6 +16,18 @@ public static class LedgerQueries
         state.Calendar.GetValueOrDefault(evse, []).FirstOrDefault(each =>
             each.Window.Until > now && each.Leg != except
             && state.FindLeg(each.Leg) is { GivenUpAt: null, State: not LegState.Charging });
+
+    /// <summary>
+    /// Returns the time with which to judge a deadline that outages extend. Only the next block can
+    /// record a present outage, so with a heartbeat the time of the newest block counts.
+    /// </summary>
+    public static Timestamp DecidedTime(this LedgerState state, Timestamp now) =>
+        state.Rules.HeartbeatMs is null ? now : state.Time;
+
+    /// <summary>Returns the same less all outages, for a deadline that was not extended.</summary>
+    public static Timestamp TimeLessOutages(this LedgerState state, Timestamp now) => new(
+        state.DecidedTime(now).UnixMs - state.Of(Tables.Outages).Values
+            .Sum(all => all.Sum(each => each.Until.UnixMs - each.From.UnixMs)));
 
     public static bool IsInService(this LedgerState state, EvseId evse, Timestamp now) =>
         state.Evses.GetValueOrDefault(evse)?.IsInService(now) == true;

@@ -130,6 +130,12 @@ public class BillingTests
 
         CpoSession billed = Settle(_site, End(_site, session));
         Assert.Equal((CpoState.Billed, Brl(2_000)), (billed.State, billed.Cost));
+
+        CpoSession corrected =
+            billed with { State = CpoState.Reporting, Attempt = 2, Decided = new(At(30), 4_000) };
+        Assert.True(BillingPolicy.CreateTransaction(_site.State, corrected, _site)
+            is ReportLeg { Replaces: true });
+        Assert.Equal(Brl(800), Settle(_site, corrected).Cost);
     }
 
     [Fact]

@@ -93,7 +93,7 @@ public class SpendingTests
         long least = (long)Math.Ceiling(_site.Charge(1).Offer!.PowerW / 300m);
         Gen.Long[0, 2 * least].Where(cap => cap != least - 1).Sample(cap => Assert.Equal(
             cap < least,
-            AdHocPolicy.WhyCapTooLow(_site.Charge(1, cap).Grant!, _site, At(0)) is not null));
+            AdHocPolicy.WhyCapTooLow(_site.Charge(1).Grant!, Brl(cap), _site, At(0)) is not null));
     }
 
     /// <summary>The offline limit is 80.00.</summary>

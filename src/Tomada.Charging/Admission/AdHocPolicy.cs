@@ -44,9 +44,8 @@ public static class AdHocPolicy
     }
 
     /// <summary>Returns why a voucher's cap is too low to start a session, or null.</summary>
-    public static string? WhyCapTooLow(Grant grant, SessionCosts costs, Timestamp now)
+    public static string? WhyCapTooLow(Grant grant, Money cap, SessionCosts costs, Timestamp now)
     {
-        Money cap = grant.Voucher!.Voucher.Cap;
         Money least = grant.Offers.DistinctBy(each => (each.Tariff, each.PowerW))
             .Select(each => CapPolicy.Least(costs.TariffOf(each), grant.TimeZone, each.PowerW, now))
             .MaxBy(each => each.Amount);

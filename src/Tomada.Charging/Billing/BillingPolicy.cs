@@ -137,7 +137,7 @@ public static class BillingPolicy
                 new(CpoState.Billed, Cdr: cdr),
             CpoState.Revoking when cdr is not null && !isLive => new(CpoState.WrittenOff),
             CpoState.Reporting when session.Total.EnergyWh == 0 => new(CpoState.Recorded),
-            _ when now > deadline => new(
+            _ when state.DecidedTime(now) > deadline => new(
                 CpoState.Held,
                 $"its {(session.Leg is null ? "voucher" : "reservation")} expired at {deadline}; "
                     + "check with 'tomada company cdrs' whether it has a CDR"),
@@ -172,12 +172,42 @@ public static class BillingPolicy
         return WhyParkingInDoubt(session, cost, costs);
     }
 
-    /// <summary>Creates the next transaction. A CDR that stands is revoked first.</summary>
+    /// <summary>
+    /// Returns the period that netted a session's CDR, if revoking it would refund money that the
+    /// eMSP has not paid. From edition 4 on, a refund waits for an open payment by itself.
+    /// </summary>
+    public static int? FindUnpaidPeriod(LedgerState state, CpoSession session)
+    {
+        if (FindCdr(state, session) is not ({ SettledIn: { } number } cdr, true)
+            || !state.Periods.TryGetValue(number, out Period? period))
+        {
+            return null;
+        }
+
+        PaymentState[] payments =
+        [
+            .. period.Payments
+                .Where(each => each.From == cdr.Home && each.Amount.Currency == cdr.Total.Currency)
+                .Select(each => each.State),
+        ];
+        bool isUnpaid = state.Edition.CorrectsCharges
+            ? payments.Contains(PaymentState.WrittenOff)
+            : period.State == PeriodState.CutOff
+                || payments.Any(each => each != PaymentState.Confirmed);
+        return isUnpaid ? number : null;
+    }
+
+    /// <summary>
+    /// Creates the next transaction. A report replaces a CDR that stands. Before edition 4, that
+    /// CDR is revoked first.
+    /// </summary>
     public static Body CreateTransaction(LedgerState state, CpoSession session, SessionCosts costs)
     {
-        if (FindCdr(state, session) is ({ } cdr, true))
+        SessionId? live = FindCdr(state, session) is ({ } cdr, true) ? cdr.Session : null;
+        if (live is { } old
+            && (session.State != CpoState.Reporting || !state.Edition.CorrectsCharges))
         {
-            return new RevokeCharge(cdr.Session);
+            return new RevokeCharge(old);
         }
 
         ReportedPeriods periods = SessionCosts.PeriodsOf(session);
@@ -189,13 +219,16 @@ public static class BillingPolicy
         };
         if (session.Leg is { } leg)
         {
-            return LegReports.Report(state, leg, periods, witness, null);
+            ReportLeg first = LegReports.Report(state, leg, periods, witness, null);
+            return live is { } id
+                ? first with { Session = id with { Attempt = id.Attempt + 1 }, Replaces = true }
+                : first;
         }
 
         ReportCharge report = Vouchers.Report(
             state, session.Grant!.Voucher!, session.Report.Evse, costs.TariffOf(session.Offer!),
             periods, witness);
-        return report with { Attempt = session.Attempt };
+        return report with { Attempt = session.Attempt, Replaces = live is null ? null : true };
     }
 
     /// <summary>Returns the result after an outcome that is not temporary, or null to go on. A

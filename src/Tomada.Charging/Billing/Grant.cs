@@ -54,16 +54,17 @@ public sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDef
 /// <param name="TimeZone">The time zone of their location.</param>
 /// <param name="StartBy">The session must start before this ledger time.</param>
 /// <param name="Voucher">The voucher with the highest cap so far.</param>
-/// <param name="Alias">The eMSP's name for the card, while a voucher must still be requested.
-/// </param>
+/// <param name="Alias">The eMSP's name for the card, until the eMSP has responded to a request
+/// with it.</param>
 /// <param name="Stop">If present, the session may not continue. This is the reason.</param>
 /// <param name="IsLate">True if its voucher was requested after the session had started.</param>
 /// <param name="StartOffer">The connector with its tariff at the session's start, if the eMSP
 /// signed only for a later tariff.</param>
+/// <param name="Standing">The eMSP's standing voucher, if the card was allowed offline.</param>
 public sealed record Grant(
     Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
     SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null,
-    bool? IsLate = null, Offer? StartOffer = null)
+    bool? IsLate = null, Offer? StartOffer = null, StandingCover? Standing = null)
 {
     private static readonly Codec<string> s_text = Codecs.Text(1, 1_024);
 
@@ -79,7 +80,8 @@ public sealed record Grant(
         .Optional(7, "alias", x => x.Alias, s_text)
         .Optional(8, "stop", x => x.Stop, s_text)
         .OptionalValue(9, "isLate", x => x.IsLate, Codecs.Bool)
-        .Optional(10, "startOffer", x => x.StartOffer, Offer.Codec);
+        .Optional(10, "startOffer", x => x.StartOffer, Offer.Codec)
+        .Optional(11, "standing", x => x.Standing, StandingCover.Codec);
 
     /// <summary>The ledger time after which no session can be billed with it.</summary>
     public Timestamp ReportBy =>

@@ -51,9 +51,16 @@ public abstract class SessionCosts
     }
 
     /// <summary>Returns the most that a session without a voucher may cost.</summary>
-    public Money OfflineLimit(CpoSession session) => Price(
-        session,
-        [new(session.Start.Plus(ChargingLimits.OfflineLimitTime), ChargingLimits.OfflineLimitWh)]);
+    public Money OfflineLimit(Offer offer, string timeZone, Timestamp start)
+    {
+        EnergyReading end =
+            new(start.Plus(ChargingLimits.OfflineLimitTime), ChargingLimits.OfflineLimitWh);
+        return ReportPricing.Price(TariffOf(offer), timeZone, PeriodsOf(start, [end]));
+    }
+
+    /// <inheritdoc cref="OfflineLimit(Offer, string, Timestamp)"/>
+    public Money OfflineLimit(CpoSession session) =>
+        OfflineLimit(session.Offer!, session.TimeZone, session.Start);
 
     /// <summary>Returns why a running session must stop, or null.</summary>
     /// <param name="state">The ledger.</param>
@@ -89,7 +96,7 @@ public abstract class SessionCosts
             return null;
         }
 
-        Money limit = session.Voucher?.Cap ?? OfflineLimit(session);
+        Money limit = session.Voucher?.Cap ?? grant.Standing?.Limit ?? OfflineLimit(session);
         if (CostAhead(session, intervals: 1).Amount <= limit.Amount)
         {
             return null;

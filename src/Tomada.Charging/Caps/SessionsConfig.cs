@@ -20,10 +20,13 @@ namespace Tomada.Charging;
 /// other currencies.</param>
 /// <param name="Currencies">The currencies in which the company pays for ad hoc sessions. Default:
 /// all that a tariff can have.</param>
+/// <param name="OfflineBudget">The most that one CPO can bill under standing vouchers within about
+/// the network's report time, with one amount for each currency. Default: 100,000 EUR and the same
+/// order of magnitude in other currencies, or dailyBudget if that is less.</param>
 public sealed record SessionsConfig(
     long? EnergyMaxWh = null, int? HoursMax = null, ImmutableArray<Money>? CostMax = null,
     ImmutableArray<Money>? KwhPriceMax = null, ImmutableArray<Money>? DailyBudget = null,
-    ImmutableArray<Currency>? Currencies = null)
+    ImmutableArray<Currency>? Currencies = null, ImmutableArray<Money>? OfflineBudget = null)
 {
     private static readonly Codec<ImmutableArray<Money>> s_amounts =
         Codecs.List(Money.Codec, 1, LedgerLimits.LimitCurrenciesMax);
@@ -38,6 +41,7 @@ public sealed record SessionsConfig(
         .OptionalValue(
             6, "currencies", x => x.Currencies,
             Codecs.List(Currency.Codec, 1, TariffCurrencies.All.Count))
+        .OptionalValue(7, "offlineBudget", x => x.OfflineBudget, s_amounts)
         .Convert(RequirePositive, x => x);
 
     // The default leaves room for the energy that flows until the stop, within the ledger's limit.
@@ -63,11 +67,26 @@ public sealed record SessionsConfig(
             .MinBy(each => each.Amount);
     }
 
+    /// <summary>Returns the terms of a standing voucher: its cap per session and its total.
+    /// </summary>
+    public (Money SessionCap, Money Total) OfflineLimitsIn(Currency currency)
+    {
+        SpendingLimits limits = LimitsIn(currency);
+        long usual = CurrencyScale.Like(ChargingLimits.OfflineBudgetEuros, currency).Amount;
+        long total = (OfflineBudget ?? []).Where(each => each.Currency == currency)
+            .Select(each => each.Amount).DefaultIfEmpty(Math.Min(usual, limits.Daily.Amount)).Min();
+        long cap = Math.Min(
+            Math.Min(limits.Session.Amount, total),
+            CurrencyScale.Like(ChargingLimits.StandingSessionEuros, currency).Amount);
+        return (new Money(cap, currency), new Money(total, currency));
+    }
+
     private static SessionsConfig RequirePositive(SessionsConfig config)
     {
         Require(config.CostMax, "costMax");
         Require(config.KwhPriceMax, "kwhPriceMax");
         Require(config.DailyBudget, "dailyBudget");
+        Require(config.OfflineBudget, "offlineBudget");
         return config;
 
         static void Require(ImmutableArray<Money>? amounts, string name)

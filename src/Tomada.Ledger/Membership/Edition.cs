@@ -198,6 +198,9 @@ public readonly record struct Edition(int Number)
     /// <summary>Whether the rules can detect an outage, which then extends deadlines.</summary>
     public bool SurvivesOutages => Number >= 4;
 
+    /// <summary>Whether an eMSP can sign for offline sessions in advance.</summary>
+    public bool HasStandingVouchers => Number >= 4;
+
     /// <summary>Whether a shorter report time leaves signed vouchers as they are.</summary>
     public bool KeepsReportTime => Number >= 4;
 

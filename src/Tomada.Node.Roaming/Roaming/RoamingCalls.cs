@@ -30,6 +30,10 @@ internal static class RoamingCalls
     public static PeerCall<StopCall, OrderResult> Stop { get; } =
         new(13, StopCall.Codec, OrderResult.Codec);
 
+    /// <summary>From the eMSP to the CPO, from edition 4 on.</summary>
+    public static PeerCall<SignedStanding, OrderResult> Standing { get; } =
+        new(14, SignedStanding.Codec, OrderResult.Codec);
+
     /// <summary>From the eMSP to the CPO. INVALID means that the EVSE has no such command.
     /// </summary>
     public static PeerCall<UnlockCall, OrderResult> Unlock { get; } =

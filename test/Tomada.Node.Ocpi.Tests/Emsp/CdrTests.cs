@@ -82,6 +82,37 @@ public sealed class CdrTests
     }
 
     [Fact]
+    public async Task A_replacement_and_each_partial_credit_give_a_credit_CDR_and_a_new_one()
+    {
+        await using EmspNode node = await StartAsync();
+        SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
+        SessionId first = await node.ReportAsync(voucher, 5_000);
+        await node.SubmitAsync(Home, new AcknowledgeCdr(first), first);
+        await node.SubmitAsync(Home, new AcceptCdr(first), first);
+        ReportCharge next = node.Ledger.Applied.OfType<ReportCharge>().Single();
+        next = next with
+        {
+            Attempt = 2,
+            Replaces = true,
+            Periods = [next.Periods[0] with { EnergyWh = 4_000 }],
+        };
+        Body[] changes =
+        [
+            next, new CreditCdr(next.Session, new Money(550, Currency.Brl)),
+            new CreditCdr(next.Session, new Money(110, Currency.Brl)),
+        ];
+        foreach (Body change in changes)
+        {
+            await node.PullAsync("cdrs");
+            await node.SubmitAsync(Operator, change, next.Session);
+        }
+
+        Assert.Equal(
+            [11m, -11m, 8.8m, -8.8m, 5.5m, -5.5m, 1.1m],
+            (await node.PullAsync("cdrs")).Select(each => Cost(each).Item2));
+    }
+
+    [Fact]
     public async Task Restarts_and_skipped_blocks_neither_lose_nor_double_a_CDR()
     {
         int count = CheckLevel.IsLong ? 1_000 : 15;

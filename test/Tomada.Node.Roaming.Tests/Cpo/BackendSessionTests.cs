@@ -39,7 +39,7 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
         await _world.UntilAsync(report, each => each is { IsOpen: false, Cdr.Attempt: 2 });
 
         Assert.Equal([10_000, 11_000], _world.Reports.Select(each => each.Periods[0].EnergyWh));
-        Assert.Single(_world.Ledger.Applied.OfType<RevokeCharge>());
+        Assert.Equal([null, true], _world.Reports.Select(each => each.Replaces));
     }
 
     [Fact]

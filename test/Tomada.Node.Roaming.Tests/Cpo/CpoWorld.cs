@@ -31,10 +31,10 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     private Supervisor _tasks = null!;
     private Task _running = null!;
 
-    public CpoWorld()
+    public CpoWorld(Rules? rules = null)
     {
         _database = NodeStore.Open(_folder, CpoStore.Extension);
-        Ledger = new LocalLedger(Owner, Rules.Default, _clock, Home);
+        Ledger = new LocalLedger(Owner, rules ?? Rules.Default, _clock, Home);
         Ledger.Offer(Evse, new(Digest.Of([9])), Ledger.Now().Plus(TimeSpan.FromDays(10)));
         Emsp = new FakeEmsp(Ledger);
         Emsp.Cards[Card] = new(Home, "alias", true, Whitelist.AllowedOffline, true);

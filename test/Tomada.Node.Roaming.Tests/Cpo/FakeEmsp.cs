@@ -24,6 +24,9 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
 
     public ConcurrentQueue<ProgressCall> Progress { get; } = [];
 
+    /// <summary>Whether it has issued a voucher for an authorization.</summary>
+    public bool Knows(Digest id) => _issued.ContainsKey(id);
+
     public bool IsReachable { get; set; } = true;
 
     /// <summary>The first cap, in cents.</summary>
@@ -61,6 +64,17 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
             [Vouchers.TariffOf(state, CpoWorld.Evse)!.Value],
             new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(15))), new(Cap, Currency.Brl),
             ledger.Now(), Vouchers.ReportBy(state.Rules, ledger.Now())));
+    }
+
+    /// <summary>Sends the CPO a standing voucher, with amounts in cents.</summary>
+    public Task<OrderResult> SendStandingAsync(long cap, long total, Timestamp? issuedAt = null)
+    {
+        StandingVoucher voucher = StandingPolicy.Create(
+            ledger.State.Rules, CpoWorld.Home, CpoWorld.Owner,
+            (new(cap, Currency.Brl), new(total, Currency.Brl)), issuedAt ?? ledger.Now());
+        using Ed25519Key key = new(Digest.Of([SignsWrongly ? (byte)1 : (byte)4]).ToArray());
+        SignedStanding signed = new(voucher, key.Sign(voucher.SignedMessage(ledger.State.Network)));
+        return OrderAsync(CpoWorld.Home, RoamingCalls.Standing, signed);
     }
 
     /// <summary>Calls the CPO as an eMSP.</summary>
@@ -103,6 +117,11 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
         if (call.Authorization is not { } id)
         {
             return new ProgressResult(null, Stops);
+        }
+
+        if (!Knows(id))
+        {
+            return new ProgressResult(null, "the authorization is unknown");
         }
 
         Money needed = call.Needed ?? call.Cost;

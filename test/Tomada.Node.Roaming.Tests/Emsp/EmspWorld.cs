@@ -61,6 +61,9 @@ internal sealed class EmspWorld : IAsyncDisposable
     /// <summary>The starts that the CPO received.</summary>
     public ConcurrentQueue<StartCall> Starts { get; } = [];
 
+    /// <summary>The standing vouchers that the CPO received.</summary>
+    public ConcurrentQueue<SignedStanding> Standing { get; } = [];
+
     /// <summary>The CPO's reply to a start; null if it is unreachable.</summary>
     public OrderResult? StartResult { get; set; } = new(ReplyCode.Ok, null, null, null);
 
@@ -163,6 +166,10 @@ internal sealed class EmspWorld : IAsyncDisposable
             if (kind == RoamingCalls.Stop.Kind)
             {
                 world.Stops.Writer.TryWrite(StopCall.Codec.Decode(request));
+            }
+            else if (kind == RoamingCalls.Standing.Kind)
+            {
+                world.Standing.Enqueue(SignedStanding.Codec.Decode(request));
             }
             else
             {

@@ -2,8 +2,10 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Handlers;
 using Tomada.Node.Handlers.Charging;
+using Tomada.Node.Handlers.Drivers;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
 using Tomada.Primitives;
@@ -158,6 +160,64 @@ public class ProgressTests
 
         Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
         Assert.Contains("not accepted", world.Service.Spending.CheckHealth().Single().Message);
+    }
+
+    [Fact]
+    public async Task A_CDR_under_a_standing_voucher_is_accepted_only_once_its_card_is_known()
+    {
+        await using EmspWorld world = new();
+        await world.Service.Standing.SendAsync(Owner, Stop);
+        (StandingVoucher standing, byte[] signature) = world.Standing.Single();
+        SignedVoucher voucher = StandingVouchers.For(
+            standing, signature, Digest.Of([5]), (new(Owner, "site"), "America/Bahia"),
+            Vouchers.TariffOf(world.Ledger.State, EmspWorld.Evse)!.Value);
+        world.Wall.Advance(10 * s_minute);
+        SessionId id = world.Report(voucher, standing.IssuedAt, 9_000);
+        await world.Service.NoteCdrsAsync([id], Stop);
+        Clear(world);
+        Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
+        Assert.Contains(
+            "standing voucher",
+            world.Service.List(s_all).Single().WhyReview(EmspWorld.Evse, 9_000));
+
+        await world.AuthorizeAsync("ana", standing.IssuedAt, voucher.Voucher.Id);
+        Clear(world);
+
+        Assert.Equal(CdrState.Accepted, world.Ledger.State.Cdrs[id].State);
+        Assert.Equal(id, world.Service.SessionsOf("ana", 9).Single().Cdr!.Session);
+    }
+
+    [Fact]
+    public async Task A_replaced_CDR_and_repeated_credits_leave_the_newest_amount()
+    {
+        await using EmspWorld world = new();
+        SignedVoucher voucher = await world.VoucherAsync();
+        world.Wall.Advance(10 * s_minute);
+        SessionId first = world.Report(voucher, voucher.Voucher.IssuedAt, 9_000);
+        ClearingHandler clearing = Clear(world);
+        ReportCharge next = world.Ledger.Applied.OfType<ReportCharge>().Single() with
+        {
+            Attempt = 2,
+            Replaces = true,
+            Most = Brl(1_500),
+        };
+        Body[] changes =
+            [next, new CreditCdr(next.Session, Brl(900)), new CreditCdr(next.Session, Brl(400))];
+        List<long> owed = [];
+        foreach (Body change in changes)
+        {
+            Assert.Null(world.Ledger.Submit(Owner, change).Why);
+            Effect[] effects = [.. HandlerLedger.EffectsOf(world.Ledger.Blocks[^1])];
+            long height = world.Ledger.State.Height;
+            Array.ForEach(effects, each => clearing.On(each, world.Ledger.State));
+            clearing.Work(Stop);
+            await world.Service.NoteCdrsAsync(
+                [.. effects.Select(BilledEffects.SessionOf).OfType<SessionId>(), first], Stop);
+            Assert.Equal(height, world.Ledger.State.Height);
+            owed.Add(world.Service.Find(first.Leg)!.Cdr!.Owed.Amount);
+        }
+
+        Assert.Equal([1_500, 900, 400], owed);
     }
 
     [Fact]

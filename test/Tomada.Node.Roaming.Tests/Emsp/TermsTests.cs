@@ -130,6 +130,25 @@ public class TermsTests
             world.Service.Tariffs.FindEarlier(world.Ledger.State, s_day, at)?.Hash();
     }
 
+    [Theory]
+    [InlineData(3, 0)]
+    [InlineData(4, 2)]
+    public async Task A_standing_voucher_is_signed_once_a_day(int edition, int count)
+    {
+        await using EmspWorld world = new(
+            new SessionsConfig(CostMax: [Brl(5_000)], OfflineBudget: [Brl(70_000)]),
+            Rules.Default with { Edition = edition });
+        for (int i = 0; i < 3; i++)
+        {
+            await world.Service.Standing.SendAsync(Owner, Stop);
+            world.Wall.Advance(12 * s_hour);
+        }
+
+        Assert.Equal(
+            Enumerable.Repeat((Brl(5_000), Brl(70_000)), count),
+            world.Standing.Select(each => (each.Voucher.SessionCap, each.Voucher.Total)));
+    }
+
     [Fact]
     public async Task Revoking_a_driver_stops_a_session_that_has_no_card()
     {

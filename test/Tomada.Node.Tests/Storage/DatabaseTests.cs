@@ -226,6 +226,7 @@ public sealed class DatabaseTests : IDisposable
                 .. spec.Parts.Select(part => part.Name switch
                 {
                     "devices" => part with { Migrations = part.Migrations[..5] },
+                    "cpo" => part with { Migrations = part.Migrations[..3] },
                     "kept-legs" => part with { Migrations = part.Migrations[..1] },
                     _ when file is "cards.db" or "drivers.db" =>
                         part with { Migrations = part.Migrations[..2] },

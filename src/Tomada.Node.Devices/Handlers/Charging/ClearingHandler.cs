@@ -149,7 +149,19 @@ internal sealed partial class ClearingHandler(
             return null;
         }
 
-        return adHoc is null ? DriverSession.NoVoucher : adHoc.WhyReview(cdr.Evse, cdr.EnergyWh);
+        if (adHoc?.Voucher?.Voucher is not { } own)
+        {
+            return DriverSession.NoVoucher;
+        }
+
+        // Under a standing voucher, the ledger accepts any tariff that the CPO brings.
+        bool isStanding = state.Of(Tables.Reports).GetValueOrDefault(cdr.Session)
+            ?.Report.Voucher.Voucher.Standing is not null;
+        bool isCovered =
+            own.Tariffs.Contains(cdr.Tariff) && cdr.DriverTotal.Amount <= own.Cap.Amount;
+        return adHoc.WhyReview(cdr.Evse, cdr.EnergyWh) ?? (isStanding && !isCovered
+            ? "it uses the standing voucher for a tariff or an amount that the node did not sign"
+            : null);
     }
 
     private void RememberPower(LedgerState state, SessionId id)

@@ -88,7 +88,7 @@ internal sealed class SessionFollower(
     /// <summary>Returns whether the CPO can no longer report an ad hoc session. The time of the
     /// state counts, because this node may be behind.</summary>
     private static bool HasExpired(LedgerState state, DriverSession session) =>
-        state.Time > session.Voucher?.Voucher.ReportBy;
+        session.Voucher is { } signed && state.Time > Vouchers.DeadlineOf(state, signed.Voucher);
 
     private static string StatusOf(LedgerState state, DriverSession session)
     {

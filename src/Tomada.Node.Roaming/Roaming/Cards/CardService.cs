@@ -66,6 +66,9 @@ internal sealed class CardService : IAsyncDisposable
 
     public ReceivedLists Received { get; }
 
+    /// <summary>Runs each time a CPO has confirmed a list that allows a card offline.</summary>
+    public Func<CompanyId, CancellationToken, Task>? OnOfflineList { get; set; }
+
     /// <summary>The other members; none if this company has left.</summary>
     public CompanyId[] Others => _network().Members is var members && members.Contains(Self)
         ? [.. members.Where(each => each != Self)]
@@ -170,7 +173,15 @@ internal sealed class CardService : IAsyncDisposable
     {
         if (Others.Contains(cpo))
         {
-            return await SenderTo(cpo).StepAsync(Own.Changed, stop);
+            ListSender sender = SenderTo(cpo);
+            Due due = await sender.StepAsync(Own.Changed, stop);
+            if (OnOfflineList is { } then && sender is { IsResponding: true, ConfirmedAt: not null }
+                && Own.AllowsAnyOffline())
+            {
+                await then(cpo, stop);
+            }
+
+            return due;
         }
 
         _senders.TryRemove(cpo, out _);

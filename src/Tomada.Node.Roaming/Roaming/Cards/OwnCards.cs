@@ -9,6 +9,7 @@ namespace Tomada.Node.Roaming.Cards;
 internal sealed class OwnCards(Database database, TimeProvider wall)
 {
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile Tuple<Task, bool>? _allowsOffline;
 
     /// <summary>Raised with a card's number once its block or removal is on disk.</summary>
     public event Action<long>? Blocked;
@@ -17,6 +18,20 @@ internal sealed class OwnCards(Database database, TimeProvider wall)
     public Task Changed => Volatile.Read(ref _changed).Task;
 
     public long Count => database.Read(db => db.Number("SELECT card_count FROM settings"));
+
+    /// <summary>Returns whether any card is allowed offline. It reads again only after a change.
+    /// </summary>
+    public bool AllowsAnyOffline()
+    {
+        if (_allowsOffline is not { Item1.IsCompleted: false } known)
+        {
+            _allowsOffline = known = Tuple.Create(Changed, database.Read(db => db.Number(
+                "SELECT EXISTS (SELECT 1 FROM cards WHERE whitelist = ?1 AND blocked_at IS NULL)",
+                (int)Whitelist.AllowedOffline)) == 1);
+        }
+
+        return known.Item2;
+    }
 
     /// <summary>Returns the matching cards with a number above <paramref name="after"/>.</summary>
     public List<OwnCardAnswer> List(CardFilter filter, long after, int count, bool showsIds) =>

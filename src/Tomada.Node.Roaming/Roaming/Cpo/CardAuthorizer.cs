@@ -26,7 +26,7 @@ internal sealed record CardVerdict(
 /// <summary>Decides whether a card may charge, by asking its eMSP.</summary>
 internal sealed class CardAuthorizer(
     HandlerLedger ledger, IPeerCalls calls, ICards cards, TimeProvider wall, CpoStore store,
-    SessionPricing pricing, VoucherChecks checks)
+    SessionPricing pricing, VoucherChecks checks, StandingCovers covers)
 {
     private readonly TokenBuckets<string> _unknown =
         new(CpoLimits.UnknownCardsPerSecond, CpoLimits.UnknownCardsBurst, wall);
@@ -136,7 +136,11 @@ internal sealed class CardAuthorizer(
         }
 
         // After a temporary rejection, the voucher of a running session is requested again.
-        if (result is { Voucher: null } && (startedAt is null || result.IsTemporary != true))
+        // So is that of a session which began offline under a standing voucher.
+        bool isCovered = grant.Standing is not null
+            && ledger.Now() > startedAt?.Plus(ChargingLimits.ClockSlack * state.Clock.Factor);
+        if (result is { Voucher: null } && !isCovered
+            && (startedAt is null || result.IsTemporary != true))
         {
             return Rejected(
                 "rejected", ReplyCode.Unauthorized, result.Why ?? $"{card.Home} rejected the card");
@@ -146,6 +150,7 @@ internal sealed class CardAuthorizer(
         {
             Timestamp startBy = voucher.Voucher.Start.Until;
             grant = grant with { Voucher = voucher, Alias = null, StartBy = startBy };
+            grant = startedAt is null ? grant with { Standing = null } : grant;
         }
 
         return await GrantAsync(state, card, grant, evses, startedAt);
@@ -163,7 +168,8 @@ internal sealed class CardAuthorizer(
         // A reservation needs no further credit, so this is checked after the eMSP's response.
         string? noCredit = checks.WhyNoCredit(state, grant);
         string? stop = noCredit ?? WhyOutOfService(state, evses)
-            ?? (grant.Voucher is null ? WhyNotOffline(card) : null);
+            ?? (grant.Voucher is null ? WhyNotOffline(card) : null)
+            ?? (grant.Voucher is null ? covers.WhyNotStart(state, grant) : null);
         if (stop is not null && startedAt is null)
         {
             return Rejected(
@@ -230,7 +236,7 @@ internal sealed class CardAuthorizer(
             return null;
         }
 
-        return new Grant(
+        Grant grant = new(
             IdOf(card, at.First(), startedAt),
             card.Home,
             [
@@ -242,6 +248,9 @@ internal sealed class CardAuthorizer(
             ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
             Alias: card.Alias,
             IsLate: startedAt is null ? null : true);
+        return state.Edition.HasStandingVouchers && WhyNotOffline(card) is null
+            ? grant with { Standing = covers.Find(grant, at.Key, startedAt ?? ledger.Now()) }
+            : grant;
     }
 
     // Known cards are rejected too during the pause. Otherwise it would not slow down guessing.

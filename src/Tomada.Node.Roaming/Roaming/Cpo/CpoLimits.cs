@@ -15,6 +15,9 @@ internal static class CpoLimits
     /// starts get BUSY.</summary>
     public const int UnusedPerEmspMax = 500_000;
 
+    /// <summary>Most stored standing vouchers of one eMSP. Further ones get BUSY.</summary>
+    public const int StandingPerEmspMax = 2_000;
+
     /// <summary>Most authorizations and reports in progress. Further ones get BUSY.</summary>
     public const int RequestsMax = 4_096;
 

@@ -42,13 +42,15 @@ internal sealed class CpoService
             _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
         RemoteOrders orders =
             new(ledger, _stations, wall, unusedPerEmspMax, Store, _book, pricing, checks);
-        Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks);
+        StandingCovers covers = new(ledger, Store, _book, pricing, checks);
+        Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, billing, BackendReports, _stations);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing);
+        calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
         calls.Handle(RoamingCalls.Start, orders.StartAsync);
         calls.Handle(RoamingCalls.Stop, orders.StopAsync);
         calls.Handle(
@@ -90,7 +92,9 @@ internal sealed class CpoService
     {
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
-            await Task.Run(() => Store.Prune(_ledger.Now()), CancellationToken.None)
+            await Task.Run(
+                () => Store.Prune(_ledger.State().TimeLessOutages(_ledger.Now())),
+                CancellationToken.None)
                 ? CpoLimits.RetryMin
                 : CpoLimits.PruneInterval)));
         tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>

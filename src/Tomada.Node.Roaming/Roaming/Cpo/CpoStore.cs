@@ -36,6 +36,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Sessions = "cpo_sessions";
     private const string Grants = "cpo_grants";
     private const string Tariffs = "cpo_tariffs";
+    private const string Standing = "cpo_standing";
 
     private readonly WriteQueue _writes = new(store.Database);
     private readonly TaskCompletionSource _failed =
@@ -72,6 +73,13 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             WHERE recorded_day IS NOT NULL;
         """,
         "CREATE INDEX cpo_sessions_evse ON cpo_sessions (evse, started_ms);",
+        """
+        CREATE TABLE cpo_standing (
+            id TEXT PRIMARY KEY, home TEXT NOT NULL, currency TEXT NOT NULL,
+            from_ms INTEGER NOT NULL, until_ms INTEGER NOT NULL, keep_until_ms INTEGER NOT NULL,
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        CREATE INDEX cpo_standing_home ON cpo_standing (home, currency, from_ms);
+        """,
     ]);
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
@@ -115,6 +123,29 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             "INSERT OR IGNORE INTO cpo_tariffs VALUES (?1, ?2, ?3)",
             id, bytes, RowHash.Of(Tariffs, id, bytes));
     });
+
+    /// <summary>Stores a standing voucher for the sessions that start within a time.</summary>
+    public Task SaveAsync(SignedStanding signed, Timestamp from, Timestamp keepUntil) =>
+        EnqueueAsync(connection =>
+        {
+            StandingVoucher voucher = signed.Voucher;
+            byte[] bytes = SignedStanding.Codec.Encode(signed);
+            string id = Digest.Of(bytes).ToString();
+            connection.Execute(
+                "INSERT OR IGNORE INTO cpo_standing VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)",
+                id, $"{voucher.Home}", voucher.Total.Currency.Code, from.UnixMs,
+                voucher.Until.UnixMs, keepUntil.UnixMs, bytes, RowHash.Of(Standing, id, bytes));
+        });
+
+    /// <summary>Finds the newest standing voucher that was known and valid at a time.</summary>
+    public SignedStanding? FindStanding(CompanyId home, Currency currency, Timestamp at) => Read(
+        Standing, SignedStanding.Codec,
+        "home = ?1 AND currency = ?2 AND from_ms <= ?3 AND until_ms > ?3 "
+            + "ORDER BY from_ms DESC, rowid DESC LIMIT 1",
+        $"{home}", currency.Code, at.UnixMs).FirstOrDefault();
+
+    public long CountStanding(CompanyId home) => store.Read(connection =>
+        connection.Number("SELECT count(*) FROM cpo_standing WHERE home = ?1", $"{home}"));
 
     public TariffContent? FindTariff(Digest hash) =>
         Read(Tariffs, TariffContent.Codec, "id = ?1", hash.ToString()).FirstOrDefault();
@@ -175,7 +206,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Removes one batch of expired records. Returns whether there may be more.</summary>
     public bool Prune(Timestamp ledgerNow) => store.Write(connection =>
-        connection.Execute(
+        connection.Execute("DELETE FROM cpo_standing WHERE keep_until_ms < ?1", ledgerNow.UnixMs)
+        + connection.Execute(
             "DELETE FROM cpo_grants WHERE id IN "
             + "(SELECT id FROM cpo_grants WHERE until_ms < ?1 LIMIT ?2)",
             ledgerNow.UnixMs, CpoLimits.PruneBatchMax)

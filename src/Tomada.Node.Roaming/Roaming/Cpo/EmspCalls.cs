@@ -28,15 +28,13 @@ internal sealed class EmspCalls(
     {
         Grant grant = session.Grant!;
         ReportRequest report = session.Report;
-        if (ledger.Now() > grant.ReportBy)
+        if (ledger.State().TimeLessOutages(ledger.Now()) > grant.ReportBy)
         {
             string last = IsWaiting(session) ? session.Review![Waiting.Length..] : "no response";
             return await RejectAsync(session, $"{grant.Home} never signed for it: {last}");
         }
 
-        AuthorizeResult? result = await CallAsync(
-            grant.Home, RoamingCalls.Authorize,
-            new(grant.Id, grant.Alias!, [report.Evse], report.StartedAt, IsAdHoc: true), ct);
+        AuthorizeResult? result = await AuthorizeAsync(session, ct);
         if (result is null or { IsTemporary: true })
         {
             if (result?.Why is { } cause)
@@ -76,6 +74,34 @@ internal sealed class EmspCalls(
             Offer = Offer.Pick(grant.Offers, report.Evse, now!.Report.Connector),
             Stop = now.Stop ?? noCredit,
         }));
+    }
+
+    /// <summary>Puts an ended session under its standing voucher if that is due.</summary>
+    public async Task<bool> TryAdoptStandingAsync(CpoSession session)
+    {
+        if (StandingPolicy.AdoptIfDue(ledger.State(), session, pricing, ledger.Now())
+            is not { } next)
+        {
+            return false;
+        }
+
+        await book.UpdateAsync(
+            session.Id, now => ReferenceEquals(now, session) ? NoteWait(next, null) : null);
+        return true;
+    }
+
+    /// <summary>Names the card of a session that a standing voucher pays for.</summary>
+    /// <returns>False if the call must be repeated.</returns>
+    public async Task<bool> SendCardAsync(CpoSession session, CancellationToken ct)
+    {
+        if (await AuthorizeAsync(session, ct) is null or { IsTemporary: true })
+        {
+            return false;
+        }
+
+        await book.UpdateAsync(
+            session.Id, now => now! with { Grant = now.Grant! with { Alias = null } });
+        return true;
     }
 
     /// <summary>Sends a session's progress, and takes a higher cap or an order to stop.</summary>
@@ -160,10 +186,19 @@ internal sealed class EmspCalls(
             ? checks.WhyNoCredit(ledger.State(), grant, session.Cost?.Amount ?? 0)
             : null;
 
+    private Task<AuthorizeResult?> AuthorizeAsync(CpoSession session, CancellationToken ct)
+    {
+        (Grant grant, ReportRequest report) = (session.Grant!, session.Report);
+        return CallAsync(
+            grant.Home, RoamingCalls.Authorize,
+            new(grant.Id, grant.Alias!, [report.Evse], report.StartedAt, IsAdHoc: true), ct);
+    }
+
     private SignedVoucher? Higher(CpoSession session, SignedVoucher? offered)
     {
         Voucher held = session.Voucher!;
-        if (offered is null || offered.Voucher.Cap.Amount <= held.Cap.Amount)
+        if (offered is null || offered.Voucher.Cap.Amount <= held.Cap.Amount
+            || (held.Standing is not null && session.CappedCost == session.Cost))
         {
             return null;
         }
@@ -188,6 +223,11 @@ internal sealed class EmspCalls(
                 Grant = now.Grant! with { Alias = null },
                 Stop = OrderResult.Brief(why),
             };
+            if (StandingPolicy.Adopt(ledger.State(), rejected, pricing) is { } covered)
+            {
+                return NoteWait(covered, null);
+            }
+
             return now.State == CpoState.Reporting
                 ? rejected with { State = CpoState.Held, Review = $"nobody pays: {why}" }
                 : rejected;

@@ -73,6 +73,12 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, new BillingResult(CpoState.Held, why));
         }
 
+        // The network may be in an outage, and its next block then extends the deadline.
+        if (ledger.Now() > BillingPolicy.DeadlineOf(state, session))
+        {
+            return false;
+        }
+
         Body body = BillingPolicy.CreateTransaction(state, session, pricing) switch
         {
             ReportCharge report => report with { SignedData = KeepSigned(session, report.Session) },

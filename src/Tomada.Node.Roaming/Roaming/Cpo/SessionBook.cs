@@ -15,6 +15,7 @@ internal sealed class SessionBook
     private readonly Dictionary<Digest, Entry> _open = [];
     private readonly Dictionary<Digest, Entry> _byGrant = [];
     private readonly Dictionary<(CompanyId, Currency), long> _unbilled = [];
+    private readonly Dictionary<(CompanyId, Currency), long> _standing = [];
     private readonly Dictionary<EvseId, int> _running = [];
     private readonly Channel<Digest> _opened = Channel.CreateUnbounded<Digest>();
     private readonly CpoStore _store;
@@ -48,6 +49,16 @@ internal sealed class SessionBook
         lock (_gate)
         {
             return new Money(_unbilled.GetValueOrDefault((home, currency)), currency);
+        }
+    }
+
+    /// <summary>Returns how much of an eMSP's standing total unreported sessions may take.
+    /// </summary>
+    public long StandingClaimsOf(CompanyId home, Currency currency)
+    {
+        lock (_gate)
+        {
+            return _standing.GetValueOrDefault((home, currency));
         }
     }
 
@@ -154,6 +165,13 @@ internal sealed class SessionBook
         if (session is { State: CpoState.Charging, Report: { Reason: null, Evse: var evse } })
         {
             _running[evse] = _running.GetValueOrDefault(evse) + sign;
+        }
+
+        if (StandingPolicy.ClaimOf(session) is > 0 and var claim)
+        {
+            (CompanyId, Currency) key =
+                (session.Grant!.Home, session.Grant.Standing!.Limit.Currency);
+            _standing[key] = _standing.GetValueOrDefault(key) + (sign * claim);
         }
 
         if (session is { State: CpoState.Charging or CpoState.Reporting, Cdr: null }

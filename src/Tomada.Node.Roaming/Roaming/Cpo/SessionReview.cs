@@ -22,7 +22,7 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
         ? null
         : BillingPolicy.DeadlineOf(ledger.State(), session);
 
-    /// <summary>Bills a session. If it has a CDR, that is revoked and replaced.</summary>
+    /// <summary>Bills a session. If it has a CDR, that is replaced.</summary>
     /// <param name="id">The session.</param>
     /// <param name="energyWh">The energy; default: the reported energy.</param>
     /// <param name="end">The end; default: the time of the last reading.</param>
@@ -53,7 +53,7 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
             ReviewResult? rejected = WhyUnchangeable(session);
             if (rejected is null && (isLive || session.State == CpoState.Billed))
             {
-                rejected = WhyExpired(session);
+                rejected = WhyExpired(session) ?? WhyUnpaid(state, session);
             }
 
             return rejected
@@ -125,8 +125,18 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
         _ => null,
     };
 
+    private static ReviewResult? WhyUnpaid(LedgerState state, CpoSession session) =>
+        BillingPolicy.FindUnpaidPeriod(state, session) is { } period
+            ? new(
+                session,
+                $"{session.Home} has not paid period {period}, which includes its CDR, so you "
+                + "would refund money that you never received. Leave the CDR until it is paid",
+                $"{session.Home} não pagou o período {period}, que inclui este CDR. A baixa "
+                + "devolveria um valor que você não recebeu.")
+            : null;
+
     private ReviewResult? WhyExpired(CpoSession session) =>
-        DeadlineOf(session) is { } deadline && ledger.Now() > deadline
+        DeadlineOf(session) is { } deadline && ledger.State().DecidedTime(ledger.Now()) > deadline
             ? new(
                 session,
                 $"its voucher expired at {deadline}. Settle it with {session.Home} directly",

@@ -26,6 +26,7 @@ internal sealed class SessionWorker(
     private ReportRequest? _sent;
     private Timestamp? _failingSince;
     private bool _isStopAcknowledged;
+    private bool _hasAsked;
     private int _finalRaises;
 
     /// <summary>Takes the next step. It is done when the session needs nothing more.</summary>
@@ -62,7 +63,7 @@ internal sealed class SessionWorker(
     /// <summary>Looks after a running session. Returns how long nothing is due.</summary>
     private async Task<TimeSpan> FollowAsync(CpoSession session, CancellationToken ct)
     {
-        if (session.Grant?.Alias is not null && _calls.IsDue)
+        if (session.Grant is { Alias: not null, Voucher: null } && _calls.IsDue)
         {
             CpoSession? asked = await emsp.RequestVoucherAsync(session, ct);
             NoteCall(asked is not null);
@@ -82,7 +83,7 @@ internal sealed class SessionWorker(
             return TimeSpan.Zero;
         }
 
-        bool hasCall = session.Grant?.Alias is not null
+        bool hasCall = session.Grant is { Alias: not null, Voucher: null }
             || (hasProgress && !ReferenceEquals(_sent, session.Report));
         TimeSpan wait = Min(await StopAsync(session, ct), await WatchSilenceAsync(session));
         if (session is { Backend: not null, Stop: null })
@@ -187,7 +188,14 @@ internal sealed class SessionWorker(
     /// <summary>Looks after a session that has ended. Returns how long nothing is due.</summary>
     private async Task<TimeSpan> SettleAsync(CpoSession session, CancellationToken ct)
     {
-        if (session.Grant?.Alias is not null)
+        // The eMSP is asked first, so that it learns the card and can sign for more.
+        if ((_hasAsked || session.IsEndSent) && await emsp.TryAdoptStandingAsync(session))
+        {
+            return TimeSpan.Zero;
+        }
+
+        _hasAsked |= _calls.IsDue;
+        if (session.Grant is { Alias: not null, Voucher: null })
         {
             if (_calls.IsDue)
             {
@@ -243,10 +251,17 @@ internal sealed class SessionWorker(
     /// <summary>Sends the final cost, until the cap covers it or stops rising.</summary>
     private async Task<bool> SendEndAsync(CpoSession session, CancellationToken ct)
     {
-        Timestamp until =
-            session.Voucher?.ReportBy ?? session.Start.Plus(ChargingLimits.VoucherWait);
-        if (ledger.Now() <= until)
+        LedgerState state = ledger.State();
+        Timestamp until = session.Voucher is { } voucher
+            ? Vouchers.DeadlineOf(state, voucher)
+            : session.Start.Plus(ChargingLimits.VoucherWait);
+        if (state.DecidedTime(ledger.Now()) <= until)
         {
+            if (session.Grant?.Alias is not null && !await emsp.SendCardAsync(session, ct))
+            {
+                return false;
+            }
+
             if (await emsp.SendProgressAsync(session, null, ct) is not { } updated)
             {
                 return false;

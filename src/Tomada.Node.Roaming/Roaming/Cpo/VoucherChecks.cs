@@ -83,7 +83,7 @@ internal sealed class VoucherChecks(
     /// <summary>Checks that a new session's voucher, if any, lasts until the first reading.
     /// </summary>
     public string? WhyCapTooLow(Grant grant) => grant.Voucher is { } signed
-        ? AdHocPolicy.WhyCapTooLow(grant, pricing, signed.Voucher.IssuedAt)
+        ? AdHocPolicy.WhyCapTooLow(grant, signed.Voucher.Cap, pricing, signed.Voucher.IssuedAt)
         : null;
 
     /// <summary>Checks that the ledger will accept a voucher for any session of an authorization.

@@ -80,6 +80,9 @@ internal sealed record DriverSession(
 
     public Digest? Authorization => Voucher?.Voucher.Id;
 
+    /// <summary>Whether the node knows it only from a CDR under a standing voucher.</summary>
+    public bool IsOnlyStanding => Voucher?.Voucher.Standing is not null;
+
     public bool HasStarted => Progress is not null || Cdr is not null;
 
     public bool HasEnded => Progress is { IsEnded: true } || Cdr is not null;
@@ -89,6 +92,11 @@ internal sealed record DriverSession(
     /// <param name="energyWh">The energy of the CDR.</param>
     public string? WhyReview(EvseId evse, long energyWh)
     {
+        if (IsOnlyStanding)
+        {
+            return "the CPO billed it under a standing voucher, and has named no valid card";
+        }
+
         if (PowerW == 0)
         {
             return NoVoucher;

@@ -37,6 +37,12 @@ internal static class EmspLimits
     /// reached, in ledger time.</summary>
     public static TimeSpan BreachShownFor { get; } = TimeSpan.FromHours(24);
 
+    /// <summary>The most currencies in which one CPO gets standing vouchers.</summary>
+    public const int StandingCurrenciesMax = 10;
+
+    /// <summary>How often a standing voucher is signed anew, in ledger time.</summary>
+    public static TimeSpan StandingRenewal { get; } = TimeSpan.FromDays(1);
+
     /// <summary>A session must start within this time after its authorization.</summary>
     public static TimeSpan StartWithin { get; } = TimeSpan.FromMinutes(15);
 

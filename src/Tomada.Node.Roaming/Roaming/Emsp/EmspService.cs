@@ -57,8 +57,10 @@ internal sealed partial class EmspService : IAsyncDisposable
     {
         (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
         _legSources = [findLeg];
-        _store = new EmspStore(dataDirectory, rows => rows.Prune(ledger.Now()));
+        _store = new EmspStore(
+            dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())));
         Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
+        Standing = new StandingSender(ledger, calls, sign, config);
         Tariffs = new TariffHistory(ledger, _store);
         _issuer = new(ledger, cards, sign, FindLeg, Spending, areCardsHeld, unbilledPerCpoMax);
         _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer);
@@ -75,6 +77,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     public BackendSessions Backends { get; }
 
     public SpendingGuard Spending { get; }
+
+    public StandingSender Standing { get; }
 
     public TariffHistory Tariffs { get; }
 

@@ -104,7 +104,8 @@ internal sealed class ProgressTracker(
     private (DriverSession Session, string? WaitsFor) Fund(
         SessionRows rows, DriverSession session, Voucher voucher, ProgressCall call, Timestamp now)
     {
-        int factor = ledger.State().Clock.Factor;
+        LedgerState state = ledger.State();
+        int factor = state.Clock.Factor;
         Currency currency = voucher.Cap.Currency;
         Timestamp start = voucher.Start.From.Plus(ChargingLimits.ClockSlack * factor);
         CapPolicy policy = new(
@@ -118,9 +119,9 @@ internal sealed class ProgressTracker(
         // The energy until the station has stopped is still paid for.
         Timestamp? paidUntil =
             session.EnergyPaidUntil ?? (stop is null ? null : now.Plus(policy.Ahead));
-        (Money cap, LimitBreach? breach) = now < voucher.ReportBy
-            ? policy.Next(voucher, call, now, paidUntil)
-            : new CapResult(voucher.Cap);
+        bool isValid = state.DecidedTime(now) < Vouchers.DeadlineOf(state, voucher);
+        (Money cap, LimitBreach? breach) =
+            isValid ? policy.Next(voucher, call, now, paidUntil) : new CapResult(voucher.Cap);
         session = session with { Stop = stop, EnergyPaidUntil = paidUntil };
         if (cap != voucher.Cap)
         {

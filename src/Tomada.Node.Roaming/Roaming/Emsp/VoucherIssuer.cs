@@ -58,12 +58,13 @@ internal sealed class VoucherIssuer(
         }
 
         DriverSession? known = rows.Find(Voucher.LegOf(Self, owner, call.Authorization));
-        if (known is not null && known.Card?.Alias != call.Alias)
+        if (known is { IsOnlyStanding: false } && known.Card?.Alias != call.Alias)
         {
             return Rejected("the authorization id belongs to another session");
         }
 
-        if (known is { Voucher: { } signed } && IsRepeated(state, rows, known, call))
+        if (known is { Voucher: { } signed, IsOnlyStanding: false }
+            && IsRepeated(state, rows, known, call))
         {
             return new AuthorizeResult(signed, null, null);
         }
@@ -258,7 +259,7 @@ internal sealed class VoucherIssuer(
             now,
             // All vouchers with one id expire together, so that the ledger bills only one of them.
             earlier?.ReportBy ?? Vouchers.ReportBy(ledger.State().Rules, now));
-        guard.Count(rows, voucher, earlier?.Cap);
+        guard.Count(rows, voucher, earlier?.Standing is null ? earlier?.Cap : null);
         SignedVoucher signed = SignVoucher(voucher);
         foreach ((Digest hash, TariffContent tariff) in hashes.Zip(policy.Tariffs))
         {
@@ -273,6 +274,7 @@ internal sealed class VoucherIssuer(
                 Quote = request.Quote,
                 Backend = request.Backend,
                 Stop = request.Stop,
+                Cdr = earlier?.Standing is null ? null : rows.Find(voucher.Leg)!.Cdr,
             },
             now);
         return new AuthorizeResult(signed, null, null);
@@ -310,7 +312,8 @@ internal sealed class VoucherIssuer(
         }
 
         TimeSpan slack = ChargingLimits.ClockSlack * state.Clock.Factor;
-        if (start.Since(now) > slack || Vouchers.ReportBy(state.Rules, start) < now)
+        if (start.Since(now) > slack
+            || Vouchers.ReportBy(state.Rules, start) < state.TimeLessOutages(now))
         {
             return $"the session's start, {start}, is in the future or too long ago";
         }

@@ -17,13 +17,15 @@ internal static class VoucherTariffs
         LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt,
         Voucher? earlier)
     {
+        // The CPO chose the tariff of a voucher that it wrote under a standing one.
+        IEnumerable<Digest> kept = earlier is { Standing: null } ? earlier.Tariffs : [];
         TariffContent[] all =
         [
             .. evses.SelectMany(evse => evse.Connectors.Select(each => each.Tariff ?? evse.Tariff))
                 .Concat(evses.Select(evse => evse.Tariff))
                 .Distinct()
                 .SelectMany(id => VersionsOf(state, rows, id, startedAt))
-                .Concat((earlier?.Tariffs ?? []).Select(rows.ReadTariff))
+                .Concat(kept.Select(rows.ReadTariff))
                 .DistinctBy(each => each.Hash()),
         ];
         return [.. all.Where(x => x.Currency == all[0].Currency).Take(VoucherLimits.TariffsMax)];

@@ -39,6 +39,7 @@ internal sealed class EmspFeature(
             keys.SignIdentity, leg => DriverLegs.Find(devices, settings.Config.Company, leg),
             settings.Config.Sessions ?? new SessionsConfig(),
             () => store.Holds.IsHeld(HoldKind.Cards), clock, logger);
+        cards.OnOfflineList = service.Standing.SendAsync;
         health.Add(service.Spending.CheckHealth);
         tasks.Add(Worker.Loop("eMSP", service.RunAsync, () => service.IsIdle));
         return Task.FromResult(service);

@@ -1,0 +1,84 @@
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Keys;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Keeps the eMSPs' standing vouchers, and finds the one for an authorization.</summary>
+internal sealed class StandingCovers(
+    HandlerLedger ledger, CpoStore store, SessionBook book, SessionPricing pricing,
+    VoucherChecks checks)
+{
+    /// <summary>Verifies and stores a standing voucher.</summary>
+    public async Task<OrderResult> ReceiveAsync(CompanyId home, SignedStanding signed)
+    {
+        LedgerState state = ledger.State();
+        if (WhyInvalid(state, home, signed) is { } why)
+        {
+            checks.LogInvalid(home, why);
+            return OrderResult.Rejected(ReplyCode.Invalid, why);
+        }
+
+        if (store.CountStanding(home) >= CpoLimits.StandingPerEmspMax)
+        {
+            return OrderResult.Rejected(ReplyCode.Busy, $"{home} has too many standing vouchers");
+        }
+
+        // It counts from its arrival, so that a backdated one changes no earlier session's terms.
+        Timestamp now = ledger.Now();
+        StandingVoucher voucher = signed.Voucher;
+        await store.SaveAsync(
+            signed, voucher.IssuedAt > now ? voucher.IssuedAt : now,
+            Vouchers.ReportBy(state.Rules, voucher.Until));
+        return new OrderResult(ReplyCode.Ok, null, null, null);
+    }
+
+    /// <summary>Returns the cover for a session that starts at a time, if there is one.</summary>
+    public StandingCover? Find(Grant grant, LocationId location, Timestamp start)
+    {
+        Currency currency = pricing.TariffOf(grant.Offers[0]).Currency;
+        if (store.FindStanding(grant.Home, currency, start) is not { } signed)
+        {
+            return null;
+        }
+
+        long limit = grant.Offers.DistinctBy(each => each.Tariff)
+            .Max(each => pricing.OfflineLimit(each, grant.TimeZone, start).Amount);
+        Money cap = signed.Voucher.SessionCap;
+        return new(signed, location, cap with { Amount = Math.Min(cap.Amount, limit) });
+    }
+
+    /// <summary>Returns why a standing voucher cannot pay for one more session, or null.</summary>
+    public string? WhyNotStart(LedgerState state, Grant grant) => grant.Standing is { } cover
+        ? StandingPolicy.WhyNotStart(
+            state, grant, pricing, book.StandingClaimsOf(grant.Home, cover.Limit.Currency),
+            ledger.Now())
+        : null;
+
+    private string? WhyInvalid(LedgerState state, CompanyId home, SignedStanding signed)
+    {
+        StandingVoucher voucher = signed.Voucher;
+        if (!state.Edition.HasStandingVouchers)
+        {
+            return $"standing vouchers need edition 4, and the network uses {state.Edition}";
+        }
+
+        if (voucher.Home != home || voucher.Owner != ledger.Self)
+        {
+            return "the standing voucher is for other companies";
+        }
+
+        if (voucher.IssuedAt > ledger.Now().Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor))
+        {
+            return $"the standing voucher's time {voucher.IssuedAt} is in the future";
+        }
+
+        return state.Members.TryGetValue(home, out MemberRecord? member) && Ed25519.Verify(
+            member.IdentityKey, voucher.SignedMessage(state.Network), signed.Signature)
+                ? StandingPolicy.WhyUnusable(state.Rules, voucher)
+                : "the standing voucher's signature is wrong";
+    }
+}

@@ -1,0 +1,105 @@
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Tests.Cpo;
+
+/// <summary>A CPO bills offline sessions under the eMSP's standing voucher.</summary>
+public sealed class StandingTests : IAsyncDisposable
+{
+    private readonly CpoWorld _world = new();
+
+    private FakeEmsp Emsp => _world.Emsp;
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Theory]
+    [InlineData("signs", false)]
+    [InlineData("rejects", true)]
+    [InlineData("offers less", true)]
+    [InlineData("signs for a later tariff", true)]
+    public async Task It_pays_only_if_the_emsp_does_not(string emsp, bool isStanding)
+    {
+        await Emsp.SendStandingAsync(5_000, 20_000);
+        await _world.RestartAsync();
+        ReportRequest report = await ChargeOfflineAsync();
+        await Emsp.SendStandingAsync(1, 1);
+        Emsp.Rejects = emsp == "rejects" ? "no" : null;
+        (Emsp.Cap, Emsp.Raises) = emsp == "offers less" ? (1, false) : (10_000, true);
+        if (emsp == "signs for a later tariff")
+        {
+            _world.Ledger.Submit(new PutTariff(
+                new(CpoWorld.Owner, "day"),
+                new(Currency.Brl, [new([new(TariffDimension.Energy, 9_000_000, 1)])])));
+        }
+
+        Emsp.IsReachable = true;
+
+        CpoSession done = await _world.UntilAsync(report, x => !x.IsOpen);
+        Assert.Equal((CpoState.Billed, null), (done.State, done.Review));
+        Assert.Equal(1_000, _world.Ledger.State.Cdrs.Values.Single().Total.Amount);
+        Assert.Equal(isStanding, _world.Reports.Single().Voucher.Voucher.Standing is not null);
+    }
+
+    [Fact]
+    public async Task An_unreachable_emsp_is_billed_after_a_day_and_learns_the_card_later()
+    {
+        await Emsp.SendStandingAsync(5_000, 20_000);
+        ReportRequest report = await ChargeOfflineAsync();
+        await _world.SettleAsync();
+        Assert.Empty(_world.Reports);
+
+        _world.Pass(ChargingLimits.StandingWait);
+        await _world.UntilAsync(report, x => x.State == CpoState.Billed, retriesOutage: true);
+        await _world.RestartAsync();
+        Emsp.IsReachable = true;
+
+        await _world.UntilAsync(report, x => !x.IsOpen);
+        Assert.True(Emsp.Knows(report.Authorization!.Value));
+        Assert.Equal(1_000, Emsp.Progress.Last().Cost.Amount);
+        Assert.Single(_world.Reports);
+    }
+
+    [Fact]
+    public async Task An_offline_session_needs_room_in_the_total_and_stops_at_the_cap()
+    {
+        await Emsp.SendStandingAsync(1_500, 3_500);
+        await ChargeOfflineAsync();
+        ReportRequest running = _world.Charge(await _world.BeginAsync(), 10, 4_000);
+        await _world.SendAsync(running);
+
+        Assert.Contains("offline budget of 35.00 BRL", (await _world.TapAsync()).Why);
+        CpoSession stopped =
+            await _world.UntilAsync(running, x => x.Stop is not null, retriesOutage: true);
+        Assert.Contains("offline limit of 15.00 BRL", stopped.Stop);
+    }
+
+    [Fact]
+    public async Task A_forged_or_backdated_one_changes_nothing()
+    {
+        Timestamp first = _world.Ledger.Now();
+        await Emsp.SendStandingAsync(5_000, 20_000);
+        ReportRequest report = _world.Charge(_world.Begin(null), 10, 5_000);
+        await Emsp.SendStandingAsync(1, 1, first);
+        Emsp.SignsWrongly = true;
+        Assert.Equal(ReplyCode.Invalid, (await Emsp.SendStandingAsync(9, 9)).Code);
+        Emsp.Rejects = "no";
+
+        CardVerdict late = await _world.TapAsync(startedAt: report.StartedAt);
+        await _world.FinishAsync(report with { Authorization = late.Reply!.Authorization });
+
+        Assert.Equal(1_000, _world.Ledger.State.Cdrs.Values.Single().Total.Amount);
+    }
+
+    /// <summary>Charges for 10.00 while the eMSP is unreachable.</summary>
+    private async Task<ReportRequest> ChargeOfflineAsync()
+    {
+        Emsp.IsReachable = false;
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 10, 5_000);
+        await _world.SendAsync(CpoWorld.Ended(report));
+        await _world.UntilAsync(report, x => x.State == CpoState.Reporting);
+        return report;
+    }
+}
