@@ -24,9 +24,11 @@ public class CorrectionTests
     }
 
     [Theory]
-    [InlineData(3, true)]
-    [InlineData(4, false)]
-    public async Task Edition_3_cannot_write_off_what_is_unpaid(int edition, bool isRejected)
+    [InlineData(3, false, true)]
+    [InlineData(4, false, false)]
+    [InlineData(4, true, true)]
+    public async Task A_write_off_refunds_nothing_that_was_not_paid(
+        int edition, bool isLost, bool isRejected)
     {
         await using CpoWorld world = new(Rules.Default with { Edition = edition });
         CpoSession billed =
@@ -34,6 +36,11 @@ public class CorrectionTests
         world.Ledger.Submit(CpoWorld.Home, new AcknowledgeCdr(billed.Cdr!.Value));
         world.Ledger.Submit(CpoWorld.Home, new AcceptCdr(billed.Cdr.Value));
         Assert.Null(world.Ledger.Submit(new ClosePeriod(1)).Why);
+        if (isLost)
+        {
+            world.Ledger.Submit(new VoteWriteOff(1, 1, true));
+            world.Ledger.Submit(CpoWorld.Home, new VoteWriteOff(1, 1, true));
+        }
 
         string? why = (await world.Cpo.Review.WriteOffAsync(billed.Id, null)).Why;
 
