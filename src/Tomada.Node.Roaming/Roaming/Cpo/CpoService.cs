@@ -26,12 +26,13 @@ internal sealed class CpoService
     public CpoService(
         NodeStore database, HandlerLedger ledger, IPeerCalls calls, ICards cards,
         TimeProvider wall, ILogger logger, CheckSignedValues? checkSigned = null,
-        KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax)
+        KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax,
+        FindEarlierTariff? findEarlier = null)
     {
         (_ledger, Wall) = (ledger, wall);
         Store = new CpoStore(database, wall);
         _book = new SessionBook(Store, logger);
-        SessionPricing pricing = new(Store);
+        SessionPricing pricing = new(Store, findEarlier);
         VoucherChecks checks = new(ledger, wall, logger, _book, pricing);
         EmspCalls emsp = new(ledger, calls, wall, _book, pricing, checks);
         LedgerSubmitter submitter = new(ledger);
@@ -41,13 +42,15 @@ internal sealed class CpoService
             _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
         RemoteOrders orders =
             new(ledger, _stations, wall, unusedPerEmspMax, Store, _book, pricing, checks);
-        Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks);
+        StandingCovers covers = new(ledger, Store, _book, pricing, checks);
+        Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, billing, BackendReports, _stations);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing);
+        calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
         calls.Handle(RoamingCalls.Start, orders.StartAsync);
         calls.Handle(RoamingCalls.Stop, orders.StopAsync);
         calls.Handle(
@@ -89,7 +92,9 @@ internal sealed class CpoService
     {
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
-            await Task.Run(() => Store.Prune(_ledger.Now()), CancellationToken.None)
+            await Task.Run(
+                () => Store.Prune(_ledger.State().TimeLessOutages(_ledger.Now())),
+                CancellationToken.None)
                 ? CpoLimits.RetryMin
                 : CpoLimits.PruneInterval)));
         tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>
