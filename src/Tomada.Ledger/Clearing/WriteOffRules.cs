@@ -115,6 +115,11 @@ internal static class WriteOffRules
             return ended;
         }
 
+        if (state.Edition.SharesEveryLoss)
+        {
+            return null;
+        }
+
         // Otherwise the voters could leave their own shares of the loss to this creditor.
         bool mayBeShared = payment.State == PaymentState.Instructed
             || LossReturning.MayReturn(payment);

@@ -133,7 +133,7 @@ public sealed record Rules(
         .OptionalValue(22, "heartbeatMs", x => x.HeartbeatMs, Codecs.Long(MinuteMs, 366 * DayMs))
         .OptionalValue(23, "monthEnd", x => x.MonthEnd, Codecs.Bool);
 
-    /// <summary>The rules of a new network, without those that act as time passes.</summary>
+    /// <summary>The default rules, without those that act as time passes.</summary>
     public static Rules Default { get; } = new(
         Version: 1,
         ValidityMaxMs: 10 * MinuteMs,
@@ -149,28 +149,12 @@ public sealed record Rules(
         IdleCapPermille: 1_000,
         Edition: Ledger.Edition.Newest.Number);
 
-    /// <summary>Returns the rules of a new network whose founders all support an edition.</summary>
-    /// <param name="edition">The newest edition that they support.</param>
+    /// <summary>Returns the rules of a new network.</summary>
     /// <param name="isSimulated">A simulated network closes no period by itself, because its
     /// fast clock would reach the end of a month at an arbitrary moment.</param>
-    public Rules ForNewNetwork(Edition edition, bool isSimulated)
-    {
-        if (edition.Number < Ledger.Edition.Of(this).Number)
-        {
-            int? number = edition == Ledger.Edition.First ? null : edition.Number;
-            return (this with { Edition = number }).ForNewNetwork(edition, isSimulated);
-        }
-
-        if (!Ledger.Edition.Of(this).SurvivesOutages)
-        {
-            return this;
-        }
-
-        Rules rules = this with { HeartbeatMs = HeartbeatMs ?? Outages.HeartbeatMs };
-        return isSimulated
-            ? rules
-            : rules with { MonthEnd = true, PaymentMs = PaymentMs ?? NewPaymentMs };
-    }
+    public static Rules ForNewNetwork(bool isSimulated) => isSimulated
+        ? Default with { HeartbeatMs = Outages.HeartbeatMs }
+        : ForNewNetwork(isSimulated: true) with { MonthEnd = true, PaymentMs = NewPaymentMs };
 }
 
 /// <summary>

@@ -18,7 +18,22 @@ public sealed record FoundingPlan(
     /// The first rules when programs take part that follow editions up to this one: what they
     /// cannot read they cannot sign, and a network can raise its edition later.
     /// </summary>
-    public Rules RulesFor(Edition newest) => Rules.ForNewNetwork(newest, Simulated);
+    public Rules RulesFor(Edition newest)
+    {
+        if (newest.Number >= Edition.Of(Rules).Number)
+        {
+            return Rules;
+        }
+
+        // Earlier releases sign only their own defaults, which lack the rules of edition 4.
+        return Rules with
+        {
+            Edition = newest == Edition.First ? null : newest.Number,
+            HeartbeatMs = null,
+            MonthEnd = null,
+            PaymentMs = Rules.MonthEnd is null ? Rules.PaymentMs : null,
+        };
+    }
 
     /// <summary>Whether the owner of this identity key may be a founder.</summary>
     public bool Admits(MemberRecord member) =>

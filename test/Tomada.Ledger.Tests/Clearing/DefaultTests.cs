@@ -32,10 +32,12 @@ public class DefaultTests
         Assert.Equal(["aaa>bbb 500", "bbb>ccc 500"], _world.Due(period));
     }
 
-    [Fact]
-    public void Without_a_payment_time_a_write_off_shares_the_loss_first()
+    [Theory]
+    [InlineData(null)]
+    [InlineData(5 * DayMs)]
+    public void A_write_off_shares_the_loss_first(long? paymentMs)
     {
-        _world = WithStations();
+        _world = WithStations(Rules.Default with { PaymentMs = paymentMs });
         int period = CloseChain();
 
         WriteOff(period, 1);
@@ -188,8 +190,7 @@ public class DefaultTests
     [Fact]
     public void A_new_network_closes_each_month_and_can_still_close_by_hand()
     {
-        _world = WithStations(
-            Rules.Default.ForNewNetwork(Edition.Newest, isSimulated: false));
+        _world = WithStations(Rules.ForNewNetwork(isSimulated: false));
         for (int i = 0; i <= ClearingLimits.ManualClosingsMax; i++)
         {
             _world.CloseOpen();

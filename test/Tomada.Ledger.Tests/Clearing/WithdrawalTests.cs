@@ -140,6 +140,7 @@ public class WithdrawalTests
     [Fact]
     public void A_member_can_withdraw_its_write_off_vote_after_the_report_is_gone()
     {
+        _world = Owing(s_rules with { Edition = 3 });
         VoteWriteOff vote = new(1, 1, Approves: true);
         _world.Apply(A, s_report);
         _world.Apply(C, vote);

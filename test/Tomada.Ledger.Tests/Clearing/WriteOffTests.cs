@@ -74,9 +74,9 @@ public class WriteOffTests
     }
 
     [Fact]
-    public void A_loss_that_can_still_be_shared_is_not_written_off()
+    public void In_edition_3_a_loss_that_can_still_be_shared_is_not_written_off()
     {
-        LedgerWorld world = Owing(OfFive(Rules.Default with { PaymentMs = 60_000 }));
+        LedgerWorld world = Owing(OfFive(Rules.Default with { PaymentMs = 60_000, Edition = 3 }));
         Assert.Equal(ReasonCode.WriteOffTooEarly, world.ReasonOf(C, s_yes));
         world.PassDays(1);
         Assert.Equal(ReasonCode.WriteOffTooEarly, world.ReasonOf(C, s_yes));

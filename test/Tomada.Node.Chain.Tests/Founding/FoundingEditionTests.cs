@@ -13,7 +13,7 @@ public sealed class FoundingEditionTests
     private static readonly SignedMember s_high = FoundingMachineTests.Member(2, "br-bbb");
 
     private static FoundingMachine Machine(SignedMember self, int founders = 2) => new(
-        new FoundingPlan("nordeste", founders, Rules.Default, Simulated: false),
+        new FoundingPlan("nordeste", founders, Rules.ForNewNetwork(false), Simulated: false),
         self,
         message => FoundingSimulation.Sign(self.Member.IdentityKey, message),
         FoundingSimulation.Verify,

@@ -25,7 +25,8 @@ internal sealed class BootstrapFeature(
     {
         NetworkConfig network = config.Network;
         FoundingPlan plan = new(
-            network.Name, network.Founders, Rules.Default, network.Simulated, network.FounderKeys);
+            network.Name, network.Founders, Rules.ForNewNetwork(network.Simulated),
+            network.Simulated, network.FounderKeys);
         FoundingService founding =
             Own(FoundingService.Start(plan, peers, keys, store, clock, logger));
         actions.Opens(founding);
