@@ -38,6 +38,7 @@ public static class HealthCodes
     public const string OcpiBackendOffline = "ocpi-backend-offline";
     public const string OcpiReviewNeeded = "ocpi-review-needed";
     public const string PlannerLimit = "planner-limit";
+    public const string SpendingLimit = "spending-limit";
     public const string TaskFailing = "task-failing";
     public const string DisputeWaiting = "dispute-waiting";
     public const string VoteWaiting = "vote-waiting";
@@ -81,6 +82,7 @@ public static class HealthCodes
         new(NoPeers, HealthSeverity.Warning),
         new(OcpiBackendOffline, HealthSeverity.Warning),
         new(OcpiReviewNeeded, HealthSeverity.Warning),
+        new(SpendingLimit, HealthSeverity.Warning),
         new(PlannerLimit, HealthSeverity.Warning),
         new(TaskFailing, HealthSeverity.Warning),
         new(DisputeWaiting, HealthSeverity.Notice),

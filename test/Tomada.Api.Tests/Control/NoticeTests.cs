@@ -67,7 +67,7 @@ public sealed class NoticeTests
 
     [Fact]
     public void A_new_network_has_all_rules() => Assert.Empty(RulesWatch.Check(
-        Empty(Rules.Default.ForNewNetwork(Edition.Newest, false), simulated: false).State));
+        Empty(Rules.ForNewNetwork(isSimulated: false), simulated: false).State));
 
     private string[] ListLater()
     {

@@ -31,10 +31,10 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     private Supervisor _tasks = null!;
     private Task _running = null!;
 
-    public CpoWorld()
+    public CpoWorld(Rules? rules = null)
     {
         _database = NodeStore.Open(_folder, CpoStore.Extension);
-        Ledger = new LocalLedger(Owner, Rules.Default, _clock, Home);
+        Ledger = new LocalLedger(Owner, rules ?? Rules.Default, _clock, Home);
         Ledger.Offer(Evse, new(Digest.Of([9])), Ledger.Now().Plus(TimeSpan.FromDays(10)));
         Emsp = new FakeEmsp(Ledger);
         Emsp.Cards[Card] = new(Home, "alias", true, Whitelist.AllowedOffline, true);
@@ -56,6 +56,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
 
     /// <summary>The start and stop commands that stations received.</summary>
     public ConcurrentQueue<object> Commands { get; } = [];
+
+    /// <summary>The tariff that the node's history has for any past start.</summary>
+    public TariffContent? EarlierTariff { get; set; }
 
     /// <summary>Why signed meter values fail; null if they pass.</summary>
     public string? SignedFault { get; set; }
@@ -197,7 +200,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
                 SignedFor = home;
                 return Digest.Of([7]);
             },
-            UnusedMax);
+            UnusedMax, (_, _, _) => EarlierTariff);
         Cpo.AttachStations(this);
         _tasks = new Supervisor(_clock, NullLogger.Instance, _stop.Token);
         Cpo.AddWorkers(_tasks);

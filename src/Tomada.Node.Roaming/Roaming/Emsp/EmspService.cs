@@ -40,10 +40,12 @@ internal sealed partial class EmspService : IAsyncDisposable
     private readonly ProgressTracker _tracker;
     private readonly TokenBuckets<CompanyId> _logs;
 
-    // A block that does not fit is not lost: the session's next progress finds the card blocked.
-    private readonly Channel<long> _blocked = Channel.CreateBounded<long>(EmspLimits.QueueMax);
+    // A stop that does not fit is not lost: the reply to the session's next progress carries it.
+    private readonly Channel<Func<CancellationToken, Task>> _stops =
+        Channel.CreateBounded<Func<CancellationToken, Task>>(EmspLimits.QueueMax);
+
     private ImmutableArray<Func<LegId, DriverLeg?>> _legSources;
-    private int _cardsToStop;
+    private int _unsentStops;
 
     /// <summary>Opens the store and serves the calls; <see cref="RunAsync"/> does the work.
     /// </summary>
@@ -55,9 +57,13 @@ internal sealed partial class EmspService : IAsyncDisposable
     {
         (_ledger, _calls, _cards, Config, Logger) = (ledger, calls, cards, config, logger);
         _legSources = [findLeg];
-        _store = new EmspStore(dataDirectory, rows => rows.Prune(ledger.Now()));
-        _issuer = new(ledger, cards, sign, FindLeg, config, areCardsHeld, unbilledPerCpoMax);
-        _tracker = new ProgressTracker(ledger, cards, FindLeg, config, _issuer);
+        _store = new EmspStore(
+            dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())));
+        Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
+        Standing = new StandingSender(ledger, calls, sign, config);
+        Tariffs = new TariffHistory(ledger, _store);
+        _issuer = new(ledger, cards, sign, FindLeg, Spending, areCardsHeld, unbilledPerCpoMax);
+        _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer);
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);
         _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, wall);
         calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
@@ -70,6 +76,12 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     public BackendSessions Backends { get; }
 
+    public SpendingGuard Spending { get; }
+
+    public StandingSender Standing { get; }
+
+    public TariffHistory Tariffs { get; }
+
     public SessionsConfig Config { get; }
 
     public ILogger Logger { get; }
@@ -77,18 +89,19 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <summary>The number of makers of reservations. It grows when OCPI starts.</summary>
     public int LegSourceCount => _legSources.Length;
 
-    /// <summary>Whether no write is queued, and no blocked card has sessions to stop.</summary>
-    public bool IsIdle => Volatile.Read(ref _cardsToStop) == 0 && _store.IsIdle;
+    /// <summary>Whether no write is queued, and no stop or tariff waits.</summary>
+    public bool IsIdle => Volatile.Read(ref _unsentStops) == 0 && Tariffs.IsIdle && _store.IsIdle;
 
     /// <summary>Works until it is canceled. A failure must stop the node.</summary>
     public async Task RunAsync(CancellationToken ct)
     {
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        Task blocks = StopBlockedAsync(stop.Token);
+        Task stops = SendStopsAsync(stop.Token);
+        Task tariffs = Tariffs.RunAsync(stop.Token);
         try
         {
-            Task ended =
-                await Task.WhenAny(_store.Failed, blocks).WaitAsync(ct).ConfigureAwait(false);
+            Task ended = await Task.WhenAny(_store.Failed, stops, tariffs).WaitAsync(ct)
+                .ConfigureAwait(false);
             await ended.ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
@@ -100,7 +113,8 @@ internal sealed partial class EmspService : IAsyncDisposable
             // A write that is acknowledged later would be missing from the last shipped events.
             await _store.CloseAsync().ConfigureAwait(false);
             await stop.CancelAsync().ConfigureAwait(false);
-            await blocks.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(stops, tariffs)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -206,6 +220,20 @@ internal sealed partial class EmspService : IAsyncDisposable
         LegId? leg = session.Voucher is null ? session.Leg : null;
         StopCall call = new(session.Authorization, leg, why);
         return await CallStopAsync(session.Owner, call, ct).ConfigureAwait(false);
+    }
+
+    /// <summary>Stops a revoked driver's sessions. The CPOs are called after this returns.
+    /// </summary>
+    public async Task RevokeAsync(string driver, CancellationToken ct)
+    {
+        const string Why = "the driver's account was revoked";
+        List<DriverSession> open = await _store.WriteAsync(
+            rows => rows.OpenOfDriver(driver, _ledger.Now()), ct).ConfigureAwait(false);
+        foreach (DriverSession session in open)
+        {
+            await MarkStoppedAsync(session.Leg, Why, ct).ConfigureAwait(false);
+            QueueStop(stop => StopAsync(session, Why, stop));
+        }
     }
 
     /// <summary>Asks the CPO to stop a reserved session.</summary>
@@ -381,15 +409,17 @@ internal sealed partial class EmspService : IAsyncDisposable
         await _calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
 
-    private void OnBlocked(long card)
+    private void OnBlocked(long card) => QueueStop(ct => StopCardAsync(card, ct));
+
+    private void QueueStop(Func<CancellationToken, Task> send)
     {
-        if (_blocked.Writer.TryWrite(card))
+        if (_stops.Writer.TryWrite(send))
         {
-            Interlocked.Increment(ref _cardsToStop);
+            Interlocked.Increment(ref _unsentStops);
         }
     }
 
-    private async Task StopBlockedAsync(CancellationToken ct)
+    private async Task SendStopsAsync(CancellationToken ct)
     {
         // One unreachable CPO must not delay the stops at the others.
         ParallelOptions options = new()
@@ -397,18 +427,20 @@ internal sealed partial class EmspService : IAsyncDisposable
             MaxDegreeOfParallelism = EmspLimits.BatchMax,
             CancellationToken = ct,
         };
-        await Parallel.ForEachAsync(_blocked.Reader.ReadAllAsync(ct), options, StopCardAsync)
-            .ConfigureAwait(false);
+        await Parallel.ForEachAsync(_stops.Reader.ReadAllAsync(ct), options, async (send, stop) =>
+        {
+            await send(stop).ConfigureAwait(false);
+            Interlocked.Decrement(ref _unsentStops);
+        }).ConfigureAwait(false);
     }
 
-    private async ValueTask StopCardAsync(long card, CancellationToken ct)
+    private async Task StopCardAsync(long card, CancellationToken ct)
     {
         // As a write, this also sees an authorization that is being stored right now.
         List<DriverSession> open = await _store.WriteAsync(
             rows => rows.OpenOfCard(card, _ledger.Now()), ct).ConfigureAwait(false);
         await Task.WhenAll(open.Select(each => StopAsync(each, VoucherIssuer.CardInvalid, ct)))
             .ConfigureAwait(false);
-        Interlocked.Decrement(ref _cardsToStop);
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Rejected a card at {Evse}: {Why}")]
