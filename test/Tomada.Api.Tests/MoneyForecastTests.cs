@@ -51,7 +51,7 @@ public sealed class MoneyForecastTests(OneCompany company)
     }
 
     [Fact]
-    public void A_payment_is_overdue_when_its_time_is_over_and_nobody_confirmed_it()
+    public void An_unconfirmed_payment_is_due_one_payment_time_after_its_period()
     {
         Timestamp closed = Timestamp.Parse("2026-12-01T00:00:00.000Z");
         Money amount = new(100, Currency.Brl);
@@ -62,13 +62,11 @@ public sealed class MoneyForecastTests(OneCompany company)
                 new Payment(2, s_a, s_b, amount, PaymentState.Reported, Digest.Zero),
             ]);
         Timestamp due = closed.Plus(MoneyForecast.PaymentTime);
-        Assert.Empty(MoneyForecast.Overdue([period], Rules.Default, due));
-        OpenPayment late = Assert.Single(
-            MoneyForecast.Overdue([period], Rules.Default, due.Plus(TimeSpan.FromMilliseconds(1))));
+        OpenPayment late = Assert.Single(MoneyForecast.Open([period], Rules.Default));
         Assert.Equal((3, 2, due), (late.Period, late.Payment.Number, late.Due));
         Rules quick = Rules.Default with { PaymentMs = 60_000 };
         Assert.Equal(
             closed.Plus(TimeSpan.FromMinutes(1)),
-            Assert.Single(MoneyForecast.Overdue([period], quick, due)).Due);
+            Assert.Single(MoneyForecast.Open([period], quick)).Due);
     }
 }

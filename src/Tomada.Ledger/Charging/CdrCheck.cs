@@ -99,7 +99,7 @@ public static class CdrCheck
             : null;
     }
 
-    /// <summary>Returns a CDR with the fields that pricing leaves open taken from another.</summary>
+    /// <summary>Copies the fields that pricing does not decide from another CDR.</summary>
     internal static Cdr InStateOf(Cdr priced, Cdr other) => priced with
     {
         ExceededPowerW = other.ExceededPowerW,

@@ -115,7 +115,9 @@ internal static class WriteOffRules
             return ended;
         }
 
-        if (state.Edition.SharesEveryLoss)
+        // One member alone must not end a payment that is not due yet, and set it off later.
+        bool isHasty = payment.State == PaymentState.Instructed && VotesNeeded(state, payment) == 1;
+        if (state.Edition.SharesEveryLoss && !isHasty)
         {
             return null;
         }

@@ -58,6 +58,9 @@ public static class Outages
     /// Extends a deadline by the outages since its start. An outage that began after the deadline
     /// does not count, so a deadline that has passed stays passed.
     /// </summary>
+    public static Timestamp Extend(LedgerState state, Timestamp start, Timestamp deadline) =>
+        Extend(new Working(state, state.Time), start, deadline);
+
     internal static Timestamp Extend(Working state, Timestamp start, Timestamp deadline)
     {
         foreach (TimeWindow outage in Of(state))

@@ -34,10 +34,13 @@ internal static class MoneyForecast
            select new Position(same.Key.Company, new Money(same.Sum(), same.Key.Currency)),
     ];
 
-    /// <summary>Payments that their payees have not confirmed in time, the oldest first.</summary>
-    public static ImmutableArray<OpenPayment> Overdue(
-        IEnumerable<Period> periods, Rules rules, Timestamp now) =>
-        [.. Open(periods, rules).Where(each => each.Due < now)];
+    /// <summary>Lists the open payments, whose due times outages have extended.</summary>
+    public static ImmutableArray<OpenPayment> Open(LedgerState state) =>
+    [
+        .. from each in Open(state.Periods.Values, state.Rules)
+           let closed = state.Periods[each.Period].Until!.Value
+           select each with { Due = Outages.Extend(state, closed, each.Due) },
+    ];
 
     /// <summary>Payments that their payees have not confirmed, the oldest first.</summary>
     public static ImmutableArray<OpenPayment> Open(IEnumerable<Period> periods, Rules rules)

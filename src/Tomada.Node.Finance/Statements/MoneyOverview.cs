@@ -18,7 +18,6 @@ internal static class MoneyOverview
     {
         OpenPeriod open = OpenPeriod.Of(state);
         ImmutableArray<Position> running = MoneyForecast.Running(state);
-        IEnumerable<Period> periods = state.Periods.Values;
         return new MoneyOverviewAnswer(
             open.Period.Number,
             open.Period.From,
@@ -28,8 +27,8 @@ internal static class MoneyOverview
             [.. periods.Where(each => each.State == PeriodState.Closed)],
             [.. running],
             [.. MoneyForecast.Sum([.. open.Positions, .. open.Unaccepted, .. running])],
-            [.. MoneyForecast.Overdue(periods, state.Rules, now).Select(x => Describe(state, x))],
-            [.. MoneyForecast.Open(periods, state.Rules).Select(each => Describe(state, each))],
+            [.. MoneyForecast.Open(state).Where(x => x.Due < now).Select(x => Describe(state, x))],
+            [.. MoneyForecast.Open(state).Select(each => Describe(state, each))],
             [.. Disputes(state)],
             [.. Limits(state)],
             PeriodSchedule.NextEnd(state.Rules, now));

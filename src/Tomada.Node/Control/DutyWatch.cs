@@ -69,7 +69,7 @@ internal sealed class DutyWatch(CompanyId self)
 
         _payments =
         [
-            .. from each in MoneyForecast.Open(state.Periods.Values, state.Rules)
+            .. from each in MoneyForecast.Open(state)
                where each.Payment.ReferenceHash is not null && each.Payment.From != self
                select new PaymentId(each.Period, each.Payment.Number),
         ];

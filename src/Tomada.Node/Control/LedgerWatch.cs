@@ -67,7 +67,7 @@ internal sealed class LedgerWatch(CompanyId self)
         {
             _payments =
             [
-                .. MoneyForecast.Open(state.Periods.Values, state.Rules)
+                .. MoneyForecast.Open(state)
                     .Where(each => each.Payment.From == self || each.Payment.To == self),
             ];
         }

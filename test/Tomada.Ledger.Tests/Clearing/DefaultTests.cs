@@ -48,6 +48,18 @@ public class DefaultTests
     }
 
     [Fact]
+    public void In_a_network_of_two_the_creditor_waits_for_the_deadline_to_write_off()
+    {
+        _world.Leave(C);
+        _world.Owes(A, B, 500);
+        VoteWriteOff vote = new(_world.CloseOpen(), 1, Approves: true);
+
+        Assert.Equal(ReasonCode.WriteOffTooEarly, _world.ReasonOf(B, vote));
+        _world.PassDays(5);
+        _world.Apply(B, vote);
+    }
+
+    [Fact]
     public void An_overdue_member_pays_its_own_creditor()
     {
         _world.Owes(A, C, 100);

@@ -76,6 +76,41 @@ public sealed class SchemaTests(Database database)
     }
 
     [Fact]
+    public async Task The_released_schema_is_migrated_and_keeps_its_rows()
+    {
+        await using StoredChain chain = new(Read(Network));
+        (PostgresConfig fresh, PostgresConfig old) = (database.NewSchema(), database.NewSchema());
+        await WriteAsync(chain.Writer(fresh));
+        await using (SqlTransaction sql = await SqlTransaction.BeginAsync(chain.Target(old), Stop))
+        {
+            await PostgresSchema.PrepareAsync(
+                sql, chain.Target(old), chain.Newest.State.Genesis, PostgresSchema.Migrations[..1]);
+            await sql.SaveAsync();
+        }
+
+        foreach (string table in await database.QueryAsync(
+            old,
+            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema "
+            + "AND tablename <> 'sync_status'"))
+        {
+            await database.QueryAsync(old, $"INSERT INTO {table} TABLE {fresh.Schema}.{table}");
+        }
+
+        await using (SqlTransaction sql = await SqlTransaction.BeginAsync(chain.Target(old), Stop))
+        {
+            await PostgresSchema.PrepareAsync(
+                sql, chain.Target(old), chain.Newest.State.Genesis, PostgresSchema.Migrations);
+            await sql.SaveAsync();
+        }
+
+        const string lines = "SELECT t::text FROM statement_lines t ORDER BY 1";
+        Assert.Equal(await database.DumpAsync(fresh), await database.DumpAsync(old));
+        Assert.NotEmpty(await database.QueryAsync(old, lines));
+        Assert.Equal(
+            await database.QueryAsync(fresh, lines), await database.QueryAsync(old, lines));
+    }
+
+    [Fact]
     public async Task The_manual_lists_every_column_and_its_queries_return_rows()
     {
         await using StoredChain chain = new(Read(Network));

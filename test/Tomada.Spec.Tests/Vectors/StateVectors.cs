@@ -195,6 +195,12 @@ internal sealed class StateVectors
         rows.Add(Tables.UpgradedTo, Tables.OnlyRow, 3);
         rows.Add(Tables.Parked, TimerWork.All(TimerKind.PeriodSchedule), new Parking(7, 1));
         rows.Add(Tables.Reports, AdHoc.Report.Session, AdHoc.Reported);
+        AddEdition4(rows);
+        return rows;
+    }
+
+    private static void AddEdition4(StateVectors rows)
+    {
         Timestamp at = AdHoc.Report.End;
         DebtorId parties = new(Sample.B, Sample.A);
         rows.Add(Tables.Outages, Tables.OnlyRow, [new(at, at.Plus(TimeSpan.FromDays(4)))]);
@@ -203,7 +209,6 @@ internal sealed class StateVectors
         rows.Add(Tables.DisputeFloods, parties, at);
         rows.Add(Tables.WrittenOffDebts, new DebtId(parties, Currency.Brl), 1_100);
         rows.Add(Tables.NettingCursor, Tables.OnlyRow, (ChargeId)AdHoc.Report.Session);
-        return rows;
     }
 
     private static PendingOffer Offer => new(
