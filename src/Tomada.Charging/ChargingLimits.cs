@@ -114,10 +114,6 @@ public static class ChargingLimits
     /// until the first meter reading.</summary>
     public static TimeSpan FirstReading { get; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>A session at the OCPP gateway is held for staff if it ends with this much billed
-    /// parking, because its connector may only have failed to report that it is free.</summary>
-    public static TimeSpan DoubtfulParking { get; } = TimeSpan.FromHours(12);
-
     /// <summary>How many times the usual margin of a cap a CPO may ask for in advance.</summary>
     public const int NeededAheadMax = 4;
 

@@ -114,16 +114,55 @@ public class SpendingTests
             Assert.Null(BillingPolicy.WhyHeld(session with { Decided = session.Last }, _site));
         });
 
-    [Theory]
-    [InlineData(719, 1, false)]
-    [InlineData(720, 1, true)]
-    [InlineData(720, 0, false)]
-    public void Twelve_hours_of_billed_parking_are_held(int minutes, long perHour, bool isHeld)
+    [Fact]
+    public void A_backdated_session_gets_the_present_budget() => Assert.Equal(
+        Brl(100),
+        new SessionsConfig(DailyBudget: [Brl(100)]).LimitsIn(Currency.Brl)
+            .Or(new SessionsConfig().LimitsIn(Currency.Brl)).Daily);
+
+    [Fact]
+    public void The_default_standing_total_is_a_tenth_of_the_credit_limit() => Assert.Equal(
+        Brl(10_000_000), new SessionsConfig().OfflineLimitsIn(Currency.Brl, Rules.Default).Total);
+
+    [Fact]
+    public void Nothing_more_is_signed_for_a_CPO_that_has_half_of_the_credit_limit()
+    {
+        // The reservation holds its price cap.
+        long owed = _site.Leg.Request.PriceCap.Amount;
+        Assert.Null(Check(2 * owed));
+        LimitBreach breach = Check((2 * owed) - 1)!;
+        CapPolicy policy = PolicyOf(200, 0, 9_000, 0) with { NoCredit = breach };
+        Voucher voucher = _site.Charge(1, cap: 1_000).Voucher!;
+        ProgressCall call =
+            new(voucher.Id, null, Spare, At(0), At(60), 9_000, Brl(1_800), false, null, null);
+
+        Assert.Contains("half of the network's credit limit", breach.Why);
+        Assert.Equal(breach, policy.First(At(0), "UTC").Breach);
+        Assert.Equal(new CapResult(Brl(1_000), breach), policy.Next(voucher, call, At(60), null));
+        _site.Apply(new SetCreditLimit(Emsp, Currency.Brl, 10 * owed));
+        Assert.Null(Check(owed));
+
+        LimitBreach? Check(long limit)
+        {
+            Rules rules = _site.State.Rules;
+            SetRules vote = new(rules with { Version = rules.Version + 1, CreditLimit = limit });
+            foreach (CompanyId member in LedgerWorld.Companies)
+            {
+                _site.World.Submit(member, vote);
+            }
+
+            Assert.Equal(limit, _site.State.Rules.CreditLimit);
+            return SpendingLimits.CheckCredit(_site.State, Emsp, Cpo, Currency.Brl);
+        }
+    }
+
+    [Fact]
+    public void A_car_that_is_parked_overnight_is_billed()
     {
         OcpiPrice[] prices =
         [
             new(PriceDimension.Energy, 2_000_000, null, 1),
-            new(PriceDimension.ParkingTime, perHour * 1_000_000, null, 1),
+            new(PriceDimension.ParkingTime, 1_000_000, null, 1),
         ];
         _site.Apply(new PutOcpiTariff(
             LedgerWorld.TariffOf(Cpo),
@@ -134,11 +173,11 @@ public class SpendingTests
         ReportRequest report = session.Report with
         {
             Gateway = true,
-            Readings = session.Report.Readings.Add(new(At(30 + minutes), 10_000)),
+            Readings = session.Report.Readings.Add(new(At(780), 10_000)),
         };
         session = _site.Priced(session with { State = CpoState.Reporting, Report = report });
 
-        Assert.Equal(isHeld, BillingPolicy.WhyHeld(session, _site) is not null);
+        Assert.Null(BillingPolicy.WhyHeld(session, _site));
     }
 
     private static TariffContent TariffOf(

@@ -1,4 +1,3 @@
-using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -155,7 +154,7 @@ public static class BillingPolicy
         }
 
         // The eMSP promised the offline limit when it listed the card.
-        if (grant.IsLate == true && cap.Amount < cost.Amount
+        if (grant.IsLate == true && !session.HasAgreedCap && cap.Amount < cost.Amount
             && cap.Amount < costs.OfflineLimit(session).Amount)
         {
             return $"it started offline and cost {cost}, but {grant.Home} signed only for {cap}";
@@ -169,7 +168,7 @@ public static class BillingPolicy
                 + $"one, which gives {cost}";
         }
 
-        return WhyParkingInDoubt(session, cost, costs);
+        return null;
     }
 
     /// <summary>
@@ -241,20 +240,5 @@ public static class BillingPolicy
         return outcome.IsApplied || cdr?.Session != old?.Session || isLive != wasLive
             ? null
             : new(CpoState.Held, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
-    }
-
-    private static string? WhyParkingInDoubt(CpoSession session, Money cost, SessionCosts costs)
-    {
-        EnergyReading full = session.Readings().First(x => x.EnergyWh >= session.Total.EnergyWh);
-        if (session.Report.Gateway != true
-            || session.Total.At.Since(full.At) < ChargingLimits.DoubtfulParking)
-        {
-            return null;
-        }
-
-        Money parking = cost - costs.Priced(session with { Decided = full }).Cost!.Value;
-        return parking.Amount > 0
-            ? $"the parking is in doubt: it costs {parking}, and charging ended at {full.At}"
-            : null;
     }
 }

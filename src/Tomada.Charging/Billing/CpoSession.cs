@@ -146,6 +146,11 @@ public sealed record CpoSession(
     /// <summary>The cost, limited to the voucher's cap.</summary>
     public Money? CappedCost => Voucher?.Cap.Amount < Cost?.Amount ? Voucher!.Cap : Cost;
 
+    /// <summary>Whether its cap is the one that the standing voucher announced before the start.
+    /// </summary>
+    public bool HasAgreedCap =>
+        Voucher is { } voucher && voucher.Cap == Grant!.Standing?.Signed.Voucher.SessionCap;
+
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
         || (!IsEndSent && HasPayer) || Next is not null || IsHeldWithUnusedLeg;

@@ -107,6 +107,22 @@ public static class StandingPolicy
             : null;
     }
 
+    /// <summary>
+    /// Returns whether an eMSP's voucher should replace the one that a session has. Without a CDR,
+    /// one that covers the cost replaces a standing voucher, whose total may be used up.
+    /// </summary>
+    public static bool IsBetter(LedgerState state, CpoSession session, Voucher offered)
+    {
+        Voucher held = session.Voucher!;
+        if (held.Standing is null || session.CappedCost != session.Cost)
+        {
+            return offered.Cap.Amount > held.Cap.Amount;
+        }
+
+        return offered.Standing is null && offered.Cap.Amount >= session.Cost?.Amount
+            && BillingPolicy.FindCdr(state, session).Cdr is null;
+    }
+
     /// <summary>Returns the session under its standing voucher, or null if that gains nothing.
     /// </summary>
     public static CpoSession? Adopt(LedgerState state, CpoSession session, SessionCosts costs)

@@ -58,6 +58,9 @@ public sealed record CapPolicy(
     /// </summary>
     public long? SignedToday { get; init; }
 
+    /// <summary>Present if the debt to the CPO is so high that nothing more is signed.</summary>
+    public LimitBreach? NoCredit { get; init; }
+
     public TimeSpan Ahead => ChargingLimits.Scaled(ChargingLimits.CapAhead, ClockFactor);
 
     private Currency Currency => Tariffs[0].Currency;
@@ -108,7 +111,9 @@ public sealed record CapPolicy(
         }
 
         long signed = voucher.Cap.Amount;
-        long affordable = signed + (Limits.Daily.Amount - SignedToday) ?? long.MaxValue;
+        long affordable = NoCredit is null
+            ? signed + (Limits.Daily.Amount - SignedToday) ?? long.MaxValue
+            : signed;
         bool isNear = signed - cost < (margin + 1) / 2;
         long wanted = isNear ? Math.Min(Limited(cost + margin).Amount, affordable) : signed;
         Money cap = new(Math.Max(signed, wanted), Currency);
@@ -150,8 +155,8 @@ public sealed record CapPolicy(
             : null;
     }
 
-    private LimitBreach? CheckBudget(long more) =>
-        SignedToday is { } signed ? Limits.CheckDay(new Money(signed + more, Currency)) : null;
+    private LimitBreach? CheckBudget(long more) => NoCredit
+        ?? (SignedToday is { } signed ? Limits.CheckDay(new Money(signed + more, Currency)) : null);
 
     /// <summary>Returns the most that the reported session can really have cost.</summary>
     private long Plausible(

@@ -22,7 +22,8 @@ namespace Tomada.Charging;
 /// all that a tariff can have.</param>
 /// <param name="OfflineBudget">The most that one CPO can bill under standing vouchers within about
 /// the network's report time, with one amount for each currency. Default: 100,000 EUR and the same
-/// order of magnitude in other currencies, or dailyBudget if that is less.</param>
+/// order of magnitude in other currencies, but at most dailyBudget and a tenth of the network's
+/// credit limit.</param>
 public sealed record SessionsConfig(
     long? EnergyMaxWh = null, int? HoursMax = null, ImmutableArray<Money>? CostMax = null,
     ImmutableArray<Money>? KwhPriceMax = null, ImmutableArray<Money>? DailyBudget = null,
@@ -69,10 +70,12 @@ public sealed record SessionsConfig(
 
     /// <summary>Returns the terms of a standing voucher: its cap per session and its total.
     /// </summary>
-    public (Money SessionCap, Money Total) OfflineLimitsIn(Currency currency)
+    public (Money SessionCap, Money Total) OfflineLimitsIn(Currency currency, Rules rules)
     {
         SpendingLimits limits = LimitsIn(currency);
-        long usual = CurrencyScale.Like(ChargingLimits.OfflineBudgetEuros, currency).Amount;
+        long usual = Math.Min(
+            CurrencyScale.Like(ChargingLimits.OfflineBudgetEuros, currency).Amount,
+            rules.CreditLimit / 10);
         long total = (OfflineBudget ?? []).Where(each => each.Currency == currency)
             .Select(each => each.Amount).DefaultIfEmpty(Math.Min(usual, limits.Daily.Amount)).Min();
         long cap = Math.Min(

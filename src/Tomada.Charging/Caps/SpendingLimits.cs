@@ -4,14 +4,23 @@ using Tomada.Primitives;
 namespace Tomada.Charging;
 
 /// <summary>A limit that kept an eMSP's node from signing or accepting an amount.</summary>
-/// <param name="Setting">The setting in tomada.json that changes the limit.</param>
+/// <param name="Setting">The setting in tomada.json, or the rule, that has the limit.</param>
 /// <param name="What">The amount and the limit.</param>
 public sealed record LimitBreach(string Setting, string What)
 {
     public const string Budget = "sessions.dailyBudget";
 
+    public const string Credit = "creditLimit";
+
     /// <summary>The reason that the CPO gets.</summary>
-    public string Why => $"{What} (the eMSP's {Setting})";
+    public string Why => Setting == Credit
+        ? $"{What} (the CPO has set no credit limit for the eMSP)"
+        : $"{What} (the eMSP's {Setting})";
+
+    /// <summary>What the eMSP's staff can do.</summary>
+    public string Remedy => Setting == Credit
+        ? "pay the debt, or ask the CPO to run 'tomada company set-credit-limit'"
+        : $"change {Setting} in tomada.json and restart the node";
 }
 
 /// <summary>What an eMSP's node promises by itself in one currency.</summary>
@@ -25,13 +34,41 @@ public sealed record SpendingLimits(
     bool IsAccepted, Money Session, Money Kwh, Money Daily, long StopAtWh, TimeSpan StopAfter)
 {
     /// <summary>
-    /// Returns the higher of each limit. A session gets this of the limits at its start and the
-    /// present ones: lowering a limit changes nothing for it, and raising one lets it through.
+    /// Returns the higher of each limit. A session gets this of the present limits and those at its
+    /// start: lowering a limit changes nothing for it, and raising one lets it through. The daily
+    /// budget stays, because a CPO could backdate any number of starts.
     /// </summary>
     public SpendingLimits Or(SpendingLimits other) => new(
         IsAccepted || other.IsAccepted, Max(Session, other.Session), Max(Kwh, other.Kwh),
-        Max(Daily, other.Daily), Math.Max(StopAtWh, other.StopAtWh),
+        Daily, Math.Max(StopAtWh, other.StopAtWh),
         StopAfter > other.StopAfter ? StopAfter : other.StopAfter);
+
+    /// <summary>
+    /// Checks that one CPO does not use up the network's credit limit, which would lock the eMSP
+    /// out at the others. A debt under the CPO's own limit does not count against the network's.
+    /// </summary>
+    public static LimitBreach? CheckCredit(
+        LedgerState state, CompanyId home, CompanyId owner, Currency currency)
+    {
+        DebtId debt = new(new DebtorId(owner, home), currency);
+        if (home == owner || state.Members.Count <= 2)
+        {
+            return null;
+        }
+
+        if (CreditRules.LimitOf(state, debt) is not null)
+        {
+            return null;
+        }
+
+        Money owed = new(CreditRules.OwedIn(state, debt), currency);
+        Money limit = new(state.Rules.CreditLimit, currency);
+        return owed.Amount > limit.Amount / 2
+            ? new(
+                LimitBreach.Credit,
+                $"a debt of {owed} is above half of the network's credit limit of {limit}")
+            : null;
+    }
 
     /// <summary>Checks a tariff's currency and its prices per kWh, as the tariff states them.
     /// </summary>

@@ -90,7 +90,8 @@ public sealed class EventFeedTests : IAsyncDisposable
         using SqliteConnection own = ShippingNode.Connect(_active.Data, Databases.Cards.FileName);
         own.Execute("INSERT INTO lists VALUES ('br-bbb', 1, 1, 1, 0, NULL, 0, 0)");
         Assert.Equal(1, Copy()!.Number);
-        own.Execute("INSERT INTO listed VALUES ('CARD', 'br-bbb', x'01', 1, 1, NULL, 0, 1, 1)");
+        own.Execute(
+            "INSERT INTO listed VALUES ('CARD', 'br-bbb', x'01', 1, 1, NULL, 0, 1, 1, NULL)");
         Assert.Equal(1, Copy()!.Number);
         Apply();
 

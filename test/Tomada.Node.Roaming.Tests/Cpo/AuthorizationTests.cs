@@ -71,6 +71,7 @@ public sealed class AuthorizationTests : IAsyncDisposable
     public async Task Without_the_emsp_only_a_whitelisted_card_on_a_fresh_list_charges(
         bool isWhitelisted, bool isFresh, string result)
     {
+        await Emsp.SendStandingAsync(10_000, 100_000);
         Emsp.IsReachable = false;
         Emsp.Cards[CpoWorld.Card] = new(
             CpoWorld.Home, "alias", true,

@@ -211,7 +211,7 @@ public sealed class BillingTests : IAsyncDisposable
         string? rejects, string state)
     {
         Emsp.IsReachable = false;
-        ReportRequest report = _world.Charge(await _world.BeginAsync(), 30, 30_000);
+        ReportRequest report = _world.Charge(await _world.BeginUncoveredAsync(), 30, 30_000);
         await _world.SendAsync(report);
         CpoSession stopped =
             await _world.UntilAsync(report, x => x.Stop is not null, retriesOutage: true);

@@ -92,6 +92,11 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
         return Begin(decision.Reply!.Authorization);
     }
 
+    /// <summary>Does the same for a start that the station made by itself, which needs no standing
+    /// voucher.</summary>
+    public async Task<ReportRequest> BeginUncoveredAsync() =>
+        Begin((await TapAsync(startedAt: Ledger.Now())).Reply!.Authorization);
+
     public ReportRequest Begin(Digest? authorization) =>
         new(new MessageId(Guid.CreateVersion7()), Evse, Ledger.Now(), [], authorization);
 

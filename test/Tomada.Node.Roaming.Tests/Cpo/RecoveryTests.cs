@@ -19,6 +19,7 @@ public sealed class RecoveryTests : IAsyncDisposable
     [InlineData(false)]
     public async Task A_few_lost_calls_do_not_stop_a_session_above_its_limit(bool hasVoucher)
     {
+        await Emsp.SendStandingAsync(10_000, 100_000);
         (Emsp.Cap, Emsp.IsReachable) = (1_000, hasVoucher);
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 50, 50_000);
         (Emsp.IsReachable, Emsp.LostCalls) = (true, 3);
@@ -71,6 +72,7 @@ public sealed class RecoveryTests : IAsyncDisposable
         (LegId leg, Timestamp from) = _world.Ledger.Reserve(CpoWorld.Home, CpoWorld.Evse, secret);
         _world.Pass(from.Since(_world.Ledger.Now()));
         Emsp.DueLeg = new LegSecret(leg, CpoWorld.Evse, secret);
+        await Emsp.SendStandingAsync(10_000, 100_000);
         Emsp.LostCalls = isStartedByStation ? 0 : 1;
 
         CardVerdict tap = await _world.TapAsync(startedAt: isStartedByStation ? from : null);

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 
@@ -91,6 +92,70 @@ public sealed class StandingTests : IAsyncDisposable
         await _world.FinishAsync(report with { Authorization = late.Reply!.Authorization });
 
         Assert.Equal(1_000, _world.Ledger.State.Cdrs.Values.Single().Total.Amount);
+    }
+
+    [Fact]
+    public async Task Without_one_only_own_cards_start_offline()
+    {
+        Emsp.IsReachable = false;
+
+        Assert.Contains("no standing voucher in BRL", (await _world.TapAsync()).Why);
+        Assert.Null((await _world.TapAsync(CpoWorld.OwnCard)).Why);
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(0, false)]
+    public async Task It_covers_a_card_that_was_blocked_after_the_start(int minutes, bool isCovered)
+    {
+        await Emsp.SendStandingAsync(5_000, 20_000);
+        Timestamp start = _world.Ledger.Now();
+        Emsp.Cards[CpoWorld.Card] = Emsp.Cards[CpoWorld.Card] with
+        {
+            IsValid = false,
+            OfflineUntil = _world.Cpo.Wall.GetUtcNow().AddMinutes(minutes),
+        };
+        _world.Pass(TimeSpan.FromHours(1));
+
+        Grant grant = _world.Cpo.Cards.CreateOffline(CpoWorld.Card, CpoWorld.Evse, start)!;
+
+        Assert.Equal(isCovered, grant.Standing is not null);
+    }
+
+    [Fact]
+    public async Task A_cost_above_the_announced_cap_is_billed_at_that_cap_without_a_wait()
+    {
+        await Emsp.SendStandingAsync(500, 20_000);
+        ReportRequest report = await ChargeOfflineAsync();
+        (Emsp.Cap, Emsp.Raises, Emsp.Stops, Emsp.IsReachable) = (500, false, "costMax", true);
+
+        await _world.UntilAsync(report, x => x.State == CpoState.Billed);
+
+        Assert.Equal(500, _world.Ledger.State.Cdrs.Values.Single().Total.Amount);
+    }
+
+    [Fact]
+    public async Task A_session_that_finds_the_total_used_up_is_billed_when_the_emsp_is_back()
+    {
+        await Emsp.SendStandingAsync(1_500, 1_500);
+        ReportRequest report = await ChargeOfflineAsync();
+        _world.Fail = body => body is ReportCharge own ? UseTotalFirst(own) : null;
+        _world.Pass(ChargingLimits.StandingWait);
+        await _world.UntilAsync(report, x => x.Review is not null, retriesOutage: true);
+
+        (Emsp.Cap, Emsp.IsReachable) = (1_000, true);
+
+        CpoSession done = await _world.UntilAsync(report, x => !x.IsOpen);
+        Assert.Equal((CpoState.Billed, null), (done.State, done.Review));
+        Assert.Null(_world.Reports[^1].Voucher.Voucher.Standing);
+
+        Submission? UseTotalFirst(ReportCharge own)
+        {
+            _world.Fail = _ => null;
+            Voucher other = own.Voucher.Voucher with { Id = Digest.Of([1]) };
+            _world.Ledger.Submit(own with { Voucher = own.Voucher with { Voucher = other } });
+            return null;
+        }
     }
 
     /// <summary>Charges for 10.00 while the eMSP is unreachable.</summary>

@@ -65,6 +65,23 @@ public sealed class StartTermsTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData(CpoState.Billed)]
+    [InlineData(CpoState.WrittenOff)]
+    public async Task Staff_can_decide_while_a_session_waits_for_its_emsp(CpoState state)
+    {
+        ReportRequest report = await ChargeOfflineAsync();
+        (Emsp.Cap, Emsp.Raises, Emsp.Stops, Emsp.IsReachable) = (500, false, "costMax", true);
+        Digest id = (await _world.UntilAsync(report, EmspCalls.IsWaiting)).Id;
+
+        ReviewResult result = await (state == CpoState.Billed
+            ? _world.Cpo.Review.BillAsync(id, null, null, null)
+            : _world.Cpo.Review.WriteOffAsync(id, null));
+
+        Assert.Null(result.Why);
+        Assert.Equal(state, (await _world.UntilAsync(report, x => !x.IsOpen)).State);
+    }
+
+    [Theory]
     [InlineData(9, CpoState.Held)]
     [InlineData(1, CpoState.Billed)]
     public async Task A_voucher_for_a_later_tariff_never_bills_more_by_itself(
@@ -117,7 +134,7 @@ public sealed class StartTermsTests : IAsyncDisposable
     private async Task<ReportRequest> ChargeOfflineAsync()
     {
         Emsp.IsReachable = false;
-        ReportRequest report = _world.Charge(await _world.BeginAsync(), 10, 5_000);
+        ReportRequest report = _world.Charge(await _world.BeginUncoveredAsync(), 10, 5_000);
         await _world.SendAsync(CpoWorld.Ended(report));
         await _world.UntilAsync(report, x => x.State == CpoState.Reporting);
         return report;

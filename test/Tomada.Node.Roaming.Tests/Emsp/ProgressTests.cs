@@ -187,6 +187,34 @@ public class ProgressTests
         Assert.Equal(id, world.Service.SessionsOf("ana", 9).Single().Cdr!.Session);
     }
 
+    [Theory]
+    [InlineData(false, 800, CdrState.Disputed)]
+    [InlineData(true, 800, CdrState.Accepted)]
+    [InlineData(true, 100, CdrState.Acknowledged)]
+    public async Task A_standing_CDR_without_a_card_is_disputed_before_its_deadline(
+        bool namesCard, long kwhMax, CdrState expected)
+    {
+        await using EmspWorld world = new(new SessionsConfig(KwhPriceMax: [Brl(kwhMax)]));
+        await world.Service.Standing.SendAsync(Owner, Stop);
+        (StandingVoucher standing, byte[] signature) = world.Standing.Single();
+        SignedVoucher voucher = StandingVouchers.For(
+            standing, signature, Digest.Of([5]), (new(Owner, "site"), "America/Bahia"),
+            Vouchers.TariffOf(world.Ledger.State, EmspWorld.Evse)!.Value);
+        world.Wall.Advance(10 * s_minute);
+        SessionId id = world.Report(voucher, standing.IssuedAt, 9_000);
+        await world.Service.NoteCdrsAsync([id], Stop);
+        ClearingHandler clearing = Clear(world);
+        world.Wall.Advance(TimeSpan.FromHours(65));
+        clearing.Work(Stop);
+        Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
+
+        await world.AuthorizeAsync(namesCard ? "ana" : "x", standing.IssuedAt, voucher.Voucher.Id);
+        world.Wall.Advance(TimeSpan.FromHours(2));
+        clearing.Work(Stop);
+
+        Assert.Equal(expected, world.Ledger.State.Cdrs[id].State);
+    }
+
     [Fact]
     public async Task A_replaced_CDR_and_repeated_credits_leave_the_newest_amount()
     {

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Drivers;
@@ -59,6 +60,24 @@ public class QuoteTests
 
         Assert.Equal(Brl(1_500), quote.Maximum);
         Assert.Null((await world.ProgressAsync(first, 1_000, cost: 1_500)).Stop);
+    }
+
+    [Theory]
+    [InlineData(350_000)]
+    [InlineData(22_000)]
+    public async Task A_small_quote_covers_the_first_reading_of_a_strong_EVSE(int powerW)
+    {
+        await using EmspWorld world = new();
+        PutEvse evse = world.Ledger.State.Evses[EmspWorld.Evse].Published;
+        Connector first = evse.Connectors[0] with { MaxPowerW = powerW };
+        evse = evse with { Connectors = [first, first with { Number = 2, MaxPowerW = 350_000 }] };
+        Assert.Null(world.Ledger.Submit(Owner, evse).Why);
+
+        Voucher voucher = (await StartAsync(world, Ask(world, 5_000).Quote)).Voucher;
+
+        TariffContent tariff = TariffContent.Find(world.Ledger.State, voucher.Tariffs[0])!;
+        Money least = CapPolicy.Least(tariff, voucher.TimeZone, 350_000, world.Now);
+        Assert.InRange(voucher.Cap.Amount, least.Amount, long.MaxValue);
     }
 
     private static QuoteReply Ask(EmspWorld world, long energyWh) => Quotes.Make(

@@ -126,8 +126,46 @@ public class TermsTests
         Assert.Equal(wasDown ? 2 : 1, late.Tariffs.Length);
         Assert.True(wasDown || Earlier(start) == old);
 
-        Digest? Earlier(Timestamp at) =>
-            world.Service.Tariffs.FindEarlier(world.Ledger.State, s_day, at)?.Hash();
+        Digest? Earlier(Timestamp at) => FindEarlier(world, at);
+    }
+
+    [Fact]
+    public async Task An_EVSE_that_gets_another_tariff_ID_keeps_the_price_of_the_start()
+    {
+        await using EmspWorld world = new();
+        Digest old = Vouchers.TariffOf(world.Ledger.State, EmspWorld.Evse)!.Value;
+        Timestamp start = world.Now;
+        await Eventually.UntilAsync(() => world.Service.IsIdle);
+        world.Wall.Advance(s_hour);
+        await PointAsync(world, Currency.Brl);
+
+        Voucher late = (await world.AuthorizeAsync(startedAt: start)).Voucher!.Voucher;
+
+        Assert.Equal((old, old), (late.Tariffs.Single(), FindEarlier(world, start)));
+        Assert.DoesNotContain(old, (await world.VoucherAsync()).Voucher.Tariffs);
+    }
+
+    [Theory]
+    [InlineData(false, "BRL USD GBP")]
+    [InlineData(true, "BRL USD GBP CHF")]
+    public async Task Standing_vouchers_follow_the_currencies_of_EVSEs(bool isSet, string expected)
+    {
+        Currency[] all = [.. "EUR BRL USD GBP CHF".Split(' ').Select(Currency.Parse)];
+        await using EmspWorld world = new(new SessionsConfig(Currencies: isSet ? [.. all] : null));
+        world.Ledger.Submit(Owner, new PutTariff(new(Owner, "unused"), TariffIn(all[0])));
+        await Eventually.UntilAsync(() => world.Service.IsIdle);
+        int changes = 0;
+        world.Service.Standing.Changed += () => changes++;
+
+        foreach (Currency currency in all[1..])
+        {
+            await PointAsync(world, currency);
+            await world.Service.Standing.SendAsync(Owner, Stop);
+        }
+
+        Assert.Equal(3, changes);
+        Assert.Equal(
+            expected, string.Join(' ', world.Standing.Select(x => x.Voucher.Total.Currency)));
     }
 
     [Theory]
@@ -146,7 +184,9 @@ public class TermsTests
 
         Assert.Equal(
             Enumerable.Repeat((Brl(5_000), Brl(70_000)), count),
-            world.Standing.Select(each => (each.Voucher.SessionCap, each.Voucher.Total)));
+            world.Standing.Select(each => each.Voucher).Distinct()
+                .Select(each => (each.SessionCap, each.Total)));
+        Assert.Equal(count == 0 ? 0 : 3, world.Standing.Count);
     }
 
     [Fact]
@@ -162,6 +202,23 @@ public class TermsTests
 
         Assert.Contains("revoked", (await world.ProgressAsync(voucher, 0)).Stop);
         Assert.Equal(id, (await world.Stops.Reader.ReadAsync(Stop)).Authorization);
+    }
+
+    private static Digest? FindEarlier(EmspWorld world, Timestamp at) => world.Service.Tariffs
+        .FindEarlier(world.Ledger.State, Offer.At(world.Ledger.State, EmspWorld.Evse)[0], at)
+        ?.Hash();
+
+    private static Tariff TariffIn(Currency currency) =>
+        new(currency, [new([new PriceComponent(TariffDimension.Energy, 9_000_000, 1)])]);
+
+    /// <summary>Gives the EVSE a tariff with a new ID.</summary>
+    private static Task PointAsync(EmspWorld world, Currency currency)
+    {
+        TariffId id = new(Owner, $"new-{world.Ledger.State.Height}");
+        PutEvse evse = world.Ledger.State.Evses[EmspWorld.Evse].Published;
+        world.Ledger.Submit(Owner, new PutTariff(id, TariffIn(currency)));
+        Assert.Null(world.Ledger.Submit(Owner, evse with { Tariff = id }).Why);
+        return Eventually.UntilAsync(() => world.Service.IsIdle);
     }
 
     private static void Publish(EmspWorld world, TariffDimension type, long price) =>

@@ -297,6 +297,43 @@ public sealed class CardListTests : IAsyncDisposable
         Assert.False(await running);
     }
 
+    [Fact]
+    public async Task The_standing_voucher_is_sent_before_the_first_card()
+    {
+        _world.Members.Remove(C.Self);
+        TaskCompletionSource<bool> wasKnown =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+        CardService cpo = B;
+        A.Add(new(Ana));
+        A.OnOfflineList =
+            (_, _) => Task.FromResult(wasKnown.TrySetResult(cpo.Cards.Find(Ana) is not null));
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
+        using Supervisor tasks = new(new FakeTimeProvider(), NullLogger.Instance, stop.Token);
+        A.AddWorkers(tasks);
+        Task<bool> running = tasks.RunAsync(stop.Token);
+
+        Assert.False(await wasKnown.Task.WaitAsync(TimeSpan.FromSeconds(60), Stop));
+        await stop.CancelAsync();
+        Assert.False(await running);
+    }
+
+    [Fact]
+    public async Task A_CPO_remembers_until_when_a_blocked_card_was_allowed_offline()
+    {
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        Assert.Equal(Now + CardLimits.FreshFor, B.Cards.Find(Ana)!.OfflineUntil);
+
+        _world.Wall.Advance(TimeSpan.FromHours(1));
+        DateTimeOffset blockedAt = Now;
+        A.Own.Block(CardFilter.OfId(Ana));
+        await SendAsync(A, B);
+        _world.Wall.Advance(TimeSpan.FromHours(1));
+        await SendAsync(A, B);
+
+        Assert.Equal(blockedAt, B.Cards.Find(Ana)!.OfflineUntil);
+    }
+
     private static string Many(int count) =>
         string.Join('\n', Enumerable.Range(0, count).Select(i => $"AA{i:X6}"));
 

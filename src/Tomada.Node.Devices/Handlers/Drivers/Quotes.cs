@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Trips;
@@ -62,6 +63,10 @@ internal static class Quotes
         long energyWh = Math.Max(
             request.EnergyWh + EnergyIn(EmspLimits.QuoteOverrun),
             EnergyIn(EmspLimits.QuoteAtLeast));
+
+        // The CPO checks the first cap with the power of the EVSE's strongest connector.
+        long firstMs = (long)ChargingLimits.FirstReading.TotalMilliseconds;
+        energyWh = Math.Max(energyWh, EnergyCheck.PowerOf(evse.Published) * firstMs / HourMs);
         Money maximum = TariffBook.Most(
             state, tariff, new TimeWindow(now, new Timestamp(now.UnixMs + lengthMs)),
             Math.Min(energyWh, LedgerLimits.EnergyWhMax));

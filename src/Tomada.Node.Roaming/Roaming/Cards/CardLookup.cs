@@ -72,11 +72,16 @@ internal sealed class CardLookup(
 
     private ListedCard? FindListed(SqliteConnection db, string id) => db.Select(
         """
-        SELECT emsp, alias, NOT is_blocked AND ifnull(expires_at > ?2, 1), whitelist, confirmed_at
+        SELECT emsp, alias, NOT is_blocked AND ifnull(expires_at > ?2, 1), whitelist, confirmed_at,
+          min(confirmed_at + ?3,
+            iif(whitelist = 1 AND NOT is_blocked, ifnull(expires_at, confirmed_at + ?3),
+              offline_until))
         FROM listed CROSS JOIN lists USING (emsp) WHERE id = ?1 ORDER BY claim
         """,
         row => new ListedCard(
             CompanyId.Parse(row.GetString(0)), CardAliases.ToText(row.Blob(1)), row.GetBoolean(2),
-            (Whitelist)row.GetInt32(3), wall.GetUtcNow() - row.TimeOrNull(4) < CardLimits.FreshFor),
-        id, wall.NowMs()).Find(card => isMember(card.Home));
+            (Whitelist)row.GetInt32(3), wall.GetUtcNow() - row.TimeOrNull(4) < CardLimits.FreshFor,
+            row.TimeOrNull(5)),
+        id, wall.NowMs(), (long)CardLimits.FreshFor.TotalMilliseconds)
+        .Find(card => isMember(card.Home));
 }

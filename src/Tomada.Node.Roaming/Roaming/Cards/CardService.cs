@@ -66,7 +66,7 @@ internal sealed class CardService : IAsyncDisposable
 
     public ReceivedLists Received { get; }
 
-    /// <summary>Runs each time a CPO has confirmed a list that allows a card offline.</summary>
+    /// <summary>Runs before and after each exchange of a list that allows a card offline.</summary>
     public Func<CompanyId, CancellationToken, Task>? OnOfflineList { get; set; }
 
     /// <summary>The other members; none if this company has left.</summary>
@@ -174,13 +174,12 @@ internal sealed class CardService : IAsyncDisposable
         if (Others.Contains(cpo))
         {
             ListSender sender = SenderTo(cpo);
-            Due due = await sender.StepAsync(Own.Changed, stop);
-            if (OnOfflineList is { } then && sender is { IsResponding: true, ConfirmedAt: not null }
-                && Own.AllowsAnyOffline())
-            {
-                await then(cpo, stop);
-            }
+            Task changed = Own.Changed;
 
+            // The CPO accepts no card offline without a standing voucher, so that goes first.
+            await CoverAsync(cpo, sender, stop);
+            Due due = await sender.StepAsync(changed, stop);
+            await CoverAsync(cpo, sender, stop);
             return due;
         }
 
@@ -188,4 +187,10 @@ internal sealed class CardService : IAsyncDisposable
         _sending.TryRemove(cpo, out _);
         return Due.Done;
     }
+
+    private Task CoverAsync(CompanyId cpo, ListSender sender, CancellationToken stop) =>
+        OnOfflineList is { } cover && sender.IsResponding && Own.AllowsAnyOffline()
+            && Sent.Open(cpo).EndedAt is null
+            ? cover(cpo, stop)
+            : Task.CompletedTask;
 }

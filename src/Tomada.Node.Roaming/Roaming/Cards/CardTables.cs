@@ -119,6 +119,9 @@ internal static class CardTables
         -- Until when a CPO may rely on a card's earlier whitelist and on its earlier expiry.
         ALTER TABLE cards ADD COLUMN offline_until INTEGER;
         ALTER TABLE cards ADD COLUMN valid_until INTEGER;
+
+        -- Until when a listed card's earlier values allowed it offline.
+        ALTER TABLE listed ADD COLUMN offline_until INTEGER;
         """;
 
     /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>

@@ -18,8 +18,11 @@ internal enum Whitelist
 /// <param name="IsValid">False if the card is blocked or has expired.</param>
 /// <param name="Whitelist">What applies while the eMSP is unreachable.</param>
 /// <param name="IsListFresh">Whether the eMSP confirmed its list in the last 24 hours.</param>
+/// <param name="OfflineUntil">The wall time until which a fresh list allows it offline, or last
+/// did.</param>
 internal sealed record ListedCard(
-    CompanyId Home, string Alias, bool IsValid, Whitelist Whitelist, bool IsListFresh);
+    CompanyId Home, string Alias, bool IsValid, Whitelist Whitelist, bool IsListFresh,
+    DateTimeOffset? OfflineUntil = null);
 
 /// <summary>One of the company's own cards, as seen by one CPO.</summary>
 /// <param name="Number">The card's number in this node. It is safe to log.</param>

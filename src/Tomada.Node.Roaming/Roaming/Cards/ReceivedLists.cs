@@ -29,6 +29,10 @@ internal sealed record ReceivedConflict(string Id, byte[] Alias, CompanyId Holde
 internal sealed partial class ReceivedLists(
     CompanyId self, Database database, int cardsMax, TimeProvider wall, ILogger log)
 {
+    // ?1 is the time of the change. Whitelist 1 allows offline.
+    private const string KeepOfflineUntil = "offline_until = iif(whitelist = 1 AND NOT is_blocked, "
+        + "min(?1, ifnull(expires_at, ?1)), offline_until)";
+
     private readonly ConcurrentDictionary<CompanyId, SemaphoreSlim> _gates = [];
     private readonly TokenBuckets<CompanyId> _restarts =
         new(1 / 60.0, CardLimits.RestartsMax, wall);
@@ -72,7 +76,8 @@ internal sealed partial class ReceivedLists(
             row.TimeOrNull(4), row.GetInt64(5), row.GetInt64(6)),
         emsp.Value).SingleOrDefault();
 
-    private static void Apply(SqliteConnection db, string emsp, long generation, ListEntry card)
+    private static void Apply(
+        SqliteConnection db, string emsp, long generation, ListEntry card, long nowMs)
     {
         if (card.State == CardState.Removed)
         {
@@ -81,14 +86,14 @@ internal sealed partial class ReceivedLists(
         }
 
         db.Execute(
-            """
-            INSERT INTO listed VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8,
-              (SELECT ifnull(max(claim) + 1, 0) FROM listed WHERE id = ?1))
+            $"""
+            INSERT INTO listed VALUES (?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9,
+              (SELECT ifnull(max(claim) + 1, 0) FROM listed WHERE id = ?2), NULL)
             ON CONFLICT DO UPDATE SET
-              alias = ?3, type = ?4, whitelist = ?5, expires_at = ?6, is_blocked = ?7,
-              generation = ?8
+              alias = ?4, type = ?5, whitelist = ?6, expires_at = ?7, is_blocked = ?8,
+              generation = ?9, {KeepOfflineUntil}
             """,
-            card.Id, emsp, card.Alias, (int)card.Type, (int)card.Whitelist,
+            nowMs, card.Id, emsp, card.Alias, (int)card.Type, (int)card.Whitelist,
             CardTables.OrNull(card.ExpiresAt?.UnixMs),
             card.State == CardState.Blocked, generation);
     }
@@ -132,9 +137,9 @@ internal sealed partial class ReceivedLists(
         if (!page.Blocks.IsEmpty)
         {
             database.Write(db => page.Blocks.Sum(card => db.Execute(
-                "UPDATE listed SET is_blocked = 1 WHERE id = ?1 AND emsp = ?2 "
-                + "AND (alias = ?3 OR generation < ?4)",
-                card.Id, emsp.Value, card.Alias, list.Generation)));
+                $"UPDATE listed SET {KeepOfflineUntil}, is_blocked = 1 WHERE id = ?2 AND emsp = ?3 "
+                + "AND (alias = ?4 OR generation < ?5)",
+                wall.NowMs(), card.Id, emsp.Value, card.Alias, list.Generation)));
             Changed?.Invoke([.. page.Blocks.Select(each => each.Id)]);
         }
 
@@ -206,10 +211,10 @@ internal sealed partial class ReceivedLists(
     private bool TryStore(CompanyId emsp, ReceivedList list, ListPage page) =>
         database.Write(db => db.Attempt(() =>
         {
-            string name = emsp.Value;
+            (string name, long nowMs) = (emsp.Value, wall.NowMs());
             foreach (ListEntry card in page.Cards)
             {
-                Apply(db, name, list.Generation, card);
+                Apply(db, name, list.Generation, card, nowMs);
             }
 
             db.Execute("UPDATE lists SET position = ?2 WHERE emsp = ?1", name, page.Through);

@@ -248,7 +248,9 @@ internal sealed class CardAuthorizer(
             ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
             Alias: card.Alias,
             IsLate: startedAt is null ? null : true);
-        return state.Edition.HasStandingVouchers && WhyNotOffline(card) is null
+        bool wasAllowed = startedAt is { } began
+            && state.Clock.ToWall(began).UnixMs < card.OfflineUntil?.ToUnixTimeMilliseconds();
+        return state.Edition.HasStandingVouchers && (wasAllowed || WhyNotOffline(card) is null)
             ? grant with { Standing = covers.Find(grant, at.Key, startedAt ?? ledger.Now()) }
             : grant;
     }

@@ -22,6 +22,12 @@ internal sealed class EmspCalls(
     public static bool IsWaiting(CpoSession session) =>
         session.Review?.StartsWith(Waiting, StringComparison.Ordinal) == true;
 
+    /// <summary>Shows staff why an ended session waits for its eMSP; null ends that.</summary>
+    public static CpoSession NoteWait(CpoSession session, string? why) =>
+        session.State == CpoState.Reporting && (why is not null || IsWaiting(session))
+            ? session with { Review = why is null ? null : Waiting + why }
+            : session;
+
     /// <summary>Requests the voucher of a session that was authorized offline.</summary>
     /// <returns>The updated session, or null if the request must be repeated.</returns>
     public async Task<CpoSession?> RequestVoucherAsync(CpoSession session, CancellationToken ct)
@@ -135,7 +141,8 @@ internal sealed class EmspCalls(
                 Grant = higher is null ? now.Grant : now.Grant! with { Voucher = higher },
                 Stop = isEnded ? now.Stop : now.Stop ?? result.Stop ?? noCredit,
             };
-            bool isShort = isEnded && result.Voucher is not null && next.CappedCost != next.Cost;
+            bool isShort = isEnded && result.Voucher is not null && next.CappedCost != next.Cost
+                && next is { Decided: null, HasAgreedCap: false };
             return Changed(now, NoteWait(next, isShort ? result.Stop : null));
         });
     }
@@ -171,12 +178,6 @@ internal sealed class EmspCalls(
     private static CpoSession? Changed(CpoSession before, CpoSession after) =>
         after == before ? null : after;
 
-    /// <summary>Shows staff why an ended session waits for its eMSP; null ends that.</summary>
-    private static CpoSession NoteWait(CpoSession session, string? why) =>
-        session.State == CpoState.Reporting && (why is not null || IsWaiting(session))
-            ? session with { Review = why is null ? null : Waiting + why }
-            : session;
-
     /// <summary>
     /// Checks the credit for a running session's new cap. The voucher is kept even without credit,
     /// because it pays for the energy until the stop.
@@ -197,13 +198,12 @@ internal sealed class EmspCalls(
     private SignedVoucher? Higher(CpoSession session, SignedVoucher? offered)
     {
         Voucher held = session.Voucher!;
-        if (offered is null || offered.Voucher.Cap.Amount <= held.Cap.Amount
-            || (held.Standing is not null && session.CappedCost == session.Cost))
+        if (offered is null || !StandingPolicy.IsBetter(ledger.State(), session, offered.Voucher))
         {
             return null;
         }
 
-        string? why = offered.Voucher.ReportBy < held.ReportBy
+        string? why = held.Standing is null && offered.Voucher.ReportBy < held.ReportBy
             ? "the voucher with the higher cap expires earlier"
             : checks.WhyNot(ledger.State(), session.Grant!, offered, session.Start);
         if (why is not null)

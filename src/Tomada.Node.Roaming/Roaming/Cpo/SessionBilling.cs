@@ -94,14 +94,36 @@ internal sealed class SessionBilling(
             ReportLeg report => LegReports.Check(state, report, ledger.Now()),
             _ => null,
         };
+        if (outcome is null && !await ClaimAsync(session))
+        {
+            return true;
+        }
+
         outcome ??= (await submitter.SubmitAsync($"{session.Id}", body, ct)).Outcome;
         if (outcome is null || BillingPolicy.IsTemporary(outcome))
         {
             return false;
         }
 
+        // The eMSP has not responded yet, and its own voucher can replace the standing one.
+        if (outcome.Reason?.Code == ReasonCode.StandingVoucherUsedUp && !session.IsEndSent)
+        {
+            await book.UpdateAsync(session.Id, now => EmspCalls.IsWaiting(now!)
+                ? null
+                : EmspCalls.NoteWait(now!, "its offline budget is used up"));
+            return false;
+        }
+
         return BillingPolicy.FindResult(state, ledger.State(), session, outcome)
             is not { } rejected || await FinishAsync(session, rejected);
+    }
+
+    /// <summary>Ends a wait in which staff may decide. Returns false if they just did.</summary>
+    private async Task<bool> ClaimAsync(CpoSession session)
+    {
+        CpoSession? stored = await book.UpdateAsync(
+            session.Id, now => EmspCalls.IsWaiting(now!) ? EmspCalls.NoteWait(now!, null) : null);
+        return (stored!.State, stored.Decided) == (session.State, session.Decided);
     }
 
     // Values that fail the check are attached too, so that the eMSP can dispute the CDR.
@@ -111,7 +133,7 @@ internal sealed class SessionBilling(
                 cdr, session.Home!.Value, session.Report.Evse, session.Total.EnergyWh, values)
             : null;
 
-    // Nothing else changes the state of a session that is being reported or revoked.
+    // Nothing else changes the state of a session that is being submitted.
     private async Task<bool> FinishAsync(CpoSession session, BillingResult result)
     {
         submitter.Forget($"{session.Id}");

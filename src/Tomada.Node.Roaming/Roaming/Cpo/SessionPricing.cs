@@ -6,8 +6,8 @@ using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
 
-/// <summary>Finds a tariff as it was at a time, or returns null if today's applies.</summary>
-internal delegate TariffContent? FindEarlierTariff(LedgerState state, TariffId id, Timestamp at);
+/// <summary>Finds a connector's tariff at a time, or returns null if today's applies.</summary>
+internal delegate TariffContent? FindEarlierTariff(LedgerState state, Offer offer, Timestamp at);
 
 /// <summary>Stores the tariffs that sessions pinned, and prices the sessions with them.</summary>
 internal sealed class SessionPricing(CpoStore store, FindEarlierTariff? findEarlier = null)
@@ -32,14 +32,9 @@ internal sealed class SessionPricing(CpoStore store, FindEarlierTariff? findEarl
     public ImmutableArray<Offer> Pin(LedgerState state, EvseId evse, Timestamp startedAt) =>
     [
         .. Pin(state, evse).Select(offer =>
-        {
-            PutEvse published = state.Evses[evse].Published;
-            TariffId id = published.Connectors.First(each => each.Number == offer.Connector).Tariff
-                ?? published.Tariff;
-            return findEarlier?.Invoke(state, id, startedAt) is { } earlier
+            findEarlier?.Invoke(state, offer, startedAt) is { } earlier
                 ? offer with { Tariff = Keep(earlier.Hash(), earlier) }
-                : offer;
-        }),
+                : offer),
     ];
 
     /// <summary>Stores a tariff. Returns false if it has already left the ledger's state.</summary>

@@ -119,7 +119,7 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
         { State: CpoState.Charging, Review: null } => new(
             session, "it is still running. Stop it first",
             "A sessão ainda está em andamento. Encerre-a primeiro."),
-        { IsSubmitting: true } => new(
+        { IsSubmitting: true } when !EmspCalls.IsWaiting(session) => new(
             session, "it is on its way to the ledger. Try again when it has arrived",
             "A sessão está sendo enviada à rede. Tente novamente em instantes."),
         _ => null,

@@ -51,12 +51,21 @@ internal sealed class StandingCovers(
         return new(signed, location, cap with { Amount = Math.Min(cap.Amount, limit) });
     }
 
-    /// <summary>Returns why a standing voucher cannot pay for one more session, or null.</summary>
-    public string? WhyNotStart(LedgerState state, Grant grant) => grant.Standing is { } cover
-        ? StandingPolicy.WhyNotStart(
-            state, grant, pricing, book.StandingClaimsOf(grant.Home, cover.Limit.Currency),
-            ledger.Now())
-        : null;
+    /// <summary>Returns why no standing voucher can pay for one more session, or null.</summary>
+    public string? WhyNotStart(LedgerState state, Grant grant)
+    {
+        if (grant.Standing is { } cover)
+        {
+            long claims = book.StandingClaimsOf(grant.Home, cover.Limit.Currency);
+            return StandingPolicy.WhyNotStart(state, grant, pricing, claims, ledger.Now());
+        }
+
+        bool isNew = grant.IsLate != true;
+        return isNew && state.Edition.HasStandingVouchers && grant.Home != ledger.Self
+            ? $"{grant.Home} is unreachable, and has sent no standing voucher in "
+                + $"{pricing.TariffOf(grant.Offers[0]).Currency}"
+            : null;
+    }
 
     private string? WhyInvalid(LedgerState state, CompanyId home, SignedStanding signed)
     {

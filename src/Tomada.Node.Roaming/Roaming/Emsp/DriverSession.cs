@@ -94,7 +94,9 @@ internal sealed record DriverSession(
     {
         if (IsOnlyStanding)
         {
-            return "the CPO billed it under a standing voucher, and has named no valid card";
+            return Card is null
+                ? "the CPO billed it under a standing voucher, and has named no valid card"
+                : "the CPO billed it under a standing voucher, and it is beyond a limit";
         }
 
         if (PowerW == 0)

@@ -37,8 +37,21 @@ internal static class EmspLimits
     /// reached, in ledger time.</summary>
     public static TimeSpan BreachShownFor { get; } = TimeSpan.FromHours(24);
 
-    /// <summary>The most currencies in which one CPO gets standing vouchers.</summary>
+    /// <summary>The most currencies in which one CPO gets standing vouchers, if sessions.currencies
+    /// is set.</summary>
     public const int StandingCurrenciesMax = 10;
+
+    /// <summary>The same if it is not set.</summary>
+    public const int StandingCurrenciesByDefault = 3;
+
+    /// <summary>How often a standing voucher is sent again, because the CPO may have restored a
+    /// backup, in ledger time.</summary>
+    public static TimeSpan StandingRepeat { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long before its acceptance deadline the node disputes a CDR under a standing
+    /// voucher that has no valid card, in ledger time. It always leaves the CPO half of the
+    /// remaining time to name the card.</summary>
+    public static TimeSpan DisputeBefore { get; } = TimeSpan.FromHours(6);
 
     /// <summary>How often a standing voucher is signed anew, in ledger time.</summary>
     public static TimeSpan StandingRenewal { get; } = TimeSpan.FromDays(1);

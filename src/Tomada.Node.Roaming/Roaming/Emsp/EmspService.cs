@@ -61,7 +61,7 @@ internal sealed partial class EmspService : IAsyncDisposable
             dataDirectory, rows => rows.Prune(ledger.State().TimeLessOutages(ledger.Now())));
         Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
         Standing = new StandingSender(ledger, calls, sign, config);
-        Tariffs = new TariffHistory(ledger, _store);
+        Tariffs = new TariffHistory(ledger, _store, Standing.Refresh);
         _issuer = new(ledger, cards, sign, FindLeg, Spending, areCardsHeld, unbilledPerCpoMax);
         _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer);
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);

@@ -113,6 +113,7 @@ internal sealed class ProgressTracker(
             guard.LimitsAt(start, currency), factor, session.Quote)
         {
             SignedToday = guard.SignedToday(rows, session.Owner, currency),
+            NoCredit = guard.CheckCredit(session.Owner, currency),
         };
         string? stop = session.Stop ?? policy.WhyStop(call);
 
@@ -135,7 +136,7 @@ internal sealed class ProgressTracker(
             return (session, null);
         }
 
-        if (breach.Setting == LimitBreach.Budget && !call.IsEnded)
+        if (breach.Setting is LimitBreach.Budget or LimitBreach.Credit && !call.IsEnded)
         {
             // The cap alone would not show the CPO why it has stopped rising.
             session = session with { Stop = stop ?? breach.Why };

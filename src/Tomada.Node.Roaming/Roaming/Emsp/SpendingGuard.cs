@@ -31,6 +31,10 @@ internal sealed class SpendingGuard(
     public long? SignedToday(SessionRows rows, CompanyId owner, Currency currency) =>
         owner == ledger.Self ? null : rows.Terms.SignedOn(ledger.Now(), owner, currency);
 
+    /// <inheritdoc cref="SpendingLimits.CheckCredit"/>
+    public LimitBreach? CheckCredit(CompanyId owner, Currency currency) =>
+        SpendingLimits.CheckCredit(ledger.State(), ledger.Self, owner, currency);
+
     /// <summary>Counts a signed cap against the budget, less the cap that it replaces.</summary>
     public void Count(SessionRows rows, Voucher voucher, Money? replaced)
     {
@@ -60,19 +64,18 @@ internal sealed class SpendingGuard(
     /// <param name="breach">The limit.</param>
     /// <param name="result">What happened to the session.</param>
     public void Report(CompanyId owner, LimitBreach breach, string result) =>
-        _breaches[(owner, breach.Setting)] = ($"{result}: {breach.What}", ledger.Now());
+        _breaches[(owner, breach.Setting)] =
+            ($"{result}: {breach.What}. To allow it, {breach.Remedy}", ledger.Now());
 
     public IEnumerable<HealthFinding> CheckHealth()
     {
         Timestamp now = ledger.Now();
-        foreach (((CompanyId owner, string setting), (string what, Timestamp at)) in _breaches)
+        foreach (((CompanyId owner, _), (string what, Timestamp at)) in _breaches)
         {
             if (now.Since(at) < EmspLimits.BreachShownFor)
             {
                 yield return new HealthFinding(
-                    HealthCodes.SpendingLimit, owner.ToString(),
-                    $"At {owner}, {what}. To allow it, change {setting} in tomada.json and restart "
-                        + "the node.");
+                    HealthCodes.SpendingLimit, owner.ToString(), $"At {owner}, {what}.");
             }
         }
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -9,63 +10,102 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>
-/// Signs and renews the standing vouchers for the CPOs that have the company's card list, in the
-/// accepted currencies in which they have tariffs. It is safe on any thread.
+/// Signs and renews the standing vouchers for the CPOs that get the company's card list, in the
+/// accepted currencies of their EVSEs. It is safe on any thread.
 /// </summary>
 internal sealed class StandingSender(
     HandlerLedger ledger, IPeerCalls calls, SignMessage sign, SessionsConfig config)
 {
-    private readonly ConcurrentDictionary<(CompanyId, Currency), Issued> _newest = [];
-    private volatile Catalog? _catalog;
+    private readonly ConcurrentDictionary<(CompanyId Cpo, Currency), Issued> _newest = [];
+    private volatile Used[]? _used;
 
-    /// <summary>Sends what a CPO lacks. Call it whenever the CPO has confirmed the list.</summary>
+    /// <summary>Raised when a CPO may need a standing voucher in another currency.</summary>
+    public event Action? Changed;
+
+    /// <summary>Notes a state with other EVSEs, other tariffs or another edition.</summary>
+    public void Refresh(LedgerState state)
+    {
+        (Used[]? before, Used[] now) = (_used, ListUsed(state));
+        _used = now;
+        if (now.Except(before ?? []).Any())
+        {
+            Changed?.Invoke();
+        }
+    }
+
+    /// <summary>Sends what a CPO lacks. Call it with each exchange of the card list.</summary>
     public async Task SendAsync(CompanyId cpo, CancellationToken ct)
     {
-        LedgerState state = ledger.State();
-        if (!state.Edition.HasStandingVouchers)
-        {
-            return;
-        }
-
-        foreach (Currency currency in CurrenciesOf(state)[cpo]
-            .Where(each => config.LimitsIn(each).IsAccepted).Take(EmspLimits.StandingCurrenciesMax))
+        foreach ((_, Currency currency) in (_used ?? ListUsed(ledger.State()))
+            .Where(each => each.Cpo == cpo))
         {
             Timestamp now = ledger.Now();
-            if (!_newest.TryGetValue((cpo, currency), out Issued? last)
-                || now.Since(last.Signed.Voucher.IssuedAt) >= EmspLimits.StandingRenewal)
+            if (SignIfDue(cpo, currency, now) is not { } last
+                || now < last.SentAt?.Plus(EmspLimits.StandingRepeat))
             {
-                StandingVoucher voucher = StandingPolicy.Create(
-                    state.Rules, ledger.Self, cpo, config.OfflineLimitsIn(currency), now);
-                last = new(new(voucher, sign(voucher.SignedMessage(state.Network))), false);
+                continue;
             }
 
-            bool isSent = last.IsSent || await calls.CallAsync(
+            if (await calls.CallAsync(
                 cpo, RoamingCalls.Standing, last.Signed, EmspLimits.OrderTimeout, ct)
-                .ConfigureAwait(false) is { Code: ReplyCode.Ok };
-            _newest[(cpo, currency)] = last with { IsSent = isSent };
-            if (!isSent)
+                .ConfigureAwait(false) is not { Code: ReplyCode.Ok })
             {
                 return;
             }
+
+            _newest[(cpo, currency)] = last with { SentAt = now };
         }
     }
 
-    private ILookup<CompanyId, Currency> CurrenciesOf(LedgerState state)
+    /// <summary>Returns the newest standing voucher, or null if none may be signed.</summary>
+    private Issued? SignIfDue(CompanyId cpo, Currency currency, Timestamp now)
     {
-        if (_catalog is not { } known || !ReferenceEquals(known.Tariffs, state.TariffHashes))
+        if (_newest.TryGetValue((cpo, currency), out Issued? last)
+            && now.Since(last.Signed.Voucher.IssuedAt) < EmspLimits.StandingRenewal)
         {
-            _catalog = known = new Catalog(
-                state.TariffHashes,
-                state.TariffHashes
-                    .Select(each => (each.Key.Company, TariffBook.CurrencyOf(state, each.Value)))
-                    .Distinct()
-                    .ToLookup(each => each.Company, each => each.Item2!.Value));
+            return last;
         }
 
-        return known.Currencies;
+        // Those that are still valid count, so that a CPO gains nothing by changing currencies.
+        int others = _newest.Count(each =>
+            each.Key.Cpo == cpo && each.Value != last && each.Value.Signed.Voucher.Until > now);
+        int most = config.Currencies is null
+            ? EmspLimits.StandingCurrenciesByDefault
+            : EmspLimits.StandingCurrenciesMax;
+        LedgerState state = ledger.State();
+        if (others >= most
+            || SpendingLimits.CheckCredit(state, ledger.Self, cpo, currency) is not null)
+        {
+            return null;
+        }
+
+        StandingVoucher voucher = StandingPolicy.Create(
+            state.Rules, ledger.Self, cpo, config.OfflineLimitsIn(currency, state.Rules), now);
+        return _newest[(cpo, currency)] =
+            new Issued(new(voucher, sign(voucher.SignedMessage(state.Network))), null);
     }
 
-    private sealed record Issued(SignedStanding Signed, bool IsSent);
+    /// <summary>
+    /// Lists the CPOs' currencies, the most used first. An EVSE that is out of service counts,
+    /// because it may return while this node is unreachable.
+    /// </summary>
+    private Used[] ListUsed(LedgerState state)
+    {
+        ImmutableSortedDictionary<TariffId, Digest> hashes = state.TariffHashes;
+        return !state.Edition.HasStandingVouchers ? [] :
+        [
+            .. from tariff in state.Evses.Values.Where(each => each.Withdrawn is null)
+                   .SelectMany(each => TariffHistory.TariffsOf(each.Published)).CountBy(id => id)
+               let currency = TariffBook.CurrencyOf(state, hashes.GetValueOrDefault(tariff.Key))
+               where currency is not null
+               group tariff.Value by new Used(tariff.Key.Company, currency.Value) into counts
+               where config.LimitsIn(counts.Key.Currency).IsAccepted
+               orderby counts.Sum() descending
+               select counts.Key,
+        ];
+    }
 
-    private sealed record Catalog(object Tariffs, ILookup<CompanyId, Currency> Currencies);
+    private sealed record Issued(SignedStanding Signed, Timestamp? SentAt);
+
+    private sealed record Used(CompanyId Cpo, Currency Currency);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
@@ -6,12 +7,16 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>
-/// Remembers the members' earlier tariffs, which leave the ledger's state. A session that is
-/// authorized after its start is priced with the tariff of that start.
+/// Remembers the members' earlier tariffs, which leave the ledger's state, and which of them each
+/// EVSE had. A session that is authorized after its start is priced with the tariff of that start.
 /// </summary>
-internal sealed class TariffHistory(HandlerLedger ledger, EmspStore store)
+/// <param name="ledger">The ledger.</param>
+/// <param name="store">The database.</param>
+/// <param name="changed">Gets each state that may have other prices or another edition.</param>
+internal sealed class TariffHistory(
+    HandlerLedger ledger, EmspStore store, Action<LedgerState> changed)
 {
-    private volatile ImmutableSortedDictionary<TariffId, Digest>? _seen;
+    private volatile LedgerState? _seen;
 
     /// <summary>Whether the newest tariffs are recorded. If not, it ends the delay of blocks.
     /// </summary>
@@ -19,7 +24,9 @@ internal sealed class TariffHistory(HandlerLedger ledger, EmspStore store)
     {
         get
         {
-            bool isIdle = ReferenceEquals(_seen, ledger.State().TariffHashes);
+            LedgerState state = ledger.State();
+            bool isIdle = _seen is { } seen && ReferenceEquals(seen.Evses, state.Evses)
+                && ReferenceEquals(seen.TariffHashes, state.TariffHashes);
             if (!isIdle)
             {
                 ledger.WakeFollowers();
@@ -32,8 +39,28 @@ internal sealed class TariffHistory(HandlerLedger ledger, EmspStore store)
     /// <summary>Records every change until it is canceled.</summary>
     public Task RunAsync(CancellationToken ct) => new LedgerFollower(
         ledger,
-        (state, stop) => RecordAsync(state, isExact: false, stop),
-        (block, stop) => RecordAsync(block.After, isExact: true, stop)).RunAsync(ct);
+        (state, stop) => RecordAsync(state, null, stop),
+        (block, stop) => RecordAsync(block.After, block, stop)).RunAsync(ct);
+
+    /// <summary>Lists the tariff of each connector, and then the EVSE's own.</summary>
+    public static IEnumerable<TariffId> TariffsOf(PutEvse evse) =>
+        evse.Connectors.Select(each => each.Tariff ?? evse.Tariff).Append(evse.Tariff);
+
+    /// <summary>For an eMSP: lists how an EVSE was published within a time.</summary>
+    public static IEnumerable<PutEvse> During(SessionRows rows, PutEvse present, TimeWindow time)
+    {
+        foreach ((PutEvse evse, long untilMs) in
+            rows.Terms.ReadEvses(present.Evse, time.From.UnixMs))
+        {
+            yield return evse;
+            if (untilMs > time.Until.UnixMs)
+            {
+                yield break;
+            }
+        }
+
+        yield return present;
+    }
 
     /// <summary>
     /// For an eMSP: lists the versions of a tariff that a CPO may have pinned for a session that
@@ -49,37 +76,73 @@ internal sealed class TariffHistory(HandlerLedger ledger, EmspStore store)
         return isUnsure && FindCurrent(state, id) is { } current ? found.Prepend(current) : found;
     }
 
-    /// <summary>For a CPO: finds a tariff as it was at a time, or null if that is today's.
+    /// <summary>For a CPO: finds a connector's tariff at a time, or null if that is today's.
     /// </summary>
-    public TariffContent? FindEarlier(LedgerState state, TariffId id, Timestamp at)
+    public TariffContent? FindEarlier(LedgerState state, Offer offer, Timestamp at)
     {
         // Stations report whole seconds.
         long ms = at.UnixMs + 1_000;
-        return ms < state.Time.UnixMs
-            ? store.Read(rows => rows.Terms.ReadVersions(id, ms, ms)).FirstOrDefault()?.Tariff
-            : null;
+        return ms >= state.Time.UnixMs ? null : store.Read(rows =>
+        {
+            PutEvse evse = rows.Terms.ReadEvses(offer.Evse, ms).FirstOrDefault().Evse
+                ?? state.Evses[offer.Evse].Published;
+            TariffId id = evse.Connectors.FirstOrDefault(x => x.Number == offer.Connector)?.Tariff
+                ?? evse.Tariff;
+            return rows.Terms.ReadVersions(id, ms, ms).FirstOrDefault()?.Tariff;
+        });
     }
 
     public static TariffContent? FindCurrent(LedgerState state, TariffId id) =>
         TariffContent.Find(state, state.TariffHashes.GetValueOrDefault(id));
 
-    private async Task RecordAsync(LedgerState state, bool isExact, CancellationToken ct)
+    private static long KeptFromMs(LedgerState state) =>
+        state.Time.UnixMs - state.Rules.ReportTimeMs - VoucherLimits.ExtraReportMs;
+
+    private async Task RecordAsync(LedgerState state, AppliedBlock? block, CancellationToken ct)
     {
-        ImmutableSortedDictionary<TariffId, Digest> now = state.TariffHashes;
-        if (ReferenceEquals(now, _seen))
+        LedgerState? before = _seen;
+        EvseId[] published =
+        [
+            .. (block?.Transactions ?? []).Select(each => each?.Content.Body).OfType<PutEvse>()
+                .Select(each => each.Evse).Distinct().Where(state.Evses.ContainsKey),
+        ];
+        bool hasTariffs = !ReferenceEquals(state.TariffHashes, before?.TariffHashes);
+        if (block is null || hasTariffs || published.Length > 0 || state.Edition != before!.Edition)
         {
-            return;
+            changed(state);
         }
 
-        ImmutableSortedDictionary<TariffId, Digest> before = _seen
+        if (hasTariffs)
+        {
+            await RecordTariffsAsync(state, isExact: block is not null, ct).ConfigureAwait(false);
+        }
+
+        PutEvse[] replaced =
+        [
+            .. published.Select(id => before!.Evses.GetValueOrDefault(id)?.Published)
+                .OfType<PutEvse>()
+                .Where(x => !TariffsOf(x).SequenceEqual(TariffsOf(state.Evses[x.Evse].Published))),
+        ];
+        if (replaced.Length > 0)
+        {
+            await store.WriteAsync(
+                rows => rows.Terms.ReplaceEvses(replaced, state.Time, KeptFromMs(state)), ct)
+                .ConfigureAwait(false);
+        }
+
+        _seen = state;
+    }
+
+    private async Task RecordTariffsAsync(LedgerState state, bool isExact, CancellationToken ct)
+    {
+        ImmutableSortedDictionary<TariffId, Digest> now = state.TariffHashes;
+        ImmutableSortedDictionary<TariffId, Digest> before = _seen?.TariffHashes
             ?? store.Read(rows => rows.Terms.ReadCurrentTariffs()).ToImmutableSortedDictionary();
-        IEnumerable<TariffId> changed = now
+        IEnumerable<TariffId> ids = now
             .Where(each => before.GetValueOrDefault(each.Key) != each.Value)
             .Select(each => each.Key)
             .Concat(before.Keys.Where(id => !now.ContainsKey(id)));
-        long keptFromMs =
-            state.Time.UnixMs - state.Rules.ReportTimeMs - VoucherLimits.ExtraReportMs;
-        foreach (TariffId[] some in changed.Chunk(EmspLimits.BatchMax))
+        foreach (TariffId[] some in ids.Chunk(EmspLimits.BatchMax))
         {
             await store.WriteAsync(
                 rows =>
@@ -89,11 +152,9 @@ internal sealed class TariffHistory(HandlerLedger ledger, EmspStore store)
                         rows.Terms.ChangeTariff(id, FindCurrent(state, id), state.Time, isExact);
                     }
 
-                    return rows.Terms.PruneTariffs(keptFromMs);
+                    return rows.Terms.PruneTariffs(KeptFromMs(state));
                 },
                 ct).ConfigureAwait(false);
         }
-
-        _seen = now;
     }
 }

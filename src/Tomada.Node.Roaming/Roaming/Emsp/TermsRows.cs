@@ -31,9 +31,17 @@ internal sealed class TermsRows(SqliteConnection connection)
             sha256 BLOB NOT NULL) STRICT;
         CREATE INDEX tariff_versions_id ON tariff_versions (id, from_ms);
         CREATE INDEX tariff_versions_until ON tariff_versions (until_ms);
+
+        -- An EVSE as it was published until it was given other tariff IDs.
+        CREATE TABLE evse_versions (
+            number INTEGER PRIMARY KEY, id TEXT NOT NULL, until_ms INTEGER NOT NULL,
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        CREATE INDEX evse_versions_id ON evse_versions (id, until_ms);
+        CREATE INDEX evse_versions_until ON evse_versions (until_ms);
         """;
 
     private const string Versions = "tariff_versions";
+    private const string Evses = "evse_versions";
 
     /// <summary>Records the settings if they are new, and returns all, the newest first.</summary>
     public List<(long FromMs, SessionsConfig Config)> KeepLimits(
@@ -108,6 +116,31 @@ internal sealed class TermsRows(SqliteConnection connection)
     /// <summary>Removes the versions that were replaced before a time.</summary>
     public int PruneTariffs(long beforeMs) =>
         connection.Execute("DELETE FROM tariff_versions WHERE until_ms < ?1", beforeMs);
+
+    /// <summary>Returns an EVSE's versions that were replaced from a time on, the oldest first.
+    /// </summary>
+    public List<(PutEvse Evse, long UntilMs)> ReadEvses(EvseId id, long fromMs) =>
+        connection.Select(
+            "SELECT bytes, sha256, until_ms FROM evse_versions WHERE id = ?1 AND until_ms >= ?2 "
+                + "ORDER BY until_ms, number LIMIT ?3",
+            row => (
+                PutEvse.Codec.Decode(RowHash.Check(Evses, $"{id}", row.Blob(0), row.Blob(1))),
+                row.GetInt64(2)),
+            $"{id}", fromMs, VoucherLimits.TariffsMax);
+
+    /// <summary>Records versions that were replaced, and removes those that are too old.</summary>
+    public int ReplaceEvses(PutEvse[] replaced, Timestamp at, long keptFromMs)
+    {
+        foreach (PutEvse evse in replaced)
+        {
+            (string id, byte[] bytes) = ($"{evse.Evse}", PutEvse.Codec.Encode(evse));
+            connection.Execute(
+                "INSERT INTO evse_versions VALUES (NULL, ?1, ?2, ?3, ?4)",
+                id, at.UnixMs, bytes, RowHash.Of(Evses, id, bytes));
+        }
+
+        return connection.Execute("DELETE FROM evse_versions WHERE until_ms < ?1", keptFromMs);
+    }
 
     private static long DayOf(Timestamp time) => time.UnixMs / TimeSpan.MillisecondsPerDay;
 }

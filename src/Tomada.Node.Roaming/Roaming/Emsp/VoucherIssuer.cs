@@ -135,11 +135,18 @@ internal sealed class VoucherIssuer(
             state.Clock.Factor, request.Quote)
         {
             SignedToday = guard.SignedToday(rows, location.Company, currency),
+            NoCredit = guard.CheckCredit(location.Company, currency),
         };
         (Money cap, LimitBreach? breach) = policy.First(start, state.Locations[location].TimeZone);
         if (breach is null)
         {
             return Sign(rows, request, policy, state.Locations[location], cap, earlier);
+        }
+
+        if (unused is { IsOnlyStanding: true, Card: null })
+        {
+            // The card is valid, so the CDR under the standing voucher is not disputed.
+            rows.Put(unused with { Card = request.Card }, now);
         }
 
         // The CPO repeats the request for energy that has flowed, until staff raise the limit.

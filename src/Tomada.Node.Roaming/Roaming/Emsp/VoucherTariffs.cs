@@ -21,10 +21,7 @@ internal static class VoucherTariffs
         IEnumerable<Digest> kept = earlier is { Standing: null } ? earlier.Tariffs : [];
         TariffContent[] all =
         [
-            .. evses.SelectMany(evse => evse.Connectors.Select(each => each.Tariff ?? evse.Tariff))
-                .Concat(evses.Select(evse => evse.Tariff))
-                .Distinct()
-                .SelectMany(id => VersionsOf(state, rows, id, startedAt))
+            .. VersionsOf(state, rows, evses, startedAt)
                 .Concat(kept.Select(rows.ReadTariff))
                 .DistinctBy(each => each.Hash()),
         ];
@@ -32,11 +29,12 @@ internal static class VoucherTariffs
     }
 
     private static IEnumerable<TariffContent> VersionsOf(
-        LedgerState state, SessionRows rows, TariffId id, Timestamp? startedAt)
+        LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt)
     {
         if (startedAt is not { } start)
         {
-            return TariffHistory.FindCurrent(state, id) is { } current ? [current] : [];
+            return evses.SelectMany(TariffHistory.TariffsOf).Distinct()
+                .Select(id => TariffHistory.FindCurrent(state, id)).OfType<TariffContent>();
         }
 
         // The CPO pins a tariff when the card is presented, which is some time before the start.
@@ -45,6 +43,8 @@ internal static class VoucherTariffs
         TimeWindow time = new(
             new Timestamp(Math.Max(0, start.UnixMs - beforeMs)),
             start.Plus(ChargingLimits.ClockSlack * factor));
-        return TariffHistory.During(state, rows, id, time);
+        return evses.SelectMany(each => TariffHistory.During(rows, each, time))
+            .SelectMany(TariffHistory.TariffsOf).Distinct()
+            .SelectMany(id => TariffHistory.During(state, rows, id, time));
     }
 }

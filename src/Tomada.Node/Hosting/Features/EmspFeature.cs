@@ -40,6 +40,7 @@ internal sealed class EmspFeature(
             settings.Config.Sessions ?? new SessionsConfig(),
             () => store.Holds.IsHeld(HoldKind.Cards), clock, logger);
         cards.OnOfflineList = service.Standing.SendAsync;
+        service.Standing.Changed += () => cards.Own.Announce([]);
         health.Add(service.Spending.CheckHealth);
         tasks.Add(Worker.Loop("eMSP", service.RunAsync, () => service.IsIdle));
         return Task.FromResult(service);

@@ -13,7 +13,8 @@
   let note = $state('');
   let kwh = $state('');
   const energyWh = $derived(kwh === '' ? session.energyWh : parseDecimal(kwh, 3));
-  const isHeld = $derived(session.state === 'held' || (session.state === 'charging' && !!session.review));
+  const isHeld = $derived(
+    session.state === 'held' || (['charging', 'reporting'].includes(session.state) && !!session.review));
   const isChangeable = $derived(isHeld || ['billed', 'recorded'].includes(session.state));
   const hasActions = $derived(
     (session.state === 'charging' && $may('operate')) || (isChangeable && $may('money')));
