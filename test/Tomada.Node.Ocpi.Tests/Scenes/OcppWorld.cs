@@ -82,11 +82,20 @@ internal sealed class OcppWorld : SceneWorld
             await _charger.ReportAsync(number, shown, Stop);
         }
 
-        if (_chargedAt is { } at)
+        if (_chargedAt is not { } at)
         {
-            await WaitForClockAsync();
-            await ReportSessionAsync(Ledger.Now().Since(at));
+            return;
         }
+
+        if (await HasLearnedTimeAsync())
+        {
+            await ReportSessionAsync(Ledger.Now().Since(at));
+            return;
+        }
+
+        // A status that overtook the node's time is sent again only on a new connection.
+        await SetAsync(EvseStatus.Unknown);
+        await SetAsync(status);
     }
 
     protected override async Task WaitForSecretAsync()
@@ -99,10 +108,11 @@ internal sealed class OcppWorld : SceneWorld
     protected override ValueTask CloseAsync() =>
         Interlocked.Exchange(ref _charger, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    /// <summary>Waits until the gateway has learned how much time has passed.</summary>
-    private Task WaitForClockAsync() => Eventually.UntilAsync(async () =>
-        (await Handlers.StationsAsync(Stop))[0].Evses[0].Shown is
-        { Status: not EvseStatus.Unknown } shown && shown.Since >= _chargedAt);
+    /// <summary>Returns whether the gateway knew how much time had passed when it sent the status.
+    /// </summary>
+    private async Task<bool> HasLearnedTimeAsync() => (await Eventually.UntilAsync(
+        async () => (await Handlers.StationsAsync(Stop))[0].Evses[0].Shown,
+        shown => shown.Status != EvseStatus.Unknown, "the status")).Since >= _chargedAt;
 
     private async Task ReportSessionAsync(TimeSpan age)
     {
