@@ -20,13 +20,6 @@ public class DriverTests(ITestOutputHelper output)
 
     private const int LongTransactions = 1_000_000;
 
-    /// <summary>Kinds that no history can reach, each with its reason.</summary>
-    private static readonly string[] s_unreachable =
-    [
-        // Parking needs a rule that throws.
-        "effect WorkParked", "effect WorkReleased", "deadline ParkedWork",
-    ];
-
     public static TheoryData<int> Parts =>
         [.. Enumerable.Range(1, CheckLevel.IsLong ? LongParts : 1)];
 
@@ -34,10 +27,11 @@ public class DriverTests(ITestOutputHelper output)
     public void Fixed_histories_pass_every_check_and_reach_every_kind()
     {
         Coverage coverage = new();
-        long transactions = Enumerable.Range(0, FixedHistories).Sum(seed => Run(seed, coverage));
+        long transactions = Enumerable.Range(0, FixedHistories)
+            .Sum(seed => Run(History.Of(seed), coverage));
         output.WriteLine($"{transactions} transactions\n{coverage}");
 
-        Assert.Equal(s_unreachable, coverage.Missing());
+        Assert.Empty(coverage.Missing());
     }
 
     [Theory]
@@ -51,7 +45,7 @@ public class DriverTests(ITestOutputHelper output)
         long transactions = 0;
         while (transactions < LongTransactions / LongParts)
         {
-            transactions += Run(seed++, coverage);
+            transactions += Run(History.Of(seed++), coverage);
         }
 
         output.WriteLine(
@@ -63,7 +57,7 @@ public class DriverTests(ITestOutputHelper output)
     {
         string? asked = Environment.GetEnvironmentVariable(SeedVariable);
         long seed = long.Parse(asked ?? "2", CultureInfo.InvariantCulture);
-        Run(seed, new Coverage());
+        Run(History.Of(seed));
 
         string blocks = Describe(History.Of(seed));
         Assert.Equal(blocks, Describe(History.Of(seed)));
@@ -96,10 +90,10 @@ public class DriverTests(ITestOutputHelper output)
                 block.After.Of(Tables.Disputes).IsEmpty, "nobody disputes");
     }
 
-    private static long Run(long seed, Coverage coverage)
+    /// <summary>Runs a history that must pass, and returns its number of transactions.</summary>
+    internal static long Run(History history, Coverage? coverage = null)
     {
-        History history = History.Of(seed);
-        HistoryRun run = new(history, coverage.Count);
+        HistoryRun run = new(history, coverage is null ? null : coverage.Count);
         if (run.Run() is { } failure)
         {
             Assert.Fail(new Shrinker(history, failure).Report());

@@ -7,8 +7,25 @@ namespace Tomada.Testing.Driver;
 /// <summary>What a leader puts into its next block.</summary>
 internal sealed record Proposal(SignedTransaction[] Transactions, Timestamp Time, CompanyId Leader)
 {
-    public AppliedBlock Build(LedgerState parent) => BlockExecution.Build(
-        parent, Transactions, Time, Leader, parent.Height == 0 ? null : [1], LedgerWorld.Verify);
+    public TimerWork[] Parked { get; init; } = [];
+
+    /// <summary>Makes it a recovery block, which has no transactions.</summary>
+    public RecoveryPlan? Recovery { get; init; }
+
+    public AppliedBlock Build(LedgerState parent)
+    {
+        if (Recovery is null)
+        {
+            byte[]? certificate = parent.Height == 0 ? null : [1];
+            return BlockExecution.Build(
+                parent, Transactions, Time, Leader, certificate, LedgerWorld.Verify, Parked);
+        }
+
+        bool isBuilt = RecoveryBlocks.TryBuild(
+            parent, Recovery, Time, LedgerWorld.Verify, out AppliedBlock? block, out string? why);
+        Require(isBuilt, "the members can recover", why);
+        return block!;
+    }
 }
 
 /// <summary>Checks that no block can halt or fork the ledger.</summary>

@@ -48,8 +48,8 @@ internal sealed class EconomicChecks
             CheckNoShow(before, freed.Break, block.Seal.Time, effects);
         }
 
-        bool isEndingTrips = block.After.Of(Tables.Deadlines).Keys
-            .Any(each => each.Subject.Kind == DeadlineKind.FormerMemberTrips);
+        bool isEndingTrips = block.After.Of(Tables.DeadlineTimes).Keys
+            .Any(each => each.Kind == DeadlineKind.FormerMemberTrips);
         foreach (Booking booking in block.After.Calendar.Values.SelectMany(each => each))
         {
             CheckBooking(block.After, booking, isEndingTrips);

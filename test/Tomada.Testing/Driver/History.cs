@@ -24,8 +24,17 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
     /// <summary>Of so many seeds, the first two fill blocks with thousands of legs.</summary>
     private const int CrowdedEvery = 200;
 
+    /// <summary>Of so many seeds, one has a selfish member among honest ones.</summary>
+    private const int SelfishEvery = 3;
+
     private const int StepsMin = 200;
     private const int StepsMax = 800;
+
+    /// <summary>The only member that is not honest. Null if all act at random.</summary>
+    public CompanyId? Selfish { get; init; }
+
+    /// <summary>The first edition in which the guarantees are checked.</summary>
+    public int GuaranteedFrom { get; init; } = 4;
 
     /// <summary>The founders come from the first five; the others can only be admitted.</summary>
     public static ImmutableArray<CompanyId> Companies { get; } =
@@ -50,6 +59,11 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
             return new History(seed, usual, [.. InOrder(dice, crowd)]);
         }
 
+        if (seed % SelfishEvery == 0)
+        {
+            return OfSelfish(seed);
+        }
+
         int founders = dice.Of(1, 2, 3, 3, 4, 4, 5, 5);
         bool isSimulated = !dice.OneIn(4);
         Rules rules = MemberMoves.AnyRules(dice, dice.Of<int?>(null, 2, 2, 3, 3, 3));
@@ -59,6 +73,64 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
             .. Interleave(dice).Take(dice.Int(StepsMin, StepsMax)),
             .. InOrder(dice, dice.OneIn(4) ? [] : Scripts.Upgrade)]);
     }
+
+    /// <summary>
+    /// Runs one attack among a little ordinary business, and checks the guarantees in any edition.
+    /// </summary>
+    public static History OfAttack(long seed, int edition, Func<Dice, Move[]> attack)
+    {
+        Dice dice = new(seed);
+        Move[][] scripts = [Any(dice, SelfishScripts.Ordinary), attack(dice)];
+        return OfSelfish(seed, dice, edition, [.. scripts.SelectMany(x => InOrder(dice, x))]) with
+        {
+            GuaranteedFrom = edition,
+        };
+    }
+
+    /// <summary>Mixes attacks and incidents into ordinary business, at times after an upgrade.
+    /// </summary>
+    private static History OfSelfish(long seed)
+    {
+        Dice dice = new(seed);
+        bool upgrades = dice.OneIn(4);
+        List<Step> steps = [.. InOrder(dice, upgrades ? SelfishScripts.LeaveOpen(dice) : [])];
+        for (int scripts = dice.Int(3, 12); scripts > 0; scripts--)
+        {
+            steps.AddRange(InOrder(dice, Any(dice, SelfishScripts.Ordinary)));
+            foreach (Step step in InOrder(dice, Any(
+                dice, dice.OneIn(3) ? SelfishScripts.Incidents : SelfishScripts.Attacks)))
+            {
+                steps.Add(step);
+                steps.AddRange(
+                    InOrder(dice, dice.OneIn(8) ? Any(dice, SelfishScripts.Ordinary) : []));
+            }
+        }
+
+        return OfSelfish(seed, dice, upgrades ? 3 : Edition.Newest.Number, steps);
+    }
+
+    private static History OfSelfish(long seed, Dice dice, int edition, List<Step> steps)
+    {
+        int founders = dice.Of(2, 3, 4, 4, 5, 5);
+        int periods = dice.Int(0, 5);
+        Rules rules = Rules.Default with
+        {
+            Edition = edition,
+            PaymentMs = dice.OneIn(4) ? null : 3 * Turn.DayMs,
+            PeriodMs = periods is 1 or 2 ? periods * periods * Turn.DayMs : null,
+            PeriodTimeZone = periods == 3 ? "America/Sao_Paulo" : null,
+        };
+        return new History(
+            seed,
+            Found(founders, rules, isSimulated: true),
+            [.. InOrder(dice, SelfishScripts.Setup), .. steps])
+        {
+            Selfish = Companies[dice.Int(0, founders - 1)],
+        };
+    }
+
+    private static Move[] Any(Dice dice, Func<Dice, Move[]>[] scripts) =>
+        dice.Of<Func<Dice, Move[]>>(scripts)(dice);
 
     private static Genesis Found(int founders, Rules rules, bool isSimulated)
     {

@@ -6,29 +6,37 @@ namespace Tomada.Testing.Driver;
 /// <summary>Checks a block against the state before it, and throws if it is wrong.</summary>
 internal delegate void BlockCheck(LedgerState before, AppliedBlock block);
 
-/// <summary>
-/// Turns the steps of a history into blocks, and checks each block. Two nodes take turns: one
-/// builds a block, and the other repeats it, sometimes after a restart from its snapshot.
-/// </summary>
-internal sealed class HistoryRun(History history, BlockCheck? extra = null, Transcript? log = null)
+/// <summary>Takes the steps of a history, lets time pass between them, and winds it up.</summary>
+internal sealed class HistoryRun
 {
     /// <summary>A history that needs more blocks than this to come to rest never does.</summary>
     private const int SilentBlocksMax = 2_000;
 
     private const int SettlingRoundsMax = 8;
-    private const int BlockIntervalMs = 150;
-    private const int Lanes = 8;
+
+    /// <summary>Honest members respond before more time than this passes.</summary>
+    private const long ResponseMs = 10 * Turn.MinuteMs;
 
     private readonly List<(CompanyId Sender, Body Body)> _unsent = [];
-    private readonly EconomicChecks _economics = new();
-    private LedgerState _state = LedgerState.FromGenesis(history.Genesis);
-    private LedgerState _follower = LedgerState.FromGenesis(history.Genesis);
-    private Timestamp _now = history.Genesis.Draft.Time.Plus(TimeSpan.FromSeconds(1));
-    private Seal? _seal;
-    private bool _restarts;
+    private readonly List<(Guarantee Guarantee, Body Body)> _insisted = [];
+    private readonly History _history;
+    private readonly Market _market;
+    private readonly GuaranteeChecks _guarantees;
+    private readonly TwoNodes _nodes;
+
+    public HistoryRun(History history, BlockCheck? extra = null, Transcript? log = null)
+    {
+        _history = history;
+        _market = new Market(history.Selfish);
+        _guarantees = new GuaranteeChecks(history, _market);
+        BlockCheck checks = new EconomicChecks().Check;
+        _nodes = new TwoNodes(history.Genesis, checks + _guarantees.Check + extra, log);
+    }
 
     /// <summary>How many transactions were signed so far.</summary>
-    public long Transactions { get; private set; }
+    public long Transactions => _nodes.Transactions;
+
+    private LedgerState State => _nodes.State;
 
     /// <summary>Runs all steps and then a long silence. Returns null if nothing failed.</summary>
     public Failure? Run()
@@ -36,7 +44,7 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
         int begun = 0;
         try
         {
-            foreach (Step step in history.Steps)
+            foreach (Step step in _history.Steps)
             {
                 begun++;
                 Take(step);
@@ -52,69 +60,81 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
         }
     }
 
+    private void Take(Move move, long seed = 0) =>
+        Take(new Step(move, seed, seed, IsCareless: false, JoinsNext: false));
+
     private void Take(Step step)
     {
-        Turn turn = new(_state, _now, step);
+        Turn turn = new(State, _nodes.Now, step, _market);
         step.Move(turn);
-        _now = turn.Now;
-        _restarts |= turn.Restarts;
+        _nodes.Restarts |= turn.Restarts;
+        _nodes.Parks |= turn.Parks;
+        if (turn.IsOutage)
+        {
+            Stall(turn);
+        }
+        else
+        {
+            Pass(turn.Now, turn.Dice);
+        }
+
         _unsent.AddRange(turn.Sent);
+        _insisted.AddRange(_guarantees.Cover(State) ? turn.Insisted : []);
         if (!step.JoinsNext)
         {
             Flush(turn.Dice);
         }
     }
 
-    /// <summary>Makes blocks until no admissible transaction is left over.</summary>
     private void Flush(Dice dice)
     {
-        SignedTransaction[] waiting = [.. Sign(dice).Select(Decode)];
+        List<AppliedBlock> blocks = _nodes.Submit(_unsent, dice);
+        _insisted.ForEach(each => GuaranteeChecks.CheckApplied(each.Guarantee, each.Body, blocks));
         _unsent.Clear();
-        if (waiting.Length == 0 && !(_state.NextDeadline <= _now))
-        {
-            return;
-        }
-
-        do
-        {
-            AppliedBlock block = Append(waiting, dice);
-            waiting =
-            [
-                .. waiting.Except(block.Transactions.OfType<SignedTransaction>()).Where(
-                    each => Admission.Refuse(_state, each, _now, LedgerWorld.Verify) is null),
-            ];
-        }
-        while (waiting.Length > 0);
+        _insisted.Clear();
     }
 
-    private AppliedBlock Append(SignedTransaction[] transactions, Dice dice)
+    private void Stall(Turn turn)
     {
-        LedgerState before = _state;
-        Proposal proposal = new(transactions, _now, dice.Of<CompanyId>([.. before.Members.Keys]));
-        bool restarts = _restarts && _seal is not null && _follower.CanBeStored;
-        log?.Propose(before, proposal, restarts);
-        AppliedBlock block = proposal.Build(before);
-        log?.Add(block);
-        _now = new Timestamp(_now.UnixMs + dice.Int(1, BlockIntervalMs));
-        BlockChecks.CheckProgress(before, proposal, block);
-
-        // Consensus never decides a block without entries.
-        if (block.IsEmpty)
+        if (_guarantees.Cover(State))
         {
-            return block;
+            _market.AddOutage(new TimeWindow(_nodes.Now, turn.Now));
         }
 
-        Invariants.Check(block.After);
-        LedgerState follower = restarts
-            ? BlockChecks.Restart(_follower, _seal!, before, proposal, block)
-            : _follower;
-        follower = BlockChecks.Repeat(follower, block, "another node accepts the block");
-        _economics.Check(before, block);
-        extra?.Invoke(before, block);
-        (_state, _follower) = dice.OneIn(4) ? (follower, block.After) : (block.After, follower);
-        _seal = block.Seal;
-        _restarts &= !restarts;
-        return block;
+        _nodes.AdvanceTo(turn.Now);
+        if (turn.Recovery is not null && State.Height > 0)
+        {
+            _nodes.Append([], turn.Dice, turn.Recovery);
+        }
+    }
+
+    /// <summary>Lets time pass in a running network, in which honest members respond.</summary>
+    private void Pass(Timestamp until, Dice dice)
+    {
+        while (_market.Selfish is not null && until.UnixMs - _nodes.Now.UnixMs > ResponseMs)
+        {
+            Respond();
+            if (State.NextDeadline is not { } next || next >= until)
+            {
+                break;
+            }
+
+            _nodes.AdvanceTo(next);
+            _nodes.Append([], dice);
+        }
+
+        _nodes.AdvanceTo(until);
+    }
+
+    private void Respond()
+    {
+        long before;
+        do
+        {
+            before = Transactions;
+            Take(HonestMoves.Respond, before);
+        }
+        while (Transactions > before);
     }
 
     /// <summary>
@@ -122,74 +142,63 @@ internal sealed class HistoryRun(History history, BlockCheck? extra = null, Tran
     /// </summary>
     private void Finish()
     {
+        _nodes.Parks = false;
+        Take(OutageMoves.Release);
+
         // Matters of an earlier edition get their deadlines in the first block of the new one.
-        Take(new Step(MemberMoves.SetPage, 0, 0, IsCareless: false, JoinsNext: false));
+        Take(MemberMoves.SetPage);
         StaySilent();
-        if (_state.Edition.Number < 3)
+        if (State.Edition.Number < 3)
         {
             return;
         }
 
-        SilenceChecks.CheckAfterSilence(_state);
-        for (int round = 0; round < SettlingRoundsMax && IsUnsettled(); round++)
+        if (_market.Selfish is { } selfish)
         {
-            foreach (Move move in Scripts.SettleAll)
-            {
-                Take(new Step(move, round, round, IsCareless: false, JoinsNext: false));
-            }
-
-            StaySilent();
+            Repeat(SelfishScripts.WindUp, () => !State.Of(Tables.Debts).IsEmpty);
+            _guarantees.CheckEnd(State, selfish);
+            return;
         }
 
-        SilenceChecks.CheckAfterSettling(_state);
-
-        bool IsUnsettled() =>
-            !_state.Trips.IsEmpty || !_state.Cdrs.IsEmpty || !_state.Of(Tables.Debts).IsEmpty;
+        SilenceChecks.CheckAfterSilence(State);
+        Repeat(Scripts.SettleAll, () =>
+            !State.Trips.IsEmpty || !State.Cdrs.IsEmpty || !State.Of(Tables.Debts).IsEmpty);
+        SilenceChecks.CheckAfterSettling(State);
     }
 
-    /// <summary>Sends nothing more, and lets every deadline pass.</summary>
+    private void Repeat(Move[] script, Func<bool> isNeeded)
+    {
+        for (int round = 0; round < SettlingRoundsMax && isNeeded(); round++)
+        {
+            Array.ForEach(script, move => Take(move, round));
+            StaySilent();
+        }
+    }
+
+    /// <summary>Lets every deadline pass. Only honest members still send anything.</summary>
     private void StaySilent()
     {
         Dice dice = new(0);
-        _restarts = true;
-        for (int blocks = 0; _state.NextDeadline is { } next; blocks++)
+        _nodes.Restarts = true;
+        for (int blocks = 0; ; blocks++)
         {
             CheckFailedException.Require(
                 blocks < SilentBlocksMax, "deadlines come to an end when nobody sends anything");
-            _now = next > _now ? next : _now;
-            if (Append([], dice).IsEmpty)
+            if (_market.Selfish is not null)
             {
-                break;
+                Respond();
+            }
+
+            if (State.NextDeadline is not { } next)
+            {
+                return;
+            }
+
+            Pass(next, dice);
+            if (_nodes.Append([], dice).IsEmpty)
+            {
+                return;
             }
         }
-    }
-
-    private IEnumerable<SignedTransaction> Sign(Dice dice) =>
-        _unsent.GroupBy(each => each.Sender, each => each.Body).SelectMany(bodies =>
-        {
-            Timestamp validUntil = new(_now.UnixMs + _state.Rules.ValidityMaxMs);
-
-            // The order in a block is arbitrary, so the numbers of a lane must stay close together.
-            UnsignedTransaction[] unsigned = [.. bodies.Select(body => new UnsignedTransaction(new(
-                _state.Network, bodies.Key, (int)(Transactions % Lanes),
-                (Transactions++ / Lanes) + 1, validUntil, body)))];
-            PublicKey key = IdentityKeyOf(bodies.Key);
-            return _state.Edition.SignsTogether && dice.OneIn(4)
-                ? SignedTransaction.SignTogether(unsigned, bytes => LedgerWorld.Sign(key, bytes))
-                : unsigned.Select(
-                    each => SignedTransaction.Sign(each, bytes => LedgerWorld.Sign(key, bytes)));
-        });
-
-    private PublicKey IdentityKeyOf(CompanyId company) =>
-        _state.Members.GetValueOrDefault(company)?.IdentityKey
-        ?? _state.Parties.GetValueOrDefault(company)?.Member.IdentityKey
-        ?? LedgerWorld.KeyOf(company);
-
-    private static SignedTransaction Decode(SignedTransaction sent)
-    {
-        bool isRead = SignedTransaction.TryDecode(
-            sent.Bytes, out SignedTransaction? received, out string? why);
-        CheckFailedException.Require(isRead, "a transaction decodes from its bytes", why);
-        return received!;
     }
 }

@@ -61,13 +61,18 @@ internal static class MemberMoves
     /// <summary>Lets all members vote for the next edition, if there is one.</summary>
     public static void RaiseEdition(Turn turn)
     {
-        Rules now = turn.State.Rules;
         int next = turn.State.Edition.Number + 1;
-        SetRules vote = new(now with { Version = now.Version + 1, Edition = next });
         if (next <= Edition.Newest.Number)
         {
-            turn.Sent.AddRange(turn.State.Members.Keys.Select(member => (member, (Body)vote)));
+            Agree(turn, turn.State.Rules with { Edition = next });
         }
+    }
+
+    /// <summary>Lets all members vote for these rules as the next version.</summary>
+    public static void Agree(Turn turn, Rules rules)
+    {
+        SetRules vote = new(rules with { Version = turn.State.Rules.Version + 1 });
+        turn.Sent.AddRange(turn.State.Members.Keys.Select(member => (member, (Body)vote)));
     }
 
     public static void ProposeChange(Turn turn)

@@ -4,6 +4,7 @@ using static Tomada.Testing.Driver.ChargingMoves;
 using static Tomada.Testing.Driver.ClearingMoves;
 using static Tomada.Testing.Driver.CrowdMoves;
 using static Tomada.Testing.Driver.MemberMoves;
+using static Tomada.Testing.Driver.OutageMoves;
 using static Tomada.Testing.Driver.StationMoves;
 using static Tomada.Testing.Driver.TimeMoves;
 using static Tomada.Testing.Driver.TripMoves;
@@ -23,6 +24,7 @@ internal static class Scripts
     [
         Charge, Charge, Wait, Replace, Fail, Dispute, Dispute, Settle, Settle, Default,
         ChangeStation, ChangeMembers, ChangeRules, Govern, Idle, AdHoc, AdHoc, Backend, Backend,
+        Interrupt,
     ];
 
     /// <summary>Moves that may come at any moment, in the same block as a script's move.</summary>
@@ -36,7 +38,7 @@ internal static class Scripts
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
         Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
         FailAttempt, RecoverKeys, PublishSpare, Relocate, HandToBackend, Use,
-        ReportUsed, RevokeUsed,
+        ReportUsed, RevokeUsed, Outage, Park,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -60,9 +62,9 @@ internal static class Scripts
     /// <summary>What honest companies do to pay all that they owe.</summary>
     public static Move[] SettleAll { get; } = [YearAhead, Close, PayAll, ConfirmAll];
 
-    private static Move[] Reserve => [Offer, Propose, Accept];
+    public static Move[] Reserve => [Offer, Propose, Accept];
 
-    private static Move[] Session(Dice dice) =>
+    public static Move[] Session(Dice dice) =>
     [
         .. Some(dice, Extend), ToWindow, Start,
         .. dice.Mostly<Move[]>([], [FailAttempt, Start], [FailAttempt]),
@@ -83,7 +85,7 @@ internal static class Scripts
         .. Session(dice),
     ];
 
-    private static Move[] Fail(Dice dice) => dice.Of<Move[]>(
+    public static Move[] Fail(Dice dice) => dice.Of<Move[]>(
         [Offer, Propose, dice.Of<Move>(Reject, Cancel, ToOwnDeadline), Accept],
         [.. Reserve, ToLegBoundary, Cancel, FreeNoShow],
         [.. Reserve, ToLegBoundary, FreeNoShow, ToOwnDeadline],
@@ -182,8 +184,18 @@ internal static class Scripts
         .. Some(dice, ToDeadline, SetRecoveryKey, RecoverKeys, Accuse, SetPage, LimitCredit),
     ];
 
+    /// <summary>The network stops, or a deadline is parked, while a matter is open.</summary>
+    private static Move[] Interrupt(Dice dice)
+    {
+        Move[] script = dice.Of<Func<Dice, Move[]>>(Charge, Dispute, Settle, AdHoc, Backend)(dice);
+        int at = dice.Int(1, script.Length);
+        Move[] incident =
+            dice.Of<Move[]>([Outage], [LongOutage], [Recover], [Park, ToDeadline, ToDeadline]);
+        return [.. script[..at], .. incident, .. script[at..], Release];
+    }
+
     private static Move[] Idle(Dice dice) => [ToDeadline, .. Some(dice, ToDeadline, FarAhead)];
 
-    private static Move[] Some(Dice dice, params Move[] moves) =>
+    public static Move[] Some(Dice dice, params Move[] moves) =>
         [.. moves.Where(_ => !dice.OneIn(3))];
 }

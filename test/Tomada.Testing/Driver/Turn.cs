@@ -12,13 +12,15 @@ internal sealed record TripLeg(Trip Trip, Leg Leg)
 }
 
 /// <summary>What a move sees of the ledger, and what it does to it.</summary>
-internal sealed class Turn(LedgerState state, Timestamp now, Step step)
+internal sealed class Turn(LedgerState state, Timestamp now, Step step, Market market)
 {
     public const long MinuteMs = 60_000;
     public const long HourMs = 60 * MinuteMs;
     public const long DayMs = 24 * HourMs;
 
     public LedgerState State => state;
+
+    public Market Market => market;
 
     public Dice Dice { get; } = new(step.Seed);
 
@@ -31,7 +33,21 @@ internal sealed class Turn(LedgerState state, Timestamp now, Step step)
     /// <summary>Whether a node restarts from its snapshot before the next block.</summary>
     public bool Restarts { get; set; }
 
+    /// <summary>Whether the network decides nothing until <see cref="Now"/>.</summary>
+    public bool IsOutage { get; private set; }
+
+    /// <summary>The plan of a recovery block that ends the outage.</summary>
+    public RecoveryPlan? Recovery { get; set; }
+
+    /// <summary>Whether the next deadline that is due gets parked.</summary>
+    public bool Parks { get; set; }
+
     public List<(CompanyId Sender, Body Body)> Sent { get; } = [];
+
+    /// <summary>Transactions whose rejection breaks a guarantee.</summary>
+    public List<(Guarantee Guarantee, Body Body)> Insisted { get; } = [];
+
+    public CompanyId Selfish => market.Selfish!.Value;
 
     /// <summary>The pseudonym of the subject's trips. It is also the secret of their legs.
     /// </summary>
@@ -54,6 +70,36 @@ internal sealed class Turn(LedgerState state, Timestamp now, Step step)
     public Timestamp In(long ms) => new(Now.UnixMs + ms);
 
     public void AdvanceTo(long unixMs) => Now = new Timestamp(Math.Max(Now.UnixMs, unixMs));
+
+    public void Stall(long ms) => (Now, IsOutage) = (In(ms), true);
+
+    /// <summary>Returns the founder that plays a role in the subject's script.</summary>
+    public CompanyId Cast(Role role)
+    {
+        CompanyId[] honest =
+        [
+            .. state.Genesis.Draft.Founders.Select(each => each.Member.Company)
+                .Where(each => each != Selfish)
+                .OrderBy(each => Dice.Hash(step.Subject, each.Value)),
+        ];
+        return role switch
+        {
+            Role.Selfish => Selfish,
+            Role.Victim => honest[0],
+            Role.Third => honest[^1],
+            _ => Dice.Of<CompanyId>([Selfish, .. honest]),
+        };
+    }
+
+    /// <summary>Sends a transaction that the ledger must apply, if a guarantee says so.</summary>
+    public void Insist(Guarantee? guarantee, CompanyId sender, Body body)
+    {
+        Sent.Add((sender, body));
+        if (guarantee is { } owed && sender != market.Selfish)
+        {
+            Insisted.Add((owed, body));
+        }
+    }
 
     public void Send(CompanyId sender, Body body) =>
         Sent.Add((Errs() ? Dice.Of(History.Companies.AsSpan()) : sender, body));

@@ -1,0 +1,69 @@
+using Tomada.Primitives;
+
+namespace Tomada.Testing.Driver;
+
+/// <summary>
+/// What one company owes another for one session or leg, through all its corrections. Amounts are
+/// in minor units.
+/// </summary>
+internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency currency)
+{
+    public CompanyId Debtor => debtor;
+
+    public CompanyId Creditor => creditor;
+
+    public Currency Currency => currency;
+
+    /// <summary>Whether a CPO owes it for a leg that it did not honor.</summary>
+    public bool IsPenalty { get; init; }
+
+    /// <summary>What the creditor asks for now.</summary>
+    public long Asked { get; set; }
+
+    /// <summary>Whether the debtor accepted that amount, or lost its chance to object.</summary>
+    public bool IsAccepted { get; set; }
+
+    /// <summary>What the debtor admits in its open dispute. Null if there is none.</summary>
+    public long? Admitted { get; set; }
+
+    /// <summary>Whether the open dispute began before the guarantees applied.</summary>
+    public bool HasOldDispute { get; set; }
+
+    /// <summary>Whether a deadline ended its last dispute.</summary>
+    public bool WasDecidedBySilence { get; set; }
+
+    public bool IsRevoked { get; set; }
+
+    /// <summary>The least that the closed periods must have netted of it.</summary>
+    public long NettedLeast { get; set; }
+
+    /// <summary>The most that the closed periods may have netted of it.</summary>
+    public long NettedMost { get; set; }
+
+    /// <summary>The periods that raised the netted amount, with the least and the most.</summary>
+    public List<(int Period, long Least, long Most)> Netted { get; } = [];
+
+    /// <summary>Notes what the period that closes now has to net.</summary>
+    /// <param name="period">Its number.</param>
+    /// <param name="mayHoldRefund">Whether the debtor has not paid what would be refunded.</param>
+    public void Net(int period, bool mayHoldRefund)
+    {
+        (long least, long most) = this switch
+        {
+            { HasOldDispute: true } => (0, Math.Max(Asked, NettedMost)),
+            { Admitted: { } admitted } =>
+                (admitted, Math.Max(IsAccepted ? Asked : admitted, NettedMost)),
+            { IsAccepted: true } => (Asked, mayHoldRefund ? Math.Max(Asked, NettedMost) : Asked),
+            _ => (Math.Min(Asked, NettedLeast), NettedMost),
+        };
+        if (most > NettedLeast)
+        {
+            Netted.Add((period, Math.Max(0, least - NettedMost), most - NettedLeast));
+        }
+
+        (NettedLeast, NettedMost) = (least, most);
+    }
+
+    public override string ToString() =>
+        $"{debtor} owes {creditor} {new Money(Asked, currency)}, admitted: {Admitted}";
+}

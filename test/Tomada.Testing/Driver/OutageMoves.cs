@@ -1,0 +1,48 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Testing.Driver;
+
+/// <summary>Moves that stop the network, recover it, and park deadlines.</summary>
+internal static class OutageMoves
+{
+    /// <summary>Stops the network, mostly for longer than a deadline for a response.</summary>
+    public static void Outage(Turn turn) => turn.Stall(turn.Dice.Of(
+        turn.Dice.Long(Turn.HourMs, 10 * Turn.DayMs), 73 * Turn.HourMs, 8 * Turn.DayMs));
+
+    /// <summary>Stops the network until every voucher and report would have expired.</summary>
+    public static void LongOutage(Turn turn) => turn.Stall(turn.Dice.Long(38, 100) * Turn.DayMs);
+
+    /// <summary>Ends an outage with a recovery block, which may remove a member.</summary>
+    public static void Recover(Turn turn)
+    {
+        LedgerState state = turn.State;
+        CompanyId? absent = turn.Dice.Maybe(3, turn.Market.Selfish ?? turn.AnyMember);
+        CompanyId[] present =
+            [.. state.Members.Keys.Where(each => each != absent || state.Members.Count == 1)];
+        bool isQuorum = present.Length >= Governance.QuorumOf(state.Members.Count);
+        Outage(turn);
+        turn.Recovery = new RecoveryPlan(
+            isQuorum ? RecoveryKind.Resume : RecoveryKind.Break,
+            [
+                .. from company in present
+                   let key = new PublicKey(turn.Dice.Digest())
+                   select new RecoveryParticipant(company, new KeyChange.VotingKey(
+                       key,
+                       LedgerWorld.Sign(key, KeyChange.SignedMessage(state.Network, company, key)))),
+            ],
+            RecoveryPlan.RemovedBy(present, state.Members));
+    }
+
+    /// <summary>Parks the next deadline that runs, as if its rule had thrown.</summary>
+    public static void Park(Turn turn) => turn.Parks = true;
+
+    /// <summary>Lets all members vote for the same rules, which releases parked work.</summary>
+    public static void Release(Turn turn)
+    {
+        if (!turn.State.Of(Tables.Parked).IsEmpty)
+        {
+            MemberMoves.Agree(turn, turn.State.Rules);
+        }
+    }
+}
