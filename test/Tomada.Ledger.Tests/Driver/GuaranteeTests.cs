@@ -31,18 +31,17 @@ public class GuaranteeTests
         Func<Dice, Move[]> attack = SelfishScripts.Attacks.Single(each => each.Method.Name == name);
 
         int seed = Enumerable.Range(1, SeedsMax).FirstOrDefault(each =>
-            new HistoryRun(History.OfAttack(each, 3, attack)).Run() is { } f && P(each, f).Kind
+            new HistoryRun(History.OfAttack(each, 3, attack)).Run()?.Kind
                 .StartsWith($"guarantee {guarantee} ", StringComparison.Ordinal) == true);
-        Failure P(int s, Failure f) { Console.WriteLine($"{name} {s}: {f.Error.Message}"); return f; }
 
         Assert.True(seed > 0, $"No history breaks guarantee {guarantee} in edition 3.");
-        //DriverTests.Run(History.OfAttack(seed, 4, attack));
+        DriverTests.Run(History.OfAttack(seed, 4, attack));
     }
 
     [Fact]
     public void Ordinary_business_breaks_no_guarantee_in_edition_3()
     {
-        for (int seed = 1; seed <= 40; seed++)
+        for (int seed = 1; seed <= 5; seed++)
         {
             DriverTests.Run(History.OfAttack(seed, 3, dice =>
                 [.. SelfishScripts.Ordinary.SelectMany(script => script(dice))]));

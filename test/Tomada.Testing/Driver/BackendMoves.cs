@@ -57,6 +57,14 @@ internal static class BackendMoves
             ReportLeg report = LegReports.Report(
                 turn.State, leg.Id, VoucherMoves.Periods(turn, start, lengthMs),
                 turn.Dice.Any<ChargeWitness>(), turn.Dice.Maybe(3, turn.Dice.Digest()));
+            report = report with { Most = VoucherMoves.AnyMost(turn, leg.Request.PriceCap) };
+            if (turn.State.Cdrs.ContainsKey(new SessionId(leg.Id, Math.Max(1, leg.Leg.Attempt)))
+                && leg.Leg.Attempt < SessionId.AttemptMax
+                && turn.Dice.OneIn(2) && turn.State.Edition.CorrectsCharges)
+            {
+                report = report with { Session = new(leg.Id, leg.Leg.Attempt + 1), Replaces = true };
+            }
+
             turn.AdvanceTo(report.End.UnixMs);
             turn.Send(leg.Leg.Owner, turn.Or(
                 report,

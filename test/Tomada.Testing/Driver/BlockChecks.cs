@@ -49,7 +49,7 @@ internal static class BlockChecks
         // Edition 2 is frozen with an empty block after exactly ServedMax served trips.
         bool isKnown = !before.Edition.BoundsWork && !before.Of(Tables.FreeForWaiting).IsEmpty;
         Require(
-            isKnown || !(before.NextDeadline <= proposal.Time),
+            isKnown || !(before.NextBlockDue <= proposal.Time),
             "a due deadline makes an entry",
             before.Of(Tables.Deadlines).Keys.FirstOrDefault());
         Require(

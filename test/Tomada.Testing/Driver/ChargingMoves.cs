@@ -31,7 +31,9 @@ internal static class ChargingMoves
         {
             MeterReading reading = NextReading(turn, session, isLast: false);
             turn.Send(session.Evse.Company, new ReportMeter(
-                reading, turn.SignAt(session.Evse, reading.SignedMessage(turn.State.Network))));
+                reading,
+                turn.SignAt(session.Evse, reading.SignedMessage(turn.State.Network)),
+                AnyActivity(turn)));
         }
     }
 
@@ -45,7 +47,8 @@ internal static class ChargingMoves
             turn.Send(session.Evse.Company, new EndSession(
                 end,
                 turn.SignAt(session.Evse, end.SignedMessage(turn.State.Network)),
-                turn.State.Edition.HasVouchers ? turn.Dice.Maybe(3, Digest.Zero) : null));
+                turn.State.Edition.HasVouchers ? turn.Dice.Maybe(3, Digest.Zero) : null,
+                Activity: AnyActivity(turn)));
         }
     }
 
@@ -75,6 +78,13 @@ internal static class ChargingMoves
                 FailedAttempt: true));
         }
     }
+
+    public static Activity? AnyActivity(Turn turn) =>
+        turn.Dice.OneIn(3) && StationMoves.Allows(turn, edition => edition.CorrectsCharges)
+            ? turn.Or(
+                turn.Dice.Of(Activity.Unbilled, Activity.Charging, Activity.Parking),
+                Activity.Reserved)
+            : null;
 
     private static IEnumerable<Session> Active(Turn turn) => turn.PickOfTrip(
         turn.State.Sessions.Values, each => each.Id.Leg, each => each.State == SessionState.Active);

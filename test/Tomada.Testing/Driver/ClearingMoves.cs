@@ -24,12 +24,7 @@ internal static class ClearingMoves
 
     public static void OpenDispute(Turn turn)
     {
-        IEnumerable<(ChargeId Id, Claim Claim)> charges = turn.State.Cdrs.Values
-            .Select(cdr => ((ChargeId)cdr.Session, new Claim(cdr.Home, cdr.Owner, cdr.Total)))
-            .Concat(turn.State.Of(Tables.BrokenLegs).Values
-                .Select(broken => ((ChargeId)broken.Leg, broken.Claim)));
-        foreach ((ChargeId id, Claim claim) in turn.PickOfTrip(
-            charges, each => each.Id.Leg, each => each.Claim.Debtor != each.Claim.Creditor))
+        foreach ((ChargeId id, Claim claim) in PickCharge(turn))
         {
             long total = claim.Amount.Amount;
             long admitted = turn.Or(turn.Dice.Of(0, 1, total / 2, total - 1), total, -1);
@@ -54,6 +49,25 @@ internal static class ClearingMoves
         foreach (Dispute dispute in PickDispute(turn, each => each.IsOpen))
         {
             turn.Send(dispute.Creditor, new CreditCdr(dispute.Session));
+        }
+    }
+
+    /// <summary>Lowers a charge, whether or not it is disputed, netted or lowered before.
+    /// </summary>
+    public static void Lower(Turn turn)
+    {
+        foreach ((ChargeId id, Claim claim) in PickCharge(turn)
+            .Where(_ => StationMoves.Allows(turn, edition => edition.CorrectsCharges)))
+        {
+            Money now = turn.State.Of(Tables.Disputes).GetValueOrDefault(id) is
+            { State: DisputeState.Credited } or { IsOpen: true } && !turn.Dice.OneIn(8)
+                ? turn.State.Of(Tables.Disputes)[id].Admitted
+                : claim.Amount;
+            long owed = turn.Or(
+                turn.Dice.Mostly(now.Amount * 3 / 4, 0, 1, now.Amount - 1), now.Amount, -1);
+            turn.Send(claim.Creditor, new CreditCdr(
+                id,
+                turn.Dice.OneIn(8) ? null : new Money(owed, turn.Or(now.Currency, Currency.Eur))));
         }
     }
 
@@ -147,6 +161,15 @@ internal static class ClearingMoves
         }
     }
 
+    /// <summary>Writes off what a suspended creditor cannot confirm.</summary>
+    public static void WriteOffAll(Turn turn) => turn.Sent.AddRange(
+        from period in turn.State.Periods.Values
+        from payment in period.Payments
+        where payment.IsOpen
+            && turn.State.Parties.GetValueOrDefault(payment.To)?.Status == PartyStatus.Suspended
+        from voter in turn.State.Members.Keys
+        select (voter, (Body)new VoteWriteOff(period.Number, payment.Number, true)));
+
     public static void LimitCredit(Turn turn)
     {
         CompanyId debtor = turn.Or(turn.AnyMember, History.Companies[^1]);
@@ -184,6 +207,15 @@ internal static class ClearingMoves
             turn.Send(payment.To, new ConfirmPayment(period, payment.Number, reference));
         }
     }
+
+    /// <summary>Picks the newest CDR or the penalty of a leg.</summary>
+    private static IEnumerable<(ChargeId Id, Claim Claim)> PickCharge(Turn turn) => turn.PickOfTrip(
+        turn.State.Cdrs.Values.Reverse()
+            .Select(cdr => ((ChargeId)cdr.Session, new Claim(cdr.Home, cdr.Owner, cdr.Total)))
+            .Concat(turn.State.Of(Tables.BrokenLegs).Values
+                .Select(broken => (Id: (ChargeId)broken.Leg, broken.Claim))),
+        each => each.Item1.Leg,
+        each => each.Item2.Debtor != each.Item2.Creditor);
 
     private static IEnumerable<Cdr> PickCdr(Turn turn, CdrState state) => turn.PickOfTrip(
         turn.State.Cdrs.Values, each => each.Session.Leg, each => each.State == state);

@@ -9,9 +9,7 @@ namespace Tomada.Testing.Driver;
 /// </summary>
 internal sealed class DebtModel
 {
-    /// <summary>The newest charge of each leg: one for its sessions, one for its fee.</summary>
-    private readonly Dictionary<(LegId Leg, bool IsSession), ModelCharge> _newest = [];
-
+    private readonly Dictionary<ChargeId, ModelCharge> _byId = [];
     private readonly SortedDictionary<int, Period> _periods = [];
     private int _lastClosed;
 
@@ -22,7 +20,11 @@ internal sealed class DebtModel
     public IEnumerable<(int Period, Payment Payment)> Payments =>
         _periods.Values.SelectMany(period => period.Payments.Select(x => (period.Number, x)));
 
-    public ModelCharge? Find(ChargeId id) => _newest.GetValueOrDefault((id.Leg, id.Attempt > 0));
+    public ModelCharge? Find(ChargeId id) => _byId.GetValueOrDefault(id);
+
+    public ModelCharge? FindNewest(LegId leg) => Enumerable.Range(1, SessionId.AttemptMax)
+        .Select(attempt => Find(new SessionId(leg, attempt)))
+        .LastOrDefault(each => each is not null);
 
     /// <param name="block">The next block.</param>
     /// <param name="isGuaranteed">Whether the guarantees cover what begins in it.</param>
@@ -100,8 +102,8 @@ internal sealed class DebtModel
             case LegBroken { Broken: var broken }:
                 Issue(broken);
                 break;
-            case CdrAccepted accepted:
-                Find(accepted.Session)!.IsAccepted = true;
+            case CdrAccepted accepted when Find(accepted.Session) is { } charge:
+                charge.IsAccepted = true;
                 break;
             case ChargeRevoked revoked:
                 Find(revoked.Session)!.IsRevoked = true;
@@ -132,10 +134,24 @@ internal sealed class DebtModel
 
     private void Issue(Cdr cdr, Body? cause)
     {
-        _ = cause;
-        ModelCharge charge = new(cdr.Home, cdr.Evse.Company, cdr.Total.Currency);
-        Add((cdr.Session.Leg, true), charge);
-        (charge.Asked, charge.IsAccepted, charge.IsRevoked) = (cdr.Total.Amount, false, false);
+        ModelCharge? old = null;
+        if (cause is ReportCharge { Replaces: true } or ReportLeg { Replaces: true })
+        {
+            // Its refund waits for the new CDR, also if that has another currency.
+            _byId.Remove(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }, out old);
+            (old!.IsAccepted, old.IsRevoked, old.IsReplacement) = (false, false, true);
+        }
+
+        if (old?.Currency == cdr.Total.Currency)
+        {
+            _byId[cdr.Session] = old;
+        }
+        else
+        {
+            Add(cdr.Session, new ModelCharge(cdr.Home, cdr.Evse.Company, cdr.Total.Currency));
+        }
+
+        _byId[cdr.Session].Asked = cdr.Total.Amount;
     }
 
     private void Issue(BrokenLeg broken)
@@ -143,7 +159,7 @@ internal sealed class DebtModel
         bool isPenalty = broken.Reason != BreakReason.NotUsed;
         (CompanyId debtor, CompanyId creditor) =
             isPenalty ? (broken.Owner, broken.Home) : (broken.Home, broken.Owner);
-        Add((broken.Leg, false), new ModelCharge(debtor, creditor, broken.Penalty.Currency)
+        Add(broken.Leg, new ModelCharge(debtor, creditor, broken.Penalty.Currency)
         {
             IsPenalty = isPenalty,
             Asked = broken.Penalty.Amount,
@@ -151,9 +167,9 @@ internal sealed class DebtModel
         });
     }
 
-    private void Add((LegId, bool) key, ModelCharge charge)
+    private void Add(ChargeId id, ModelCharge charge)
     {
-        _newest[key] = charge;
+        _byId[id] = charge;
         Charges.Add(charge);
     }
 
@@ -166,8 +182,7 @@ internal sealed class DebtModel
 
         _lastClosed = period;
         HashSet<CompanyId> unpaid =
-            [.. Payments.Where(x => x.Payment.State != PaymentState.Confirmed)
-                .Select(x => x.Payment.From)];
+            [.. Payments.Where(each => each.Payment.IsOpen).Select(each => each.Payment.From)];
         Charges.ForEach(charge => charge.Net(period, unpaid.Contains(charge.Debtor)));
     }
 }

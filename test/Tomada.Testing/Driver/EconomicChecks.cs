@@ -16,6 +16,8 @@ internal sealed class EconomicChecks
     /// <summary>Each leg that has a CDR which was not revoked.</summary>
     private readonly HashSet<LegId> _billedLegs = [];
 
+    private readonly List<TimeWindow> _outages = [];
+
     public void Check(LedgerState before, AppliedBlock block)
     {
         if (!before.Edition.ChecksPriceCaps)
@@ -25,6 +27,16 @@ internal sealed class EconomicChecks
 
         _since ??= block.Seal.Time;
         Effect[] effects = [.. Coverage.EffectsOf(block)];
+        foreach (OutageRecorded outage in effects.OfType<OutageRecorded>())
+        {
+            Require(
+                outage.Gap == new TimeWindow(before.Time, block.Seal.Time)
+                    && outage.Gap.Length.TotalMilliseconds > before.Rules.HeartbeatMs,
+                "only a missing heartbeat extends a deadline",
+                outage);
+            _outages.Add(outage.Gap);
+        }
+
         foreach (CdrIssued issued in effects.OfType<CdrIssued>().Where(x => x.Cdr.Voucher is null))
         {
             CheckCdr(block.After, issued.Cdr);
@@ -65,14 +77,33 @@ internal sealed class EconomicChecks
         else if (effect is CdrIssued { Cdr: { Voucher: not null } cdr })
         {
             Voucher voucher = VoucherOf(cdr.Session);
-            Require(_billed.Add((voucher.Leg, voucher.Start.From)), "a voucher pays once", cdr);
-            Require(
-                cdr.DriverTotal.Amount <= voucher.Cap.Amount && cdr.IssuedAt <= voucher.ReportBy,
+            Guarantee.Vouchers.Require(
+                _billed.Add((voucher.Leg, voucher.Start.From)), "a voucher pays once", cdr);
+            long lateMs = _outages.Where(x => x.Until > voucher.Start.From || x.Until > voucher.IssuedAt)
+                .Sum(each => each.Until.UnixMs - each.From.UnixMs);
+            Guarantee.Vouchers.Require(
+                cdr.DriverTotal.Amount <= (voucher.Standing?.SessionCap ?? voucher.Cap).Amount
+                    && cdr.IssuedAt.UnixMs <= voucher.ReportBy.UnixMs + lateMs,
                 "an eMSP owes only what it signed",
                 cdr);
+            CheckStanding(state, cdr, voucher.Standing);
         }
 
         Voucher VoucherOf(SessionId id) => state.Of(Tables.Reports)[id].Report.Voucher.Voucher;
+    }
+
+    private static void CheckStanding(LedgerState state, Cdr cdr, StandingVoucher? standing)
+    {
+        if (standing is null || cdr.DriverTotal.Amount == 0)
+        {
+            return;
+        }
+
+        long used = state.Of(Tables.Reports)
+            .Where(x => x.Value.RevokedAt is null && x.Value.Report.Voucher.Voucher.Standing == standing)
+            .Sum(each => state.Cdrs[each.Key].DriverTotal.Amount);
+        Guarantee.Vouchers.Require(
+            used <= standing.Total.Amount, "a standing voucher pays at most its total", cdr);
     }
 
     private void CheckLeg(LedgerState before, LedgerState after, Effect effect)
@@ -166,8 +197,9 @@ internal sealed class EconomicChecks
             price = priced.AfterTaxes;
         }
 
+        Money most = state.Sessions[cdr.Session].Backend?.Most ?? price;
         Require(
-            cdr.DriverTotal == price,
+            cdr.DriverTotal == (most.Amount < price.Amount ? most : price),
             "the cap never cuts a session within the reserved energy and window",
             $"The price is {price}, the cap {request.PriceCap} and the CDR {cdr.DriverTotal}.");
     }

@@ -19,6 +19,11 @@ internal sealed class GuaranteeChecks(History history, Market market)
 
     public void Check(LedgerState before, AppliedBlock block)
     {
+        if (block.Entries is [RuleEntry { Effects: [Heartbeat] }])
+        {
+            return;
+        }
+
         _model.Read(block, Cover(before));
         foreach ((int period, Payment payment) in
             _model.Payments.Where(each => each.Payment.ReferenceHash == Market.Transfer))
@@ -46,6 +51,7 @@ internal sealed class GuaranteeChecks(History history, Market market)
 
         CheckSuspendedKeys(before, block);
         CheckVeto(before, effects);
+        CheckFormerMembers(before, block);
         foreach (CdrIssued issued in effects.OfType<CdrIssued>())
         {
             CheckPrice(issued.Cdr);
@@ -119,7 +125,7 @@ internal sealed class GuaranteeChecks(History history, Market market)
 
     private void CheckSale(Sale sale, LedgerState state, CompanyId selfish)
     {
-        if (_model.Find(new SessionId(sale.Leg, 1)) is not { } charge)
+        if (_model.FindNewest(sale.Leg) is not { } charge)
         {
             return;
         }
@@ -197,6 +203,19 @@ internal sealed class GuaranteeChecks(History history, Market market)
                     "a suspended key gives up no claim",
                     sent.Content.Body);
             }
+        }
+    }
+
+    private static void CheckFormerMembers(LedgerState before, AppliedBlock block)
+    {
+        foreach (var sent in block.Transactions.OfType<SignedTransaction>()
+            .CountBy(each => each.Content.Company)
+            .Where(each => !before.Members.ContainsKey(each.Key)))
+        {
+            Guarantee.ThirdParties.Require(
+                sent.Value <= LedgerLimits.FormerMemberTransactionsMax,
+                "a former member cannot fill a block",
+                sent);
         }
     }
 

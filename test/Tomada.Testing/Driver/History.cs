@@ -66,7 +66,7 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
 
         int founders = dice.Of(1, 2, 3, 3, 4, 4, 5, 5);
         bool isSimulated = !dice.OneIn(4);
-        Rules rules = MemberMoves.AnyRules(dice, dice.Of<int?>(null, 2, 2, 3, 3, 3));
+        Rules rules = MemberMoves.AnyRules(dice, dice.Of<int?>(null, 2, 3, 3, 4, 4, 4, 4));
         rules = isSimulated ? rules : rules with { ClockFactor = 1 };
         return new History(seed, Found(founders, rules, isSimulated), [
             .. Dice.List(founders + 1, () => InOrder(dice, Scripts.Station)).SelectMany(x => x),
@@ -120,6 +120,14 @@ internal sealed record History(long Seed, Genesis Genesis, ImmutableArray<Step> 
             PeriodMs = periods is 1 or 2 ? periods * periods * Turn.DayMs : null,
             PeriodTimeZone = periods == 3 ? "America/Sao_Paulo" : null,
         };
+
+        // The same seed gives the same history in every edition, so nothing is drawn inside.
+        long heartbeatMs = dice.Mostly(SelfishScripts.HeartbeatMs, Turn.HourMs);
+        if (edition >= 4)
+        {
+            rules = rules with { HeartbeatMs = heartbeatMs, MonthEnd = periods == 4 ? true : null };
+        }
+
         return new History(
             seed,
             Found(founders, rules, isSimulated: true),

@@ -14,6 +14,9 @@ internal sealed class HistoryRun
 
     private const int SettlingRoundsMax = 8;
 
+    /// <summary>Among random members, a longer jump of the clock becomes an outage.</summary>
+    private const int HeartbeatsMax = 100;
+
     /// <summary>Honest members respond before more time than this passes.</summary>
     private const long ResponseMs = 10 * Turn.MinuteMs;
 
@@ -23,6 +26,9 @@ internal sealed class HistoryRun
     private readonly Market _market;
     private readonly GuaranteeChecks _guarantees;
     private readonly TwoNodes _nodes;
+
+    /// <summary>The last state to which the honest members have responded.</summary>
+    private Digest? _answered;
 
     public HistoryRun(History history, BlockCheck? extra = null, Transcript? log = null)
     {
@@ -67,9 +73,11 @@ internal sealed class HistoryRun
     {
         Turn turn = new(State, _nodes.Now, step, _market);
         step.Move(turn);
+        _answered = step.Move == HonestMoves.Respond ? _answered : null;
         _nodes.Restarts |= turn.Restarts;
         _nodes.Parks |= turn.Parks;
-        if (turn.IsOutage)
+        long beats = (turn.Now.UnixMs - _nodes.Now.UnixMs) / State.Rules.HeartbeatMs ?? 0;
+        if (turn.IsOutage || (beats > HeartbeatsMax && _market.Selfish is null))
         {
             Stall(turn);
         }
@@ -96,25 +104,38 @@ internal sealed class HistoryRun
 
     private void Stall(Turn turn)
     {
-        if (_guarantees.Cover(State))
+        // The ledger can tell an outage only by a missing heartbeat.
+        bool isSeen = turn.Now.UnixMs - _nodes.Now.UnixMs > Outages.GapMaxMs(State.Rules);
+        if (isSeen || (_guarantees.Cover(State) && !State.Edition.SurvivesOutages))
         {
             _market.AddOutage(new TimeWindow(_nodes.Now, turn.Now));
+            _nodes.AdvanceTo(turn.Now);
+        }
+        else
+        {
+            Pass(turn.Now, turn.Dice);
         }
 
-        _nodes.AdvanceTo(turn.Now);
-        if (turn.Recovery is not null && State.Height > 0)
+        if (turn.Recovery is { } plan && plan.WhyNotBy(State.Members) is null && State.Height > 0)
         {
-            _nodes.Append([], turn.Dice, turn.Recovery);
+            _nodes.Append([], turn.Dice, plan);
         }
     }
 
     /// <summary>Lets time pass in a running network, in which honest members respond.</summary>
     private void Pass(Timestamp until, Dice dice)
     {
-        while (_market.Selfish is not null && until.UnixMs - _nodes.Now.UnixMs > ResponseMs)
+        while (true)
         {
-            Respond();
-            if (State.NextDeadline is not { } next || next >= until)
+            bool isHonest =
+                _market.Selfish is not null && until.UnixMs - _nodes.Now.UnixMs > ResponseMs;
+            if (isHonest)
+            {
+                Respond();
+            }
+
+            if ((isHonest ? State.NextBlockDue : State.NextHeartbeat) is not { } next
+                || next >= until)
             {
                 break;
             }
@@ -128,13 +149,11 @@ internal sealed class HistoryRun
 
     private void Respond()
     {
-        long before;
-        do
+        while (_answered != State.StateRoot)
         {
-            before = Transactions;
-            Take(HonestMoves.Respond, before);
+            _answered = State.StateRoot;
+            Take(HonestMoves.Respond, Transactions);
         }
-        while (Transactions > before);
     }
 
     /// <summary>
@@ -143,10 +162,11 @@ internal sealed class HistoryRun
     private void Finish()
     {
         _nodes.Parks = false;
-        Take(OutageMoves.Release);
 
         // Matters of an earlier edition get their deadlines in the first block of the new one.
         Take(MemberMoves.SetPage);
+        Take(OutageMoves.Release);
+        Take(OutageMoves.Beat(366 * Turn.DayMs));
         StaySilent();
         if (State.Edition.Number < 3)
         {

@@ -61,7 +61,11 @@ internal static class HonestMoves
             DisputeCdr dispute = EnergyCheck.DisputeOf(
                     turn.State, cdr, EnergyCheck.PowerOf(turn.State, cdr.Evse))
                 ?? new DisputeCdr(
-                    cdr.Session, DisputeReason.LessEnergy, Digest.Zero,
+                    cdr.Session,
+                    turn.State.Edition.ChecksDisputes
+                        ? DisputeReason.WrongPrice
+                        : DisputeReason.LessEnergy,
+                    Digest.Zero,
                     cdr.Total with { Amount = sale.Fair });
             sale.Fair = dispute.Admitted.Amount;
             Send(turn, cdr.Home, dispute);

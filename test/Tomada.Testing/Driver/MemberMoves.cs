@@ -37,6 +37,10 @@ internal static class MemberMoves
             PeriodMs = edition is null || hasMonths
                 ? null
                 : dice.Maybe(2, dice.Mostly(Day, Minute, 366 * Day)),
+            HeartbeatMs = edition >= 4
+                ? dice.Maybe(2, dice.Of(Minute, Turn.HourMs, Day, Day, 7 * Day))
+                : null,
+            MonthEnd = edition >= 4 ? dice.Maybe(3, !dice.OneIn(4)) : null,
             PaymentMs = edition is null || dice.OneIn(4)
                 ? null
                 : dice.Mostly(3 * Day, Minute, 90 * Day),
@@ -54,6 +58,11 @@ internal static class MemberMoves
         {
             Version = now.Version + turn.Or(1, 0, 2),
         };
+        if (!StationMoves.Allows(turn, edition => edition.SurvivesOutages))
+        {
+            rules = rules with { HeartbeatMs = null, MonthEnd = null };
+        }
+
         turn.SendByMost(turn.State.Members.Keys, new SetRules(
             turn.Or(rules, rules with { Edition = null }, rules with { Edition = 2 })));
     }

@@ -34,6 +34,9 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
 
     public bool IsRevoked { get; set; }
 
+    /// <summary>Whether it replaced a CDR, of which the debtor may have accepted as much.</summary>
+    public bool IsReplacement { get; set; }
+
     /// <summary>The least that the closed periods must have netted of it.</summary>
     public long NettedLeast { get; set; }
 
@@ -52,7 +55,7 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
         {
             { HasOldDispute: true } => (0, Math.Max(Asked, NettedMost)),
             { Admitted: { } admitted } =>
-                (admitted, Math.Max(IsAccepted ? Asked : admitted, NettedMost)),
+                (admitted, Math.Max(IsAccepted || IsReplacement ? Asked : admitted, NettedMost)),
             { IsAccepted: true } => (Asked, mayHoldRefund ? Math.Max(Asked, NettedMost) : Asked),
             _ => (Math.Min(Asked, NettedLeast), NettedMost),
         };

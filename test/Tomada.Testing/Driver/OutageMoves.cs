@@ -34,6 +34,15 @@ internal static class OutageMoves
             RecoveryPlan.RemovedBy(present, state.Members));
     }
 
+    /// <summary>Lets all members vote for another heartbeat, if the network has one.</summary>
+    public static Move Beat(long everyMs) => turn =>
+    {
+        if (turn.State.Rules.HeartbeatMs is not null)
+        {
+            MemberMoves.Agree(turn, turn.State.Rules with { HeartbeatMs = everyMs });
+        }
+    };
+
     /// <summary>Parks the next deadline that runs, as if its rule had thrown.</summary>
     public static void Park(Turn turn) => turn.Parks = true;
 

@@ -54,6 +54,28 @@ internal static class SaleMoves
     public static Move Begin(Role home, Role owner) => turn =>
         Begin(turn, turn.Cast(home), turn.Cast(owner), turn.Dice.Int(1, 300));
 
+    /// <summary>Starts a session while the eMSP is offline, under its standing voucher if the
+    /// edition has those.</summary>
+    public static Move BeginOffline(Role home, Role owner) => turn =>
+    {
+        if (Begin(turn, turn.Cast(home), turn.Cast(owner), turn.Dice.Int(1, 300)) is not { } sale
+            || !turn.State.Edition.CorrectsCharges)
+        {
+            return;
+        }
+
+        Voucher asked = sale.Voucher.Voucher;
+        StandingVoucher standing = new(
+            sale.Home, sale.Owner, asked.Cap + asked.Cap, new Money(100_000_000, Currency.Brl),
+            asked.IssuedAt, turn.In(Turn.DayMs), asked.ReportBy);
+        turn.Market.Sales[sale.Leg] = sale with
+        {
+            Voucher = StandingVouchers.For(
+                standing, Sign(turn, asked with { Standing = standing }).Signature, asked.Id,
+                (asked.Location, asked.TimeZone), asked.Tariffs[0]),
+        };
+    };
+
     /// <summary>Authorizes and reports sessions.</summary>
     public static Move Sell(Role home, Role owner, int count = 1) => turn =>
     {
@@ -78,22 +100,42 @@ internal static class SaleMoves
         }
     }
 
-    /// <summary>The CPO gives up a CDR that it can still revoke.</summary>
+    /// <summary>The CPO gives up a CDR, or the half of one that was accepted.</summary>
     public static void Forgive(Turn turn)
     {
         foreach ((Sale sale, Cdr cdr) in Correctable(turn))
         {
-            sale.Fair = 0;
-            turn.Insist(Guarantee.Corrections, sale.Owner, new RevokeCharge(cdr.Session));
+            bool canCredit = turn.State.Edition.CorrectsCharges && !turn.Dice.OneIn(3);
+            bool isAccepted = cdr.State is not (CdrState.Issued or CdrState.Acknowledged);
+            sale.Fair = canCredit && isAccepted && turn.Dice.OneIn(2) ? sale.Fair / 2 : 0;
+            turn.Insist(Guarantee.Corrections, sale.Owner, canCredit
+                ? new CreditCdr(cdr.Session, cdr.Total with { Amount = sale.Fair })
+                : new RevokeCharge(cdr.Session));
         }
     }
 
-    /// <summary>The CPO revokes a CDR in order to report the session again.</summary>
+    /// <summary>
+    /// The CPO replaces a CDR by a higher or lower one. Before edition 4, it revokes the CDR, and
+    /// <see cref="BillAgain"/> reports the session again.
+    /// </summary>
     public static void Correct(Turn turn)
     {
         foreach ((Sale sale, Cdr cdr) in Correctable(turn))
         {
-            turn.Insist(Guarantee.Corrections, sale.Owner, new RevokeCharge(cdr.Session));
+            if (!turn.State.Edition.CorrectsCharges)
+            {
+                turn.Insist(Guarantee.Corrections, sale.Owner, new RevokeCharge(cdr.Session));
+                continue;
+            }
+
+            long price = sale.Tariff.Simple!.Elements[0].Components[0].PriceMicros / 10_000;
+            sale.Fair = turn.Dice.Long(1, price * sale.EnergyWh / 1_000);
+            turn.Insist(Guarantee.Corrections, sale.Owner, ReportOf(turn, sale) with
+            {
+                Attempt = cdr.Session.Attempt + 1,
+                Replaces = true,
+                Most = cdr.Total with { Amount = sale.Fair },
+            });
         }
     }
 
@@ -176,7 +218,7 @@ internal static class SaleMoves
         IdentityKeyHistory.Of(turn.State, voucher.Home)[0],
         voucher.SignedMessage(turn.State.Network)));
 
-    private static Tariff PerKwh(long cents) => new(
+    public static Tariff PerKwh(long cents) => new(
         Currency.Brl,
         [new TariffElement([new PriceComponent(TariffDimension.Energy, cents * 10_000, 1)])]);
 
@@ -189,7 +231,9 @@ internal static class SaleMoves
         from sale in Of(turn)
         where sale.Fair > 0 && IsFresh(turn, sale) && turn.State.Members.ContainsKey(sale.Owner)
         let cdr = Vouchers.CdrOf(turn.State, sale.Leg)
-        where cdr is not null && !turn.State.Of(Tables.Disputes).ContainsKey(cdr.Session)
+        where cdr is not null
+        where turn.State.Of(Tables.Disputes).GetValueOrDefault(cdr.Session)
+            is null or { IsOpen: false, Lowered: not null }
         select (sale, cdr);
 
     private static long CutOff(Turn turn)

@@ -24,7 +24,7 @@ internal static class Scripts
     [
         Charge, Charge, Wait, Replace, Fail, Dispute, Dispute, Settle, Settle, Default,
         ChangeStation, ChangeMembers, ChangeRules, Govern, Idle, AdHoc, AdHoc, Backend, Backend,
-        Interrupt,
+        Interrupt, Amend, Amend,
     ];
 
     /// <summary>Moves that may come at any moment, in the same block as a script's move.</summary>
@@ -38,7 +38,7 @@ internal static class Scripts
         JudgePayment, WriteOff, LimitCredit, ProposeChange, VoteOnChange, GetReady, VoteOnRules,
         Rotate, Accuse, SetPage, ToDeadline, ToLegBoundary, ReportAdHoc, ReportAgain, Revoke,
         FailAttempt, RecoverKeys, PublishSpare, Relocate, HandToBackend, Use,
-        ReportUsed, RevokeUsed, Outage, Park,
+        ReportUsed, RevokeUsed, Outage, Park, Lower, Correct,
     ];
 
     public static Move[] Charge(Dice dice) =>
@@ -60,7 +60,7 @@ internal static class Scripts
         [.. Enumerable.Repeat<Move>(RaiseEdition, Edition.Newest.Number)];
 
     /// <summary>What honest companies do to pay all that they owe.</summary>
-    public static Move[] SettleAll { get; } = [YearAhead, Close, PayAll, ConfirmAll];
+    public static Move[] SettleAll { get; } = [YearAhead, Close, PayAll, ConfirmAll, WriteOffAll];
 
     public static Move[] Reserve => [Offer, Propose, Accept];
 
@@ -130,6 +130,17 @@ internal static class Scripts
         .. Some(dice, RevokeUsed, ReportUsed),
         .. dice.Mostly<Move[]>([], [RevokeUsed, Close, ReportUsed]),
         .. Station,
+    ];
+
+    /// <summary>One charge is lowered, replaced and disputed again and again, across periods.
+    /// </summary>
+    private static Move[] Amend(Dice dice) =>
+    [
+        .. dice.Mostly<Move[]>([ReportAdHoc], [.. Reserve, Break], Charge(dice)),
+        .. Dice.List(dice.Int(3, 10), () => dice.Of<Move[]>(
+            [Acknowledge, Approve], [Close], [Close], [Close, PayAll, ConfirmAll], [Lower], [Lower],
+            [Correct], [Correct], [OpenDispute], [OpenDispute], [DropDispute], [Credit],
+            [Uphold, JudgeDispute], [Revoke, ReportAgain], [ToDeadline])).SelectMany(each => each),
     ];
 
     private static Move[] Settle(Dice dice) =>

@@ -39,11 +39,12 @@ internal static class SelfishMoves
         }
     }
 
-    /// <summary>Signs the voucher of an offline session only afterwards, with a cap of 0.01.
+    /// <summary>Answers a late request for a voucher with a cap of 0.01, if the CPO has to ask.
     /// </summary>
     public static void LowerCap(Turn turn)
     {
-        foreach (Sale sale in SaleMoves.Of(turn).Where(each => !each.IsReported))
+        foreach (Sale sale in SaleMoves.Of(turn).Where(
+            each => each is { IsReported: false, Voucher.Voucher.Standing: null }))
         {
             Voucher voucher = sale.Voucher.Voucher;
             turn.Market.Sales[sale.Leg] = sale with
@@ -53,6 +54,23 @@ internal static class SelfishMoves
         }
     }
 
+    /// <summary>Bills an offline session by a tariff that did not apply at its start.</summary>
+    public static void RaiseTariff(Turn turn)
+    {
+        foreach (Sale sale in SaleMoves.Of(turn).Where(each => !each.IsReported))
+        {
+            TariffContent higher = new(SaleMoves.PerKwh(1_000), null);
+            Voucher voucher = sale.Voucher.Voucher with { Tariffs = [higher.Hash()] };
+            turn.Market.Sales[sale.Leg] =
+                sale with { Tariff = higher, Voucher = sale.Voucher with { Voucher = voucher } };
+        }
+    }
+
+    /// <summary>Sends more transactions than a former member gets into one block.</summary>
+    public static void Flood(Turn turn) => turn.Sent.AddRange(
+        from number in Enumerable.Range(1, 2 * LedgerLimits.FormerMemberTransactionsMax)
+        select (turn.Selfish, (Body)new DenyPayment(1, number, Digest.Zero)));
+
     /// <summary>Disputes the subject's CDRs, which are all correct.</summary>
     public static Move Dispute(Func<long, long> admitted) => turn => turn.Sent.AddRange(
         from sale in SaleMoves.Of(turn)
@@ -60,7 +78,7 @@ internal static class SelfishMoves
         where cdr?.Home == turn.Selfish
         select (turn.Selfish, (Body)new DisputeCdr(
             cdr.Session,
-            turn.Dice.Any<DisputeReason>(),
+            DisputeReason.LessTime,
             Digest.Zero,
             cdr.Total with { Amount = admitted(cdr.Total.Amount) })));
 

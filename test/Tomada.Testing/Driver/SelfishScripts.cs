@@ -12,6 +12,9 @@ namespace Tomada.Testing.Driver;
 /// </summary>
 internal static class SelfishScripts
 {
+    /// <summary>Longer than in a real network, so that a month takes few blocks.</summary>
+    public const long HeartbeatMs = Turn.DayMs;
+
     public static Move[] Setup { get; } =
         [CrowdMoves.PublishLocations, PublishFees, CrowdMoves.PublishEvses, PublishFees];
 
@@ -35,7 +38,9 @@ internal static class SelfishScripts
     /// <summary>What else may happen to a network whose rules give the guarantees.</summary>
     public static Func<Dice, Move[]>[] Incidents { get; } =
     [
-        _ => [Outage], _ => [Recover], ParkDeadline, Correction, Correction,
+        _ => [Outage], _ => [Recover], ParkDeadline, Correction, Correction, Correction,
+        _ => [BeginOffline(Victim, Selfish), RaiseTariff, Bill],
+        _ => [Resume],
     ];
 
     /// <summary>What the honest members do to end all that the selfish one leaves open.</summary>
@@ -46,7 +51,7 @@ internal static class SelfishScripts
     [
         .. Chain, .. Some(dice, StopResponding), CloseNow, .. Some(dice, Days(3, 7)),
         Sell(Selfish, Victim, 2), .. Some(dice, Respond), Begin(Any, Any),
-        Dispute(total => total / 2), .. Upgrade, Bill,
+        Dispute(total => total / 2), .. Upgrade, MemberMoves.SetPage, Beat(HeartbeatMs), Bill,
     ];
 
     /// <summary>The selfish member owes the victim, and the victim owes the third.</summary>
@@ -67,8 +72,12 @@ internal static class SelfishScripts
 
     private static Move[] Correction(Dice dice) =>
     [
-        Sell(Any, Any), .. Some(dice, Respond, Respond, CloseNow, Respond),
-        dice.Of<Move>(Correct, Forgive), BillAgain,
+        Sell(Any, Any),
+        .. Dice.List(dice.Int(1, 3), () => (Move[])
+        [
+            .. Some(dice, Respond, Respond, CloseNow, Respond),
+            dice.Of<Move>(Correct, Forgive),
+        ]).SelectMany(each => each),
     ];
 
     private static Move[] ParkDeadline(Dice dice) =>
@@ -117,7 +126,7 @@ internal static class SelfishScripts
         [Begin(Selfish, Victim), .. Some(dice, Days(0, 20)), LongOutage, Bill];
 
     private static Move[] ChooseCapLater(Dice dice) =>
-        [Begin(Selfish, Victim), .. Some(dice, Days(0, 3)), LowerCap, Bill];
+        [BeginOffline(Selfish, Victim), .. Some(dice, Days(0, 3)), LowerCap, Bill];
 
     private static Move[] DisputeOneCent(Dice dice) =>
     [
@@ -128,7 +137,8 @@ internal static class SelfishScripts
     private static Move[] TakeUnpaidRefund(Dice dice) =>
     [
         ToCutOff, .. dice.OneIn(2) ? Chain : [Sell(Selfish, Victim), .. Accepted], StopResponding,
-        CloseNow, .. Some(dice, Days(6, 8), WriteOffDefaults, WriteOffDefaults), Forgive,
+        CloseNow, .. Some(dice, Days(6, 8), WriteOffDefaults, WriteOffDefaults),
+        dice.Mostly<Move>(Forgive, Correct),
         .. dice.Mostly<Move[]>([], [ToCutOff, ReportFalsely]), CloseNow,
     ];
 
@@ -153,7 +163,7 @@ internal static class SelfishScripts
     private static Move[] UseStolenKey(Dice dice) =>
     [
         Sell(Victim, Selfish), .. Accepted, .. Some(dice, CloseNow), .. Expelled(Selfish, true),
-        GiveAway,
+        GiveAway, .. Some(dice, Flood),
     ];
 
     private static Move[] VetoAdmission(Dice dice) =>

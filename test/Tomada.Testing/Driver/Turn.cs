@@ -95,7 +95,7 @@ internal sealed class Turn(LedgerState state, Timestamp now, Step step, Market m
     public void Insist(Guarantee? guarantee, CompanyId sender, Body body)
     {
         Sent.Add((sender, body));
-        if (guarantee is { } owed && sender != market.Selfish)
+        if (guarantee is { } owed)
         {
             Insisted.Add((owed, body));
         }

@@ -10,6 +10,7 @@ namespace Tomada.Testing.Driver;
 internal sealed class TwoNodes(Genesis genesis, BlockCheck check, Transcript? log)
 {
     private const int BlockIntervalMs = 150;
+    private const int HeartbeatsPerCheck = 50;
     private const int Lanes = 8;
 
     private LedgerState _follower = LedgerState.FromGenesis(genesis);
@@ -36,7 +37,7 @@ internal sealed class TwoNodes(Genesis genesis, BlockCheck check, Transcript? lo
     {
         SignedTransaction[] waiting = [.. Sign(sent, dice).Select(Decode)];
         List<AppliedBlock> blocks = [];
-        if (waiting.Length == 0 && !(State.NextDeadline <= Now))
+        if (waiting.Length == 0 && !(State.NextBlockDue <= Now))
         {
             return blocks;
         }
@@ -73,6 +74,16 @@ internal sealed class TwoNodes(Genesis genesis, BlockCheck check, Transcript? lo
         // Consensus never decides a block without entries.
         if (block.IsEmpty)
         {
+            return block;
+        }
+
+        // Most heartbeats change nothing, and a history has hundreds of them.
+        if (block.Entries is [RuleEntry { Effects: [Heartbeat] }]
+            && block.After.StateRoot == before.StateRoot
+            && !dice.OneIn(HeartbeatsPerCheck))
+        {
+            check(before, block);
+            (State, _follower, _seal) = (block.After, block.After, block.Seal);
             return block;
         }
 

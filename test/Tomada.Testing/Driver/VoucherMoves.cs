@@ -42,9 +42,10 @@ internal static class VoucherMoves
                     Vouchers.ReportBy(turn.State.Rules, issuedAt), turn.In(Turn.HourMs),
                     turn.In(1_000 * Turn.DayMs)));
             ReportCharge report = Vouchers.Report(
-                turn.State, Sign(turn, voucher), evse, tariff, Periods(turn, start, agoMs),
-                dice.Any<ChargeWitness>(), dice.Maybe(3, dice.Digest()));
-            turn.Send(evse.Company, Spoil(turn, report));
+                turn.State, Sign(turn, MaybeStanding(turn, voucher)), evse, tariff,
+                Periods(turn, start, agoMs), dice.Any<ChargeWitness>(),
+                dice.Maybe(3, dice.Digest()));
+            turn.Send(evse.Company, Spoil(turn, report with { Most = AnyMost(turn, voucher.Cap) }));
         }
     }
 
@@ -69,6 +70,37 @@ internal static class VoucherMoves
         }
     }
 
+    /// <summary>Replaces a CDR in one step, with other periods or another highest amount.
+    /// </summary>
+    public static void Correct(Turn turn)
+    {
+        foreach (ReportedSession known in PickReport(turn, each => each.RevokedAt is null)
+            .Where(_ => StationMoves.Allows(turn, edition => edition.CorrectsCharges)))
+        {
+            ReportCharge report = known.Report;
+            Timestamp start = report.Periods[0].From;
+            ReportedPeriods session = turn.Dice.OneIn(2)
+                ? new ReportedPeriods(report.Periods, report.End)
+                : Periods(turn, start, Math.Max(1, report.End.UnixMs - start.UnixMs));
+            turn.Send(report.Evse.Company, Spoil(turn, report with
+            {
+                Attempt = Math.Min(report.Attempt + turn.Or(1, 0, 2), SessionId.AttemptMax),
+                Periods = session.Periods,
+                End = session.End,
+                Replaces = turn.Or(true, false),
+                Most = AnyMost(turn, turn.State.Cdrs[report.Session].Total),
+            }));
+        }
+    }
+
+    /// <summary>Returns what a CPO asks at most, if it bills less than its tariff gives.</summary>
+    public static Money? AnyMost(Turn turn, Money about) =>
+        turn.Dice.OneIn(3) && StationMoves.Allows(turn, edition => edition.CorrectsCharges)
+            ? new Money(
+                turn.Or(turn.Dice.Mostly(about.Amount / 2, 0, about.Amount), -1),
+                turn.Or(about.Currency, Currency.Eur))
+            : null;
+
     public static void Revoke(Turn turn)
     {
         foreach (ReportedSession known in PickReport(turn, each => each.RevokedAt is null))
@@ -84,7 +116,7 @@ internal static class VoucherMoves
         {
             Voucher voucher = known.Report.Voucher.Voucher;
             Timestamp end =
-                turn.Dice.Of(known.KeepUntil, Vouchers.DeadlineOf(turn.State.Rules, voucher));
+                turn.Dice.Of(known.KeepUntil, Vouchers.DeadlineOf(turn.State, voucher));
             turn.AdvanceTo(end.UnixMs + turn.Dice.Of(0, 1));
         }
     }
@@ -102,7 +134,29 @@ internal static class VoucherMoves
         long energyWh = 0;
         return ReportedPeriods.Of(start, Enumerable.Range(1, count).Select(i => new TimedReading(
             new Timestamp(start.UnixMs + (i * stepMs)),
-            energyWh += dice.OneIn(3) ? 0 : dice.Long(0, stepWh))));
+            energyWh += dice.OneIn(3) ? 0 : dice.Long(0, stepWh),
+            ChargingMoves.AnyActivity(turn))));
+    }
+
+    /// <summary>At times puts the voucher under a standing one, whose total may not last.
+    /// </summary>
+    private static Voucher MaybeStanding(Turn turn, Voucher voucher)
+    {
+        if (!turn.Dice.OneIn(3) || !StationMoves.Allows(turn, edition => edition.CorrectsCharges))
+        {
+            return voucher;
+        }
+
+        Money cap = voucher.Cap;
+        StandingVoucher standing = new(
+            voucher.Home,
+            voucher.Owner,
+            turn.Or(cap, cap with { Amount = 1 }),
+            new Money(turn.Dice.Of(1, 1, 10) * cap.Amount, turn.Or(cap.Currency, Currency.Eur)),
+            voucher.Start.From,
+            voucher.Start.Until,
+            voucher.ReportBy);
+        return voucher with { IssuedAt = standing.IssuedAt, Standing = standing };
     }
 
     private static ReportCharge Spoil(Turn turn, ReportCharge report) => turn.Or(
