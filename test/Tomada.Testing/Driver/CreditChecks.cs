@@ -81,11 +81,9 @@ internal static class CreditChecks
             long toOthers = model.Charges
                 .Where(each => each.Debtor == debtor && each.Currency == currency)
                 .Where(each => each.Creditor != creditor && each.Creditor != debtor)
-                .Sum(each => each.Netted.Where(x => x.Period == open.Key).Sum(x => x.Most));
-            long gross = owed.Sum(each => Math.Min(
-                each.Asked, each.Netted.Where(x => x.Period == open.Key).Sum(x => x.Least)));
-            long back = model.Between(creditor, debtor, currency)
-                .Sum(each => each.Netted.Where(x => x.Period == open.Key).Sum(x => x.Most));
+                .Sum(each => each.MostIn(open.Key));
+            long gross = owed.Sum(each => Math.Min(each.Asked, each.LeastIn(open.Key)));
+            long back = model.Between(creditor, debtor, currency).Sum(x => x.MostIn(open.Key));
             atRisk += Math.Max(0, Math.Min(gross - back, open.Sum() - toOthers));
         }
 

@@ -42,6 +42,9 @@ internal sealed class DeadlineChecks(Market market)
     {
         switch (effect)
         {
+            case RulesChanged:
+                Shorten(rules);
+                break;
             case CdrIssued issued:
                 _waits[("CDR", issued.Cdr.Session)] = (now, rules.AcceptanceMs);
                 break;
@@ -56,6 +59,17 @@ internal sealed class DeadlineChecks(Market market)
                 break;
             default:
                 break;
+        }
+    }
+
+    /// <summary>An outage extends a running deadline only to the time that the rules now give.
+    /// </summary>
+    private void Shorten(Rules rules)
+    {
+        foreach ((var key, (Timestamp from, long ms)) in _waits.ToArray())
+        {
+            long mostMs = key.Kind == "period" ? rules.PaymentMs ?? 0 : rules.AcceptanceMs;
+            _waits[key] = (from, Math.Min(ms, mostMs));
         }
     }
 

@@ -168,22 +168,26 @@ internal sealed class GuaranteeChecks(History history, Market market)
         // No limit covers what a CPO has to refund.
         long refunds = back.Sum(each => Math.Max(0, each.Netted.Sum(x => x.Most) - each.Asked));
         HashSet<int> unpaid = _model.UnpaidPeriods(selfish, currency);
-        long given = refunds + CreditIn((_, netted) => netted);
+        long given = refunds + CreditIn(unpaid, (_, netted) => netted);
         Guarantee.Defaults.Require(
             loss <= given,
             "a default costs a member no more than the credit that it gave",
             $"{honest} gave {selfish} a credit of {given} and loses {loss}.");
-        long kept = refunds + CreditIn((charge, netted) => Math.Min(netted, charge.Asked));
+
+        // A later debt is unpaid too if it was netted against a refund of what never came.
+        IEnumerable<int> since = owed.SelectMany(each => each.Netted).Select(each => each.Period)
+            .Distinct().Where(period => unpaid.Any(each => each <= period));
+        long kept = refunds + CreditIn(since, (charge, netted) => Math.Min(netted, charge.Asked));
         Guarantee.Corrections.Require(
             loss <= kept,
             "nobody refunds money that it never received",
             $"{honest} is still owed {kept} by {selfish} and loses {loss}.");
 
-        long CreditIn(Func<ModelCharge, long, long> counted) => unpaid.Sum(period => Math.Max(
-            0,
-            owed.Sum(each =>
-                counted(each, each.Netted.Where(x => x.Period == period).Sum(x => x.Most)))
-            - back.Sum(each => each.Netted.Where(x => x.Period == period).Sum(x => x.Least))));
+        long CreditIn(IEnumerable<int> periods, Func<ModelCharge, long, long> counted) =>
+            periods.Sum(period => Math.Max(
+                0,
+                owed.Sum(each => counted(each, each.MostIn(period)))
+                    - back.Sum(each => each.LeastIn(period))));
     }
 
     /// <summary>A suspension is the remedy against a thief, so its key gives nothing away.

@@ -46,6 +46,10 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
     /// <summary>The periods that raised the netted amount, with the least and the most.</summary>
     public List<(int Period, long Least, long Most)> Netted { get; } = [];
 
+    public long LeastIn(int period) => Netted.Find(each => each.Period == period).Least;
+
+    public long MostIn(int period) => Netted.Find(each => each.Period == period).Most;
+
     /// <summary>Notes what the period that closes now has to net.</summary>
     /// <param name="period">Its number.</param>
     /// <param name="mayHoldRefund">Whether the debtor has not paid what would be refunded.</param>
