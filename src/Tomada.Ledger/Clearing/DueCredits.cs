@@ -28,20 +28,22 @@ internal static class DueCredits
 
     /// <summary>
     /// A refund waits until its receiver has paid the corrected period, or until that debt can be
-    /// set off. Without a payment time it could wait forever, so it does not wait at all.
+    /// set off. It waits only while a deadline runs, because it could otherwise wait forever.
     /// </summary>
     private static bool AwaitsPayment(Working state, Dispute dispute)
     {
         if (state.Rules.PaymentMs is null
             || dispute.Parts().Last().Corrects is not { } number
-            || !state.Periods.TryGet(number, out Period? corrected)
-            || Deadlines.Find(state, DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number))
-                is null)
+            || !state.Periods.TryGet(number, out Period? corrected))
         {
             return false;
         }
 
+        bool isRunning = Runs(DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number));
         return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
-            .Any(each => each.State == PaymentState.Instructed || LossReturning.MayReturn(each));
+            .Any(each => (isRunning && PaymentWindow.MayChange(each))
+                || Runs(DeadlineKind.PaymentContest, new PaymentId(number, each.Number).ToString()));
+
+        bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
     }
 }

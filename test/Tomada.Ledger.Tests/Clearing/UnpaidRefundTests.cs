@@ -1,0 +1,35 @@
+using Tomada.Ledger.Tests.AdHoc;
+using Tomada.Primitives;
+using Xunit;
+using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
+using static Tomada.Testing.LedgerWorld;
+
+namespace Tomada.Ledger.Tests.Clearing;
+
+/// <summary>A CPO refunds nothing while the eMSP's payment for the CDR is in doubt.</summary>
+public class UnpaidRefundTests
+{
+    private const long DayMs = 24 * 60 * 60 * 1_000;
+
+    private readonly LedgerWorld _world =
+        WithStations(Rules.Default with { PaymentMs = 5 * DayMs });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_false_report_does_not_release_a_refund(bool isDenied)
+    {
+        SessionId id = _world.Owes(A, B, 1_000);
+        int first = _world.CloseOpen();
+        _world.Apply(B, new CreditCdr(id));
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        if (isDenied)
+        {
+            _world.Apply(B, new DenyPayment(first, 1, Digest.Zero));
+        }
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        _world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
+        Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
+    }
+}
