@@ -218,7 +218,7 @@ internal static class CdrRules
             $"CDR {id} is accepted once");
         state.Work.Add(AcceptSteps);
         ClearDeadline(state, cdr);
-        int? dueIn = state.Edition.NamesPeriodAtAcceptance
+        int? dueIn = state.Edition.NamesPeriodAtAcceptance && !Replacements.IsHeld(state, id)
             ? DueCdrs.Add(state, PeriodRules.ClaimOf(cdr))
             : null;
         state.Cdrs.Put(id, cdr with

@@ -16,21 +16,25 @@ internal static class DueCredits
             return false;
         }
 
-        if (!state.Edition.CorrectsCharges || dispute.State != DisputeState.Credited)
+        if (!state.Edition.CorrectsCharges)
         {
             return true;
         }
 
-        return dispute.Replaced is null
-            ? !AwaitsPayment(state, dispute)
-            : Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
+        if (dispute.Replaced is not null)
+        {
+            return Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
+        }
+
+        return !(dispute.Session.Session is { } session && Replacements.IsHeld(state, session))
+            && !(dispute.State == DisputeState.Credited && AwaitsPayment(state, dispute));
     }
 
     /// <summary>
     /// A refund waits until its receiver has paid the corrected period, or until that debt can be
     /// set off. It waits only while a deadline runs, because it could otherwise wait forever.
     /// </summary>
-    private static bool AwaitsPayment(Working state, Dispute dispute)
+    public static bool AwaitsPayment(Working state, Dispute dispute)
     {
         if (state.Rules.PaymentMs is null
             || dispute.Parts().Last().Corrects is not { } number
@@ -42,7 +46,7 @@ internal static class DueCredits
         bool isRunning = Runs(DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number));
         return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
             .Any(each => (isRunning && PaymentWindow.MayChange(each))
-                || Runs(DeadlineKind.PaymentContest, new PaymentId(number, each.Number).ToString()));
+                || Runs(DeadlineKind.PaymentContest, $"{new PaymentId(number, each.Number)}"));
 
         bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
     }

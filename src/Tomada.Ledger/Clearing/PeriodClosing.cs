@@ -132,7 +132,8 @@ internal static class PeriodClosing
         return PeriodContent.Take(
             new PeriodRoom(state.Edition, most, period.Positions),
             Scan(state, Tables.AcceptedCdrs).Select(state.Cdrs.Get)
-                .Where(cdr => cdr.AcceptedAt is not { } at || at <= until),
+                .Where(cdr => cdr.AcceptedAt is not { } at || at <= until)
+                .Where(cdr => !Replacements.IsHeld(state, cdr.Session)),
             Scan(state, Tables.OpenPenalties).Select(state.Of(Tables.BrokenLegs).Get)
                 .Where(broken => broken.OpenSince <= until),
             Scan(state, Tables.OpenCredits).Select(state.Of(Tables.Disputes).Get)

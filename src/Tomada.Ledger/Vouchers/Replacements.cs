@@ -69,12 +69,41 @@ internal static class Replacements
             return true;
         }
 
-        return cdr.State switch
+        return !IsHeld(state, id) && cdr.State switch
         {
             CdrState.Issued or CdrState.Acknowledged => false,
             CdrState.Accepted => cdr.DueIn is null && cdr.AcceptedAt <= until,
             _ => (dispute?.EndedAt ?? dispute?.At) <= until,
         };
+    }
+
+    /// <summary>
+    /// Returns whether a CDR waits with the refund of those that it replaced, because together they
+    /// would pay out money that the eMSP has not paid.
+    /// </summary>
+    public static bool IsHeld(Working state, SessionId id)
+    {
+        (long refund, bool isUnpaid) = (0, false);
+        for (int attempt = id.Attempt - 1; attempt > 0; attempt--)
+        {
+            if (!state.Of(Tables.Disputes).TryGet(id with { Attempt = attempt }, out Dispute? old)
+                || old.Replaced is null)
+            {
+                break;
+            }
+
+            refund += old.AwaitsNetting ? old.NettedBefore : 0;
+            isUnpaid |= old.AwaitsNetting && DueCredits.AwaitsPayment(state, old);
+        }
+
+        if (!isUnpaid)
+        {
+            return false;
+        }
+
+        state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
+        bool isReduced = dispute is { IsOpen: true } or { State: DisputeState.Credited };
+        return (isReduced ? dispute!.Level : state.Cdrs.Get(id).Total.Amount) < refund;
     }
 
     /// <summary>Returns the part of a CDR that was accepted of the one that it replaced.</summary>

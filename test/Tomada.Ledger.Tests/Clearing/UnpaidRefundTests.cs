@@ -32,4 +32,29 @@ public class UnpaidRefundTests
         _world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
         Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
     }
+
+    [Theory]
+    [InlineData(false, "aaa>bbb 3000")]
+    [InlineData(true, "bbb>aaa 1000")]
+    public void A_lower_replacement_waits_for_the_payment(bool isPaid, string due)
+    {
+        AdHocSession session = new(_world);
+        session.ReportAndAccept();
+        int first = _world.CloseOpen();
+        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true, Most = Brl(3_000) });
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+
+        if (isPaid)
+        {
+            _world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
+        }
+        else
+        {
+            _world.PassDays(5);
+            _world.PassDays(5);
+        }
+
+        int next = _world.CloseOpen();
+        Assert.Equal(due, Assert.Single(_world.Due(first).Concat(_world.Due(next))));
+    }
 }
