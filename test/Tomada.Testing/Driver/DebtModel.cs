@@ -11,6 +11,7 @@ internal sealed class DebtModel
 {
     private readonly Dictionary<ChargeId, ModelCharge> _byId = [];
     private readonly SortedDictionary<int, Period> _periods = [];
+    private readonly HashSet<(int Period, int Number)> _denied = [];
     private int _lastClosed;
 
     public List<ModelCharge> Charges { get; } = [];
@@ -120,11 +121,14 @@ internal sealed class DebtModel
                 (charge.Admitted, charge.HasOldDispute) = (null, false);
                 charge.WasDecidedBySilence = cause is null;
                 break;
+            case PaymentDenied denied:
+                _denied.Add((denied.Period, denied.Number));
+                break;
             case PeriodCutOff cut:
-                Close(cut.Period);
+                Close(cut.Period, after.Rules);
                 break;
             case PeriodClosed closed:
-                Close(closed.Period.Number);
+                Close(closed.Period.Number, after.Rules);
                 _periods[closed.Period.Number] = closed.Period;
                 break;
             default:
@@ -173,7 +177,7 @@ internal sealed class DebtModel
         Charges.Add(charge);
     }
 
-    private void Close(int period)
+    private void Close(int period, Rules rules)
     {
         if (period <= _lastClosed)
         {
@@ -183,6 +187,23 @@ internal sealed class DebtModel
         _lastClosed = period;
         HashSet<CompanyId> unpaid =
             [.. Payments.Where(each => each.Payment.IsOpen).Select(each => each.Payment.From)];
-        Charges.ForEach(charge => charge.Net(period, unpaid.Contains(charge.Debtor)));
+
+        // A refund cannot wait for a payment that has no deadline: there is no payment time, or
+        // that time is over and nobody has denied the debtor's report yet.
+        HashSet<CompanyId> unguarded =
+        [
+            .. from each in Payments
+               where rules.PaymentMs is null
+                   ? each.Payment.IsOpen
+                   : each.Payment.State == PaymentState.Contested
+                       && !_denied.Contains((each.Period, each.Payment.Number))
+               select each.Payment.From,
+        ];
+        foreach (ModelCharge charge in Charges)
+        {
+            charge.HasUnguardedRefund |=
+                charge.Asked < charge.NettedMost && unguarded.Contains(charge.Debtor);
+            charge.Net(period, unpaid.Contains(charge.Debtor));
+        }
     }
 }

@@ -177,7 +177,8 @@ internal sealed class GuaranteeChecks(History history, Market market)
         // A later debt is unpaid too if it was netted against a refund of what never came.
         IEnumerable<int> since = owed.SelectMany(each => each.Netted).Select(each => each.Period)
             .Distinct().Where(period => unpaid.Any(each => each <= period));
-        long kept = refunds + CreditIn(since, (charge, netted) => Math.Min(netted, charge.Asked));
+        long kept = refunds + CreditIn(since, (charge, netted) =>
+            charge.HasUnguardedRefund ? netted : Math.Min(netted, charge.Asked));
         Guarantee.Corrections.Require(
             loss <= kept,
             "nobody refunds money that it never received",

@@ -37,6 +37,10 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
     /// <summary>Whether it replaced a CDR, of which the debtor may have accepted as much.</summary>
     public bool IsReplacement { get; set; }
 
+    /// <summary>Whether a period netted its refund when the ledger could not hold that back.
+    /// </summary>
+    public bool HasUnguardedRefund { get; set; }
+
     /// <summary>The least that the closed periods must have netted of it.</summary>
     public long NettedLeast { get; set; }
 

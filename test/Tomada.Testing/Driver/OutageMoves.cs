@@ -34,6 +34,18 @@ internal static class OutageMoves
             RecoveryPlan.RemovedBy(present, state.Members));
     }
 
+    /// <summary>Reports a reserved session that started while the network was down.</summary>
+    public static void StartLate(Turn turn)
+    {
+        ChargingMoves.Start(turn);
+        turn.Insisted.AddRange(
+            from sent in turn.Sent
+            where sent.Body is StartSession { Start: var start }
+                && turn.Market.WasDown(start.At)
+                && turn.State.Members.ContainsKey(sent.Sender)
+            select (Guarantee.Outages, sent.Body));
+    }
+
     /// <summary>Lets all members vote for another heartbeat, if the network has one.</summary>
     public static Move Beat(long everyMs) => turn =>
     {

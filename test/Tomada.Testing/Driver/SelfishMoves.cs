@@ -72,15 +72,17 @@ internal static class SelfishMoves
         select (turn.Selfish, (Body)new DenyPayment(1, number, Digest.Zero)));
 
     /// <summary>Disputes the subject's CDRs, which are all correct.</summary>
-    public static Move Dispute(Func<long, long> admitted) => turn => turn.Sent.AddRange(
-        from sale in SaleMoves.Of(turn)
-        let cdr = Vouchers.CdrOf(turn.State, sale.Leg)
-        where cdr?.Home == turn.Selfish
-        select (turn.Selfish, (Body)new DisputeCdr(
-            cdr.Session,
-            DisputeReason.LessTime,
-            Digest.Zero,
-            cdr.Total with { Amount = admitted(cdr.Total.Amount) })));
+    public static Move Dispute(Func<long, long> admitted) => turn =>
+    {
+        foreach (Sale sale in SaleMoves.Of(turn).Where(x => x.Home == turn.Selfish && x.IsReported))
+        {
+            SessionId id = Vouchers.CdrOf(turn.State, sale.Leg)?.Session ?? new(sale.Leg, 1);
+            bool isInTime = turn.Market.RunningMs(sale.Time.From, turn.Now) < 7 * Turn.DayMs
+                && !turn.State.Of(Tables.Disputes).ContainsKey(id);
+            turn.Insist(isInTime ? Guarantee.Outages : null, turn.Selfish, new DisputeCdr(
+                id, DisputeReason.LessTime, Digest.Zero, new(admitted(sale.Fair), Currency.Brl)));
+        }
+    };
 
     public static Move DropDisputes(int kept) => turn => turn.Sent.AddRange(
         OpenDisputes(turn).Where(each => each.Debtor == turn.Selfish).Skip(kept)
@@ -95,6 +97,18 @@ internal static class SelfishMoves
 
     public static void ReportFalsely(Turn turn) => ForOwnDebts(
         turn, (period, number) => new ReportPayment(period, number, turn.Dice.Digest()));
+
+    /// <summary>Really pays some of the selfish member's debts, to favor their creditors.</summary>
+    public static void PaySome(Turn turn) => ForOwnDebts(turn, (period, number) =>
+        turn.Dice.OneIn(2) ? new ReportPayment(period, number, Market.Transfer) : null);
+
+    /// <summary>Denies the transfers that it received, if somebody can judge that.</summary>
+    public static void DenyFalsely(Turn turn) => turn.Sent.AddRange(
+        from period in turn.State.Periods.Values
+        from payment in period.Payments
+        where payment.IsOpen && payment.To == turn.Selfish
+        where turn.State.Members.Keys.Except([payment.From, payment.To]).Any()
+        select (turn.Selfish, (Body)new DenyPayment(period.Number, payment.Number, Digest.Zero)));
 
     public static void WithdrawReports(Turn turn) =>
         ForOwnDebts(turn, (period, number) => new WithdrawPaymentReport(period, number));
@@ -160,10 +174,12 @@ internal static class SelfishMoves
     private static IEnumerable<Dispute> OpenDisputes(Turn turn) =>
         turn.State.Of(Tables.Disputes).Values.Where(each => each.IsOpen);
 
-    private static void ForOwnDebts(Turn turn, Func<int, int, Body> make) => turn.Sent.AddRange(
+    private static void ForOwnDebts(Turn turn, Func<int, int, Body?> make) => turn.Sent.AddRange(
         from period in turn.State.Periods.Values
         from payment in period.Payments
         where payment.IsOpen && payment.From == turn.Selfish
         where payment.ReferenceHash != Market.Transfer
-        select (turn.Selfish, make(period.Number, payment.Number)));
+        let body = make(period.Number, payment.Number)
+        where body is not null
+        select (turn.Selfish, body));
 }

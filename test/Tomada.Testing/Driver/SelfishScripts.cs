@@ -40,7 +40,7 @@ internal static class SelfishScripts
     [
         _ => [Outage], _ => [Recover], ParkDeadline, Correction, Correction, Correction,
         _ => [BeginOffline(Victim, Selfish), RaiseTariff, Bill],
-        _ => [Resume],
+        _ => [Resume], Mix, Mix, Mix,
     ];
 
     /// <summary>What the honest members do to end all that the selfish one leaves open.</summary>
@@ -80,6 +80,17 @@ internal static class SelfishScripts
         ]).SelectMany(each => each),
     ];
 
+    /// <summary>Puts the steps of the attacks on payments into an order that nobody planned.
+    /// </summary>
+    private static Move[] Mix(Dice dice) =>
+    [
+        .. Chain, Sell(Selfish, Third), Sell(Any, Selfish), .. Accepted, StopResponding,
+        .. Dice.List(dice.Int(5, 20), () => dice.Of<Move>(
+            CloseNow, CloseNow, CloseNow, Days(0, 4), Days(3, 4), Respond, Respond, Outage,
+            ReportFalsely, WithdrawReports, PaySome, DenyFalsely, WriteOffDefaults, Forgive,
+            Correct, Dispute(total => total / 2), DropDisputes(0), Sell(Any, Any))),
+    ];
+
     private static Move[] ParkDeadline(Dice dice) =>
         [.. Trade(dice), .. Some(dice, CloseNow), Park, Days(3, 5), Release];
 
@@ -116,11 +127,11 @@ internal static class SelfishScripts
     [
         Sell(Selfish, Victim),
         .. dice.Of<Move[]>([Dispute(_ => 0)], [Dispute(_ => 0), Respond], [.. Accepted, CloseNow]),
-        dice.Mostly<Move>(Outage, Recover), Respond,
+        dice.Mostly<Move>(Outage, Recover, LongOutage), Respond, .. Some(dice, Dispute(_ => 1)),
     ];
 
     private static Move[] MissWindow(Dice dice) =>
-        [.. Reserve, Outage, .. Some(dice, ChargingMoves.Start, ChargingMoves.End)];
+        [.. Reserve, Outage, .. Some(dice, StartLate, ChargingMoves.End)];
 
     private static Move[] OutlastVoucher(Dice dice) =>
         [Begin(Selfish, Victim), .. Some(dice, Days(0, 20)), LongOutage, Bill];
@@ -139,7 +150,7 @@ internal static class SelfishScripts
         ToCutOff, .. dice.OneIn(2) ? Chain : [Sell(Selfish, Victim), .. Accepted], StopResponding,
         CloseNow, .. Some(dice, Days(6, 8), WriteOffDefaults, WriteOffDefaults),
         dice.Mostly<Move>(Forgive, Correct),
-        .. dice.Mostly<Move[]>([], [ToCutOff, ReportFalsely]), CloseNow,
+        .. dice.Of<Move[]>([], [], [ToCutOff, ReportFalsely], [ReportFalsely, Respond]), CloseNow,
     ];
 
     private static Move[] OverbillInBulk(Dice dice) =>

@@ -39,6 +39,14 @@ internal static class SilenceChecks
     /// <summary>Checks that companies that pay, former members too, leave nothing behind.</summary>
     public static void CheckAfterSettling(LedgerState state)
     {
+        // A suspended creditor cannot confirm, and a sole member cannot judge its own payment.
+        if (state.Members.Count == 1 && state.Of(Tables.Debts).Keys.Any(each =>
+            state.Members.ContainsKey(each.Between.Debtor)
+            && state.Parties[each.Between.Creditor].Status == PartyStatus.Suspended))
+        {
+            return;
+        }
+
         Require(
             state.Of(Tables.Debts).IsEmpty,
             "every debt can be paid",
