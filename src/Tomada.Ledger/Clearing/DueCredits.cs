@@ -26,8 +26,13 @@ internal static class DueCredits
             return Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
         }
 
-        return !(dispute.Session.Session is { } session && Replacements.IsHeld(state, session))
-            && !(dispute.State == DisputeState.Credited && AwaitsPayment(state, dispute));
+        if (dispute.Session.Session is { } session && Replacements.IsHeld(state, session))
+        {
+            return false;
+        }
+
+        bool isCredit = dispute is { State: DisputeState.Credited } or { Lowered: not null };
+        return !isCredit || !AwaitsPayment(state, dispute);
     }
 
     /// <summary>

@@ -33,6 +33,17 @@ public class UnpaidRefundTests
         Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
     }
 
+    [Fact]
+    public void A_dispute_about_the_rest_does_not_release_a_refund()
+    {
+        SessionId id = _world.Owes(A, B, 1_000);
+        _world.CloseOpen();
+        _world.Apply(B, new CreditCdr(id, Brl(500)));
+        _world.Apply(A, new DisputeCdr(id, DisputeReason.LessTime, Digest.Zero, Brl(400)));
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+    }
+
     [Theory]
     [InlineData(false, "aaa>bbb 3000")]
     [InlineData(true, "bbb>aaa 1000")]
