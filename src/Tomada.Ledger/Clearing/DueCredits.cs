@@ -3,6 +3,28 @@ namespace Tomada.Ledger;
 /// <summary>Decides whether a period that was cut off nets a change of a disputed charge.</summary>
 internal static class DueCredits
 {
+    /// <summary>Every block reads this many. More count as due, at worst for an empty period.
+    /// </summary>
+    private const int CheckedMax = 16;
+
+    /// <summary>Returns whether a cut-off now would net a credit, or a CDR without a period.
+    /// </summary>
+    public static bool IsAnyDue(Working state)
+    {
+        var cdrs = state.Of(Tables.AcceptedCdrs).Rows;
+        var credits = state.Of(Tables.OpenCredits).Rows;
+        int count = cdrs.Count + credits.Count;
+        if (!state.Edition.CorrectsCharges || count is 0 or > CheckedMax)
+        {
+            return count > 0;
+        }
+
+        state.Work.Add(count);
+        Period cut = state.Periods.Get(DueCdrs.OpenNumber(state)) with { Until = state.Time };
+        return cdrs.Keys.Any(id => !Replacements.IsHeld(state, id))
+            || credits.Keys.Any(id => IsDue(state, state.Of(Tables.Disputes).Get(id), cut));
+    }
+
     public static bool IsDue(Working state, Dispute dispute, Period period)
     {
         if ((dispute.EndedAt ?? dispute.At) > period.Until!.Value)

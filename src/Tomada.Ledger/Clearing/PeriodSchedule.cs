@@ -93,9 +93,8 @@ public static class PeriodSchedule
 
     private static bool Waits(Working state) =>
         !state.Of(Tables.DueDebts).Rows.IsEmpty
-        || !state.Of(Tables.AcceptedCdrs).Rows.IsEmpty
         || !state.Of(Tables.OpenPenalties).Rows.IsEmpty
-        || !state.Of(Tables.OpenCredits).Rows.IsEmpty;
+        || DueCredits.IsAnyDue(state);
 
     private static void Set(Working state, Timestamp at) =>
         Deadlines.Set(state, DeadlineKind.PeriodEnd, Subject, at);

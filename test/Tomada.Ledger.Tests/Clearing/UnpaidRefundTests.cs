@@ -44,6 +44,23 @@ public class UnpaidRefundTests
         Assert.Empty(_world.Due(_world.CloseOpen()));
     }
 
+    [Fact]
+    public void A_refund_that_waits_closes_no_empty_periods()
+    {
+        _world.Vote(rules => rules with { PeriodMs = DayMs });
+        SessionId id = _world.Owes(A, B, 1_000);
+        int first = _world.State.OpenPeriodNumber;
+        _world.PassDays(1);
+        _world.Apply(B, new CreditCdr(id));
+
+        _world.PassDays(1);
+        Assert.Equal(first + 1, _world.State.OpenPeriodNumber);
+
+        _world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
+        _world.PassDays(1);
+        Assert.Equal(["bbb>aaa 1000"], _world.Due(first + 1));
+    }
+
     [Theory]
     [InlineData(false, "aaa>bbb 3000")]
     [InlineData(true, "bbb>aaa 1000")]
