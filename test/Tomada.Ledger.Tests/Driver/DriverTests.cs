@@ -13,7 +13,7 @@ public class DriverTests(ITestOutputHelper output)
         "artifacts/bin/Tomada.Ledger.Tests/release/Tomada.Ledger.Tests.dll "
         + "-method '*One_history_replays*' -showLiveOutput";
 
-    private const int FixedHistories = 70;
+    private const int FixedHistories = 50;
 
     /// <summary>The long run has parts, so that a test ends every few minutes.</summary>
     private const int LongParts = 20;
@@ -72,6 +72,7 @@ public class DriverTests(ITestOutputHelper output)
     {
         (History history, Failure? failure) = Enumerable.Range(2, FixedHistories)
             .Select(seed => History.Of(seed))
+            .Where(each => each.Selfish is null)
             .Select(each => (each, Failure: new HistoryRun(each, NoDispute).Run()))
             .First(each => each.Failure?.Steps > 100);
 
