@@ -1,3 +1,5 @@
+using Tomada.Primitives;
+
 namespace Tomada.Ledger;
 
 /// <summary>Decides whether a period that was cut off nets a change of a disputed charge.</summary>
@@ -54,7 +56,7 @@ internal static class DueCredits
         }
 
         bool isCredit = dispute is { State: DisputeState.Credited } or { Lowered: not null };
-        return !isCredit || !AwaitsPayment(state, dispute);
+        return !isCredit || WasReportedAgain(state, dispute) || !AwaitsPayment(state, dispute);
     }
 
     /// <summary>
@@ -77,4 +79,9 @@ internal static class DueCredits
 
         bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
     }
+
+    // If its refund waited, the debtor would be billed for both reports.
+    private static bool WasReportedAgain(Working state, Dispute dispute) =>
+        dispute is { Revoked: true, Session.Session: { Attempt: < SessionId.AttemptMax } id }
+        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
 }
