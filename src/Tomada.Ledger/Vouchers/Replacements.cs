@@ -119,6 +119,11 @@ internal static class Replacements
         }
 
         state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
+        if (dispute is not null && DueCredits.WasReportedAgain(state, dispute))
+        {
+            return false;
+        }
+
         bool isReduced = dispute is { IsOpen: true } or { State: DisputeState.Credited };
         return (isReduced ? dispute!.Level : state.Cdrs.Get(id).Total.Amount) < refund;
     }

@@ -61,6 +61,20 @@ public class UnpaidRefundTests
         Assert.Equal(["bbb>aaa 1000"], _world.Due(first + 1));
     }
 
+    [Fact]
+    public void A_replacement_that_is_revoked_and_reported_again_is_billed_once()
+    {
+        AdHocSession session = new(_world);
+        session.ReportAndAccept();
+        _world.CloseOpen();
+        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true, Most = Brl(3_000) });
+        _world.Apply(B, new RevokeCharge(session.Id with { Attempt = 2 }));
+        _world.Apply(B, session.Report with { Attempt = 3 });
+        _world.PassDays(3);
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+    }
+
     [Theory]
     [InlineData(false, "aaa>bbb 3000")]
     [InlineData(true, "bbb>aaa 1000")]
