@@ -72,14 +72,14 @@ public class DriverTests(ITestOutputHelper output)
     {
         (History history, Failure? failure) = Enumerable.Range(2, FixedHistories)
             .Select(seed => History.Of(seed))
-            .Where(each => each.Selfish is null)
+            .Where(each => each.Selfish is not null)
             .Select(each => (each, Failure: new HistoryRun(each, NoDispute).Run()))
-            .First(each => each.Failure?.Steps > 100);
+            .First(each => each.Failure?.Steps > 30);
 
         Shrinker shrinker = new(history, failure!, NoDispute);
 
-        // The fewest: location, tariff, EVSE, the report of an ad hoc session, and a dispute.
-        Assert.InRange(shrinker.Shrink().Steps.Length, 5, 16);
+        // The fewest: locations, EVSEs, the report of an ad hoc session, and a dispute.
+        Assert.InRange(shrinker.Shrink().Steps.Length, 4, 16);
         string report = shrinker.Report();
         output.WriteLine(report);
         Assert.Contains("Expected that nobody disputes.", report, StringComparison.Ordinal);

@@ -62,7 +62,8 @@ internal static class BackendMoves
                 && leg.Leg.Attempt < SessionId.AttemptMax
                 && turn.Dice.OneIn(2) && turn.State.Edition.CorrectsCharges)
             {
-                report = report with { Session = new(leg.Id, leg.Leg.Attempt + 1), Replaces = true };
+                SessionId next = new(leg.Id, leg.Leg.Attempt + 1);
+                report = report with { Session = next, Replaces = true };
             }
 
             turn.AdvanceTo(report.End.UnixMs);

@@ -145,6 +145,11 @@ internal sealed class DebtModel
             _byId.Remove(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }, out old);
             (old!.IsAccepted, old.IsRevoked, old.IsReplacement) = (false, false, true);
         }
+        else if (cdr.Session.Attempt > 1
+            && Find(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }) is { } revoked)
+        {
+            revoked.IsBilledAgain = true;
+        }
 
         if (old?.Currency == cdr.Total.Currency)
         {
@@ -203,7 +208,7 @@ internal sealed class DebtModel
         {
             charge.HasUnguardedRefund |=
                 charge.Asked < charge.NettedMost && unguarded.Contains(charge.Debtor);
-            charge.Net(period, unpaid.Contains(charge.Debtor));
+            charge.Net(period, unpaid.Contains(charge.Debtor) && !charge.IsBilledAgain);
         }
     }
 }

@@ -79,7 +79,8 @@ internal sealed class EconomicChecks
             Voucher voucher = VoucherOf(cdr.Session);
             Guarantee.Vouchers.Require(
                 _billed.Add((voucher.Leg, voucher.Start.From)), "a voucher pays once", cdr);
-            long lateMs = _outages.Where(x => x.Until > voucher.Start.From || x.Until > voucher.IssuedAt)
+            long lateMs = _outages
+                .Where(each => each.Until > voucher.Start.From || each.Until > voucher.IssuedAt)
                 .Sum(each => each.Until.UnixMs - each.From.UnixMs);
             Guarantee.Vouchers.Require(
                 cdr.DriverTotal.Amount <= (voucher.Standing?.SessionCap ?? voucher.Cap).Amount
@@ -100,7 +101,8 @@ internal sealed class EconomicChecks
         }
 
         long used = state.Of(Tables.Reports)
-            .Where(x => x.Value.RevokedAt is null && x.Value.Report.Voucher.Voucher.Standing == standing)
+            .Where(each => each.Value.RevokedAt is null)
+            .Where(each => each.Value.Report.Voucher.Voucher.Standing == standing)
             .Sum(each => state.Cdrs[each.Key].DriverTotal.Amount);
         Guarantee.Vouchers.Require(
             used <= standing.Total.Amount, "a standing voucher pays at most its total", cdr);

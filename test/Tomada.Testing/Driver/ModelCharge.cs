@@ -34,6 +34,9 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
 
     public bool IsRevoked { get; set; }
 
+    /// <summary>Whether its session has a new CDR. Its refund must then not wait.</summary>
+    public bool IsBilledAgain { get; set; }
+
     /// <summary>Whether it replaced a CDR, of which the debtor may have accepted as much.</summary>
     public bool IsReplacement { get; set; }
 

@@ -27,9 +27,9 @@ internal static class OutageMoves
             [
                 .. from company in present
                    let key = new PublicKey(turn.Dice.Digest())
-                   select new RecoveryParticipant(company, new KeyChange.VotingKey(
-                       key,
-                       LedgerWorld.Sign(key, KeyChange.SignedMessage(state.Network, company, key)))),
+                   let message = KeyChange.SignedMessage(state.Network, company, key)
+                   select new RecoveryParticipant(
+                       company, new KeyChange.VotingKey(key, LedgerWorld.Sign(key, message))),
             ],
             RecoveryPlan.RemovedBy(present, state.Members));
     }

@@ -20,12 +20,12 @@ internal static class SaleMoves
     /// <summary>Gives each company's last EVSE a tariff with a no-show fee.</summary>
     public static void PublishFees(Turn turn)
     {
+        PriceRestrictions noShow = new(Days: [], Reservation: ReservationKind.ReservationExpires);
         OcpiTariff tariff = new(
             Currency.Brl,
             TaxIncluded.Yes,
             [
-                new([new(PriceDimension.Flat, 5_000_000, null, 1)],
-                    new PriceRestrictions(Days: [], Reservation: ReservationKind.ReservationExpires)),
+                new([new(PriceDimension.Flat, 5_000_000, null, 1)], noShow),
                 new([new(PriceDimension.Energy, 2_000_000, null, 1)], null),
             ],
             null,
@@ -54,8 +54,8 @@ internal static class SaleMoves
     public static Move Begin(Role home, Role owner) => turn =>
         Begin(turn, turn.Cast(home), turn.Cast(owner), turn.Dice.Int(1, 300));
 
-    /// <summary>Starts a session while the eMSP is offline, under its standing voucher if the
-    /// edition has those.</summary>
+    /// <summary>Starts a session while the eMSP is offline, under a standing voucher if possible.
+    /// </summary>
     public static Move BeginOffline(Role home, Role owner) => turn =>
     {
         if (Begin(turn, turn.Cast(home), turn.Cast(owner), turn.Dice.Int(1, 300)) is not { } sale
@@ -129,13 +129,22 @@ internal static class SaleMoves
             }
 
             long price = sale.Tariff.Simple!.Elements[0].Components[0].PriceMicros / 10_000;
-            sale.Fair = turn.Dice.Long(1, price * sale.EnergyWh / 1_000);
-            turn.Insist(Guarantee.Corrections, sale.Owner, ReportOf(turn, sale) with
+            long most = turn.Dice.Long(1, price * sale.EnergyWh / 1_000);
+            ReportCharge report = ReportOf(turn, sale) with
             {
                 Attempt = cdr.Session.Attempt + 1,
                 Replaces = true,
-                Most = cdr.Total with { Amount = sale.Fair },
-            });
+                Most = cdr.Total with { Amount = most },
+            };
+
+            // A CPO cannot raise a CDR again until its earlier refund is confirmed.
+            if (most <= cdr.Total.Amount
+                || Vouchers.Check(turn.State, report, turn.Now, LedgerWorld.Verify)?.Reason?.Code
+                    != ReasonCode.RefundUnpaid)
+            {
+                sale.Fair = most;
+                turn.Insist(Guarantee.Corrections, sale.Owner, report);
+            }
         }
     }
 
