@@ -80,9 +80,8 @@ internal static class DueCredits
         bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
     }
 
-    /// <summary>If such a CDR's refund waited, the debtor would be billed for both reports.
-    /// </summary>
-    public static bool WasReportedAgain(Working state, Dispute dispute) =>
+    // If its refund waited, the debtor would be billed for both reports.
+    private static bool WasReportedAgain(Working state, Dispute dispute) =>
         dispute is { Revoked: true, Session.Session: { Attempt: < SessionId.AttemptMax } id }
         && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
 }

@@ -113,17 +113,14 @@ internal static class Replacements
             isUnpaid |= old.AwaitsNetting && DueCredits.AwaitsPayment(state, old);
         }
 
-        if (!isUnpaid)
+        // A later report does not wait, so the debtor would be billed for both.
+        if (!isUnpaid || (id.Attempt < SessionId.AttemptMax
+            && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 })))
         {
             return false;
         }
 
         state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
-        if (dispute is not null && DueCredits.WasReportedAgain(state, dispute))
-        {
-            return false;
-        }
-
         bool isReduced = dispute is { IsOpen: true } or { State: DisputeState.Credited };
         return (isReduced ? dispute!.Level : state.Cdrs.Get(id).Total.Amount) < refund;
     }

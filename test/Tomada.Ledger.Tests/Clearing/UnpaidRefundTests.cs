@@ -61,13 +61,15 @@ public class UnpaidRefundTests
         Assert.Equal(["bbb>aaa 1000"], _world.Due(first + 1));
     }
 
-    [Fact]
-    public void A_replacement_that_is_revoked_and_reported_again_is_billed_once()
+    [Theory]
+    [InlineData(3_000)]
+    [InlineData(0)]
+    public void A_session_that_is_reported_after_a_lower_replacement_is_billed_once(long most)
     {
         AdHocSession session = new(_world);
         session.ReportAndAccept();
         _world.CloseOpen();
-        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true, Most = Brl(3_000) });
+        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true, Most = Brl(most) });
         _world.Apply(B, new RevokeCharge(session.Id with { Attempt = 2 }));
         _world.Apply(B, session.Report with { Attempt = 3 });
         _world.PassDays(3);
