@@ -98,7 +98,7 @@ internal sealed class DebtModel
         switch (effect)
         {
             case CdrIssued { Cdr: var cdr }:
-                Issue(cdr, cause);
+                Issue(cdr, cause, after);
                 break;
             case LegBroken { Broken: var broken }:
                 Issue(broken);
@@ -136,17 +136,20 @@ internal sealed class DebtModel
         }
     }
 
-    private void Issue(Cdr cdr, Body? cause)
+    private void Issue(Cdr cdr, Body? cause, LedgerState after)
     {
         ModelCharge? old = null;
-        if (cause is ReportCharge { Replaces: true } or ReportLeg { Replaces: true })
+        SessionId before = cdr.Session with { Attempt = Math.Max(1, cdr.Session.Attempt - 1) };
+
+        // A free CDR has given up the whole charge, like a revocation.
+        if (cause is ReportCharge { Replaces: true } or ReportLeg { Replaces: true }
+            && after.Cdrs[before].Total.Amount > 0)
         {
             // Its refund waits for the new CDR, also if that has another currency.
-            _byId.Remove(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }, out old);
+            _byId.Remove(before, out old);
             (old!.IsAccepted, old.IsRevoked, old.IsReplacement) = (false, false, true);
         }
-        else if (cdr.Session.Attempt > 1
-            && Find(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }) is { } revoked)
+        else if (before != cdr.Session && Find(before) is { } revoked)
         {
             revoked.IsBilledAgain = true;
         }
