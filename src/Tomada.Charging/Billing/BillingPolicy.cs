@@ -1,3 +1,4 @@
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -136,7 +137,7 @@ public static class BillingPolicy
                 new(CpoState.Billed, Cdr: cdr),
             CpoState.Revoking when cdr is not null && !isLive => new(CpoState.WrittenOff),
             CpoState.Reporting when session.Total.EnergyWh == 0 => new(CpoState.Recorded),
-            _ when now > deadline => new(
+            _ when state.DecidedTime(now) > deadline => new(
                 CpoState.Held,
                 $"its {(session.Leg is null ? "voucher" : "reservation")} expired at {deadline}; "
                     + "check with 'tomada company cdrs' whether it has a CDR"),
@@ -144,12 +145,69 @@ public static class BillingPolicy
         };
     }
 
-    /// <summary>Creates the next transaction. A CDR that stands is revoked first.</summary>
+    /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
+    public static string? WhyHeld(CpoSession session, SessionCosts costs)
+    {
+        if (session is not { State: CpoState.Reporting, Decided: null, Cost: { } cost }
+            || session.Grant is not { Voucher.Voucher.Cap: var cap } grant)
+        {
+            return null;
+        }
+
+        // The eMSP promised the offline limit when it listed the card.
+        if (grant.IsLate == true && cap.Amount < cost.Amount
+            && cap.Amount < costs.OfflineLimit(session).Amount)
+        {
+            return $"it started offline and cost {cost}, but {grant.Home} signed only for {cap}";
+        }
+
+        if (grant.StartOffer is { } first
+            && costs.Priced(session with { Offer = first }).Cost is { } due
+            && due != cost && (due.Currency != cost.Currency || due.Amount < cost.Amount))
+        {
+            return $"the tariff at its start gives {due}, but {grant.Home} signed only for a later "
+                + $"one, which gives {cost}";
+        }
+
+        return WhyParkingInDoubt(session, cost, costs);
+    }
+
+    /// <summary>
+    /// Returns the period that netted a session's CDR, if revoking it would refund money that the
+    /// eMSP has not paid. From edition 4 on, a refund waits for an open payment by itself.
+    /// </summary>
+    public static int? FindUnpaidPeriod(LedgerState state, CpoSession session)
+    {
+        if (FindCdr(state, session) is not ({ SettledIn: { } number } cdr, true)
+            || !state.Periods.TryGetValue(number, out Period? period))
+        {
+            return null;
+        }
+
+        PaymentState[] payments =
+        [
+            .. period.Payments
+                .Where(each => each.From == cdr.Home && each.Amount.Currency == cdr.Total.Currency)
+                .Select(each => each.State),
+        ];
+        bool isUnpaid = state.Edition.CorrectsCharges
+            ? payments.Contains(PaymentState.WrittenOff)
+            : period.State == PeriodState.CutOff
+                || payments.Any(each => each != PaymentState.Confirmed);
+        return isUnpaid ? number : null;
+    }
+
+    /// <summary>
+    /// Creates the next transaction. A report replaces a CDR that stands. Before edition 4, that
+    /// CDR is revoked first.
+    /// </summary>
     public static Body CreateTransaction(LedgerState state, CpoSession session, SessionCosts costs)
     {
-        if (FindCdr(state, session) is ({ } cdr, true))
+        SessionId? live = FindCdr(state, session) is ({ } cdr, true) ? cdr.Session : null;
+        if (live is { } old
+            && (session.State != CpoState.Reporting || !state.Edition.CorrectsCharges))
         {
-            return new RevokeCharge(cdr.Session);
+            return new RevokeCharge(old);
         }
 
         ReportedPeriods periods = SessionCosts.PeriodsOf(session);
@@ -161,13 +219,16 @@ public static class BillingPolicy
         };
         if (session.Leg is { } leg)
         {
-            return LegReports.Report(state, leg, periods, witness, null);
+            ReportLeg first = LegReports.Report(state, leg, periods, witness, null);
+            return live is { } id
+                ? first with { Session = id with { Attempt = id.Attempt + 1 }, Replaces = true }
+                : first;
         }
 
         ReportCharge report = Vouchers.Report(
             state, session.Grant!.Voucher!, session.Report.Evse, costs.TariffOf(session.Offer!),
             periods, witness);
-        return report with { Attempt = session.Attempt };
+        return report with { Attempt = session.Attempt, Replaces = live is null ? null : true };
     }
 
     /// <summary>Returns the result after an outcome that is not temporary, or null to go on. A
@@ -180,5 +241,20 @@ public static class BillingPolicy
         return outcome.IsApplied || cdr?.Session != old?.Session || isLive != wasLive
             ? null
             : new(CpoState.Held, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
+    }
+
+    private static string? WhyParkingInDoubt(CpoSession session, Money cost, SessionCosts costs)
+    {
+        EnergyReading full = session.Readings().First(x => x.EnergyWh >= session.Total.EnergyWh);
+        if (session.Report.Gateway != true
+            || session.Total.At.Since(full.At) < ChargingLimits.DoubtfulParking)
+        {
+            return null;
+        }
+
+        Money parking = cost - costs.Priced(session with { Decided = full }).Cost!.Value;
+        return parking.Amount > 0
+            ? $"the parking is in doubt: it costs {parking}, and charging ended at {full.At}"
+            : null;
     }
 }

@@ -68,6 +68,17 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, result);
         }
 
+        if (BillingPolicy.WhyHeld(session, pricing) is { } why)
+        {
+            return await FinishAsync(session, new BillingResult(CpoState.Held, why));
+        }
+
+        // The network may be in an outage, and its next block then extends the deadline.
+        if (ledger.Now() > BillingPolicy.DeadlineOf(state, session))
+        {
+            return false;
+        }
+
         Body body = BillingPolicy.CreateTransaction(state, session, pricing) switch
         {
             ReportCharge report => report with { SignedData = KeepSigned(session, report.Session) },
