@@ -46,7 +46,13 @@ internal static class TimeMoves
     public static void FarAhead(Turn turn) => turn.AdvanceTo(turn.Now.UnixMs + turn.Dice.Of(
         Turn.HourMs, Turn.DayMs, LedgerLimits.EndedStaysMs, 31 * Turn.DayMs, 400 * Turn.DayMs));
 
-    public static void YearAhead(Turn turn) => turn.AdvanceTo(turn.In(367 * Turn.DayMs).UnixMs);
+    /// <summary>Under a fast clock, a recovery gives a leg more than a year for its report.
+    /// </summary>
+    public static void YearAhead(Turn turn)
+    {
+        turn.AdvanceTo(turn.Legs.Max(each => each.Leg.ReportBy?.UnixMs) ?? 0);
+        turn.AdvanceTo(turn.In(367 * Turn.DayMs).UnixMs);
+    }
 
     private static void Onto(Turn turn, Func<DeadlineSubject, bool> fits)
     {
