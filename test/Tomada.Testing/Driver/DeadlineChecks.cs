@@ -13,7 +13,10 @@ internal sealed class DeadlineChecks(Market market)
     /// <summary>A vote can shorten the grace period of a leg that is already confirmed.</summary>
     private long _graceMs = long.MaxValue;
 
-    public void Check(LedgerState before, AppliedBlock block)
+    /// <param name="before">The state before the block.</param>
+    /// <param name="block">Any block, because a wait can begin before an upgrade.</param>
+    /// <param name="isGuaranteed">Whether the guarantees cover the block.</param>
+    public void Check(LedgerState before, AppliedBlock block, bool isGuaranteed)
     {
         Timestamp now = block.Seal.Time;
         Rules rules = before.Rules;
@@ -24,7 +27,8 @@ internal sealed class DeadlineChecks(Market market)
             foreach (Effect effect in effects)
             {
                 rules = (effect as RulesChanged)?.Rules ?? rules;
-                if (entry is RuleEntry && WaitEndedBy(effect, effects, before) is { } wait)
+                if (isGuaranteed && entry is RuleEntry
+                    && WaitEndedBy(effect, effects, before) is { } wait)
                 {
                     Guarantee.Outages.Require(
                         market.RunningMs(wait.From, now) >= wait.Ms,

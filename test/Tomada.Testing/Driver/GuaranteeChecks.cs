@@ -31,12 +31,12 @@ internal sealed class GuaranteeChecks(History history, Market market)
             _transfers.TryAdd((period, payment.Number), payment);
         }
 
+        _deadlines.Check(before, block, Cover(before));
         if (!Cover(before))
         {
             return;
         }
 
-        _deadlines.Check(before, block);
         Effect[] effects = [.. Coverage.EffectsOf(block)];
         if (effects.Any(each => each is PeriodClosed))
         {
