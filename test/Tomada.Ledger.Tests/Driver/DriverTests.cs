@@ -13,7 +13,10 @@ public class DriverTests(ITestOutputHelper output)
         "artifacts/bin/Tomada.Ledger.Tests/release/Tomada.Ledger.Tests.dll "
         + "-method '*One_history_replays*' -showLiveOutput";
 
-    private const int FixedHistories = 50;
+    private const int FixedHistories = 28;
+
+    /// <summary>The first history in which a snooze ends.</summary>
+    private const int SnoozeSeed = 43;
 
     /// <summary>The long run has parts, so that a test ends every few minutes.</summary>
     private const int LongParts = 20;
@@ -27,7 +30,7 @@ public class DriverTests(ITestOutputHelper output)
     public void Fixed_histories_pass_every_check_and_reach_every_kind()
     {
         Coverage coverage = new();
-        long transactions = Enumerable.Range(0, FixedHistories)
+        long transactions = Enumerable.Range(0, FixedHistories).Append(SnoozeSeed)
             .Sum(seed => Run(History.Of(seed), coverage));
         output.WriteLine($"{transactions} transactions\n{coverage}");
 

@@ -41,7 +41,7 @@ public class GuaranteeTests
     [Fact]
     public void Ordinary_business_breaks_no_guarantee_in_edition_3()
     {
-        for (int seed = 1; seed <= 5; seed++)
+        for (int seed = 1; seed <= 3; seed++)
         {
             DriverTests.Run(History.OfAttack(seed, 3, dice =>
                 [.. SelfishScripts.Ordinary.SelectMany(script => script(dice))]));

@@ -24,6 +24,7 @@ internal sealed class Coverage
         {
             if (entry is TransactionEntry { Outcome: var outcome })
             {
+                Count($"sent in edition {before.Edition.Number}");
                 Count(outcome.IsApplied
                     ? $"transaction {sent!.Content.Body.GetType().Name}"
                     : $"rejection {outcome.Reason?.Code.ToString() ?? outcome.Code.ToString()}");
