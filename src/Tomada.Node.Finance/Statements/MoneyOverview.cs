@@ -24,7 +24,7 @@ internal static class MoneyOverview
             [.. open.Positions],
             [.. open.Payments],
             [.. open.Unaccepted],
-            [.. periods.Where(each => each.State == PeriodState.Closed)],
+            [.. state.Periods.Values.Where(each => each.State == PeriodState.Closed)],
             [.. running],
             [.. MoneyForecast.Sum([.. open.Positions, .. open.Unaccepted, .. running])],
             [.. MoneyForecast.Open(state).Where(x => x.Due < now).Select(x => Describe(state, x))],
