@@ -5,6 +5,28 @@ namespace Tomada.Ledger;
 /// <summary>Decides whether a period that was cut off nets a change of a disputed charge.</summary>
 internal static class DueCredits
 {
+    /// <summary>Every block reads this many. More count as due, at worst for an empty period.
+    /// </summary>
+    private const int CheckedMax = 16;
+
+    /// <summary>Returns whether a cut-off now would net a credit, or a CDR without a period.
+    /// </summary>
+    public static bool IsAnyDue(Working state)
+    {
+        var cdrs = state.Of(Tables.AcceptedCdrs).Rows;
+        var credits = state.Of(Tables.OpenCredits).Rows;
+        int count = cdrs.Count + credits.Count;
+        if (!state.Edition.CorrectsCharges || count is 0 or > CheckedMax)
+        {
+            return count > 0;
+        }
+
+        state.Work.Add(count);
+        Period cut = state.Periods.Get(DueCdrs.OpenNumber(state)) with { Until = state.Time };
+        return cdrs.Keys.Any(id => !Replacements.IsHeld(state, id))
+            || credits.Keys.Any(id => IsDue(state, state.Of(Tables.Disputes).Get(id), cut));
+    }
+
     public static bool IsDue(Working state, Dispute dispute, Period period)
     {
         if ((dispute.EndedAt ?? dispute.At) > period.Until!.Value)
@@ -18,8 +40,7 @@ internal static class DueCredits
             return false;
         }
 
-        bool isCredit = dispute.State == DisputeState.Credited || dispute.Lowered is not null;
-        if (!state.Edition.CorrectsCharges || !isCredit)
+        if (!state.Edition.CorrectsCharges)
         {
             return true;
         }
@@ -29,30 +50,38 @@ internal static class DueCredits
             return Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
         }
 
-        return WasReportedAgain(state, dispute) || !AwaitsPayment(state, dispute);
+        if (dispute.Session.Session is { } session && Replacements.IsHeld(state, session))
+        {
+            return false;
+        }
+
+        bool isCredit = dispute is { State: DisputeState.Credited } or { Lowered: not null };
+        return !isCredit || WasReportedAgain(state, dispute) || !AwaitsPayment(state, dispute);
+    }
+
+    /// <summary>
+    /// A refund waits until its receiver has paid the corrected period, or until that debt can be
+    /// set off. It waits only while a deadline runs, because it could otherwise wait forever.
+    /// </summary>
+    public static bool AwaitsPayment(Working state, Dispute dispute)
+    {
+        if (state.Rules.PaymentMs is null
+            || dispute.Parts().Last().Corrects is not { } number
+            || !state.Periods.TryGet(number, out Period? corrected))
+        {
+            return false;
+        }
+
+        bool isRunning = Runs(DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number));
+        return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
+            .Any(each => (isRunning && PaymentWindow.MayChange(each))
+                || Runs(DeadlineKind.PaymentContest, $"{new PaymentId(number, each.Number)}"));
+
+        bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
     }
 
     // If its refund waited, the debtor would be billed for both reports.
     private static bool WasReportedAgain(Working state, Dispute dispute) =>
         dispute is { Revoked: true, Session.Session: { Attempt: < SessionId.AttemptMax } id }
         && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
-
-    /// <summary>
-    /// A refund waits until its receiver has paid the corrected period, or until that debt can be
-    /// set off. Without a payment time it could wait forever, so it does not wait at all.
-    /// </summary>
-    private static bool AwaitsPayment(Working state, Dispute dispute)
-    {
-        if (state.Rules.PaymentMs is null
-            || dispute.Parts().Last().Corrects is not { } number
-            || !state.Periods.TryGet(number, out Period? corrected)
-            || Deadlines.Find(state, DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number))
-                is null)
-        {
-            return false;
-        }
-
-        return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
-            .Any(each => each.State == PaymentState.Instructed || LossReturning.MayReturn(each));
-    }
 }
