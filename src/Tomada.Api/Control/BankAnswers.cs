@@ -168,8 +168,8 @@ public sealed record LeftOutPaymentAnswer(BankPaymentAnswer Payment, string? Obs
 /// <param name="ExecutionDate">The day on which the bank is asked to pay.</param>
 /// <param name="References">Its payments.</param>
 /// <param name="Totals">Their sum in each currency.</param>
-/// <param name="IsOutdated">Whether one of them has been paid, returned or released since. Do not
-/// send such a file to the bank.</param>
+/// <param name="IsOutdated">Whether one of them has been paid, returned, lowered or released since.
+/// Do not send such a file to the bank.</param>
 public sealed record PaymentFileAnswer(
     string Id,
     Timestamp CreatedAt,

@@ -5,7 +5,7 @@ namespace Tomada.Ledger;
 /// <summary>What the open period would come to if it were closed now.</summary>
 /// <param name="Period">The open one.</param>
 /// <param name="Positions">What each company owes or is owed by what was accepted.</param>
-/// <param name="Payments">How that would be paid.</param>
+/// <param name="Payments">How that would be paid, without set-offs and refunds that wait.</param>
 /// <param name="Unaccepted">The same of CDRs that their home companies have not accepted yet: the
 /// next closing leaves them out.</param>
 /// <param name="Disputed">The same of CDRs and penalties that are disputed.</param>
@@ -32,7 +32,7 @@ public sealed record OpenPeriod(
         return new OpenPeriod(
             state.Periods[state.OpenPeriodNumber],
             positions,
-            Netting.Payments(positions),
+            PaymentsOfClosing(state) ?? Netting.Payments(positions),
             Netting.Positions(ClaimsOf(CdrState.Issued, CdrState.Acknowledged)),
             Netting.Positions(ClaimsOf(CdrState.Disputed).Concat(
                 state.Of(Tables.BrokenLegs).Values
@@ -42,5 +42,28 @@ public sealed record OpenPeriod(
         IEnumerable<Claim> ClaimsOf(params CdrState[] states) => state.Cdrs.Values
             .Where(cdr => states.Contains(cdr.State) && Books.Moves(cdr))
             .Select(PeriodRules.ClaimOf);
+    }
+
+    /// <summary>
+    /// Closes the period on a copy of the state, if an unpaid period can change the result. Returns
+    /// null otherwise, and if that takes more than one block.
+    /// </summary>
+    private static ImmutableArray<Payment>? PaymentsOfClosing(LedgerState state)
+    {
+        Working copy = new(state, state.Time);
+        int number = state.OpenPeriodNumber;
+        bool isPlain = state.Parties.IsEmpty
+            && state.Of(Tables.UnpaidPeriods).IsEmpty && state.Of(Tables.WrittenOffDebts).IsEmpty;
+        if (isPlain || !state.Edition.SettlesDefaultsDirectly || number == LedgerLimits.PeriodMax
+            || PeriodClosing.RefuseWhileNetted(copy, number - 1) is not null)
+        {
+            return null;
+        }
+
+        PeriodClosing.Begin(copy, state.Periods[number]);
+        Period closed = copy.Periods.Get(number);
+        return closed.State == PeriodState.CutOff
+            ? null
+            : closed.Payments.RemoveAll(each => !each.IsOpen);
     }
 }

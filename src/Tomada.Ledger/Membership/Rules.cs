@@ -37,7 +37,7 @@ namespace Tomada.Ledger;
 /// <param name="Edition">The edition (version of the ledger rules) that applies from the next block
 /// on. If absent, it is 1. A vote that omits it keeps the current edition.</param>
 /// <param name="PeriodMs">The length of a settlement period, after which it closes automatically.
-/// Without it and without a time zone for calendar months, a member must close each period.</param>
+/// Without it, calendar months or the month end, a member must close each period.</param>
 /// <param name="PaymentMs">The time from the end of a period until its payments must be confirmed.
 /// After that, an unreported payment is overdue. If absent, the ledger sets no deadline.</param>
 /// <param name="ReportMs">How long a CPO can report an ad hoc session after its voucher was issued.

@@ -83,8 +83,7 @@ internal static class VoucherReasons
         new(ReasonCode.OwedOutOfRange, OutcomeCode.OutOfRules,
             "owed: {owed} is not between 0 and {most}",
             "owed: {owed} não está entre 0 e {most}",
-            "The charge cannot be lowered to {owed}. Choose an amount between 0 and {most}. To "
-                + "ask for more than a dispute admits, uphold the charge."),
+            "The charge cannot be lowered to {owed}. Choose an amount between 0 and {most}."),
         new(ReasonCode.CreditBeforeAcceptance, OutcomeCode.WrongState,
             "session: its CDR is not accepted yet",
             "session: o CDR dela ainda não foi aceito",

@@ -65,7 +65,10 @@ internal static class PaymentFiles
     /// <summary>Lists the latest payment files, newest first.</summary>
     public static PaymentFileAnswer[] List(BankSession session)
     {
-        var waiting = session.Match().Payments.Where(each => each.Hold == PaymentHold.InFile)
+        // A set-off can lower a payment after it was put into a file.
+        var waiting = session.Match().Payments
+            .Where(each => each.Hold == PaymentHold.InFile)
+            .Where(each => each.Orders[^1].Amount <= each.Remainder.Amount)
             .ToDictionary(each => each.Own.Id, each => each.Orders[^1].File);
         var orders = session.Journal.Orders().ToLookup(each => each.File);
         return
@@ -98,7 +101,8 @@ internal static class PaymentFiles
         OwnPayment own = match.Own;
         PaymentAccount? payee = session.Accounts.FindPix(own.Partner);
         string? warning = payee?.ChangeWarning(session.Ledger.Now.ToDateTimeOffset());
-        if (match is { Hold: PaymentHold.InPixCode, Orders: [.., var last] })
+        if (match is { Hold: PaymentHold.InPixCode, Orders: [.., var last] }
+            && last.Amount <= match.Remainder.Amount)
         {
             return new PixCodeAnswer(
                 Encoding.UTF8.GetString(session.Journal.ContentOf(last.File)!),

@@ -80,6 +80,7 @@ public class DefaultTests
         _world.PassDays(5);
         _world.Owes(B, A, claim);
 
+        Assert.Equal(due is null ? 0 : 1, OpenPeriod.Of(_world.State).Payments.Length);
         Assert.Equal(due, _world.Due(_world.CloseOpen()).SingleOrDefault());
         Assert.Equal(old, _world.Due(first).SingleOrDefault());
     }
@@ -103,6 +104,7 @@ public class DefaultTests
         int first = _world.CloseOpen();
         _world.Apply(B, new CreditCdr(id));
 
+        Assert.Empty(OpenPeriod.Of(_world.State).Payments);
         Assert.Empty(_world.Due(_world.CloseOpen()));
         _world.PassDays(5);
         _world.PassDays(5);

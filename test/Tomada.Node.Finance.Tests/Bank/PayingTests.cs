@@ -45,6 +45,16 @@ public sealed class PayingTests : IDisposable
     }
 
     [Fact]
+    public void A_file_is_outdated_once_a_set_off_has_lowered_its_payment()
+    {
+        Assert.False(_bank.Pay().File!.IsOutdated);
+
+        _bank.Lower(1, 6_000);
+
+        Assert.True(PaymentFiles.List(_bank.Session)[0].IsOutdated);
+    }
+
+    [Fact]
     public void Each_return_allows_one_new_file_with_a_new_id()
     {
         string first = _bank.Pay().File!.Id;

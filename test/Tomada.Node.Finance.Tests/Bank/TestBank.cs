@@ -77,6 +77,9 @@ internal sealed class TestBank : IDisposable
     public void Set(int period, PaymentKind kind) =>
         _payments[period] = _payments[period] with { Kind = kind };
 
+    public void Lower(int period, long amount) => _payments[period] =
+        _payments[period] with { Amount = _payments[period].Amount with { Amount = amount } };
+
     /// <summary>Replaces the payment of period 1 by a share of its loss.</summary>
     public void ShareLoss()
     {

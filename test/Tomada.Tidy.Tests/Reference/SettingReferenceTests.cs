@@ -50,7 +50,7 @@ public partial class SettingReferenceTests
         string range = field.Name switch
         {
             "periodTimeZone" => "a time zone",
-            "reverseCharge" or "restrictedAudit" => "`true`",
+            "reverseCharge" or "restrictedAudit" or "monthEnd" => "`true`",
             "auditors" => $"1 to {LedgerLimits.AuditorsMax} auditors, ordered by key",
             _ => string.Join(" to ", bounds),
         };
