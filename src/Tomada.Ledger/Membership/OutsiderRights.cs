@@ -43,7 +43,8 @@ internal sealed class OutsiderRights(Working state)
             : (null, $"company: {company} is a member no more and has nothing open");
     }
 
-    public static OutsiderRights Of(LedgerState state) => new(new Working(state, state.Time));
+    public static OutsiderRights Of(LedgerState state, Timestamp blockTime) =>
+        new(new Working(state, state.Edition.LimitsFormerMembers ? blockTime : state.Time));
 
     public static OutsiderRights Of(Working state) => new(state);
 

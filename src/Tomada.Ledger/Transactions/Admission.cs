@@ -24,7 +24,7 @@ public static class Admission
         (MemberRecord? signer, string? why) = state.Members.TryGetValue(
             content.Company, out MemberRecord? member)
                 ? (member, null)
-                : OutsiderRights.Of(state).SignerOf(content.Company, content.Body);
+                : OutsiderRights.Of(state, blockTime).SignerOf(content.Company, content.Body);
         Terms terms = new(
             state.Network,
             state.Edition,
