@@ -61,7 +61,7 @@ internal static class DueCredits
 
     /// <summary>
     /// A refund waits until its receiver has paid the corrected period, or until that debt can be
-    /// set off. It waits only while a deadline runs, because it could otherwise wait forever.
+    /// set off. Each reason to wait ends by itself, so that the refund cannot wait forever.
     /// </summary>
     public static bool AwaitsPayment(Working state, Dispute dispute)
     {
@@ -75,6 +75,7 @@ internal static class DueCredits
         bool isRunning = Runs(DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number));
         return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
             .Any(each => (isRunning && PaymentWindow.MayChange(each))
+                || ContestRules.MayBeOverturned(state, corrected, each)
                 || Runs(DeadlineKind.PaymentContest, $"{new PaymentId(number, each.Number)}"));
 
         bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;

@@ -34,6 +34,24 @@ public class UnpaidRefundTests
     }
 
     [Fact]
+    public void A_refund_waits_until_a_payment_that_was_found_unpaid_can_be_set_off()
+    {
+        SessionId id = _world.Owes(A, B, 1_000);
+        int first = _world.CloseOpen();
+        _world.PassDays(5);
+        _world.PassDays(5);
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        _world.Apply(B, new DenyPayment(first, 1, Digest.Zero));
+        _world.Apply(C, new VotePayment(first, 1, IsPaid: false));
+        _world.Apply(B, new CreditCdr(id));
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        _world.PassDays(5);
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        Assert.Empty(_world.Due(first));
+    }
+
+    [Fact]
     public void A_dispute_about_the_rest_does_not_release_a_refund()
     {
         SessionId id = _world.Owes(A, B, 1_000);
