@@ -83,7 +83,8 @@ internal static class CreditChecks
                 .Where(each => each.Creditor != creditor && each.Creditor != debtor)
                 .Sum(each => each.MostIn(open.Key));
             long gross = owed.Sum(each => Math.Min(each.Asked, each.LeastIn(open.Key)));
-            long back = model.Between(creditor, debtor, currency).Sum(x => x.MostIn(open.Key));
+            long back = model.Between(creditor, debtor, currency).Sum(x => x.MostIn(open.Key))
+                + owed.Sum(each => each.Refunded.GetValueOrDefault(open.Key));
             atRisk += Math.Max(0, Math.Min(gross - back, open.Sum() - toOthers));
         }
 

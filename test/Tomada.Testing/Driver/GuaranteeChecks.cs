@@ -191,14 +191,17 @@ internal sealed class GuaranteeChecks(History history, Market market)
                     - back.Sum(each => each.LeastIn(period))));
     }
 
-    /// <summary>A suspension is the remedy against a thief, so its key gives nothing away.
+    /// <summary>
+    /// A suspension is the remedy against a thief, so its key gives nothing away.
+    /// If it upholds impossible energy and there is no judge, the rules credit the excess.
     /// </summary>
     private static void CheckSuspendedKeys(LedgerState before, AppliedBlock block)
     {
         foreach ((Entry entry, SignedTransaction? sent) in block.Entries.Zip(block.Transactions))
         {
             if (entry is TransactionEntry { Outcome.IsApplied: true } applied
-                && !before.Members.ContainsKey(sent!.Content.Company)
+                && sent!.Content.Body is not UpholdCdr
+                && !before.Members.ContainsKey(sent.Content.Company)
                 && before.Parties.GetValueOrDefault(sent.Content.Company)?.Status
                     == PartyStatus.Suspended)
             {

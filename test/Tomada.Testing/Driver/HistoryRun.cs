@@ -173,6 +173,14 @@ internal sealed class HistoryRun
             return;
         }
 
+        // A refund's wait can end without a deadline. The next block then schedules its period.
+        if (!State.Of(Tables.OpenCredits).IsEmpty)
+        {
+            Take(SaleMoves.Days(90, 90));
+            Take(MemberMoves.SetPage);
+            StaySilent();
+        }
+
         if (_market.Selfish is { } selfish)
         {
             Repeat(SelfishScripts.WindUp, () => !State.Of(Tables.Debts).IsEmpty);

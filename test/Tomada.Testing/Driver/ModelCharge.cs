@@ -53,6 +53,9 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
     /// <summary>The periods that raised the netted amount, with the least and the most.</summary>
     public List<(int Period, long Least, long Most)> Netted { get; } = [];
 
+    /// <summary>The most that each period may have refunded of it.</summary>
+    public Dictionary<int, long> Refunded { get; } = [];
+
     public long LeastIn(int period) => Netted.Find(each => each.Period == period).Least;
 
     public long MostIn(int period) => Netted.Find(each => each.Period == period).Most;
@@ -73,6 +76,11 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
         if (most > NettedLeast)
         {
             Netted.Add((period, Math.Max(0, least - NettedMost), most - NettedLeast));
+        }
+
+        if (least < NettedMost)
+        {
+            Refunded[period] = NettedMost - least;
         }
 
         (NettedLeast, NettedMost) = (least, most);
