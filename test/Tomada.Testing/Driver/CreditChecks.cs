@@ -85,7 +85,12 @@ internal static class CreditChecks
             long gross = owed.Sum(each => Math.Min(each.Asked, each.LeastIn(open.Key)));
             long back = model.Between(creditor, debtor, currency).Sum(x => x.MostIn(open.Key))
                 + owed.Sum(each => each.Refunded.GetValueOrDefault(open.Key));
-            atRisk += Math.Max(0, Math.Min(gross - back, open.Sum() - toOthers));
+            long setOff = model.Payments.Where(each => each.Period == open.Key)
+                .Select(each => each.Payment)
+                .Where(x => x.State == PaymentState.SetOff && x.Amount.Currency == currency)
+                .Where(each => each.From == debtor && each.To == creditor)
+                .Sum(each => each.Amount.Amount);
+            atRisk += Math.Max(0, Math.Min(gross - back - setOff, open.Sum() - toOthers));
         }
 
         return atRisk;
