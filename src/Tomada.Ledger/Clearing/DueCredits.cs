@@ -65,8 +65,33 @@ internal static class DueCredits
     /// </summary>
     public static bool AwaitsPayment(Working state, Dispute dispute)
     {
-        if (state.Rules.PaymentMs is null
-            || dispute.Parts().Last().Corrects is not { } number
+        if (state.Rules.PaymentMs is null || dispute.Parts().Last().Corrects is null)
+        {
+            return false;
+        }
+
+        // A replacement at the same price is netted against its refund, so the payment for it is
+        // that of an earlier attempt.
+        ChargeId id = dispute.Session;
+        while (!IsPaymentOpen(state, dispute))
+        {
+            id = id with { Attempt = id.Attempt - 1 };
+            if (id.Attempt < 1
+                || !state.Of(Tables.Disputes).TryGet(id, out Dispute? earlier)
+                || earlier.Replaced is null)
+            {
+                return false;
+            }
+
+            dispute = earlier;
+        }
+
+        return true;
+    }
+
+    private static bool IsPaymentOpen(Working state, Dispute dispute)
+    {
+        if (dispute.Parts().Last().Corrects is not { } number
             || !state.Periods.TryGet(number, out Period? corrected))
         {
             return false;

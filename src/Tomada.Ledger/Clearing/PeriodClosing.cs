@@ -71,18 +71,9 @@ internal static class PeriodClosing
     /// <summary>Nets as much as one block may; whether that was all.</summary>
     private static bool Step(Working state, Period period)
     {
-        int most = state.Edition switch
-        {
-            { BoundsWork: true } => ClearingLimits.NettingStepMax,
-            { NetsInSteps: true } => LedgerLimits.NettingStepMax,
-            _ => LedgerLimits.PeriodCdrsMax,
-        };
-        CreditScan credits = new(state);
-        PeriodContent content = WaitingFor(state, period, most, credits);
-        Settle(state, period.Number, content);
-        period = Net(state, period, content.Claims);
-        bool continues = state.Edition.NetsInSteps && (content.Count == most || credits.HasMore);
-        credits.Save(continues);
+        (period, bool continues) = state.Edition.CorrectsCharges
+            ? NetInOrder(state, period)
+            : NetTogether(state, period);
         if (continues)
         {
             Put(state, period);
@@ -129,20 +120,64 @@ internal static class PeriodClosing
         return period with { Positions = positions, Payments = payments };
     }
 
-    private static PeriodContent WaitingFor(
-        Working state, Period period, int most, CreditScan credits)
+    /// <summary>
+    /// Nets credits only after all CDRs, so that no refund is netted without its replacement.
+    /// </summary>
+    private static (Period Netted, bool Continues) NetInOrder(Working state, Period period)
+    {
+        int room = ClearingLimits.NettingStepMax;
+        NettingScan credits = NettingScan.OfCredits(state);
+        if (!credits.Resumes)
+        {
+            NettingScan cdrs = NettingScan.OfCdrs(state);
+            (period, room) = NetWaiting(
+                state, period, room, cdrs.Keys().Select(id => id.Session!.Value),
+                Scan(state, Tables.OpenPenalties), []);
+            bool hasMoreCdrs = room == 0 || cdrs.HasMore;
+            cdrs.Save(hasMoreCdrs);
+            if (hasMoreCdrs)
+            {
+                return (period, true);
+            }
+        }
+
+        (period, room) = NetWaiting(state, period, room, [], [], credits.Keys());
+        bool hasMoreCredits = room == 0 || credits.HasMore;
+        credits.Save(hasMoreCredits);
+        return (period, hasMoreCredits);
+    }
+
+    private static (Period Netted, bool Continues) NetTogether(Working state, Period period)
+    {
+        int room = state.Edition switch
+        {
+            { BoundsWork: true } => ClearingLimits.NettingStepMax,
+            { NetsInSteps: true } => LedgerLimits.NettingStepMax,
+            _ => LedgerLimits.PeriodCdrsMax,
+        };
+        (period, room) = NetWaiting(
+            state, period, room, Scan(state, Tables.AcceptedCdrs),
+            Scan(state, Tables.OpenPenalties), Scan(state, Tables.OpenCredits));
+        return (period, state.Edition.NetsInSteps && room == 0);
+    }
+
+    /// <summary>Nets the claims that are due and fit, and returns the room that is left.</summary>
+    private static (Period Netted, int Room) NetWaiting(
+        Working state, Period period, int room, IEnumerable<SessionId> cdrs,
+        IEnumerable<LegId> penalties, IEnumerable<ChargeId> credits)
     {
         Timestamp until = period.Until!.Value;
-        return PeriodContent.Take(
-            new PeriodRoom(state.Edition, most, period.Positions),
-            Scan(state, Tables.AcceptedCdrs).Select(state.Cdrs.Get)
+        PeriodContent content = PeriodContent.Take(
+            new PeriodRoom(state.Edition, room, period.Positions),
+            cdrs.Select(state.Cdrs.Get)
                 .Where(cdr => cdr.AcceptedAt is not { } at || at <= until)
                 .Where(cdr => !Replacements.IsHeld(state, cdr.Session)),
-            Scan(state, Tables.OpenPenalties).Select(state.Of(Tables.BrokenLegs).Get)
+            penalties.Select(state.Of(Tables.BrokenLegs).Get)
                 .Where(broken => broken.OpenSince <= until),
-            (state.Edition.CorrectsCharges ? credits.Keys() : Scan(state, Tables.OpenCredits))
-                .Select(state.Of(Tables.Disputes).Get)
-                    .Where(credited => DueCredits.IsDue(state, credited, period)));
+            credits.Select(state.Of(Tables.Disputes).Get)
+                .Where(credited => DueCredits.IsDue(state, credited, period)));
+        Settle(state, period.Number, content);
+        return (Net(state, period, content.Claims), room - content.Count);
     }
 
     private static IEnumerable<TKey> Scan<TKey>(Working state, Table<TKey, bool> waiting)

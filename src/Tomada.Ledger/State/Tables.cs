@@ -270,9 +270,11 @@ public static class Tables
     public static Table<DebtId, long> WrittenOffDebts { get; } =
         Proven("written-off-debt", DebtId.Codec, Codecs.Long(1, long.MaxValue));
 
-    /// <summary>One row while a period is netted in steps: the credit to continue at.</summary>
+    /// <summary>
+    /// Where the netting of a period continues: at this credit (row 0) or this CDR (row 1).
+    /// </summary>
     public static Table<int, ChargeId> NettingCursor { get; } =
-        Proven("netting-cursor", s_onlyRow, ChargeId.Codec);
+        Proven("netting-cursor", Codecs.Int(0, 1), ChargeId.Codec);
 
     // Indexes, each with how it follows from the rows above.
 

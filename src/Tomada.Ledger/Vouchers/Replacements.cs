@@ -88,8 +88,7 @@ internal static class Replacements
 
         return !IsHeld(state, id) && cdr.State switch
         {
-            CdrState.Issued or CdrState.Acknowledged => false,
-            CdrState.Accepted => cdr.DueIn is null && cdr.AcceptedAt <= until,
+            CdrState.Issued or CdrState.Acknowledged or CdrState.Accepted => false,
             _ => (dispute?.EndedAt ?? dispute?.At) <= until,
         };
     }

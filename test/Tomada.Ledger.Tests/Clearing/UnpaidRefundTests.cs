@@ -79,6 +79,47 @@ public class UnpaidRefundTests
         Assert.Equal(["bbb>aaa 1000"], _world.Due(first + 1));
     }
 
+    [Fact]
+    public void A_replacement_at_the_same_price_does_not_release_a_refund()
+    {
+        AdHocSession session = new(_world);
+        session.ReportAndAccept();
+        int first = _world.CloseOpen();
+        _world.Apply(B, session.Report with { Attempt = 2, Replaces = true });
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        _world.Apply(B, new CreditCdr(session.Id with { Attempt = 2 }));
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        _world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
+        Assert.Equal(["bbb>aaa 4000"], _world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
+    [FullCheck]
+    public void Replacements_that_wait_keep_no_other_replacement_out_of_a_period()
+    {
+        AdHocSession session = new(_world);
+        ReportCharge[] reports =
+        [
+            .. Enumerable.Range(0, 2 * ClearingLimits.NettingScanMax).Select(i => session.With(
+                session.Voucher with { Id = Digest.Of(Secret(i)), Home = i < 20 ? C : A })),
+        ];
+        _world.SubmitAll(B, reports.Select(each => each with { Most = Brl(3) }));
+        _world.PassDays(3);
+        _world.Drain();
+        int first = _world.CloseOpen();
+        _world.SubmitAll(
+            B, reports.Select(each => each with { Attempt = 2, Replaces = true, Most = Brl(2) }));
+        int ofC = _world.State.Periods[first].Payments.Single(each => each.From == C).Number;
+        _world.Apply(B, new ConfirmPayment(first, ofC, Digest.Zero));
+
+        int period = _world.CloseOpen();
+        _world.Drain();
+
+        Assert.Equal(["bbb>ccc 20"], _world.Due(period));
+        Assert.Empty(_world.State.Of(Tables.NettingCursor));
+    }
+
     [Theory]
     [InlineData(3_000)]
     [InlineData(0)]
