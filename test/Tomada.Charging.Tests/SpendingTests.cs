@@ -125,18 +125,18 @@ public class SpendingTests
         Brl(10_000_000), new SessionsConfig().OfflineLimitsIn(Currency.Brl, Rules.Default).Total);
 
     [Fact]
-    public void Nothing_more_is_signed_for_a_CPO_that_has_half_of_the_credit_limit()
+    public void Nothing_more_is_signed_for_a_CPO_that_has_most_of_the_credit_limit()
     {
         // The reservation holds its price cap.
         long owed = _site.Leg.Request.PriceCap.Amount;
-        Assert.Null(Check(2 * owed));
-        LimitBreach breach = Check((2 * owed) - 1)!;
+        Assert.Null(Check(owed / 4 * 5));
+        LimitBreach breach = Check((owed / 4 * 5) - 1)!;
         CapPolicy policy = PolicyOf(200, 0, 9_000, 0) with { NoCredit = breach };
         Voucher voucher = _site.Charge(1, cap: 1_000).Voucher!;
         ProgressCall call =
             new(voucher.Id, null, Spare, At(0), At(60), 9_000, Brl(1_800), false, null, null);
 
-        Assert.Contains("half of the network's credit limit", breach.Why);
+        Assert.Contains("80% of the network's credit limit", breach.Why);
         Assert.Equal(breach, policy.First(At(0), "UTC").Breach);
         Assert.Equal(new CapResult(Brl(1_000), breach), policy.Next(voucher, call, At(60), null));
         _site.Apply(new SetCreditLimit(Emsp, Currency.Brl, 10 * owed));

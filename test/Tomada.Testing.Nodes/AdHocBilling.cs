@@ -4,7 +4,7 @@ using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Testing.Nodes;
 
-/// <summary>Bills ad hoc sessions of one hour, at 1.00 per kWh plus 19% tax.</summary>
+/// <summary>Bills ad hoc sessions at 1.00 per kWh plus 19% tax.</summary>
 internal sealed class AdHocBilling(LedgerWorld world)
 {
     private static readonly TariffContent s_tariff = new(null, new OcpiTariff(
@@ -63,10 +63,11 @@ internal sealed class AdHocBilling(LedgerWorld world)
     public void Pass(TimeSpan time) => world.AppendAt(world.State.Time.Plus(time));
 
     public ReportCharge Bill(
-        CompanyId emsp, CompanyId cpo, long energyWh = 10_000, bool accepts = true)
+        CompanyId emsp, CompanyId cpo, long energyWh = 10_000, bool accepts = true,
+        int minutes = 60)
     {
         Timestamp start = world.State.Time;
-        Timestamp end = start.Plus(TimeSpan.FromHours(1));
+        Timestamp end = start.Plus(TimeSpan.FromMinutes(minutes));
         Voucher voucher = new(
             world.State.Tip, emsp, Location(cpo), "America/Bahia", [s_tariff.Hash()],
             new TimeWindow(start, end), Brl(100_000), start,

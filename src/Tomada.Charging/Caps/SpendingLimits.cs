@@ -63,10 +63,10 @@ public sealed record SpendingLimits(
 
         Money owed = new(CreditRules.OwedIn(state, debt), currency);
         Money limit = new(state.Rules.CreditLimit, currency);
-        return owed.Amount > limit.Amount / 2
+        return owed.Amount > limit.Amount / 5 * 4
             ? new(
                 LimitBreach.Credit,
-                $"a debt of {owed} is above half of the network's credit limit of {limit}")
+                $"a debt of {owed} is above 80% of the network's credit limit of {limit}")
             : null;
     }
 

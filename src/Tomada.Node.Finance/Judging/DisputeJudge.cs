@@ -7,7 +7,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Judging;
 
 /// <summary>
-/// Votes to credit a CDR if the ledger proves that its EVSE cannot have delivered the disputed
+/// Votes to credit a CDR if the ledger proves that no charger can have delivered the disputed
 /// energy. Every other dispute between other members is left to staff.
 /// </summary>
 internal sealed partial class DisputeJudge(HandlerLedger ledger, ILogger logger)
@@ -61,15 +61,26 @@ internal sealed partial class DisputeJudge(HandlerLedger ledger, ILogger logger)
 
     private static bool IsProven(LedgerState state, Dispute dispute)
     {
+        if (dispute.Session.Session is not { } id || !state.Cdrs.TryGetValue(id, out Cdr? cdr))
+        {
+            return false;
+        }
+
+        // The CPO may have lowered the published power after the session, so that is no proof.
+        long possibleWh =
+            EnergyCheck.MostWh(EnergyCheck.DcPowerMaxW, cdr.Period, state.Clock.Factor);
+        if (cdr.EnergyWh <= possibleWh)
+        {
+            return false;
+        }
+
         // The rules' own check is better: it knows the EVSE's power when the CDR was issued.
         if (state.Edition.ChecksDisputes)
         {
             return dispute.IsProven;
         }
 
-        return dispute.Session.Session is { } id
-            && state.Cdrs.TryGetValue(id, out Cdr? cdr)
-            && EnergyCheck.DisputeOf(state, cdr, EnergyCheck.PowerOf(state, cdr.Evse)) is { } most
+        return EnergyCheck.DisputeOf(state, cdr, EnergyCheck.PowerOf(state, cdr.Evse)) is { } most
             && dispute.Admitted.Amount >= most.Admitted.Amount;
     }
 

@@ -14,6 +14,7 @@ namespace Tomada.Node.Finance.Tests.Judging;
 public sealed class DisputeJudgeTests
 {
     private const long ImpossibleWh = 500_000;
+    private const long AbovePublishedWh = 250_000;
 
     private readonly FakeTimeProvider _clock = new();
     private AdHocBilling _billing = new(OfFive());
@@ -30,6 +31,8 @@ public sealed class DisputeJudgeTests
     [InlineData(4, ImpossibleWh, 0, true)]
     [InlineData(3, ImpossibleWh, -1, false)]
     [InlineData(4, ImpossibleWh, -1, false)]
+    [InlineData(3, AbovePublishedWh, 0, false)]
+    [InlineData(4, AbovePublishedWh, 0, false)]
     [InlineData(3, 10_000, -1, false)]
     [InlineData(4, 10_000, -1, false)]
     public async Task A_judge_votes_only_if_the_admitted_amount_covers_the_possible_energy(
@@ -96,7 +99,7 @@ public sealed class DisputeJudgeTests
     /// <summary>A admits the price of the possible energy plus an amount, and B upholds.</summary>
     private SessionId Uphold(long energyWh, long more)
     {
-        SessionId id = _billing.Bill(A, B, energyWh, accepts: false).Session;
+        SessionId id = _billing.Bill(A, B, energyWh, accepts: false, minutes: 10).Session;
         Cdr cdr = State.Cdrs[id];
         Money most = EnergyCheck.DisputeOf(State, cdr, EnergyCheck.PowerOf(State, cdr.Evse))
             ?.Admitted ?? cdr.Total;

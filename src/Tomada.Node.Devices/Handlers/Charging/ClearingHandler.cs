@@ -11,8 +11,7 @@ namespace Tomada.Node.Handlers.Charging;
 /// not have delivered, or that its signed meter values contradict. It acknowledges every other one,
 /// computes its price again, and accepts it if the price is the same. A CDR with another price is
 /// left for a person. So is one above the company's ceiling, and an ad hoc CDR that does not match
-/// the session as this node saw it. A CDR under a standing voucher is disputed shortly before its
-/// deadline if the CPO has named no valid card.
+/// the session as this node saw it.
 /// </summary>
 internal sealed partial class ClearingHandler(
     HandlerLedger ledger, Submitter submitter, ILogger logger, EmspService? emsp = null,
@@ -28,12 +27,6 @@ internal sealed partial class ClearingHandler(
     /// After a restart, the power that is published by then counts.
     /// </summary>
     private readonly SortedDictionary<SessionId, int> _powerW = [];
-
-    /// <summary>CDRs that wait for their card, by the Unix time in ms at which the wait ends.
-    /// </summary>
-    private readonly PriorityQueue<SessionId, long> _withoutCard = new();
-
-    private readonly HashSet<SessionId> _waited = [];
 
     public void Start(LedgerState state)
     {
@@ -71,12 +64,6 @@ internal sealed partial class ClearingHandler(
     public void Work(CancellationToken ct)
     {
         LedgerState state = ledger.State();
-        while (_withoutCard.TryPeek(out SessionId due, out long ms) && ms <= ledger.Now().UnixMs)
-        {
-            _open.Add(_withoutCard.Dequeue());
-            _waited.Add(due);
-        }
-
         foreach (SessionId session in _open.ToArray())
         {
             Cdr? cdr = state.Cdrs.GetValueOrDefault(session) is { } found && IsOpen(found)
@@ -102,7 +89,6 @@ internal sealed partial class ClearingHandler(
                 _open.Remove(session);
                 _powerW.Remove(session);
                 _submitted.Remove(session);
-                _waited.Remove(session);
                 continue;
             }
 
@@ -112,7 +98,7 @@ internal sealed partial class ClearingHandler(
             if (next is DisputeCdr dispute && dispute != review.Dispute
                 && !submitter.IsRunning(key) && !submitter.Rests(key))
             {
-                Log(cdr!, dispute);
+                LogDisputed(logger, session, cdr!.Evse, cdr.EnergyWh, cdr.Period, dispute.Admitted);
             }
 
             _submitted[session] = (cdr!, key);
@@ -142,12 +128,6 @@ internal sealed partial class ClearingHandler(
             return cdr.State == CdrState.Issued ? new AcknowledgeCdr(cdr.Session) : null;
         }
 
-        if (IsStanding(state, cdr) && adHoc is null or { IsOnlyStanding: true, Card: null }
-            && DisputeIfDue(state, cdr) is { } noCard)
-        {
-            return noCard;
-        }
-
         if ((WhyReview(state, cdr, adHoc) ?? emsp?.Spending.WhyNotAccept(cdr)) is { } why)
         {
             LogLeft(logger, cdr.Session, cdr.Owner, why);
@@ -156,44 +136,6 @@ internal sealed partial class ClearingHandler(
 
         return new AcceptCdr(cdr.Session);
     }
-
-    /// <summary>Returns the dispute of a CDR without a card, after the CPO had time to name it.
-    /// </summary>
-    private DisputeCdr? DisputeIfDue(LedgerState state, Cdr cdr)
-    {
-        if (_waited.Contains(cdr.Session))
-        {
-            Digest evidence = Digest.Of("The CPO named no valid card for the session."u8);
-            return DisputeOffer.Stands(state, ledger.Self, cdr.Session, cdr.Total.Currency)
-                ? new DisputeCdr(
-                    cdr.Session, DisputeReason.OtherDriver, evidence, cdr.Total with { Amount = 0 })
-                : null;
-        }
-
-        if (Deadlines.Find(state, DeadlineKind.CdrSilence, $"{cdr.Session}") is { } deadline)
-        {
-            long beforeMs = (long)EmspLimits.DisputeBefore.TotalMilliseconds;
-            long halfMs = (deadline.UnixMs - ledger.Now().UnixMs) / 2;
-            _withoutCard.Enqueue(cdr.Session, deadline.UnixMs - Math.Min(beforeMs, halfMs));
-        }
-
-        return null;
-    }
-
-    private void Log(Cdr cdr, DisputeCdr dispute)
-    {
-        if (dispute.Reason == DisputeReason.OtherDriver)
-        {
-            LogNoCard(logger, cdr.Session, cdr.Owner);
-            return;
-        }
-
-        LogDisputed(logger, cdr.Session, cdr.Evse, cdr.EnergyWh, cdr.Period, dispute.Admitted);
-    }
-
-    private static bool IsStanding(LedgerState state, Cdr cdr) =>
-        state.Of(Tables.Reports).GetValueOrDefault(cdr.Session)?.Report.Voucher.Voucher.Standing
-            is not null;
 
     private static string? WhyReview(LedgerState state, Cdr cdr, DriverSession? adHoc)
     {
@@ -213,9 +155,11 @@ internal sealed partial class ClearingHandler(
         }
 
         // Under a standing voucher, the ledger accepts any tariff that the CPO brings.
+        bool isStanding = state.Of(Tables.Reports).GetValueOrDefault(cdr.Session)
+            ?.Report.Voucher.Voucher.Standing is not null;
         bool isCovered =
             own.Tariffs.Contains(cdr.Tariff) && cdr.DriverTotal.Amount <= own.Cap.Amount;
-        return adHoc.WhyReview(cdr.Evse, cdr.EnergyWh) ?? (IsStanding(state, cdr) && !isCovered
+        return adHoc.WhyReview(cdr.Evse, cdr.EnergyWh) ?? (isStanding && !isCovered
             ? "it uses the standing voucher for a tariff or an amount that the node did not sign"
             : null);
     }
@@ -241,12 +185,6 @@ internal sealed partial class ClearingHandler(
             + "dispute it before its deadline with 'tomada company dispute-cdr'")]
     private static partial void LogLeft(
         ILogger logger, SessionId session, CompanyId owner, string why);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Disputing the CDR of session {Session}: {Owner} billed it under a standing "
-            + "voucher, and has named no valid card")]
-    private static partial void LogNoCard(ILogger logger, SessionId session, CompanyId owner);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

@@ -48,11 +48,6 @@ internal static class EmspLimits
     /// backup, in ledger time.</summary>
     public static TimeSpan StandingRepeat { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long before its acceptance deadline the node disputes a CDR under a standing
-    /// voucher that has no valid card, in ledger time. It always leaves the CPO half of the
-    /// remaining time to name the card.</summary>
-    public static TimeSpan DisputeBefore { get; } = TimeSpan.FromHours(6);
-
     /// <summary>How often a standing voucher is signed anew, in ledger time.</summary>
     public static TimeSpan StandingRenewal { get; } = TimeSpan.FromDays(1);
 
