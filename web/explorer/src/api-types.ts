@@ -2862,7 +2862,7 @@ export interface components {
             idleCapPermille?: number;
             /** @description The edition (version of the ledger rules) that applies from the next block on. If absent, it is 1. A vote that omits it keeps the current edition. An integer from 2 to 1000. */
             edition?: number;
-            /** @description The length of a settlement period, after which it closes automatically. Without it and without a time zone for calendar months, a member must close each period. An integer from 60000 to 31622400000. */
+            /** @description The length of a settlement period, after which it closes automatically. Without it, calendar months or the month end, a member must close each period. An integer from 60000 to 31622400000. */
             periodMs?: number;
             /** @description The time from the end of a period until its payments must be confirmed. After that, an unreported payment is overdue. If absent, the ledger sets no deadline. An integer from 60000 to 7776000000. */
             paymentMs?: number;
