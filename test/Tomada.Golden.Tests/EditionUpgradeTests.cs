@@ -1,6 +1,5 @@
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Xunit;
 
 namespace Tomada.Golden.Tests;
 

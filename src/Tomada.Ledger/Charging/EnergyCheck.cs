@@ -155,10 +155,9 @@ public static class EnergyCheck
     {
         ReportCharge report = rows.Reports[cdr.Session].Report;
         report = report with { Periods = Scaled(report.Periods, cdr, energyWh) };
-        TariffContent tariff = TariffContent.Of(
-            rows.Tariffs.GetValueOrDefault(cdr.Tariff),
-            rows.OcpiTariffs.GetValueOrDefault(cdr.Tariff))!;
-        return ReportPricing.Compute(report, tariff, cdr.IssuedAt);
+        rows.Tariffs.TryGetValue(cdr.Tariff, out Tariff? simple);
+        rows.OcpiTariffs.TryGetValue(cdr.Tariff, out OcpiTariff? ocpi);
+        return ReportPricing.Compute(report, TariffContent.Of(simple, ocpi)!, cdr.IssuedAt);
     }
 
     private static ImmutableArray<ReportedPeriod> Scaled(

@@ -16,10 +16,15 @@ public static class CreditRules
             : null;
 
     /// <summary>What the debtor owes the creditor, holds included, in minor units.</summary>
-    public static long OwedIn(LedgerState state, DebtId debt) =>
-        state.Edition.CountsCreditByCreditor
-            ? CreditUse.Of(new Working(state, state.Time), debt)
-            : state.Of(Tables.Debts).GetValueOrDefault(debt);
+    public static long OwedIn(LedgerState state, DebtId debt)
+    {
+        if (state.Edition.CountsCreditByCreditor)
+        {
+            return CreditUse.Of(new Working(state, state.Time), debt);
+        }
+
+        return state.Of(Tables.Debts).TryGetValue(debt, out long owed) ? owed : 0;
+    }
 
     internal static Outcome Apply(
         Working state, TransactionContext context, SetCreditLimit body)

@@ -65,7 +65,7 @@ internal static class DueCredits
     /// </summary>
     public static bool AwaitsPayment(Working state, Dispute dispute)
     {
-        if (state.Rules.PaymentMs is null || dispute.Parts().Last().Corrects is null)
+        if (state.Rules.PaymentMs is null || dispute.Parts().LastOrDefault()?.Corrects is null)
         {
             return false;
         }
@@ -91,7 +91,7 @@ internal static class DueCredits
 
     private static bool IsPaymentOpen(Working state, Dispute dispute)
     {
-        if (dispute.Parts().Last().Corrects is not { } number
+        if (dispute.Parts().LastOrDefault()?.Corrects is not { } number
             || !state.Periods.TryGet(number, out Period? corrected))
         {
             return false;

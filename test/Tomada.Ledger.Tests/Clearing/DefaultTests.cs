@@ -1,4 +1,3 @@
-using Tomada.Ledger.Tests.AdHoc;
 using Tomada.Primitives;
 using Xunit;
 using static Tomada.Ledger.Tests.AdHoc.AdHocSession;

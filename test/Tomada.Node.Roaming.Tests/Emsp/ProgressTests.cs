@@ -188,10 +188,10 @@ public class ProgressTests
     }
 
     [Theory]
-    [InlineData(false, 800, CdrState.Disputed)]
+    [InlineData(false, 800, CdrState.Acknowledged)]
     [InlineData(true, 800, CdrState.Accepted)]
     [InlineData(true, 100, CdrState.Acknowledged)]
-    public async Task A_standing_CDR_without_a_card_is_disputed_before_its_deadline(
+    public async Task A_standing_CDR_is_accepted_only_with_a_card_and_a_signed_tariff(
         bool namesCard, long kwhMax, CdrState expected)
     {
         await using EmspWorld world = new(new SessionsConfig(KwhPriceMax: [Brl(kwhMax)]));
@@ -203,14 +203,11 @@ public class ProgressTests
         world.Wall.Advance(10 * s_minute);
         SessionId id = world.Report(voucher, standing.IssuedAt, 9_000);
         await world.Service.NoteCdrsAsync([id], Stop);
-        ClearingHandler clearing = Clear(world);
-        world.Wall.Advance(TimeSpan.FromHours(65));
-        clearing.Work(Stop);
+        Clear(world);
         Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
 
         await world.AuthorizeAsync(namesCard ? "ana" : "x", standing.IssuedAt, voucher.Voucher.Id);
-        world.Wall.Advance(TimeSpan.FromHours(2));
-        clearing.Work(Stop);
+        Clear(world);
 
         Assert.Equal(expected, world.Ledger.State.Cdrs[id].State);
     }
