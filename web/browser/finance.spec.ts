@@ -175,6 +175,15 @@ test('a session names the driver, and a third company decides its dispute on the
   await expect(dispute).toContainText('R$1.50');
   await expect(page.getByRole('definition').filter({ hasText: /^Credited$/ })).toBeVisible();
   await glance(page, 'a disputed CDR in the explorer');
+
+  await open(page, cpo, search);
+  await listed.getByRole('link').first().click();
+  await act(page, 'Lower charge', async (dialog) => {
+    await dialog.getByLabel('Amount that remains owed').fill('1,20');
+    await glance(page, 'lowering a charge');
+  });
+  await open(page, emsp, search);
+  await expect(listed).toContainText(/R\$1\.20.*Credited/s);
 });
 
 test('staff dispute a penalty, and read a rejection in Portuguese', async ({
