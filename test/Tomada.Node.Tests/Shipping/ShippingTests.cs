@@ -26,10 +26,10 @@ public sealed class ShippingTests : IAsyncDisposable
     [Fact]
     public void A_new_table_of_the_main_database_needs_a_decision() => Assert.Equal(
         [
-            "cpo_grants", "cpo_sessions", "cpo_tariffs", "device_credentials", "device_log",
-            "device_proofs", "device_replies", "device_reservations", "dispute_statements",
-            "driver_app", "fault_reports", "last_restore", "meter_keys", "push_subscriptions",
-            "restore_holds", "signed_values", "station_watches",
+            "cpo_grants", "cpo_sessions", "cpo_standing", "cpo_tariffs", "device_credentials",
+            "device_log", "device_proofs", "device_replies", "device_reservations",
+            "dispute_statements", "driver_app", "fault_reports", "last_restore", "meter_keys",
+            "push_subscriptions", "restore_holds", "signed_values", "station_watches",
         ],
         _node.Store.Read(db => ShippedTables.Of(db, StoreFile.Name)).Select(each => each.Name));
 
