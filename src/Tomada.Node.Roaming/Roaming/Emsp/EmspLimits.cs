@@ -48,7 +48,7 @@ internal static class EmspLimits
     /// backup, in ledger time.</summary>
     public static TimeSpan StandingRepeat { get; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How often a standing voucher is signed anew, in ledger time.</summary>
+    /// <summary>How often a standing voucher is renewed, in ledger time.</summary>
     public static TimeSpan StandingRenewal { get; } = TimeSpan.FromDays(1);
 
     /// <summary>A session must start within this time after its authorization.</summary>
