@@ -156,7 +156,14 @@ internal sealed class CommandHandler(BackendContext context, SimulatedCpo cpo)
         }
 
         await report("ACCEPTED");
-        await cpo.SetStatusAsync(body.Text("location_id")!, evse, "RESERVED");
+
+        // The partner has the result, and may have canceled or used the reservation already.
+        string location = body.Text("location_id")!;
+        if (FindReservation(location, evse) is not null)
+        {
+            await cpo.PushStatusAsync(location, evse, "RESERVED");
+        }
+
         if (earlier is not null)
         {
             await ReleaseAsync(earlier);

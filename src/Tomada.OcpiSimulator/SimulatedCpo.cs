@@ -101,9 +101,7 @@ public sealed class SimulatedCpo
     public Task<OcpiReply> SetStatusAsync(string locationId, string evseUid, string status)
     {
         StoreStatus(locationId, evseUid, status);
-        return Partner.PushAsync(
-            HttpMethod.Patch, "locations", Partner.OwnPath(locationId, evseUid),
-            Wire.Encode("Evse", Context.Touch(new() { ["status"] = status }), isPatch: true));
+        return PushStatusAsync(locationId, evseUid, status);
     }
 
     public Task<OcpiReply> RemoveEvseAsync(string locationId, string evseUid)
@@ -203,6 +201,11 @@ public sealed class SimulatedCpo
     /// <summary>Ends a booking from the CPO's side, with a status such as CANCELED.</summary>
     public Task<OcpiReply> EndBookingAsync(string id, string status) =>
         BookingHandler.EndAsync(id, status);
+
+    internal Task<OcpiReply> PushStatusAsync(string locationId, string evseUid, string status) =>
+        Partner.PushAsync(
+            HttpMethod.Patch, "locations", Partner.OwnPath(locationId, evseUid),
+            Wire.Encode("Evse", Context.Touch(new() { ["status"] = status }), isPatch: true));
 
     internal Task<OcpiReply> PushAsync(
         string module, string kind, JsonObject value, string? to = null) =>
