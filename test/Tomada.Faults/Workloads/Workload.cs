@@ -251,7 +251,11 @@ public sealed class Workload : IAsyncDisposable
 
     private async Task BeginAsync(Random seeds, bool isPatient, CancellationToken stop)
     {
-        SetRules vote = new(Rules.Default with { Version = 2, GridMs = Routines.GridMs });
+        // The edition stays, because nodes of an earlier release would stop at a newer one.
+        Rules rules =
+            (await _sites[0].RetryAsync((control, late) => control.RulesAsync(late), stop)).Rules;
+        SetRules vote = new(
+            Rules.Default with { Version = 2, GridMs = Routines.GridMs, Edition = rules.Edition });
         await Task.WhenAll(_sites.Select(site => _staff.SubmitUntilDecidedAsync(site, vote, stop)));
         await Task.WhenAll(_devices.Select((each, number) => each.StartAsync(number, stop)));
         CompanyId[] companies = [.. _sites.Select(each => each.Id)];
