@@ -48,12 +48,15 @@ public sealed record LegClaim(LegSecret Key, Timestamp At, Grant? Fallback)
 /// <param name="Stage">The stage of the session's current report.</param>
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
 /// <param name="Claim">Present if a reservation pays.</param>
-public sealed record BackendFacts(BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null)
+/// <param name="Most">What is left of its CDR after partial credits, taxes included.</param>
+public sealed record BackendFacts(
+    BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null, Money? Most = null)
 {
     public static Codec<BackendFacts> Codec { get; } = RecordCodec<BackendFacts>.Part()
         .Field(1, "stage", x => x.Stage, Codecs.Enum<BackendStage>())
         .OptionalValue(2, "cdr", x => x.Cdr, Digest.Codec)
-        .Optional(3, "claim", x => x.Claim, LegClaim.Codec);
+        .Optional(3, "claim", x => x.Claim, LegClaim.Codec)
+        .OptionalValue(4, "most", x => x.Most, Money.Codec);
 }
 
 /// <summary>A backend's newest statement about a session.</summary>

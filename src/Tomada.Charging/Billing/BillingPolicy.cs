@@ -87,7 +87,7 @@ public static class BillingPolicy
     public static TimeSpan WaitOf(LedgerState state, CpoSession session, Timestamp now)
     {
         long untilMs = 0;
-        if (session is { State: CpoState.Reporting, Total.EnergyWh: 0, Reservation: null })
+        if (session is { State: CpoState.Reporting, IsBillable: false, Reservation: null })
         {
             // Until the window ends, the driver can try again with the same reservation.
             untilMs = state.FindLeg(session.Leg)?.Request.Window.Until.UnixMs ?? 0;
@@ -135,7 +135,7 @@ public static class BillingPolicy
             CpoState.Reporting when cdr?.Session.Attempt >= session.Attempt =>
                 new(CpoState.Billed, Cdr: cdr),
             CpoState.Revoking when cdr is not null && !isLive => new(CpoState.WrittenOff),
-            CpoState.Reporting when session.Total.EnergyWh == 0 => new(CpoState.Recorded),
+            CpoState.Reporting when !session.IsBillable => new(CpoState.Recorded),
             _ when state.DecidedTime(now) > deadline => new(
                 CpoState.Held,
                 $"its {(session.Leg is null ? "voucher" : "reservation")} expired at {deadline}; "
@@ -218,7 +218,10 @@ public static class BillingPolicy
         };
         if (session.Leg is { } leg)
         {
-            ReportLeg first = LegReports.Report(state, leg, periods, witness, null);
+            ReportLeg first = LegReports.Report(state, leg, periods, witness, null) with
+            {
+                Most = session.Most,
+            };
             return live is { } id
                 ? first with { Session = id with { Attempt = id.Attempt + 1 }, Replaces = true }
                 : first;
@@ -227,7 +230,12 @@ public static class BillingPolicy
         ReportCharge report = Vouchers.Report(
             state, session.Grant!.Voucher!, session.Report.Evse, costs.TariffOf(session.Offer!),
             periods, witness);
-        return report with { Attempt = session.Attempt, Replaces = live is null ? null : true };
+        return report with
+        {
+            Attempt = session.Attempt,
+            Replaces = live is null ? null : true,
+            Most = session.Most,
+        };
     }
 
     /// <summary>Returns the result after an outcome that is not temporary, or null to go on. A

@@ -143,6 +143,12 @@ public sealed record CpoSession(
 
     public Voucher? Voucher => Grant?.Voucher?.Voucher;
 
+    /// <summary>The most that the CPO asks, if that may be less than the tariff gives.</summary>
+    public Money? Most => Backend?.Most;
+
+    /// <summary>Whether it has energy, or time that its station or backend vouches for.</summary>
+    public bool IsBillable => Total.EnergyWh > 0 || EndPolicy.HasBillableTime(this);
+
     /// <summary>The cost, limited to the voucher's cap.</summary>
     public Money? CappedCost => Voucher?.Cap.Amount < Cost?.Amount ? Voucher!.Cap : Cost;
 
@@ -193,13 +199,14 @@ public sealed record CpoSession(
             Report.Readings.IsDefault ? [] : [.. Report.Readings.Where(each => each.At <= end.At)];
         long reportedWh = all.Length == 0 ? 0 : all.Max(each => each.EnergyWh);
         List<EnergyReading> kept = [];
-        foreach (EnergyReading each in reportedWh == 0 ? [] : all)
+        foreach (EnergyReading each in reportedWh == 0 && end.EnergyWh > 0 ? [] : all)
         {
             EnergyReading before = kept.Count == 0 ? new(start, 0) : kept[^1];
-            long energyWh = Math.Max(before.EnergyWh, each.EnergyWh * end.EnergyWh / reportedWh);
+            long energyWh = Math.Max(
+                before.EnergyWh, each.EnergyWh * end.EnergyWh / Math.Max(1, reportedWh));
             if (each.At > before.At && each.At < end.At)
             {
-                kept.Add(new EnergyReading(each.At, energyWh));
+                kept.Add(each with { EnergyWh = energyWh });
             }
         }
 

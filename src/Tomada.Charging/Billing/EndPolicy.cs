@@ -20,7 +20,7 @@ public static class EndPolicy
         LedgerState state, CompanyId self, CpoSession session, EndChecks checks, Timestamp now)
     {
         bool isFree = session is { Grant: null, Report.Free: true };
-        bool isEmpty = session is { Last.EnergyWh: 0, Report.Doubt: null }
+        bool isEmpty = session is { IsBillable: false, Report.Doubt: null }
             && session.Report.Readings.All(each => each.EnergyWh == 0);
         if (isFree || isEmpty)
         {
@@ -37,6 +37,29 @@ public static class EndPolicy
         string? why = WhyHeld(state, session, checks, now);
         CpoState billed = session.IsOffLedger(self) ? CpoState.Recorded : CpoState.Reporting;
         return session with { State = why is null ? billed : CpoState.Held, Review = why };
+    }
+
+    /// <summary>
+    /// Returns whether a session without energy is priced by its tariff. Only time that is stated
+    /// as charging or parking counts. A short session or a fault is a failed attempt.
+    /// </summary>
+    public static bool HasBillableTime(CpoSession session)
+    {
+        if (session.Report.Reason == SessionEndReason.Fault)
+        {
+            return false;
+        }
+
+        (Timestamp from, long statedMs) = (session.Start, 0);
+        foreach (EnergyReading each in session.Readings())
+        {
+            statedMs += each.Time is TimeUse.Charging or TimeUse.Parking
+                ? each.At.UnixMs - from.UnixMs
+                : 0;
+            from = each.At;
+        }
+
+        return statedMs >= (long)ChargingLimits.FailedAttemptTime.TotalMilliseconds;
     }
 
     /// <summary>

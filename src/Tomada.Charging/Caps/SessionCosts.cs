@@ -16,7 +16,7 @@ public abstract class SessionCosts
     public static ReportedPeriods PeriodsOf(CpoSession session) =>
         PeriodsOf(session.Start, session.Readings());
 
-    /// <summary>Returns the session with its cost. One that ended without energy is free.</summary>
+    /// <summary>Returns the session with its cost. A failed attempt is free.</summary>
     public CpoSession Priced(CpoSession session)
     {
         if (session.Offer is null)
@@ -25,8 +25,14 @@ public abstract class SessionCosts
         }
 
         Money cost = Price(session, session.Readings());
-        bool isFree = session is { Report.Reason: not null, Total.EnergyWh: 0 };
-        return session with { Cost = isFree ? Money.Zero(cost.Currency) : cost };
+        if (session is { Report.Reason: not null, IsBillable: false })
+        {
+            return session with { Cost = Money.Zero(cost.Currency) };
+        }
+
+        bool isLowered = session.Most?.Currency == cost.Currency
+            && session.Most?.Amount < cost.Amount;
+        return session with { Cost = isLowered ? session.Most : cost };
     }
 
     /// <summary>Estimates the cost some meter intervals from now, at the present power.</summary>
@@ -108,7 +114,16 @@ public abstract class SessionCosts
     }
 
     private static ReportedPeriods PeriodsOf(Timestamp start, IEnumerable<EnergyReading> all) =>
-        ReportedPeriods.Of(start, all.Select(x => new TimedReading(x.At, x.EnergyWh)));
+        ReportedPeriods.Of(start, all.Select(ToLedger));
+
+    private static TimedReading ToLedger(EnergyReading reading) => new(
+        reading.At, reading.EnergyWh,
+        reading.Time switch
+        {
+            TimeUse.Charging => Activity.Charging,
+            TimeUse.Unbilled => Activity.Unbilled,
+            _ => null,
+        });
 
     private Money Price(CpoSession session, ImmutableArray<EnergyReading> readings) =>
         ReportPricing.Price(

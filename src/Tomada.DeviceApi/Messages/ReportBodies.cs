@@ -1,17 +1,38 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.DeviceApi.Json;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.DeviceApi;
+
+/// <summary>How the time between two readings is billed. Its energy is always billed.</summary>
+[JsonConverter(typeof(OcpiEnumConverter<TimeUse>))]
+public enum TimeUse
+{
+    Unknown = 0,
+
+    /// <summary>The car was charging.</summary>
+    Charging = 1,
+
+    /// <summary>The car was there, and declined power that was on offer.</summary>
+    Parking = 2,
+
+    /// <summary>The station withheld power, or does not know what happened.</summary>
+    Unbilled = 3,
+}
 
 /// <summary>The energy that a session had delivered at one time.</summary>
 /// <param name="At">Ledger time.</param>
 /// <param name="EnergyWh">The energy since the start of the session.</param>
-public sealed record EnergyReading(Timestamp At, long EnergyWh)
+/// <param name="Time">The time since the previous reading. By default it is CHARGING if the energy
+/// rose, and PARKING if it did not.</param>
+public sealed record EnergyReading(Timestamp At, long EnergyWh, TimeUse? Time = null)
 {
     internal static BodyRules<EnergyReading> Rules { get; } = new BodyRules<EnergyReading>()
-        .Long("energyWh", x => x.EnergyWh, 0, DeviceLimits.EnergyWhMax);
+        .Long("energyWh", x => x.EnergyWh, 0, DeviceLimits.EnergyWhMax)
+        .Known("time", x => x.Time);
 }
 
 /// <summary>Meter data that the meter itself signed, exactly as it was received.</summary>
@@ -56,6 +77,8 @@ public sealed record EnergyDoubt(string Why, long? ClaimedWh = null)
 /// <param name="Doubt">In the final report, if the energy is in doubt.</param>
 /// <param name="SignedValues">In the final report: what the meter signed.</param>
 /// <param name="Gateway">True if a gateway reports for the charging station.</param>
+/// <param name="TimeDoubt">In the final report, if the times are in doubt. This is the cause, for
+/// the CPO's staff.</param>
 public sealed record ReportRequest(
     MessageId Session,
     EvseId Evse,
@@ -69,7 +92,8 @@ public sealed record ReportRequest(
     SessionEndReason? Reason = null,
     EnergyDoubt? Doubt = null,
     ImmutableArray<SignedValue>? SignedValues = null,
-    bool? Gateway = null) : IDeviceBody<ReportRequest>
+    bool? Gateway = null,
+    string? TimeDoubt = null) : IDeviceBody<ReportRequest>
 {
     public static JsonTypeInfo<ReportRequest> Json => DeviceJson.Default.ReportRequest;
 
@@ -83,6 +107,7 @@ public sealed record ReportRequest(
         .Long("socPermille", x => x.SocPermille, 0, 1_000)
         .Known("reason", x => x.Reason)
         .Part("doubt", x => x.Doubt, EnergyDoubt.Rules)
+        .Text("timeDoubt", x => x.TimeDoubt)
         .Count("signedValues", x => x.SignedValues?.Length ?? 0, 0, DeviceLimits.SignedValuesMax)
         .Each("signedValues", x => x.SignedValues ?? [], SignedValue.Rules);
 }
