@@ -165,6 +165,16 @@ public sealed class ControlClient : IDisposable
         PostAsync<CpoSessionAnswer>(
             $"cpo-sessions/{Uri.EscapeDataString(id)}/{action}", Json(request), stop);
 
+    /// <summary>Gets the sessions that CPOs ask the company to accept.</summary>
+    public Task<SessionRequestListAnswer> SessionRequestsAsync(CancellationToken stop) =>
+        GetAsync<SessionRequestListAnswer>("session-requests", stop);
+
+    /// <summary>Applies the action "accept" or "reject" to such a request.</summary>
+    public Task<SessionRequestAnswer> DecideSessionRequestAsync(
+        string id, string action, SessionNoteRequest request, CancellationToken stop) =>
+        PostAsync<SessionRequestAnswer>(
+            $"session-requests/{Uri.EscapeDataString(id)}/{action}", Json(request), stop);
+
     /// <summary>Gets the result of checking a session's signed meter values.</summary>
     public Task<SignedValuesAnswer> SignedValuesAsync(string session, CancellationToken stop) =>
         GetAsync<SignedValuesAnswer>(

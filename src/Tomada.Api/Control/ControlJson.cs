@@ -66,6 +66,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(ShippingAnswer))]
 [JsonSerializable(typeof(CpoSessionAnswer))]
 [JsonSerializable(typeof(CpoSessionPageAnswer))]
+[JsonSerializable(typeof(SessionRequestAnswer))]
+[JsonSerializable(typeof(SessionRequestListAnswer))]
 [JsonSerializable(typeof(SessionNoteRequest))]
 [JsonSerializable(typeof(SessionHistoryAnswer))]
 [JsonSerializable(typeof(SessionDetailAnswer))]

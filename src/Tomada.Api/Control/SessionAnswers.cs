@@ -55,9 +55,32 @@ public sealed record CpoSessionPageAnswer(CpoSessionAnswer[] Items, long? Before
 /// <param name="EnergyWh">The energy, in Wh. Default: the reported energy.</param>
 /// <param name="End">The end, in ledger time. Default: the time of the last reading.</param>
 /// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
+/// <param name="Start">The start, in ledger time. Default: the session's present start.</param>
+/// <param name="Amount">The amount with taxes, if it is lower than the tariff gives.</param>
+/// <param name="Payer">An eMSP. The session is billed once its staff accept it.</param>
+/// <param name="Card">The ID of the card that was used. Its eMSP becomes the payer.</param>
 public sealed record BillSessionRequest(
-    long? EnergyWh = null, Timestamp? End = null, string? Note = null);
+    long? EnergyWh = null, Timestamp? End = null, string? Note = null, Timestamp? Start = null,
+    Money? Amount = null, string? Payer = null, string? Card = null);
 
-/// <summary>Stops, writes off or dismisses a session.</summary>
-/// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
+/// <summary>A session that no voucher covers, which its CPO asks this company to accept.</summary>
+/// <param name="Id">The request's ID. It changes if the CPO changes any value.</param>
+/// <param name="Evse">The EVSE, which names the CPO.</param>
+/// <param name="StartedAt">The start, in ledger time.</param>
+/// <param name="EndedAt">The end, in ledger time.</param>
+/// <param name="EnergyWh">The energy, in Wh.</param>
+/// <param name="Amount">The most that an acceptance promises to pay, taxes included.</param>
+/// <param name="Driver">The driver's car or OCPI connection, if it is known.</param>
+/// <param name="Card">The number of the card, if the CPO named one.</param>
+/// <param name="Why">Why the CPO's node did not bill it. The CPO wrote this text.</param>
+public sealed record SessionRequestAnswer(
+    string Id, string Evse, Timestamp StartedAt, Timestamp EndedAt, long EnergyWh, Money Amount,
+    string? Driver, long? Card, string? Why);
+
+/// <summary>The sessions that wait for this company's acceptance.</summary>
+/// <param name="Items">The requests, the oldest first.</param>
+public sealed record SessionRequestListAnswer(SessionRequestAnswer[] Items);
+
+/// <summary>Stops, writes off, dismisses, accepts or rejects a session.</summary>
+/// <param name="Note">The reason. At most 500 characters.</param>
 public sealed record SessionNoteRequest(string? Note = null);

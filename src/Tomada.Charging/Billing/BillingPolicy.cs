@@ -14,6 +14,9 @@ public enum SessionTask
     /// <summary>Record on the ledger that the reserved car has come.</summary>
     UseLeg,
 
+    /// <summary>Ask whether the eMSP's staff have accepted it.</summary>
+    Ask,
+
     /// <summary>Send the progress of a running session, and stop it at its limits.</summary>
     Follow,
 
@@ -53,6 +56,7 @@ public static class BillingPolicy
     {
         { IsOpen: false } => SessionTask.None,
         { Next: not null, IsSubmitting: false } => SessionTask.Advance,
+        { Request: not null } => SessionTask.Ask,
         { IsHeldWithUnusedLeg: true } => SessionTask.UseLeg,
         { State: not CpoState.Charging } => SessionTask.Settle,
         { Leg: not null, Reservation: null, Last.EnergyWh: > 0 } => SessionTask.UseLeg,
@@ -172,6 +176,26 @@ public static class BillingPolicy
     }
 
     /// <summary>
+    /// Returns why the network's edition would bill more than a session costs, or null. Before
+    /// edition 4, a report has no unbilled time and no lowered amount.
+    /// </summary>
+    public static string? WhyEditionBillsMore(
+        LedgerState state, CpoSession session, SessionCosts costs)
+    {
+        if (state.Edition.CorrectsCharges
+            || session is not { State: CpoState.Reporting, Decided: null, Cost: { } cost })
+        {
+            return null;
+        }
+
+        Money price = ReportPricing.Price(
+            costs.TariffOf(session.Offer!), session.TimeZone, PeriodsOf(state, session));
+        return price.Amount > cost.Amount
+            ? $"it cost {cost}, but {state.Edition} of the ledger rules would bill {price}"
+            : null;
+    }
+
+    /// <summary>
     /// Returns the period that netted a session's CDR, if revoking it would refund money that the
     /// eMSP has not paid. From edition 4 on, a refund waits for an open payment by itself.
     /// </summary>
@@ -209,7 +233,8 @@ public static class BillingPolicy
             return new RevokeCharge(old);
         }
 
-        ReportedPeriods periods = SessionCosts.PeriodsOf(session);
+        ReportedPeriods periods = PeriodsOf(state, session);
+        Money? most = state.Edition.CorrectsCharges ? session.Most : null;
         ChargeWitness witness = session switch
         {
             { Backend: not null } => ChargeWitness.Backend,
@@ -220,7 +245,7 @@ public static class BillingPolicy
         {
             ReportLeg first = LegReports.Report(state, leg, periods, witness, null) with
             {
-                Most = session.Most,
+                Most = most,
             };
             return live is { } id
                 ? first with { Session = id with { Attempt = id.Attempt + 1 }, Replaces = true }
@@ -234,7 +259,7 @@ public static class BillingPolicy
         {
             Attempt = session.Attempt,
             Replaces = live is null ? null : true,
-            Most = session.Most,
+            Most = most,
         };
     }
 
@@ -248,5 +273,19 @@ public static class BillingPolicy
         return outcome.IsApplied || cdr?.Session != old?.Session || isLive != wasLive
             ? null
             : new(CpoState.Held, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
+    }
+
+    private static ReportedPeriods PeriodsOf(LedgerState state, CpoSession session)
+    {
+        ReportedPeriods all = SessionCosts.PeriodsOf(session);
+        return state.Edition.CorrectsCharges ? all : all with
+        {
+            Periods =
+            [
+                .. all.Periods.Select(each => each.Activity == Activity.Unbilled
+                    ? each with { Activity = Activity.Charging }
+                    : each),
+            ],
+        };
     }
 }

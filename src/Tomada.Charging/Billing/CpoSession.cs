@@ -58,6 +58,7 @@ public enum CpoState
 /// <param name="Home">The eMSP, if one is known.</param>
 /// <param name="Backend">Present if the company's backend reports it.</param>
 /// <param name="Next">A report of the backend that waits for a transaction to finish.</param>
+/// <param name="Correction">What else staff decided. It counts only with a decided end.</param>
 public sealed record CpoSession(
     Digest Id,
     ReportRequest Report,
@@ -77,7 +78,8 @@ public sealed record CpoSession(
     SessionId? Reservation = null,
     CompanyId? Home = null,
     BackendFacts? Backend = null,
-    BackendReport? Next = null)
+    BackendReport? Next = null,
+    Correction? Correction = null)
 {
     // Reasons quote what stations send, so any character must be storable.
     private static readonly Codec<string> s_text = Codecs.Bytes(0, 1 << 20).Convert(
@@ -94,7 +96,8 @@ public sealed record CpoSession(
 
     private static readonly Codec<EnergyReading> s_reading = RecordCodec<EnergyReading>.Part()
         .Field(1, "at", x => x.At, Timestamp.Codec)
-        .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(0, long.MaxValue));
+        .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(0, long.MaxValue))
+        .OptionalValue(3, "time", x => x.Time, Codecs.Enum<TimeUse>());
 
     private static readonly Codec<BackendReport> s_next = RecordCodec<BackendReport>.Part()
         .Field(1, "report", x => x.Report, s_report)
@@ -120,7 +123,8 @@ public sealed record CpoSession(
         .OptionalValue(16, "reservation", x => x.Reservation, SessionId.Codec)
         .OptionalValue(17, "home", x => x.Home, CompanyId.Codec)
         .Optional(18, "backend", x => x.Backend, BackendFacts.Codec)
-        .Optional(19, "next", x => x.Next, s_next);
+        .Optional(19, "next", x => x.Next, s_next)
+        .Optional(20, "correction", x => x.Correction, Correction.Codec);
 
     /// <summary>The reservation that pays for a backend's session.</summary>
     public LegId? Leg => Backend?.Claim?.Key.Leg;
@@ -143,11 +147,19 @@ public sealed record CpoSession(
 
     public Voucher? Voucher => Grant?.Voucher?.Voucher;
 
-    /// <summary>The most that the CPO asks, if that may be less than the tariff gives.</summary>
-    public Money? Most => Backend?.Most;
+    /// <summary>Present if staff have billed it.</summary>
+    public Correction? Corrected => Decided is null ? null : Correction;
 
-    /// <summary>Whether it has energy, or time that its station or backend vouches for.</summary>
-    public bool IsBillable => Total.EnergyWh > 0 || EndPolicy.HasBillableTime(this);
+    /// <summary>Present while it waits for the eMSP's staff.</summary>
+    public PaymentRequest? Request => State == CpoState.Held ? Corrected?.Request : null;
+
+    /// <summary>The most that the CPO asks, if that may be less than the tariff gives.</summary>
+    public Money? Most => Corrected?.Amount ?? Backend?.Most;
+
+    /// <summary>Whether it has energy, or time that its station, backend or staff vouch for.
+    /// </summary>
+    public bool IsBillable =>
+        Total.EnergyWh > 0 || Corrected is not null || EndPolicy.HasBillableTime(this);
 
     /// <summary>The cost, limited to the voucher's cap.</summary>
     public Money? CappedCost => Voucher?.Cap.Amount < Cost?.Amount ? Voucher!.Cap : Cost;
@@ -159,13 +171,17 @@ public sealed record CpoSession(
 
     /// <summary>Whether the node still has work to do for it.</summary>
     public bool IsOpen => State is CpoState.Charging or CpoState.Reporting or CpoState.Revoking
-        || (!IsEndSent && HasPayer) || Next is not null || IsHeldWithUnusedLeg;
+        || (!IsEndSent && HasPayer) || Next is not null || IsHeldWithUnusedLeg
+        || Request is not null;
 
     /// <summary>The billed start. Time at the EVSE before the authorization is free.</summary>
-    public Timestamp Start =>
-        (Voucher?.Start.From ?? Backend?.Claim?.At) is { } from && from > Report.StartedAt
+    public Timestamp Start => Corrected?.Start
+        ?? ((Voucher?.Start.From ?? Backend?.Claim?.At) is { } from && from > Report.StartedAt
             ? from
-            : Report.StartedAt;
+            : Report.StartedAt);
+
+    /// <summary>The billed start and end.</summary>
+    public TimeWindow Period => new(Start, Total.At > Start ? Total.At : new(Start.UnixMs + 1));
 
     /// <summary>The newest reading of the station.</summary>
     public EnergyReading Last => LastOf(Report);
@@ -189,14 +205,23 @@ public sealed record CpoSession(
 
     /// <summary>
     /// Returns the billed readings, later than <see cref="Start"/> and strictly ascending in time.
-    /// There is at least one. If staff chose the energy, all readings are scaled to it.
+    /// There is at least one. If staff chose the energy, all readings are scaled to it. If they
+    /// chose both times, the clock was wrong, and the readings move with the start.
     /// </summary>
     public ImmutableArray<EnergyReading> Readings()
     {
         Timestamp start = Start;
         EnergyReading end = Total.At > start ? Total : Total with { At = new(start.UnixMs + 1) };
-        EnergyReading[] all =
-            Report.Readings.IsDefault ? [] : [.. Report.Readings.Where(each => each.At <= end.At)];
+        long shiftMs = Corrected?.Start is not null && Total.At != Last.At
+            ? start.UnixMs - Report.StartedAt.UnixMs
+            : 0;
+        EnergyReading[] moved =
+        [
+            .. (Report.Readings.IsDefault ? [] : Report.Readings)
+                .Select(each => each with { At = new(each.At.UnixMs + shiftMs) }),
+        ];
+        EnergyReading[] all = [.. moved.Where(each => each.At <= end.At)];
+        end = end with { Time = moved.FirstOrDefault(each => each.At >= end.At)?.Time ?? end.Time };
         long reportedWh = all.Length == 0 ? 0 : all.Max(each => each.EnergyWh);
         List<EnergyReading> kept = [];
         foreach (EnergyReading each in reportedWh == 0 && end.EnergyWh > 0 ? [] : all)

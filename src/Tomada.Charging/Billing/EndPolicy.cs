@@ -8,9 +8,29 @@ namespace Tomada.Charging;
 /// <summary>The costly checks of an ended session. Each runs only when it is needed.</summary>
 /// <param name="FindEarlierCdr">Finds a CDR that may already bill the session.</param>
 /// <param name="CheckSigned">Returns why signed meter values do not prove an energy.</param>
+/// <param name="FindTariff">Finds a pinned tariff. Without it, every price depends on time.</param>
 public sealed record EndChecks(
     Func<SessionId?> FindEarlierCdr,
-    Func<EvseId, long, ImmutableArray<SignedValue>, string?> CheckSigned);
+    Func<EvseId, long, ImmutableArray<SignedValue>, string?> CheckSigned,
+    Func<Offer, TariffContent>? FindTariff = null)
+{
+    /// <summary>Returns whether other times could give the session another price.</summary>
+    public bool DependsOnTime(CpoSession session) => FindTariff?.Invoke(session.Offer!) switch
+    {
+        { Simple: { } simple } => simple.Elements.SelectMany(each => each.Components)
+            .Any(each => each is { Type: TariffDimension.Time, PriceMicros: > 0 }),
+        { Ocpi: { } ocpi } => ocpi.Elements.Where(each => each.Restrictions?.Reservation is null)
+            .Any(each => each.Components.Any(IsTimePrice) || HasTimeRestriction(each)),
+        _ => true,
+    };
+
+    private static bool IsTimePrice(OcpiPrice price) =>
+        price is { Type: PriceDimension.Time or PriceDimension.ParkingTime, PriceMicros: > 0 };
+
+    private static bool HasTimeRestriction(OcpiElement element) =>
+        element.Restrictions is { } given
+        && given with { MinWh = null, MaxWh = null } != new PriceRestrictions();
+}
 
 /// <summary>Decides whether an ended session is billed, only recorded, or held for staff.</summary>
 public static class EndPolicy
@@ -37,6 +57,35 @@ public static class EndPolicy
         string? why = WhyHeld(state, session, checks, now);
         CpoState billed = session.IsOffLedger(self) ? CpoState.Recorded : CpoState.Reporting;
         return session with { State = why is null ? billed : CpoState.Held, Review = why };
+    }
+
+    /// <summary>Holds a session that is about to be billed if it overlaps one that is.</summary>
+    /// <param name="session">The session.</param>
+    /// <param name="others">Lists the sessions at its EVSE that started before its end.</param>
+    /// <param name="clockFactor">The speed of the ledger clock.</param>
+    public static CpoSession HoldIfOverlapping(
+        CpoSession session, Func<IEnumerable<CpoSession>> others, int clockFactor)
+    {
+        if (!IsPaid(session) || session.Decided is not null)
+        {
+            return session;
+        }
+
+        CpoSession? other = others().FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
+            && Overlaps.Conflict(each.Period, session.Period, clockFactor));
+        return other is null ? session : session with
+        {
+            State = CpoState.Held,
+            Review = $"session {other.Id.ToShortString()} overlaps it at this EVSE, so it may be "
+                + "billed already",
+        };
+
+        // The times of a backend's session are not final until its CDR arrives.
+        static bool IsPaid(CpoSession each) => each is
+        {
+            State: CpoState.Reporting or CpoState.Billed or CpoState.Recorded,
+            AwaitsCdr: false, HasPayer: true, Cost.Amount: > 0,
+        };
     }
 
     /// <summary>
@@ -111,6 +160,11 @@ public static class EndPolicy
             return $"the energy is in doubt: the readings fall to {energyWh} Wh";
         }
 
+        if (session.Report.TimeDoubt is { } time && checks.DependsOnTime(session))
+        {
+            return $"the time is in doubt: {time}";
+        }
+
         if (HasTariffOfOtherConnector(state, session))
         {
             return $"connector {session.Report.Connector} had no tariff for this session, so its "
@@ -124,7 +178,7 @@ public static class EndPolicy
 
         if (checks.FindEarlierCdr() is { } earlier)
         {
-            return $"CDR {earlier} has the same EVSE and end, so it may be billed already";
+            return $"CDR {earlier} overlaps it at this EVSE, so it may be billed already";
         }
 
         if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)

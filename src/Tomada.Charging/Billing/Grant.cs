@@ -6,6 +6,18 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Charging;
 
+/// <summary>An EVSE as it is or was published.</summary>
+/// <param name="Published">Its location, connectors and tariff IDs.</param>
+/// <param name="TimeZone">The time zone of its location.</param>
+public sealed record EvseTerms(PutEvse Published, string TimeZone)
+{
+    /// <summary>Finds an EVSE in the ledger's state.</summary>
+    public static EvseTerms? Find(LedgerState state, EvseId id) =>
+        state.Evses.TryGetValue(id, out Evse? evse)
+            ? new(evse.Published, state.Locations[evse.Published.Location].TimeZone)
+            : null;
+}
+
 /// <summary>A connector with the tariff that it had when a driver was authorized.</summary>
 /// <param name="Evse">The EVSE.</param>
 /// <param name="Connector">The connector's number.</param>
@@ -22,21 +34,21 @@ public sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDef
         .Field(5, "powerW", x => x.PowerW, Codecs.Int(0, int.MaxValue));
 
     /// <summary>Lists the connectors of an EVSE; none if it is not published.</summary>
-    public static ImmutableArray<Offer> At(LedgerState state, EvseId id)
-    {
-        if (!state.Evses.TryGetValue(id, out Evse? evse))
-        {
-            return [];
-        }
+    public static ImmutableArray<Offer> At(LedgerState state, EvseId id) =>
+        state.Evses.TryGetValue(id, out Evse? evse)
+            ? Of(evse.Published, tariff => state.TariffHashes[tariff])
+            : [];
 
-        PutEvse published = evse.Published;
-        return
-        [
-            .. published.Connectors.Select(each => new Offer(
-                id, each.Number, state.TariffHashes[each.Tariff ?? published.Tariff],
-                each.Tariff is null, EnergyCheck.PowerOf(published))),
-        ];
-    }
+    /// <summary>Lists the connectors of an EVSE, without those whose tariff is not found.</summary>
+    public static ImmutableArray<Offer> Of(PutEvse evse, Func<TariffId, Digest?> findTariff) =>
+    [
+        .. from connector in evse.Connectors
+           let tariff = findTariff(connector.Tariff ?? evse.Tariff)
+           where tariff is not null
+           select new Offer(
+               evse.Evse, connector.Number, tariff.Value, connector.Tariff is null,
+               EnergyCheck.PowerOf(evse)),
+    ];
 
     /// <summary>Picks a session's connector. If that is unknown, the EVSE's tariff applies.
     /// </summary>
@@ -61,10 +73,12 @@ public sealed record Offer(EvseId Evse, int Connector, Digest Tariff, bool IsDef
 /// <param name="StartOffer">The connector with its tariff at the session's start, if the eMSP
 /// signed only for a later tariff.</param>
 /// <param name="Standing">The eMSP's standing voucher, if the card was allowed offline.</param>
+/// <param name="RejectedAlias">The alias of a card that the eMSP has rejected.</param>
 public sealed record Grant(
     Digest Id, CompanyId Home, ImmutableArray<Offer> Offers, string TimeZone, Timestamp StartBy,
     SignedVoucher? Voucher = null, string? Alias = null, string? Stop = null,
-    bool? IsLate = null, Offer? StartOffer = null, StandingCover? Standing = null)
+    bool? IsLate = null, Offer? StartOffer = null, StandingCover? Standing = null,
+    string? RejectedAlias = null)
 {
     private static readonly Codec<string> s_text = Codecs.Text(1, 1_024);
 
@@ -81,7 +95,8 @@ public sealed record Grant(
         .Optional(8, "stop", x => x.Stop, s_text)
         .OptionalValue(9, "isLate", x => x.IsLate, Codecs.Bool)
         .Optional(10, "startOffer", x => x.StartOffer, Offer.Codec)
-        .Optional(11, "standing", x => x.Standing, StandingCover.Codec);
+        .Optional(11, "standing", x => x.Standing, StandingCover.Codec)
+        .Optional(12, "rejectedAlias", x => x.RejectedAlias, s_text);
 
     /// <summary>The ledger time after which no session can be billed with it.</summary>
     public Timestamp ReportBy =>

@@ -24,10 +24,14 @@ namespace Tomada.Charging;
 /// the network's report time, with one amount for each currency. Default: 100,000 EUR and the same
 /// order of magnitude in other currencies, but at most dailyBudget and a tenth of the network's
 /// credit limit.</param>
+/// <param name="AtOnceMax">The most running sessions of one card at all CPOs together. It limits
+/// the use of a copied card, but a session whose end is not reported counts for a day. Default: no
+/// such limit.</param>
 public sealed record SessionsConfig(
     long? EnergyMaxWh = null, int? HoursMax = null, ImmutableArray<Money>? CostMax = null,
     ImmutableArray<Money>? KwhPriceMax = null, ImmutableArray<Money>? DailyBudget = null,
-    ImmutableArray<Currency>? Currencies = null, ImmutableArray<Money>? OfflineBudget = null)
+    ImmutableArray<Currency>? Currencies = null, ImmutableArray<Money>? OfflineBudget = null,
+    int? AtOnceMax = null)
 {
     private static readonly Codec<ImmutableArray<Money>> s_amounts =
         Codecs.List(Money.Codec, 1, LedgerLimits.LimitCurrenciesMax);
@@ -43,6 +47,7 @@ public sealed record SessionsConfig(
             6, "currencies", x => x.Currencies,
             Codecs.List(Currency.Codec, 1, TariffCurrencies.All.Count))
         .OptionalValue(7, "offlineBudget", x => x.OfflineBudget, s_amounts)
+        .OptionalValue(8, "atOnceMax", x => x.AtOnceMax, Codecs.Int(1, 1_000))
         .Convert(RequirePositive, x => x);
 
     // The default leaves room for the energy that flows until the stop, within the ledger's limit.

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using Tomada.Api.Control;
+using Tomada.Cli.Clearing;
+using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Primitives;
 
@@ -29,8 +31,9 @@ internal static class SessionCommands
         """
         Bill a session, or correct its CDR.
 
-        The node prices the energy under the session's tariff. If the session has a charge detail
-        record (CDR), the node revokes it and reports a new one. The eMSP can dispute either.
+        The node prices the session under its tariff. If the session has a charge detail record
+        (CDR), the node replaces it. If no voucher covers the session, add --card or --payer: the
+        eMSP's staff are then asked to accept it.
 
         Example: tomada session bill 3f9c21ab --data aratu --energy-wh 18400
         """;
@@ -59,7 +62,7 @@ internal static class SessionCommands
         Stop a running ad hoc session.
 
         The node repeats the command until the charging station receives it. The session is then
-        billed as usual.
+        billed as usual. If the station stays silent, close the session with 'bill' or 'write-off'.
 
         Example: tomada session stop 3f9c21ab --data aratu
         """;
@@ -86,8 +89,29 @@ internal static class SessionCommands
         Description = "The energy to bill, in Wh. Default: the energy that the station reported.",
     };
 
-    private static readonly Option<Timestamp?> s_end = Clearing.CdrsCommand.Day(
+    private static readonly Option<Timestamp?> s_end = CdrsCommand.Day(
         "--end", "The end, as an ISO 8601 time. Default: the time of the last reading.");
+
+    private static readonly Option<Timestamp?> s_start = CdrsCommand.Day(
+        "--start", "The start, as an ISO 8601 time. Default: the session's present start.");
+
+    private static readonly Option<string?> s_amount = new("--amount")
+    {
+        HelpName = "amount",
+        Description = "A lower amount with taxes, such as 12.50. Default: the tariff's price.",
+    };
+
+    private static readonly Option<string?> s_payer = new("--payer")
+    {
+        HelpName = "company",
+        Description = "Ask this eMSP to accept the session. Default: use its voucher.",
+    };
+
+    private static readonly Option<string?> s_card = new("--card")
+    {
+        HelpName = "id",
+        Description = "Ask this card's eMSP to accept the session. Default: use its voucher.",
+    };
 
     private delegate Task<CpoSessionAnswer> Send(
         ControlClient control, string id, ParseResult parsed, CancellationToken stop);
@@ -97,19 +121,34 @@ internal static class SessionCommands
         ListSessions.Create(),
         Define("show", ShowHelp, (control, id, _, stop) => control.CpoSessionAsync(id, stop)),
         Define(
-            "bill",
-            BillHelp,
-            (control, id, parsed, stop) => control.BillSessionAsync(
-                id, new(parsed.GetValue(s_energy), parsed.GetValue(s_end), parsed.GetValue(s_note)),
-                stop),
-            s_energy,
-            s_end,
+            "bill", BillHelp, BillAsync, s_energy, s_start, s_end, s_amount, s_card, s_payer,
             s_note),
         Decision("write-off", WriteOffHelp),
         Decision("dismiss", DismissHelp),
         Decision("stop", StopHelp),
         DriverSessionsCommand.Create(),
+        SessionRequestCommands.List(),
+        SessionRequestCommands.Accept(),
+        SessionRequestCommands.Reject(),
     };
+
+    private static async Task<CpoSessionAnswer> BillAsync(
+        ControlClient control, string id, ParseResult parsed, CancellationToken stop)
+    {
+        Money? amount = null;
+        if (parsed.GetValue(s_amount) is { } text)
+        {
+            Money cost = (await control.CpoSessionAsync(id, stop)).Cost
+                ?? throw UserException.Configuration(
+                    "The session has no tariff, so --amount has no currency. Leave it out.");
+            amount = Typed.Amount("--amount", text, cost.Currency);
+        }
+
+        BillSessionRequest request = new(
+            parsed.GetValue(s_energy), parsed.GetValue(s_end), parsed.GetValue(s_note),
+            parsed.GetValue(s_start), amount, parsed.GetValue(s_payer), parsed.GetValue(s_card));
+        return await control.BillSessionAsync(id, request, stop);
+    }
 
     private static Command Decision(string action, string help) => Define(
         action,

@@ -70,6 +70,21 @@ internal static class SessionText
         return text.ToString();
     }
 
+    public static string Details(SessionRequestAnswer request)
+    {
+        StringBuilder text = new();
+        Field(text, "Request", request.Id[..ShownDigits]);
+        Field(text, "EVSE", request.Evse);
+        Field(text, "Started", Display.Time(request.StartedAt));
+        Field(text, "Ended", Display.Time(request.EndedAt));
+        Field(text, "Energy", $"{Kwh(request.EnergyWh)} kWh");
+        Field(text, "Amount", request.Amount.ToString());
+        Field(text, "Driver", request.Driver ?? "unknown");
+        Field(text, "Card", request.Card?.ToString(CultureInfo.InvariantCulture));
+        Field(text, "Cause", request.Why);
+        return text.ToString();
+    }
+
     public static string Csv(IEnumerable<CpoSessionAnswer> sessions) =>
         "id,state,evse,connector,home,free,from,until,energyWh,cost,currency,cdr,review,note\r\n"
         + string.Concat(sessions.Select(each => Common.Csv.GuardedRow(

@@ -21,7 +21,7 @@ public sealed record TariffContent(Tariff? Simple, OcpiTariff? Ocpi)
     public Digest Hash() => Simple?.Hash() ?? Ocpi!.Hash();
 
     /// <summary>Returns whether this is exactly one tariff, and has this hash.</summary>
-    internal bool Matches(Digest hash) => (Simple is null) != (Ocpi is null) && Hash() == hash;
+    public bool Matches(Digest hash) => (Simple is null) != (Ocpi is null) && Hash() == hash;
 
     internal static TariffContent? Of(Tariff? simple, OcpiTariff? ocpi) =>
         simple is null && ocpi is null ? null : new TariffContent(simple, ocpi);

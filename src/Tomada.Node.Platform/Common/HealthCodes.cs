@@ -42,6 +42,7 @@ public static class HealthCodes
     public const string TaskFailing = "task-failing";
     public const string DisputeWaiting = "dispute-waiting";
     public const string VoteWaiting = "vote-waiting";
+    public const string SessionRequested = "session-requested";
     public const string CdrUnaccepted = "cdr-unaccepted";
     public const string PaymentUnconfirmed = "payment-unconfirmed";
     public const string SettlementRulesMissing = "settlement-rules-missing";
@@ -87,6 +88,7 @@ public static class HealthCodes
         new(TaskFailing, HealthSeverity.Warning),
         new(DisputeWaiting, HealthSeverity.Notice),
         new(VoteWaiting, HealthSeverity.Notice),
+        new(SessionRequested, HealthSeverity.Notice),
         new(CdrUnaccepted, HealthSeverity.Notice),
         new(PaymentUnconfirmed, HealthSeverity.Notice),
         new(SettlementRulesMissing, HealthSeverity.Notice),

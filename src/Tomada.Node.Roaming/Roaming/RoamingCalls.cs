@@ -34,6 +34,10 @@ internal static class RoamingCalls
     public static PeerCall<SignedStanding, OrderResult> Standing { get; } =
         new(14, SignedStanding.Codec, OrderResult.Codec);
 
+    /// <summary>From the CPO to the eMSP, until the eMSP's staff have decided.</summary>
+    public static PeerCall<PaymentRequest, AuthorizeResult> Request { get; } =
+        new(15, PaymentRequest.Codec, AuthorizeResult.Codec);
+
     /// <summary>From the eMSP to the CPO. INVALID means that the EVSE has no such command.
     /// </summary>
     public static PeerCall<UnlockCall, OrderResult> Unlock { get; } =

@@ -56,10 +56,11 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
             context => self().AnswerOf(self().Find(context)));
         routes.Post(
             Route("bill", "billSession", StaffRole.Money,
-                "Bill a session. If it has a CDR, that is revoked and replaced."),
+                "Bill a session. If it has a CDR, that is replaced."),
             (BillSessionRequest request, HttpContext context) => self().DecideAsync(
                 context, "bill", request.Note,
-                (review, id, note) => review.BillAsync(id, request.EnergyWh, request.End, note)));
+                (review, id, note) => review.BillAsync(
+                    id, request.EnergyWh, request.End, note, ChangesOf(request))));
         Map("write off", (review, id, note) => review.WriteOffAsync(id, note), Route(
             "write-off", "writeOffSession", StaffRole.Money,
             "Give up the money of a session. If it has a CDR, that is revoked."));
@@ -77,6 +78,18 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
 
     private static ControlRoute Route(string action, string name, StaffRole role, string summary) =>
         new($"/cpo-sessions/{{id}}/{action}", name, role, summary, s_id);
+
+    private static BillChanges ChangesOf(BillSessionRequest request)
+    {
+        CompanyId payer = default;
+        if (request.Payer is { } text && !CompanyId.TryParse(text, out payer))
+        {
+            throw ControlProblem.Invalid("payer", text, "a company such as br-bbb");
+        }
+
+        return new(
+            request.Start, request.Amount, request.Payer is null ? null : payer, request.Card);
+    }
 
     private CpoSessionPageAnswer List(HttpContext context)
     {

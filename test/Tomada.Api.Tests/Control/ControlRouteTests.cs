@@ -65,6 +65,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync($"GET /session-history/detail?id={trip}/1/1", null, 404);
         await _node.CallAsync("POST /dispute-statements", """{"text":"No energy."}""");
         await _node.CallAsync($"GET /dispute-statements/{trip}");
+        await _node.CallAsync("GET /session-requests");
+        await _node.CallAsync("POST /session-requests/0123abcd/accept", "{}", 404);
+        await _node.CallAsync("POST /session-requests/0123abcd/reject", "{}", 404);
         await _node.CallAsync("GET /cpo-sessions");
         await _node.CallAsync("GET /cpo-sessions/0123abcd", null, 404);
         foreach (string action in (string[])["bill", "write-off", "dismiss", "stop"])

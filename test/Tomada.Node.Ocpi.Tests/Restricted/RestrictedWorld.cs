@@ -59,36 +59,39 @@ internal sealed class RestrictedWorld(OcpiWorld world) : IAsyncDisposable
         Cdr = world.B.State.Cdrs.Values.Single();
     }
 
-    /// <summary>Calls the public listener, and waits at its rate limit.</summary>
+    /// <summary>Calls the public listener, and reads the response unless it is a stream.</summary>
     public async Task<Page> SendAsync(
         string path, string? bearer = null, string method = "GET", string? cookie = null)
     {
-        Page? page = null;
-        await Eventually.UntilAsync(async () =>
-        {
-            using HttpResponseMessage response = await OpenAsync(path, bearer, method, cookie);
-            bool isStream = response.Content.Headers.ContentType?.MediaType == "text/event-stream";
-            page = new(
-                response.StatusCode,
-                response.Headers.CacheControl?.ToString(),
-                isStream ? [] : await response.Content.ReadAsByteArrayAsync(Stop));
-            return page.Status != HttpStatusCode.TooManyRequests;
-        });
-        return page!;
+        using HttpResponseMessage response = await OpenAsync(path, bearer, method, cookie);
+        bool isStream = response.Content.Headers.ContentType?.MediaType == "text/event-stream";
+        return new(
+            response.StatusCode,
+            response.Headers.CacheControl?.ToString(),
+            isStream ? [] : await response.Content.ReadAsByteArrayAsync(Stop));
     }
 
+    /// <summary>Calls the public listener, and waits at its rate limit.</summary>
     public async Task<HttpResponseMessage> OpenAsync(
         string path, string? bearer = null, string method = "GET", string? cookie = null)
     {
-        using HttpRequestMessage request =
-            new(new HttpMethod(method), $"http://{Address ?? world.B.Endpoints.Http}{path}");
-        request.Headers.Authorization = bearer is null ? null : new("Bearer", bearer);
-        if (cookie is not null)
+        HttpResponseMessage? response = null;
+        await Eventually.UntilAsync(async () =>
         {
-            request.Headers.Add("Cookie", cookie);
-        }
+            response?.Dispose();
+            using HttpRequestMessage request =
+                new(new HttpMethod(method), $"http://{Address ?? world.B.Endpoints.Http}{path}");
+            request.Headers.Authorization = bearer is null ? null : new("Bearer", bearer);
+            if (cookie is not null)
+            {
+                request.Headers.Add("Cookie", cookie);
+            }
 
-        return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
+            response =
+                await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, Stop);
+            return response.StatusCode != HttpStatusCode.TooManyRequests;
+        });
+        return response!;
     }
 
     public async ValueTask DisposeAsync()

@@ -274,6 +274,31 @@ public class ProgressTests
         Assert.Equal(CdrState.Acknowledged, world.Ledger.State.Cdrs[id].State);
     }
 
+    [Theory]
+    [InlineData(false, CdrState.Acknowledged)]
+    [InlineData(true, CdrState.Accepted)]
+    public async Task A_CDR_that_overlaps_an_owed_one_is_left_for_staff(
+        bool isRevoked, CdrState expected)
+    {
+        await using EmspWorld world = new();
+        (SignedVoucher one, SignedVoucher two) =
+            (await world.VoucherAsync(), await world.VoucherAsync());
+        world.Wall.Advance(10 * s_minute);
+        SessionId first = world.Report(one, one.Voucher.IssuedAt, 5_000);
+        ClearingHandler clearing = Clear(world);
+        Assert.Equal(CdrState.Accepted, world.Ledger.State.Cdrs[first].State);
+        Assert.Null(isRevoked ? world.Ledger.Submit(Owner, new RevokeCharge(first)).Why : null);
+
+        SessionId second = world.Report(two, two.Voucher.IssuedAt, 5_000);
+        Array.ForEach(
+            [.. HandlerLedger.EffectsOf(world.Ledger.Blocks[^1])],
+            each => clearing.On(each, world.Ledger.State));
+        clearing.Work(Stop);
+        clearing.Work(Stop);
+
+        Assert.Equal(expected, world.Ledger.State.Cdrs[second].State);
+    }
+
     [Fact]
     public async Task A_CDR_whose_voucher_the_node_has_lost_is_listed_for_staff()
     {

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Emsp;
@@ -10,8 +11,8 @@ namespace Tomada.Node.Handlers.Charging;
 /// Handles the CDRs that the company owes as eMSP. It disputes a CDR whose energy the EVSE could
 /// not have delivered, or that its signed meter values contradict. It acknowledges every other one,
 /// computes its price again, and accepts it if the price is the same. A CDR with another price is
-/// left for a person. So is one above the company's ceiling, and an ad hoc CDR that does not match
-/// the session as this node saw it.
+/// left for a person. So is one above the company's ceiling, one that overlaps an earlier CDR of
+/// its EVSE, and an ad hoc CDR that does not match the session as this node saw it.
 /// </summary>
 internal sealed partial class ClearingHandler(
     HandlerLedger ledger, Submitter submitter, ILogger logger, EmspService? emsp = null,
@@ -28,8 +29,11 @@ internal sealed partial class ClearingHandler(
     /// </summary>
     private readonly SortedDictionary<SessionId, int> _powerW = [];
 
+    private Overlaps _overlaps = new([]);
+
     public void Start(LedgerState state)
     {
+        _overlaps = new Overlaps(state.Cdrs.Values);
         _open.UnionWith(state.Cdrs.Values.Where(IsOpen).Select(cdr => cdr.Session));
         _open.UnionWith(_powerW.Keys.Where(session => !IsActive(state, session)));
         foreach (Session session in state.Sessions.Values.Where(each => IsActive(state, each.Id)))
@@ -46,8 +50,9 @@ internal sealed partial class ClearingHandler(
             case SessionStarted started:
                 RememberPower(state, started.Session);
                 break;
-            case CdrIssued issued when IsOpen(issued.Cdr):
-                _open.Add(issued.Cdr.Session);
+            case CdrIssued issued:
+                _overlaps.Add(state, issued.Cdr);
+                _open.UnionWith(IsOpen(issued.Cdr) ? [issued.Cdr.Session] : []);
                 break;
             case LegEnded ended:
                 // Work forgets the sessions without an open CDR, such as failed attempts.
@@ -128,7 +133,13 @@ internal sealed partial class ClearingHandler(
             return cdr.State == CdrState.Issued ? new AcknowledgeCdr(cdr.Session) : null;
         }
 
-        if ((WhyReview(state, cdr, adHoc) ?? emsp?.Spending.WhyNotAccept(cdr)) is { } why)
+        string? why = WhyReview(state, cdr, adHoc);
+        if (adHoc?.AcceptedRequest is null)
+        {
+            why ??= WhyOverlaps(state, cdr) ?? emsp?.Spending.WhyNotAccept(cdr);
+        }
+
+        if (why is not null)
         {
             LogLeft(logger, cdr.Session, cdr.Owner, why);
             return null;
@@ -163,6 +174,13 @@ internal sealed partial class ClearingHandler(
             ? "it uses the standing voucher for a tariff or an amount that the node did not sign"
             : null);
     }
+
+    // Of two CDRs in one block, both are left.
+    private string? WhyOverlaps(LedgerState state, Cdr cdr) =>
+        cdr.Total.Amount > 0 && _overlaps.Find(state, cdr.Evse, cdr.Period, cdr.Session.Leg)
+            .FirstOrDefault(each => each.IssuedAt <= cdr.IssuedAt) is { } other
+            ? $"it overlaps CDR {other.Session} at the same EVSE"
+            : null;
 
     private void RememberPower(LedgerState state, SessionId id)
     {

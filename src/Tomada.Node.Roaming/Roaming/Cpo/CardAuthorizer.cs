@@ -54,6 +54,11 @@ internal sealed class CardAuthorizer(
             ? CreateGrant(ledger.State(), card, [evse], startedAt)
             : null;
 
+    /// <summary>Returns whether an EVSE is on the ledger, or still was at a session's start.
+    /// </summary>
+    public bool WasPublished(EvseId evse, Timestamp startedAt) =>
+        pricing.FindEvse(ledger.State(), evse, startedAt) is not null;
+
     private static async Task<CardVerdict> CountAsync(Task<CardVerdict> deciding)
     {
         CardVerdict decision = await deciding;
@@ -230,21 +235,26 @@ internal sealed class CardAuthorizer(
     private Grant? CreateGrant(
         LedgerState state, ListedCard card, IReadOnlyList<EvseId> evses, Timestamp? startedAt)
     {
-        if (evses.Where(state.Evses.ContainsKey)
-            .GroupBy(each => state.Evses[each].Published.Location).FirstOrDefault() is not { } at)
+        if (evses.Select(each => pricing.FindEvse(state, each, startedAt)).OfType<EvseTerms>()
+            .GroupBy(each => each.Published.Location).FirstOrDefault() is not { } at)
+        {
+            return null;
+        }
+
+        EvseId[] ids = [.. at.Take(DeviceLimits.EvsesMax).Select(each => each.Published.Evse)];
+        ImmutableArray<Offer> offers =
+        [
+            .. ids.SelectMany(each => startedAt is { } start
+                ? pricing.Pin(state, each, start)
+                : pricing.Pin(state, each)),
+        ];
+        if (offers.IsEmpty)
         {
             return null;
         }
 
         Grant grant = new(
-            IdOf(card, at.First(), startedAt),
-            card.Home,
-            [
-                .. at.Take(DeviceLimits.EvsesMax).SelectMany(each => startedAt is { } start
-                    ? pricing.Pin(state, each, start)
-                    : pricing.Pin(state, each)),
-            ],
-            state.Locations[at.Key].TimeZone,
+            IdOf(card, ids[0], startedAt), card.Home, offers, at.First().TimeZone,
             ledger.Now().Plus(CpoLimits.OfflineStartWithin * state.Clock.Factor),
             Alias: card.Alias,
             IsLate: startedAt is null ? null : true);

@@ -3,6 +3,10 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>Limits of ad hoc charging at this company's EVSEs.</summary>
 internal static class CpoLimits
 {
+    /// <summary>The billed sessions at its EVSE that an ended session is compared with. They are
+    /// the last ones that started before its end.</summary>
+    public const int NeighborsMax = 4;
+
     /// <summary>Most unfinished sessions. Further ones get BUSY, and their stations retry.
     /// </summary>
     public const int OpenSessionsMax = 100_000;

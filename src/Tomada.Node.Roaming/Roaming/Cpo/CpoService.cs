@@ -27,12 +27,12 @@ internal sealed class CpoService
         NodeStore database, HandlerLedger ledger, IPeerCalls calls, ICards cards,
         TimeProvider wall, ILogger logger, CheckSignedValues? checkSigned = null,
         KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax,
-        FindEarlierTariff? findEarlier = null)
+        FindEarlierTariff? findEarlier = null, FindRemovedEvse? findRemoved = null)
     {
         (_ledger, Wall) = (ledger, wall);
         Store = new CpoStore(database, wall);
         _book = new SessionBook(Store, logger);
-        SessionPricing pricing = new(Store, findEarlier);
+        SessionPricing pricing = new(Store, findEarlier, findRemoved);
         VoucherChecks checks = new(ledger, wall, logger, _book, pricing);
         EmspCalls emsp = new(ledger, calls, wall, _book, pricing, checks);
         LedgerSubmitter submitter = new(ledger);
@@ -49,7 +49,7 @@ internal sealed class CpoService
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, billing, BackendReports, _stations);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
-        Review = new SessionReview(ledger, _book, pricing);
+        Review = new SessionReview(ledger, _book, pricing, cards, checks);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
         calls.Handle(RoamingCalls.Start, orders.StartAsync);
         calls.Handle(RoamingCalls.Stop, orders.StopAsync);

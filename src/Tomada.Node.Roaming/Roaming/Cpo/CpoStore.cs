@@ -88,7 +88,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         string id = session.Id.ToString();
         object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
         byte[] bytes = CpoSession.Codec.Encode(session);
-        bool isRecorded = session is { State: CpoState.Recorded, Total.EnergyWh: > 0 };
+        bool isRecorded = session is { State: CpoState.Recorded, IsBillable: true };
         Money? owed = session.Grant is null ? null : session.CappedCost;
         connection.Execute(
             "INSERT INTO cpo_sessions VALUES "
@@ -97,7 +97,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
             + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
             id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.Review is null ? 0 : 1,
-            $"{session.Home}", session.Report.Evse.ToString(), session.Report.StartedAt.UnixMs,
+            $"{session.Home}", session.Report.Evse.ToString(),
+            (session.Corrected?.Start ?? session.Report.StartedAt).UnixMs,
             wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
             isRecorded ? DayRows.DayOf(session.Total.At) : DBNull.Value, session.Total.EnergyWh,
             $"{owed?.Currency}", owed?.Amount ?? 0);
@@ -163,6 +164,15 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     public CpoSession? FindLatest(EvseId evse) => Read(
         Sessions, CpoSession.Codec, "evse = ?1 ORDER BY started_ms DESC LIMIT 1", evse.ToString())
         .FirstOrDefault();
+
+    /// <summary>Reads the last sessions that started at an EVSE before a time, and are paid.
+    /// </summary>
+    public List<CpoSession> ListBefore(EvseId evse, Timestamp before) => Read(
+        Sessions, CpoSession.Codec,
+        "evse = ?1 AND started_ms < ?2 AND (state = ?3 OR amount > 0 AND state = ?4) "
+            + "ORDER BY started_ms DESC LIMIT ?5",
+        evse.ToString(), before.UnixMs, (int)CpoState.Billed, (int)CpoState.Recorded,
+        CpoLimits.NeighborsMax);
 
     /// <summary>Finds up to two sessions whose id starts with these hexadecimal digits.</summary>
     public List<CpoSession> FindByPrefix(string prefix) =>

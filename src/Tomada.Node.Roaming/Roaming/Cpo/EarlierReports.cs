@@ -6,20 +6,20 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.Cpo;
 
 /// <summary>
-/// Finds a backend's session among the CDRs that the node reported before it started. A node that
-/// was restored from a backup pulls such sessions again, and would get new vouchers for them.
+/// Finds a session among the CDRs that the node reported before it started. A node that was
+/// restored from a backup gets such sessions again, and would request new vouchers for them.
 /// </summary>
 internal sealed class EarlierReports(HandlerLedger ledger)
 {
     private readonly Lock _gate = new();
     private readonly Timestamp _startedAt = ledger.Now();
-    private Dictionary<(EvseId, Timestamp), SessionId> _byEnd = [];
-    private Timestamp? _readAt;
+    private Overlaps? _cdrs;
+    private Timestamp _readAt;
 
-    /// <summary>Finds a CDR that stands and has the session's EVSE and end.</summary>
+    /// <summary>Finds a CDR that stands and overlaps the session.</summary>
     public SessionId? Find(LedgerState state, CpoSession session)
     {
-        if (session.Backend is null || session.Last.At > _startedAt)
+        if (session.Start > _startedAt)
         {
             return null;
         }
@@ -27,28 +27,15 @@ internal sealed class EarlierReports(HandlerLedger ledger)
         lock (_gate)
         {
             // Once a block after the start has been read, no earlier report can appear.
-            if (_readAt is null || (_readAt < _startedAt && _readAt != state.Time))
+            if (_cdrs is null || (_readAt < _startedAt && _readAt != state.Time))
             {
-                (_byEnd, _readAt) = (Read(state), state.Time);
+                _cdrs = new Overlaps(state.Cdrs.Values.Where(each => each.Owner == ledger.Self));
+                _readAt = state.Time;
             }
 
-            return _byEnd.TryGetValue((session.Report.Evse, session.Last.At), out SessionId id)
-                && id.Leg != (session.Leg ?? session.Voucher?.Leg)
-                && !LegReports.IsRevoked(state, id)
-                    ? id
-                    : null;
+            LegId? own = session.Leg ?? session.Voucher?.Leg;
+            return _cdrs.Find(state, session.Report.Evse, session.Period, own)
+                .FirstOrDefault()?.Session;
         }
-    }
-
-    private Dictionary<(EvseId, Timestamp), SessionId> Read(LedgerState state)
-    {
-        Dictionary<(EvseId, Timestamp), SessionId> found = [];
-        foreach (Cdr cdr in state.Cdrs.Values.Where(each => each.Owner == ledger.Self
-            && each.EnergyWh > 0 && !LegReports.IsRevoked(state, each.Session)))
-        {
-            found[(cdr.Evse, cdr.Period.Until)] = cdr.Session;
-        }
-
-        return found;
     }
 }

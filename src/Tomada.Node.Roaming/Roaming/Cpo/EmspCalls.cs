@@ -82,6 +82,38 @@ internal sealed class EmspCalls(
         }));
     }
 
+    /// <summary>Asks whether the eMSP's staff have accepted a session, and bills it if so.
+    /// </summary>
+    /// <returns>False if the call must be repeated.</returns>
+    public async Task<bool> AskStaffAsync(CpoSession session, CancellationToken ct)
+    {
+        PaymentRequest request = session.Request!;
+        AuthorizeResult? result = await CallAsync(request.Home, RoamingCalls.Request, request, ct);
+        LedgerState state = ledger.State();
+        Grant grant = new(
+            request.Authorization, request.Home, [request.Offer], request.TimeZone,
+            request.Period.Until, result?.Voucher);
+        string? why = result switch
+        {
+            { Voucher: { } given } => checks.WhyNot(state, grant, given, request.Period.From),
+            { IsTemporary: not true } => result.Why ?? "it sent no voucher",
+            _ when state.TimeLessOutages(ledger.Now())
+                > CorrectionPolicy.DeadlineOf(state, request.Period.From) => "it is too late",
+            _ => null,
+        };
+        if (why is null && grant.Voucher is null)
+        {
+            return false;
+        }
+
+        await book.UpdateAsync(session.Id, now => now!.Request?.Hash() == request.Hash()
+            ? pricing.Priced(why is null
+                ? CorrectionPolicy.Accept(state, ledger.Self, now, grant)
+                : CorrectionPolicy.Reject(now, why))
+            : null);
+        return true;
+    }
+
     /// <summary>Puts an ended session under its standing voucher if that is due.</summary>
     public async Task<bool> TryAdoptStandingAsync(CpoSession session)
     {
@@ -220,7 +252,7 @@ internal sealed class EmspCalls(
         {
             CpoSession rejected = now! with
             {
-                Grant = now.Grant! with { Alias = null },
+                Grant = now.Grant! with { Alias = null, RejectedAlias = now.Grant.Alias },
                 Stop = OrderResult.Brief(why),
             };
             if (StandingPolicy.Adopt(ledger.State(), rejected, pricing) is { } covered)

@@ -61,10 +61,9 @@ internal sealed class ReportIntake(
         LedgerState state = ledger.State();
         CpoSession session = new(id, report, CpoState.Charging, wall.Now())
         {
-            Offer = Offer.Pick(pricing.Pin(state, report.Evse), report.Evse, report.Connector),
-            TimeZone = state.Evses.TryGetValue(report.Evse, out Evse? evse)
-                ? state.Locations[evse.Published.Location].TimeZone
-                : "UTC",
+            Offer = Offer.Pick(
+                pricing.Pin(state, report.Evse, report.StartedAt), report.Evse, report.Connector),
+            TimeZone = pricing.FindEvse(state, report.Evse, report.StartedAt)?.TimeZone ?? "UTC",
         };
         return pricing.Priced(Authorize(session, report.Authorization));
     }

@@ -30,7 +30,8 @@ internal sealed class SessionBilling(
     public CpoSession End(CpoSession session)
     {
         LedgerState state = ledger.State();
-        EndChecks checks = new(() => _earlier.Find(state, session), checkSigned.Invoke);
+        EndChecks checks =
+            new(() => _earlier.Find(state, session), checkSigned.Invoke, pricing.TariffOf);
         CpoSession ended =
             EndPolicy.Decide(state, ledger.Self, session, checks, ledger.Now());
         if (ended.State != CpoState.Reporting && ended.Report.SignedValues is { } values)
@@ -43,6 +44,14 @@ internal sealed class SessionBilling(
 
         return ended;
     }
+
+    /// <summary>
+    /// Holds a session that overlaps another. Call it within the book's update, so that of two
+    /// sessions that end together, the second sees the first.
+    /// </summary>
+    public CpoSession HoldIfOverlapping(CpoSession session) => EndPolicy.HoldIfOverlapping(
+        session, () => book.ListAt(session.Report.Evse, session.Period.Until),
+        ledger.State().Clock.Factor);
 
     /// <summary>Takes the next step on the ledger. Returns false if it must be retried.</summary>
     public async Task<bool> SubmitAsync(CpoSession session, CancellationToken ct)
@@ -68,7 +77,8 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, result);
         }
 
-        if (BillingPolicy.WhyHeld(session, pricing) is { } why)
+        if ((BillingPolicy.WhyHeld(session, pricing)
+            ?? BillingPolicy.WhyEditionBillsMore(state, session, pricing)) is { } why)
         {
             return await FinishAsync(session, new BillingResult(CpoState.Held, why));
         }

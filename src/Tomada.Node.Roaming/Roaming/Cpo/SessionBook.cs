@@ -17,6 +17,7 @@ internal sealed class SessionBook
     private readonly Dictionary<(CompanyId, Currency), long> _unbilled = [];
     private readonly Dictionary<(CompanyId, Currency), long> _standing = [];
     private readonly Dictionary<EvseId, int> _running = [];
+    private readonly Dictionary<EvseId, HashSet<Digest>> _openAt = [];
     private readonly Channel<Digest> _opened = Channel.CreateUnbounded<Digest>();
     private readonly CpoStore _store;
     private readonly ILogger _logger;
@@ -71,6 +72,20 @@ internal sealed class SessionBook
         }
     }
 
+    /// <summary>Lists an EVSE's open sessions, and the last ones that started before a time.
+    /// </summary>
+    public List<CpoSession> ListAt(EvseId evse, Timestamp before)
+    {
+        lock (_gate)
+        {
+            return
+            [
+                .. (_openAt.GetValueOrDefault(evse) ?? []).Select(id => _open[id].Session),
+                .. _store.ListBefore(evse, before).Where(each => !_open.ContainsKey(each.Id)),
+            ];
+        }
+    }
+
     /// <summary>Changes or creates a session, and returns it once it is on disk.</summary>
     /// <param name="id">The session.</param>
     /// <param name="change">Gets null for a new session. Returns null to change nothing. It runs
@@ -121,6 +136,7 @@ internal sealed class SessionBook
             }
 
             _open.Remove(session.Id);
+            _openAt[session.Report.Evse].Remove(session.Id);
             if (session.Grant is { } grant)
             {
                 _byGrant.Remove(grant.Id);
@@ -144,6 +160,11 @@ internal sealed class SessionBook
         Entry entry = new(session, saved, new(TaskCreationOptions.RunContinuationsAsynchronously));
         Entry? before = _open.GetValueOrDefault(session.Id);
         _open[session.Id] = entry;
+        if (before?.Session.Grant is { } earlier)
+        {
+            _byGrant.Remove(earlier.Id);
+        }
+
         if (session.Grant is { } grant)
         {
             _byGrant[grant.Id] = entry;
@@ -152,6 +173,8 @@ internal sealed class SessionBook
         Count(session, 1);
         if (before is null)
         {
+            _openAt.TryAdd(session.Report.Evse, []);
+            _openAt[session.Report.Evse].Add(session.Id);
             _opened.Writer.TryWrite(session.Id);
             return;
         }

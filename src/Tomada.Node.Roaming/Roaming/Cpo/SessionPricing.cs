@@ -9,8 +9,12 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <summary>Finds a connector's tariff at a time, or returns null if today's applies.</summary>
 internal delegate TariffContent? FindEarlierTariff(LedgerState state, Offer offer, Timestamp at);
 
+/// <summary>Finds an EVSE that has left the ledger's state since a time.</summary>
+internal delegate RemovedEvse? FindRemovedEvse(LedgerState state, EvseId evse, Timestamp at);
+
 /// <summary>Stores the tariffs that sessions pinned, and prices the sessions with them.</summary>
-internal sealed class SessionPricing(CpoStore store, FindEarlierTariff? findEarlier = null)
+internal sealed class SessionPricing(
+    CpoStore store, FindEarlierTariff? findEarlier = null, FindRemovedEvse? findRemoved = null)
     : SessionCosts
 {
     private readonly ConcurrentDictionary<Digest, TariffContent> _tariffs = [];
@@ -29,20 +33,34 @@ internal sealed class SessionPricing(CpoStore store, FindEarlierTariff? findEarl
     }
 
     /// <summary>Does the same with the tariffs that applied at a session's start.</summary>
-    public ImmutableArray<Offer> Pin(LedgerState state, EvseId evse, Timestamp startedAt) =>
-    [
-        .. Pin(state, evse).Select(offer =>
-            findEarlier?.Invoke(state, offer, startedAt) is { } earlier
-                ? offer with { Tariff = Keep(earlier.Hash(), earlier) }
-                : offer),
-    ];
+    public ImmutableArray<Offer> Pin(LedgerState state, EvseId evse, Timestamp startedAt)
+    {
+        if (!state.Evses.ContainsKey(evse) && findRemoved?.Invoke(state, evse, startedAt) is { } old)
+        {
+            return Offer.Of(
+                old.Terms.Published, id => old.Tariffs[id] is { } then ? Keep(then) : null);
+        }
+
+        return
+        [
+            .. Pin(state, evse).Select(offer =>
+                findEarlier?.Invoke(state, offer, startedAt) is { } earlier
+                    ? offer with { Tariff = Keep(earlier) }
+                    : offer),
+        ];
+    }
+
+    /// <summary>Finds an EVSE in the state, or else as it was when a session started.</summary>
+    public EvseTerms? FindEvse(LedgerState state, EvseId evse, Timestamp? startedAt) =>
+        EvseTerms.Find(state, evse)
+        ?? (startedAt is { } start ? findRemoved?.Invoke(state, evse, start)?.Terms : null);
 
     /// <summary>Stores a tariff. Returns false if it has already left the ledger's state.</summary>
     public bool TryPin(LedgerState state, Digest hash)
     {
         if (!_tariffs.ContainsKey(hash) && TariffContent.Find(state, hash) is { } tariff)
         {
-            Keep(hash, tariff);
+            Keep(tariff);
         }
 
         return _tariffs.ContainsKey(hash);
@@ -51,8 +69,9 @@ internal sealed class SessionPricing(CpoStore store, FindEarlierTariff? findEarl
     public override TariffContent TariffOf(Offer offer) =>
         _tariffs.GetValueOrDefault(offer.Tariff) ?? store.FindTariff(offer.Tariff)!;
 
-    private Digest Keep(Digest hash, TariffContent tariff)
+    private Digest Keep(TariffContent tariff)
     {
+        Digest hash = tariff.Hash();
         if (!_tariffs.ContainsKey(hash))
         {
             store.Save(hash, tariff);

@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -12,10 +13,22 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Portuguese">The same as a full message in Portuguese.</param>
 internal sealed record ReviewResult(CpoSession Session, string? Why, string? Portuguese = null);
 
+/// <summary>What staff change in a session, apart from its end and energy.</summary>
+/// <param name="Start">The start. Default: an earlier correction, or the reported start.</param>
+/// <param name="Amount">A lower amount than the tariff gives.</param>
+/// <param name="Payer">The eMSP whose staff are asked to accept the session.</param>
+/// <param name="Card">The card that was used. Its eMSP is asked.</param>
+internal sealed record BillChanges(
+    Timestamp? Start = null, Money? Amount = null, CompanyId? Payer = null, string? Card = null);
+
 /// <summary>Carries out what staff decide about a session.</summary>
-internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, SessionPricing pricing)
+internal sealed class SessionReview(
+    HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
+    VoucherChecks checks)
 {
     private const string Closed = "the operator ended the session";
+
+    private readonly RequestWriter _requests = new(ledger, pricing, cards, checks);
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
@@ -27,22 +40,11 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
     /// <param name="energyWh">The energy; default: the reported energy.</param>
     /// <param name="end">The end; default: the time of the last reading.</param>
     /// <param name="note">The reason, for the company's own records.</param>
-    public Task<ReviewResult> BillAsync(Digest id, long? energyWh, Timestamp? end, string? note) =>
+    /// <param name="changes">Further corrections.</param>
+    public Task<ReviewResult> BillAsync(
+        Digest id, long? energyWh, Timestamp? end, string? note, BillChanges? changes = null) =>
         DecideAsync(id, note, session =>
-        {
-            EnergyReading total = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh);
-            LedgerState state = ledger.State();
-            int attempt = (BillingPolicy.FindCdr(state, session).Cdr?.Session.Attempt ?? 0) + 1;
-            if ((WhyUnchangeable(session) ?? WhyNotBilled(state, session, total, attempt))
-                is { } rejected)
-            {
-                return rejected;
-            }
-
-            bool isOwn = session.IsOffLedger(ledger.Self);
-            CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting);
-            return new(pricing.Priced(billed with { Decided = total, Attempt = attempt }), null);
-        });
+            WhyUnchangeable(session) ?? Bill(session, energyWh, end, changes ?? new()));
 
     /// <summary>Gives up the money of a session. If it has a CDR, that is revoked.</summary>
     public Task<ReviewResult> WriteOffAsync(Digest id, string? note) =>
@@ -78,6 +80,8 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
                     State = CpoState.Billed,
                     Cdr = cdr.Session,
                     Decided = new(cdr.Period.Until, cdr.EnergyWh),
+                    Correction = new(
+                        cdr.Period.From == session.Report.StartedAt ? null : cdr.Period.From),
                     Cost = cdr.DriverTotal,
                     Review = null,
                     IsEndSent = false,
@@ -104,6 +108,7 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
     {
         State = state,
         Decided = session.Total,
+        Correction = session.Corrected is { } known ? known with { Request = null } : null,
         Stop = session.Report.Reason is null ? session.Stop ?? Closed : session.Stop,
         Review = null,
         IsEndSent = false,
@@ -116,7 +121,7 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
             "the ledger bills a reserved session. Dismiss it, or lower its CDR with "
             + "'tomada company credit-cdr'",
             "Uma sessão com reserva é faturada pela rede. Marque-a como revisada."),
-        { State: CpoState.Charging, Review: null } => new(
+        { State: CpoState.Charging, Review: null, Stop: null } => new(
             session, "it is still running. Stop it first",
             "A sessão ainda está em andamento. Encerre-a primeiro."),
         { IsSubmitting: true } when !EmspCalls.IsWaiting(session) => new(
@@ -143,61 +148,59 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
                 $"A autorização expirou em {deadline}. Acerte diretamente com {session.Home}.")
             : null;
 
-    private ReviewResult? WhyNotBilled(
-        LedgerState state, CpoSession session, EnergyReading total, int attempt)
+    private ReviewResult Bill(
+        CpoSession session, long? energyWh, Timestamp? end, BillChanges changes)
     {
-        if (!session.HasPayer)
+        LedgerState state = ledger.State();
+        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(state, session);
+        bool isOwn = session.IsOffLedger(ledger.Self);
+        CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting) with
         {
-            return new(
-                session, "no eMSP has authorized it, so it can only be written off",
-                "Nenhuma empresa autorizou a sessão, por isso só é possível dar baixa nela.");
+            Decided = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh),
+            Correction = new(changes.Start ?? session.Corrected?.Start, changes.Amount),
+            Attempt = (cdr?.Session.Attempt ?? 0) + 1,
+        };
+        if (CorrectionPolicy.CheckRange(billed, ledger.Now()) is { } range)
+        {
+            return Rejected(session, range);
         }
 
-        if (total.EnergyWh <= 0)
+        if (billed.Attempt > SessionId.AttemptMax)
         {
             return new(
-                session, "it would have no energy. Give the energy, or write it off",
-                "A sessão ficaria sem energia. Informe a energia ou dê baixa nela.");
-        }
-
-        if (total.At <= session.Start || total.At > ledger.Now())
-        {
-            return new(
-                session,
-                $"its end {total.At} must lie between its start {session.Start} and now. "
-                + "Give the end",
-                $"O término, {total.At}, precisa estar entre o início, {session.Start}, e agora.");
-        }
-
-        long mostWh = Math.Min(
-            EndPolicy.MostWh(state, session, total.At), LedgerLimits.EnergyWhMax);
-        if (total.EnergyWh > mostWh)
-        {
-            return new(
-                session,
-                $"the EVSE delivers at most {mostWh} Wh until {total.At}, not {total.EnergyWh} "
-                + "Wh. Give less energy or a later end",
-                $"O ponto de recarga fornece no máximo {mostWh} Wh até {total.At}, e não "
-                + $"{total.EnergyWh} Wh. Informe menos energia.");
-        }
-
-        if (BillingPolicy.FindCdr(state, session) is ({ } cdr, true)
-            && session.State == CpoState.Billed && total == session.Total
-            && cdr.DriverTotal == session.Cost)
-        {
-            return new(
-                session,
-                $"it is already billed with {total.EnergyWh} Wh. Give another energy or end",
-                $"A sessão já foi faturada com {total.EnergyWh} Wh. Informe outra energia.");
-        }
-
-        return attempt > SessionId.AttemptMax
-            ? new(
                 session,
                 $"it was already reported {SessionId.AttemptMax} times, which is the limit",
-                $"A sessão já foi enviada {SessionId.AttemptMax} vezes, que é o limite.")
-            : WhyExpired(session);
+                $"A sessão já foi enviada {SessionId.AttemptMax} vezes, que é o limite.");
+        }
+
+        if (changes is not { Payer: null, Card: null })
+        {
+            (CpoSession? asking, Objection? why) =
+                _requests.Write(billed, session.Review, changes, energyWh is not null);
+            return why is null ? new(asking!, null) : Rejected(session, why);
+        }
+
+        billed = pricing.Priced(billed);
+        if ((CorrectionPolicy.CheckCovered(state, billed)
+            ?? CorrectionPolicy.CheckPrice(state, billed, energyWh is not null)) is { } objection)
+        {
+            return Rejected(session, objection);
+        }
+
+        if (isLive && session.State == CpoState.Billed && cdr!.DriverTotal == billed.Cost
+            && (billed.Period, billed.Total.EnergyWh) == (session.Period, session.Total.EnergyWh))
+        {
+            return new(
+                session,
+                $"it is already billed with {billed.Total.EnergyWh} Wh. Give other values",
+                $"A sessão já foi faturada com {billed.Total.EnergyWh} Wh. Altere algum valor.");
+        }
+
+        return WhyExpired(session) ?? new(billed, null);
     }
+
+    private static ReviewResult Rejected(CpoSession session, Objection objection) =>
+        new(session, objection.Why, objection.Portuguese);
 
     private async Task<ReviewResult> DecideAsync(
         Digest id, string? note, Func<CpoSession, ReviewResult> decide)

@@ -43,6 +43,7 @@ internal sealed class SessionWorker(
             TimeSpan wait = BillingPolicy.NextTask(session) switch
             {
                 SessionTask.Advance => await AdvanceAsync(),
+                SessionTask.Ask => await AskAsync(session, ct),
                 SessionTask.UseLeg => await SubmitAsync(session, ct),
                 SessionTask.Settle => await SettleAsync(session, ct),
                 SessionTask.Follow => await FollowAsync(session, ct),
@@ -174,9 +175,20 @@ internal sealed class SessionWorker(
     private async Task<TimeSpan> EndAsync(CpoSession session)
     {
         CpoSession ended = billing.End(session);
-        await book.UpdateAsync(id, now => ReferenceEquals(now, session) ? ended : null);
+        await book.UpdateAsync(
+            id, now => ReferenceEquals(now, session) ? billing.HoldIfOverlapping(ended) : null);
         _calls.Reset(TimeSpan.Zero);
         return TimeSpan.Zero;
+    }
+
+    private async Task<TimeSpan> AskAsync(CpoSession session, CancellationToken ct)
+    {
+        if (_calls.IsDue)
+        {
+            _calls.Note(await emsp.AskStaffAsync(session, ct));
+        }
+
+        return _calls.Left;
     }
 
     private async Task<TimeSpan> AdvanceAsync()
@@ -224,7 +236,8 @@ internal sealed class SessionWorker(
         if (session.AwaitsCdr)
         {
             await book.UpdateAsync(id, now => now!.AwaitsCdr
-                ? now with { Backend = now.Backend! with { Stage = BackendStage.Overdue } }
+                ? billing.HoldIfOverlapping(
+                    now with { Backend = now.Backend! with { Stage = BackendStage.Overdue } })
                 : null);
             return TimeSpan.Zero;
         }

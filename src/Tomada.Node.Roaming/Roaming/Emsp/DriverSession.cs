@@ -25,6 +25,8 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Backend">Present if the driver is a customer of an OCPI backend.</param>
 /// <param name="IsCapped">True if the CPO learned in time that a limit ends the rises of the cap.
 /// Any cost above the cap is then the CPO's loss, and does not wait for staff.</param>
+/// <param name="AcceptedRequest">The hash of the CPO's request, if staff accepted the session. Its
+/// cap then never rises by itself.</param>
 internal sealed record DriverSession(
     LegId Leg,
     ImmutableArray<EvseId> Evses,
@@ -39,7 +41,8 @@ internal sealed record DriverSession(
     bool IsUntilFull = false,
     Quote? Quote = null,
     BackendUse? Backend = null,
-    bool? IsCapped = null)
+    bool? IsCapped = null,
+    Digest? AcceptedRequest = null)
 {
     public const string NoVoucher = "this node has no record of the CDR's voucher";
 
@@ -62,7 +65,8 @@ internal sealed record DriverSession(
         .Field(11, "isUntilFull", x => x.IsUntilFull, Codecs.Bool)
         .Optional(12, "quote", x => x.Quote, s_quote)
         .Optional(13, "backend", x => x.Backend, BackendUse.Codec)
-        .OptionalValue(14, "isCapped", x => x.IsCapped, Codecs.Bool);
+        .OptionalValue(14, "isCapped", x => x.IsCapped, Codecs.Bool)
+        .OptionalValue(15, "acceptedRequest", x => x.AcceptedRequest, Digest.Codec);
 
     /// <summary>The id of the driver's car device. It is stored apart, so it can be erased.
     /// For a backend's customer, it is <see cref="BackendUse.Label"/>.</summary>

@@ -29,6 +29,14 @@ internal static class EmspLimits
     /// <summary>The most sessions on one page of the list for staff.</summary>
     public const int ListedMax = 1_000;
 
+    /// <summary>The most sessions of one CPO that are listed for staff to accept. Further ones
+    /// appear as these are decided.</summary>
+    public const int RequestsPerCpoMax = 200;
+
+    /// <summary>A CPO's request to accept a session counts as withdrawn if the CPO has not repeated
+    /// it for this long.</summary>
+    public static TimeSpan RequestKept { get; } = TimeSpan.FromMinutes(1);
+
     /// <summary>The most versions of the sessions setting that are kept. An older session is judged
     /// by the oldest of them.</summary>
     public const int SettingsKeptMax = 100;

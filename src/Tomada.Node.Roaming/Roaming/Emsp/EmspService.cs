@@ -65,9 +65,11 @@ internal sealed partial class EmspService : IAsyncDisposable
         _issuer = new(ledger, cards, sign, FindLeg, Spending, areCardsHeld, unbilledPerCpoMax);
         _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer);
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);
+        Requests = new PaymentRequests(ledger, cards, _store, _issuer, Spending, Backends, wall);
         _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, wall);
         calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
         calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
+        calls.Handle(RoamingCalls.Request, Requests.ReceiveAsync);
         cards.Blocked += OnBlocked;
     }
 
@@ -75,6 +77,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     public event Action<DriverSession>? Progressed;
 
     public BackendSessions Backends { get; }
+
+    public PaymentRequests Requests { get; }
 
     public SpendingGuard Spending { get; }
 
@@ -176,7 +180,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         RemoteStart start, CancellationToken ct)
     {
         CompanyId owner = start.Evse.Company;
-        if (_issuer.RejectPlace(_ledger.State(), owner, [start.Evse]) is { Why: var why })
+        if (_issuer.RejectPlace(_ledger.State(), start.Evse) is { Why: var why })
         {
             return (Failed(ReplyCode.Unavailable, why!), null);
         }

@@ -19,12 +19,14 @@ internal sealed class SpendingGuard(
     private readonly ConcurrentDictionary<(CompanyId, string), (string What, Timestamp At)>
         _breaches = [];
 
+    public SessionsConfig Present => history[0].Config;
+
     /// <summary>Returns the limits of a session that started at a time.</summary>
     public SpendingLimits LimitsAt(Timestamp start, Currency currency)
     {
         SessionsConfig then =
             history.FirstOrDefault(each => each.FromMs <= start.UnixMs, history[^1]).Config;
-        return history[0].Config.LimitsIn(currency).Or(then.LimitsIn(currency));
+        return Present.LimitsIn(currency).Or(then.LimitsIn(currency));
     }
 
     /// <summary>Returns what was signed for a CPO today, or null for the company itself.</summary>

@@ -7,8 +7,8 @@ using Tomada.Primitives;
 namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>
-/// Remembers the members' earlier tariffs, which leave the ledger's state, and which of them each
-/// EVSE had. A session that is authorized after its start is priced with the tariff of that start.
+/// Remembers the members' earlier tariffs and EVSEs, which leave the ledger's state. A session that
+/// is authorized after its start is priced with the terms of that start.
 /// </summary>
 /// <param name="ledger">The ledger.</param>
 /// <param name="store">The database.</param>
@@ -49,10 +49,10 @@ internal sealed class TariffHistory(
     /// <summary>For an eMSP: lists how an EVSE was published within a time.</summary>
     public static IEnumerable<PutEvse> During(SessionRows rows, PutEvse present, TimeWindow time)
     {
-        foreach ((PutEvse evse, long untilMs) in
+        foreach ((EvseTerms evse, long untilMs) in
             rows.Terms.ReadEvses(present.Evse, time.From.UnixMs))
         {
-            yield return evse;
+            yield return evse.Published;
             if (untilMs > time.Until.UnixMs)
             {
                 yield break;
@@ -84,13 +84,32 @@ internal sealed class TariffHistory(
         long ms = at.UnixMs + 1_000;
         return ms >= state.Time.UnixMs ? null : store.Read(rows =>
         {
-            PutEvse evse = rows.Terms.ReadEvses(offer.Evse, ms).FirstOrDefault().Evse
-                ?? state.Evses[offer.Evse].Published;
+            PutEvse evse = rows.Terms.ReadEvses(offer.Evse, ms).FirstOrDefault().Evse?.Published
+                ?? Find(state, rows, offer.Evse, at)!.Published;
             TariffId id = evse.Connectors.FirstOrDefault(x => x.Number == offer.Connector)?.Tariff
                 ?? evse.Tariff;
             return rows.Terms.ReadVersions(id, ms, ms).FirstOrDefault()?.Tariff;
         });
     }
+
+    /// <summary>For a CPO: finds an EVSE that has left the state since a time, with its tariffs.
+    /// </summary>
+    public RemovedEvse? FindRemoved(LedgerState state, EvseId id, Timestamp at) => store.Read(
+        rows => Find(state, rows, id, at) is { } evse
+            ? new RemovedEvse(
+                evse,
+                TariffsOf(evse.Published).Distinct().ToDictionary(
+                    each => each,
+                    each => rows.Terms.ReadVersions(each, at.UnixMs, at.UnixMs)
+                        .FirstOrDefault()?.Tariff))
+            : null);
+
+    /// <summary>Finds an EVSE in the state, or else as it was when a session started.</summary>
+    public static EvseTerms? Find(
+        LedgerState state, SessionRows rows, EvseId id, Timestamp? startedAt) =>
+        EvseTerms.Find(state, id) ?? (startedAt is { } start
+            ? rows.Terms.ReadEvses(id, start.UnixMs).FirstOrDefault().Evse
+            : null);
 
     public static TariffContent? FindCurrent(LedgerState state, TariffId id) =>
         TariffContent.Find(state, state.TariffHashes.GetValueOrDefault(id));
@@ -117,11 +136,16 @@ internal sealed class TariffHistory(
             await RecordTariffsAsync(state, isExact: block is not null, ct).ConfigureAwait(false);
         }
 
-        PutEvse[] replaced =
+        EvseTerms[] replaced =
         [
-            .. published.Select(id => before!.Evses.GetValueOrDefault(id)?.Published)
-                .OfType<PutEvse>()
-                .Where(x => !TariffsOf(x).SequenceEqual(TariffsOf(state.Evses[x.Evse].Published))),
+            .. published.Select(id => EvseTerms.Find(before!, id)).OfType<EvseTerms>()
+                .Where(each => !TariffsOf(each.Published)
+                    .SequenceEqual(TariffsOf(state.Evses[each.Published.Evse].Published))),
+            .. (block?.Transactions ?? []).Select(each => each?.Content.Body).OfType<WithdrawEvse>()
+                .Select(each => each.Evse).Distinct()
+                .Where(id => before!.Evses.GetValueOrDefault(id) is { IsWithdrawn: false }
+                    && state.Evses.GetValueOrDefault(id) is null or { IsWithdrawn: true })
+                .Select(id => EvseTerms.Find(before!, id)!),
         ];
         if (replaced.Length > 0)
         {

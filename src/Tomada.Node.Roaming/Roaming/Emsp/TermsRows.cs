@@ -32,10 +32,10 @@ internal sealed class TermsRows(SqliteConnection connection)
         CREATE INDEX tariff_versions_id ON tariff_versions (id, from_ms);
         CREATE INDEX tariff_versions_until ON tariff_versions (until_ms);
 
-        -- An EVSE as it was published until it was given other tariff IDs.
+        -- An EVSE as it was published until it was withdrawn or given other tariff IDs.
         CREATE TABLE evse_versions (
             number INTEGER PRIMARY KEY, id TEXT NOT NULL, until_ms INTEGER NOT NULL,
-            bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+            bytes BLOB NOT NULL, sha256 BLOB NOT NULL, time_zone TEXT NOT NULL) STRICT;
         CREATE INDEX evse_versions_id ON evse_versions (id, until_ms);
         CREATE INDEX evse_versions_until ON evse_versions (until_ms);
         """;
@@ -76,17 +76,28 @@ internal sealed class TermsRows(SqliteConnection connection)
         "SELECT id, hash FROM tariff_versions WHERE until_ms IS NULL",
         row => (TariffId.Parse(row.GetString(0)), Digest.Parse(row.GetString(1)))).ToDictionary();
 
-    /// <summary>Returns the versions that may have applied in a time, the newest first.</summary>
-    public List<TariffVersion> ReadVersions(TariffId id, long fromMs, long untilMs) =>
-        connection.Select(
+    /// <summary>
+    /// Returns the versions that may have applied in a time, the newest first. If none is known,
+    /// it returns the first one after that time.
+    /// </summary>
+    public List<TariffVersion> ReadVersions(TariffId id, long fromMs, long untilMs)
+    {
+        List<TariffVersion> during = Read(
+            "from_ms <= ?3 AND ifnull(until_ms >= ?2, 1) ORDER BY from_ms DESC, number DESC",
+            VoucherLimits.TariffsMax);
+        return during.Count > 0
+            ? during
+            : Read("from_ms > max(?2, ?3) ORDER BY from_ms, number", 1);
+
+        List<TariffVersion> Read(string where, int limit) => connection.Select(
             "SELECT hash, bytes, sha256, from_ms, until_ms FROM tariff_versions "
-                + "WHERE id = ?1 AND from_ms <= ?3 AND ifnull(until_ms >= ?2, 1) "
-                + "ORDER BY from_ms DESC, number DESC LIMIT ?4",
+                + $"WHERE id = ?1 AND {where} LIMIT ?4",
             row => new TariffVersion(
                 TariffContent.Codec.Decode(
                     RowHash.Check(Versions, row.GetString(0), row.Blob(1), row.Blob(2))),
                 row.GetInt64(3), row.IsDBNull(4) ? null : row.GetInt64(4)),
-            id.ToString(), fromMs, untilMs, VoucherLimits.TariffsMax);
+            id.ToString(), fromMs, untilMs, limit);
+    }
 
     /// <summary>Records that a tariff was published, changed or withdrawn.</summary>
     /// <param name="id">The tariff's ID.</param>
@@ -119,24 +130,26 @@ internal sealed class TermsRows(SqliteConnection connection)
 
     /// <summary>Returns an EVSE's versions that were replaced from a time on, the oldest first.
     /// </summary>
-    public List<(PutEvse Evse, long UntilMs)> ReadEvses(EvseId id, long fromMs) =>
+    public List<(EvseTerms Evse, long UntilMs)> ReadEvses(EvseId id, long fromMs) =>
         connection.Select(
-            "SELECT bytes, sha256, until_ms FROM evse_versions WHERE id = ?1 AND until_ms >= ?2 "
-                + "ORDER BY until_ms, number LIMIT ?3",
+            "SELECT bytes, sha256, until_ms, time_zone FROM evse_versions "
+                + "WHERE id = ?1 AND until_ms >= ?2 ORDER BY until_ms, number LIMIT ?3",
             row => (
-                PutEvse.Codec.Decode(RowHash.Check(Evses, $"{id}", row.Blob(0), row.Blob(1))),
+                new EvseTerms(
+                    PutEvse.Codec.Decode(RowHash.Check(Evses, $"{id}", row.Blob(0), row.Blob(1))),
+                    row.GetString(3)),
                 row.GetInt64(2)),
             $"{id}", fromMs, VoucherLimits.TariffsMax);
 
     /// <summary>Records versions that were replaced, and removes those that are too old.</summary>
-    public int ReplaceEvses(PutEvse[] replaced, Timestamp at, long keptFromMs)
+    public int ReplaceEvses(EvseTerms[] replaced, Timestamp at, long keptFromMs)
     {
-        foreach (PutEvse evse in replaced)
+        foreach ((PutEvse evse, string timeZone) in replaced)
         {
             (string id, byte[] bytes) = ($"{evse.Evse}", PutEvse.Codec.Encode(evse));
             connection.Execute(
-                "INSERT INTO evse_versions VALUES (NULL, ?1, ?2, ?3, ?4)",
-                id, at.UnixMs, bytes, RowHash.Of(Evses, id, bytes));
+                "INSERT INTO evse_versions VALUES (NULL, ?1, ?2, ?3, ?4, ?5)",
+                id, at.UnixMs, bytes, RowHash.Of(Evses, id, bytes), timeZone);
         }
 
         return connection.Execute("DELETE FROM evse_versions WHERE until_ms < ?1", keptFromMs);

@@ -52,7 +52,7 @@ internal sealed class VoucherIssuer(
     {
         LedgerState state = ledger.State();
         Timestamp now = ledger.Now();
-        if (RejectPlace(state, owner, call.Evses) is { } misplaced)
+        if (RejectPlace(state, rows, owner, call) is { } misplaced)
         {
             return misplaced;
         }
@@ -115,7 +115,8 @@ internal sealed class VoucherIssuer(
             return Rejected(why) with { IsTemporary = true };
         }
 
-        PutEvse[] evses = [.. request.Evses.Select(each => state.Evses[each].Published)];
+        EvseTerms[] terms = FindEvses(state, rows, request.Evses, request.StartedAt);
+        PutEvse[] evses = [.. terms.Select(each => each.Published)];
         Voucher? earlier = unused?.Voucher!.Voucher;
         TariffContent[] tariffs =
             VoucherTariffs.List(state, rows, evses, request.StartedAt, earlier);
@@ -137,10 +138,10 @@ internal sealed class VoucherIssuer(
             SignedToday = guard.SignedToday(rows, location.Company, currency),
             NoCredit = guard.CheckCredit(location.Company, currency),
         };
-        (Money cap, LimitBreach? breach) = policy.First(start, state.Locations[location].TimeZone);
+        (Money cap, LimitBreach? breach) = policy.First(start, terms[0].TimeZone);
         if (breach is null)
         {
-            return Sign(rows, request, policy, state.Locations[location], cap, earlier);
+            return Sign(rows, request, policy, terms[0], cap, earlier);
         }
 
         if (unused is { IsOnlyStanding: true, Card: null })
@@ -190,7 +191,17 @@ internal sealed class VoucherIssuer(
 
     /// <summary>Checks that this company can pay a CPO for a session at the EVSEs.</summary>
     public AuthorizeResult? RejectPlace(
-        LedgerState state, CompanyId owner, ImmutableArray<EvseId> evses)
+        LedgerState state, SessionRows rows, CompanyId owner, AuthorizeCall call) =>
+        RejectPlace(
+            state, owner, call.Evses, id => TariffHistory.Find(state, rows, id, call.StartedAt));
+
+    /// <summary>Does the same for a session that has not started.</summary>
+    public AuthorizeResult? RejectPlace(LedgerState state, EvseId evse) =>
+        RejectPlace(state, evse.Company, [evse], id => EvseTerms.Find(state, id));
+
+    private AuthorizeResult? RejectPlace(
+        LedgerState state, CompanyId owner, ImmutableArray<EvseId> evses,
+        Func<EvseId, EvseTerms?> find)
     {
         if (owner != Self && !state.Edition.HasVouchers)
         {
@@ -205,13 +216,13 @@ internal sealed class VoucherIssuer(
                 return Rejected($"EVSE {id} does not belong to {owner}");
             }
 
-            if (!state.Evses.TryGetValue(id, out Evse? evse))
+            if (find(id) is not { } evse)
             {
                 // This node may be behind the ledger.
                 return Rejected($"EVSE {id} is not on the ledger") with { IsTemporary = true };
             }
 
-            if (evse.Published.Location != state.Evses[evses[0]].Published.Location)
+            if (evse.Published.Location != find(evses[0])!.Published.Location)
             {
                 return Rejected("the EVSEs of one authorization must be at one location");
             }
@@ -240,11 +251,17 @@ internal sealed class VoucherIssuer(
     private static bool Covers(
         LedgerState state, SessionRows rows, Voucher voucher, AuthorizeCall call) =>
         call.StartedAt is not { } at || (voucher.Start.Contains(at) && VoucherTariffs
-            .List(state, rows, [.. call.Evses.Select(x => state.Evses[x].Published)], at, null)
+            .List(
+                state, rows, [.. FindEvses(state, rows, call.Evses, at).Select(x => x.Published)],
+                at, null)
             .All(each => voucher.Tariffs.Contains(each.Hash())));
 
+    private static EvseTerms[] FindEvses(
+        LedgerState state, SessionRows rows, ImmutableArray<EvseId> evses, Timestamp? startedAt) =>
+        [.. evses.Select(each => TariffHistory.Find(state, rows, each, startedAt)!)];
+
     private AuthorizeResult Sign(
-        SessionRows rows, VoucherRequest request, CapPolicy policy, PutLocation location, Money cap,
+        SessionRows rows, VoucherRequest request, CapPolicy policy, EvseTerms evse, Money cap,
         Voucher? earlier)
     {
         Timestamp now = ledger.Now();
@@ -254,8 +271,8 @@ internal sealed class VoucherIssuer(
         Voucher voucher = new(
             request.Id,
             Self,
-            location.Location,
-            location.TimeZone,
+            evse.Published.Location,
+            evse.TimeZone,
             hashes,
             new TimeWindow(
                 new Timestamp(Math.Max(
@@ -343,6 +360,14 @@ internal sealed class VoucherIssuer(
         int most = request.StartedAt is null
             ? EmspLimits.OpenPerCardMax
             : EmspLimits.OpenLatePerCardMax;
+
+        // The card may be presented again to stop its session.
+        if (request is { StartedAt: null, Card: { } card } && guard.Present.AtOnceMax is { } atOnce
+            && rows.OpenOfCard(card.Number, now).Count(
+                each => each.Progress is { } live && !request.Evses.Contains(live.Evse)) >= atOnce)
+        {
+            return "the card is already charging elsewhere";
+        }
 
         // Each CPO counts alone, so that one cannot lock the card out of the others.
         // A backend limits the starts from its own app.

@@ -38,7 +38,7 @@ internal sealed class CpoFeature(
         CpoService service = new(
             store, HandlerLedger.Of(ledger), peers.Calls, cards.Cards, tasks.Clock, logger,
             (evse, wh, values) => signed.Check(evse, wh, values).Failure, signed.Keep,
-            findEarlier: emsp.Tariffs.FindEarlier)
+            findEarlier: emsp.Tariffs.FindEarlier, findRemoved: emsp.Tariffs.FindRemoved)
         {
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };

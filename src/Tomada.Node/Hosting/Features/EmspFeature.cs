@@ -29,7 +29,8 @@ internal sealed class EmspFeature(
 {
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<EmspFeature, EmspService>()
-        .AddRoutes<DriverSessionEndpoints>(DriverSessionEndpoints.Map);
+        .AddRoutes<DriverSessionEndpoints>(DriverSessionEndpoints.Map)
+        .AddRoutes<SessionRequestEndpoints>(SessionRequestEndpoints.Map);
 
     public override Task<EmspService> StartAsync(CancellationToken cancellationToken)
     {
@@ -42,6 +43,7 @@ internal sealed class EmspFeature(
         cards.OnOfflineList = service.Standing.SendAsync;
         service.Standing.Changed += () => cards.Own.Announce([]);
         health.Add(service.Spending.CheckHealth);
+        health.Add(service.Requests.CheckHealth);
         tasks.Add(Worker.Loop("eMSP", service.RunAsync, () => service.IsIdle));
         return Task.FromResult(service);
     }

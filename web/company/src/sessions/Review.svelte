@@ -1,30 +1,26 @@
 <script lang="ts">
   // What the operator can decide about a session at one of its charge points.
   import { visible } from '../../../shared/format';
-  import { parseDecimal } from '../finance/amounts';
   import Action from '../parts/Action.svelte';
-  import type { Body } from '../routes';
-  import { cash, control, may, when } from '../world';
+  import { control, may, when } from '../world';
+  import Bill from './Bill.svelte';
   import type { CpoSession } from './history';
   import { t } from './sessions.texts';
 
   const { session, done }: { session: CpoSession; done: () => void } = $props();
 
   let note = $state('');
-  let kwh = $state('');
-  const energyWh = $derived(kwh === '' ? session.energyWh : parseDecimal(kwh, 3));
+  const isStopped = $derived(session.state === 'charging' && !!session.stopReason);
   const isHeld = $derived(
-    session.state === 'held' || (['charging', 'reporting'].includes(session.state) && !!session.review));
+    session.state === 'held' || isStopped
+    || (['charging', 'reporting'].includes(session.state) && !!session.review));
   const isChangeable = $derived(isHeld || ['billed', 'recorded'].includes(session.state));
   const hasActions = $derived(
     (session.state === 'charging' && $may('operate')) || (isChangeable && $may('money')));
 
-  async function decide(
-    action: 'stop' | 'bill' | 'write-off' | 'dismiss', fields: Body<'/cpo-sessions/{id}/bill'> = {},
-  ) {
-    await control.post(
-      `/cpo-sessions/{id}/${action}`, { note: note || null, ...fields }, { id: session.id });
-    [note, kwh] = ['', ''];
+  async function decide(action: 'stop' | 'write-off' | 'dismiss') {
+    await control.post(`/cpo-sessions/{id}/${action}`, { note: note || null }, { id: session.id });
+    note = '';
     done();
   }
 </script>
@@ -49,29 +45,8 @@
       {#if session.state === 'charging'}
         <Action label={$t('stop')} meaning={$t('stop.means')} needs="operate" act={() => decide('stop')} />
       {/if}
-      {#if isChangeable && session.home !== null}
-        <Action
-          label={$t(isHeld ? 'bill' : 'correct')}
-          meaning={$t(session.cdr === null ? 'bill.means' : 'correct.means')}
-          needs="money"
-          primary={isHeld}
-          ready={energyWh !== null}
-          act={() => decide('bill', { energyWh, end: session.lastAt })}
-        >
-          <label class="field">
-            <span>{$t('bill.energy')}</span>
-            <input
-              inputmode="decimal"
-              placeholder={String(session.energyWh / 1000)}
-              aria-invalid={energyWh === null}
-              bind:value={kwh}
-            />
-            {#if session.cap}<small>{$t('bill.cap', { amount: $cash(session.cap) })}</small>{/if}
-          </label>
-          {@render noteField()}
-        </Action>
-      {/if}
       {#if isChangeable}
+        <Bill {session} {isHeld} {done} />
         <Action
           label={$t('writeOff')}
           meaning={$t('writeOff.means')}

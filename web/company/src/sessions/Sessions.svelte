@@ -2,6 +2,7 @@
   import { address } from '../../../shared/router';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
+  import Requests from './Requests.svelte';
   import ReviewList from './ReviewList.svelte';
   import SessionList from './SessionList.svelte';
   import SessionPage from './SessionPage.svelte';
@@ -18,6 +19,7 @@
     <p class="card">{$t('noNetwork')}</p>
   {:else}
     <ReviewList />
+    <Requests />
     <SessionList />
   {/if}
 {:else}

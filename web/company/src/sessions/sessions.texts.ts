@@ -177,18 +177,44 @@ export const t = texts({
   ],
   bill: ['Bill session', 'Faturar sessão'],
   'bill.means': [
-    'The session is priced with this energy, under the tariff that applied at its start.',
-    'A sessão é calculada com esta energia, pela tarifa vigente no início dela.',
+    'The session is priced with these values, under the tariff that applied at its start.',
+    'A sessão é calculada com estes valores, pela tarifa vigente no início dela.',
   ],
+  'bill.start': ['Start ({zone})', 'Início ({zone})'],
+  'bill.end': ['End ({zone})', 'Término ({zone})'],
+  'bill.amount': ['Lower amount ({currency}, optional)', 'Valor menor ({currency}, opcional)'],
   'bill.energy': ['Energy (kWh)', 'Energia (kWh)'],
   'bill.cap': [
     'The driver’s company authorized at most {amount}.',
     'A empresa do motorista autorizou no máximo {amount}.',
   ],
-  correct: ['Correct energy', 'Corrigir energia'],
+  ask: ['Ask a company to accept it', 'Pedir que uma empresa aceite'],
+  'ask.means': [
+    'If no authorization covers the session, enter the card or the company. The session is billed '
+    + 'once that company’s staff accept it.',
+    'Se nenhuma autorização cobre a sessão, informe o cartão ou a empresa. A sessão é faturada '
+    + 'quando a equipe dessa empresa a aceitar.',
+  ],
+  'ask.card': ['Card ID', 'ID do cartão'],
+  'ask.payer': ['Company ID', 'ID da empresa'],
+  'requests.title': ['Sessions to accept', 'Sessões para aceitar'],
+  'requests.noDriver': ['Driver unknown', 'Motorista desconhecido'],
+  'requests.card': ['Card {number}', 'Cartão {number}'],
+  'requests.accept': ['Accept session', 'Aceitar sessão'],
+  'requests.accept.means': [
+    'No authorization covers this session. You promise to pay {amount} to {company}.',
+    'Nenhuma autorização cobre esta sessão. Você se compromete a pagar {amount} a {company}.',
+  ],
+  'requests.reject': ['Reject session', 'Recusar sessão'],
+  'requests.reject.means': [
+    '{company} cannot bill you these {amount}. It gets your reason.',
+    '{company} não poderá cobrar estes {amount} de você, e receberá o seu motivo.',
+  ],
+  'requests.reason': ['Reason (optional)', 'Motivo (opcional)'],
+  correct: ['Correct session', 'Corrigir sessão'],
   'correct.means': [
-    'The current CDR is credited in full and replaced by a new one with this energy.',
-    'O CDR atual é estornado integralmente e substituído por outro com esta energia.',
+    'The current CDR is replaced by a new one with these values.',
+    'O CDR atual é substituído por outro com estes valores.',
   ],
   writeOff: ['Write off', 'Cancelar cobrança'],
   'writeOff.means': [

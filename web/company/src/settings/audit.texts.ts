@@ -6,6 +6,8 @@ export const t = texts({
   'action.saveCompanyDetails': ['Save company details', 'Salvar cadastro de empresa'],
   'action.removeCompanyDetails': ['Remove company details', 'Remover cadastro de empresa'],
   'action.freeEvse': ['Release charge point', 'Liberar ponto de recarga'],
+  'action.acceptSessionRequest': ['Accept session', 'Aceitar sessão'],
+  'action.rejectSessionRequest': ['Reject session', 'Recusar sessão'],
   'action.billSession': ['Bill session', 'Faturar sessão'],
   'action.writeOffSession': ['Write off session', 'Cancelar cobrança de sessão'],
   'action.dismissSession': ['Mark session as reviewed', 'Marcar sessão como revisada'],

@@ -47,6 +47,7 @@ export const t = texts({
   'check.payment-overdue': ['Payment deadlines', 'Prazos de pagamento'],
   'check.dispute-waiting': ['Replies to disputes', 'Respostas a contestações'],
   'check.vote-waiting': ['Votes on disputes and payments', 'Votos sobre contestações e pagamentos'],
+  'check.session-requested': ['Sessions to accept', 'Sessões para aceitar'],
   'check.cdr-unaccepted': ['Acceptance of CDRs', 'Aceite de CDRs'],
   'check.payment-unconfirmed': ['Confirmation of payments', 'Confirmação de pagamentos'],
   'check.settlement-rules-missing': ['Settlement rules', 'Regras de liquidação'],

@@ -1,0 +1,142 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>Why a decision of staff changes nothing, and what they can do instead.</summary>
+/// <param name="Why">The English text. It continues "Cannot bill session 3f9c: ".</param>
+/// <param name="Portuguese">The same as a full message.</param>
+public sealed record Objection(string Why, string Portuguese);
+
+/// <summary>Checks the values with which staff bill a session.</summary>
+public static class CorrectionPolicy
+{
+    /// <summary>Checks that a session's times and energy can be priced.</summary>
+    public static Objection? CheckRange(CpoSession session, Timestamp now)
+    {
+        (Timestamp start, Timestamp end) = (session.Start, session.Total.At);
+        long energyWh = session.Total.EnergyWh;
+        if (energyWh is < 0 or > LedgerLimits.EnergyWhMax)
+        {
+            return new(
+                $"its energy must be 0 to {LedgerLimits.EnergyWhMax} Wh, not {energyWh} Wh",
+                $"A energia precisa estar entre 0 e {LedgerLimits.EnergyWhMax} Wh.");
+        }
+
+        if (session.Corrected?.Amount is { Amount: < 0 } negative)
+        {
+            return new($"its amount {negative} is negative", $"O valor {negative} é negativo.");
+        }
+
+        if (end <= start || end > now)
+        {
+            return new(
+                $"its end {end} must lie between its start {start} and now. Give the start or "
+                + "the end",
+                $"O término, {end}, precisa estar entre o início, {start}, e agora.");
+        }
+
+        return end.UnixMs - start.UnixMs > VoucherLimits.SessionMsMax
+            ? new(
+                $"it would last from {start} to {end}, which is more than 30 days",
+                $"A sessão iria de {start} a {end}, mais de 30 dias.")
+            : null;
+    }
+
+    /// <summary>Checks the price of a session with the values of staff.</summary>
+    /// <param name="state">The ledger.</param>
+    /// <param name="session">The priced session.</param>
+    /// <param name="isEnergyGiven">Whether staff named the energy, which may then be 0.</param>
+    public static Objection? CheckPrice(LedgerState state, CpoSession session, bool isEnergyGiven)
+    {
+        bool isTimeBilled = isEnergyGiven || EndPolicy.HasBillableTime(session);
+        if (session.Total.EnergyWh == 0 && !(isTimeBilled && session.Cost?.Amount > 0))
+        {
+            return new(
+                "it would have no energy. Give the energy, or write it off",
+                "A sessão ficaria sem energia. Informe a energia ou dê baixa nela.");
+        }
+
+        return session.Corrected?.Amount is { } amount ? CheckAmount(state, session, amount) : null;
+    }
+
+    /// <summary>Checks that the session's own authorization covers it.</summary>
+    public static Objection? CheckCovered(LedgerState state, CpoSession session)
+    {
+        if (!session.HasPayer)
+        {
+            return new(
+                "no eMSP has authorized it. Name its card or its payer to ask for payment, or "
+                + "write it off",
+                "Nenhuma empresa autorizou a sessão. Informe o cartão ou a empresa pagadora, ou "
+                + "dê baixa nela.");
+        }
+
+        string ask = session.Leg is null ? $", or name {session.Home} as payer to ask for it" : "";
+        string peca = session.Leg is null ? $", ou peça o pagamento a {session.Home}" : "";
+        if (session.Voucher?.Start is { } window && !window.Contains(session.Start))
+        {
+            return new(
+                $"its voucher covers a start from {window.From} to {window.Until}. Give such a "
+                + $"start{ask}",
+                $"A autorização vale para um início entre {window.From} e {window.Until}. "
+                + $"Informe outro início{peca}.");
+        }
+
+        (Timestamp end, long energyWh) = (session.Total.At, session.Total.EnergyWh);
+        long mostWh = EndPolicy.MostWh(state, session, end);
+        return energyWh > mostWh
+            ? new(
+                $"the EVSE delivers at most {mostWh} Wh until {end}, not {energyWh} Wh. Give less "
+                + $"energy or a later end{ask}",
+                $"O ponto de recarga fornece no máximo {mostWh} Wh até {end}, e não {energyWh} "
+                + $"Wh. Informe menos energia{peca}.")
+            : null;
+    }
+
+    /// <summary>Returns the last time at which the ledger accepts a requested session.</summary>
+    public static Timestamp DeadlineOf(LedgerState state, Timestamp start) =>
+        new(start.UnixMs + VoucherLimits.ExtraReportMs + state.Rules.ReportTimeMs);
+
+    /// <summary>Returns the session under the voucher that the eMSP's staff signed.</summary>
+    public static CpoSession Accept(
+        LedgerState state, CompanyId self, CpoSession session, Grant grant) => session with
+        {
+            State = grant.Home == self ? CpoState.Recorded : CpoState.Reporting,
+            Grant = grant,
+            Home = grant.Home,
+            Offer = grant.Offers[0],
+            TimeZone = grant.TimeZone,
+            Attempt = (Vouchers.CdrOf(state, grant.Voucher!.Voucher.Leg)?.Session.Attempt ?? 0) + 1,
+            Cdr = grant.Id == session.Grant?.Id ? session.Cdr : null,
+            Correction = session.Correction! with { Request = null },
+            Review = null,
+            IsEndSent = false,
+        };
+
+    /// <summary>Returns the session as it was reported, held with the eMSP's reason.</summary>
+    public static CpoSession Reject(CpoSession session, string why) => session with
+    {
+        Decided = null,
+        Correction = null,
+        Review = $"{session.Request!.Home} did not accept it: {why}",
+    };
+
+    private static Objection? CheckAmount(LedgerState state, CpoSession session, Money amount)
+    {
+        if (!state.Edition.CorrectsCharges && session.State != CpoState.Recorded)
+        {
+            return new(
+                $"a lower amount needs edition 4, and the network uses {state.Edition}. Give less "
+                + "energy or an earlier end",
+                "Um valor menor exige a edição 4 das regras. Informe menos energia.");
+        }
+
+        // The published tariff binds the CPO, so an amount can only lower the price.
+        return amount != session.Cost
+            ? new(
+                $"its tariff gives {session.Cost}, and the amount can only be lower, not {amount}",
+                $"A tarifa dá {session.Cost}, e o valor só pode ser menor, não {amount}.")
+            : null;
+    }
+}

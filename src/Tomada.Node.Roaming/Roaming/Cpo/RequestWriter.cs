@@ -1,0 +1,123 @@
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>Writes the request that an eMSP's staff accept a session.</summary>
+internal sealed class RequestWriter(
+    HandlerLedger ledger, SessionPricing pricing, ICards cards, VoucherChecks checks)
+{
+    /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
+    /// <param name="session">The session with the values of staff.</param>
+    /// <param name="cause">Why the node has not billed it.</param>
+    /// <param name="changes">They name the payer or the card.</param>
+    /// <param name="isEnergyGiven">Whether staff named the energy.</param>
+    public (CpoSession? Asking, Objection? Why) Write(
+        CpoSession session, string? cause, BillChanges changes, bool isEnergyGiven)
+    {
+        LedgerState state = ledger.State();
+        ListedCard? card = changes.Card is null ? null : cards.Find(changes.Card);
+        if (WhyNoPayer(state, session, changes, card) is { } nobody)
+        {
+            return (null, nobody);
+        }
+
+        CompanyId home = card?.Home ?? changes.Payer!.Value;
+        Grant? own = card is null && session.Grant?.Home == home ? session.Grant : null;
+
+        // With the same ID, the ledger replaces an earlier CDR and never bills both.
+        bool keepsId = own is not null
+            && !(BillingPolicy.DeadlineOf(state, session) < state.DecidedTime(ledger.Now()));
+        if (!keepsId && IsBilled(state, session))
+        {
+            return (null, new(
+                $"{session.Home} has a CDR for it. Write it off first",
+                $"{session.Home} tem um CDR desta sessão. Dê baixa nela primeiro."));
+        }
+
+        EvseTerms? evse = pricing.FindEvse(state, session.Report.Evse, session.Start);
+        if ((evse?.Published.Location ?? session.Voucher?.Location) is not { } location
+            || FindOffer(state, session) is not { } offer)
+        {
+            return (null, new(
+                $"EVSE {session.Report.Evse} has no tariff. Publish it first",
+                $"O ponto de recarga {session.Report.Evse} não tem tarifa. Publique-o primeiro."));
+        }
+
+        string zone = evse?.TimeZone ?? session.TimeZone;
+        CpoSession priced = pricing.Priced(session with { Offer = offer, TimeZone = zone });
+        if (CorrectionPolicy.CheckPrice(state, priced, isEnergyGiven) is { } wrong)
+        {
+            return (null, wrong);
+        }
+
+        PaymentRequest request = new(
+            keepsId ? own!.Id : NewId(session), home, offer, location, zone,
+            pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh, priced.Cost!.Value,
+            ledger.Now(), card?.Alias ?? own?.Alias ?? own?.RejectedAlias,
+            cause is null ? null : OrderResult.Brief(cause));
+        return (session with
+        {
+            State = CpoState.Held,
+            Cost = request.Amount,
+            Correction = session.Correction! with { Start = session.Start, Request = request },
+            Review = $"it waits for the staff of {home} to accept {request.Amount}",
+        }, null);
+    }
+
+    private static bool IsBilled(LedgerState state, CpoSession session) =>
+        BillingPolicy.FindCdr(state, session) is var (cdr, isLive)
+        && (isLive || (cdr is null && session.Cdr is not null));
+
+    private Digest NewId(CpoSession session) => Digest.Tagged(
+        "tomada/v1/requested-session", session.Id.ToArray(), Timestamp.Codec.Encode(ledger.Now()));
+
+    /// <summary>The tariff of an authorization stays, unless staff have moved the start.</summary>
+    private Offer? FindOffer(LedgerState state, CpoSession session) =>
+        session.Grant is not null && session.Corrected!.Start is null
+            ? session.Grant.StartOffer ?? session.Offer
+            : Offer.Pick(
+                pricing.Pin(state, session.Report.Evse, session.Start), session.Report.Evse,
+                session.Report.Connector) ?? session.Offer;
+
+    private Objection? WhyNoPayer(
+        LedgerState state, CpoSession session, BillChanges changes, ListedCard? card)
+    {
+        if (session.Leg is not null)
+        {
+            return new(
+                $"a reservation of {session.Home} pays for it, so its payer cannot change",
+                $"Uma reserva de {session.Home} paga a sessão, e isso não pode ser alterado.");
+        }
+
+        if (changes.Card is not null && card is null)
+        {
+            return new(
+                "no eMSP lists that card. Check its ID, or name the eMSP as payer",
+                "Nenhuma empresa tem esse cartão. Confira o ID ou informe a empresa pagadora.");
+        }
+
+        if (changes.Payer is { } payer && card?.Home is { } issuer && issuer != payer)
+        {
+            return new(
+                $"the card is from {issuer}, not {payer}. Name only one of them",
+                $"O cartão é de {issuer}, e não de {payer}. Informe apenas um dos dois.");
+        }
+
+        CompanyId home = card?.Home ?? changes.Payer!.Value;
+        if (checks.WhyNoRoaming(state, home) is { } why)
+        {
+            return new(why, $"Não é possível cobrar de {home} nesta rede.");
+        }
+
+        Timestamp deadline = CorrectionPolicy.DeadlineOf(state, session.Start);
+        return state.TimeLessOutages(ledger.Now()) > deadline
+            ? new(
+                $"the ledger accepted it only until {deadline}. Settle it with {home} directly",
+                $"A rede aceitava a sessão só até {deadline}. Acerte diretamente com {home}.")
+            : null;
+    }
+}

@@ -1,0 +1,115 @@
+<script lang="ts">
+  // Bills a session with the values that staff enter, or asks an eMSP to accept it.
+  import { decimalDigits, exponent, ownZone } from '../../../shared/format';
+  import { parseAmount, parseDecimal } from '../finance/amounts';
+  import Action from '../parts/Action.svelte';
+  import { cash, control } from '../world';
+  import type { CpoSession } from './history';
+  import { t } from './sessions.texts';
+
+  interface Props {
+    session: CpoSession;
+    isHeld: boolean;
+    done: () => void;
+  }
+  const { session, isHeld, done }: Props = $props();
+
+  const empty = { kwh: '', amount: '', payer: '', card: '', note: '' };
+  let form = $state({ ...empty });
+  let start = $derived(localOf(session.startedAt));
+  let end = $derived(localOf(session.lastAt));
+
+  const energyWh = $derived(form.kwh === '' ? session.energyWh : parseDecimal(form.kwh, 3));
+  const currency = $derived(session.cost?.currency ?? 'BRL');
+  const amount = $derived(form.amount === '' ? undefined : parseAmount(form.amount, currency));
+  const asks = $derived(form.payer.trim() !== '' || form.card.trim() !== '');
+  const ready = $derived(
+    energyWh !== null && amount !== null && start !== '' && end !== ''
+    && (asks || session.home !== null));
+
+  /** A time as the value of a datetime-local field, in the browser's time zone. */
+  function localOf(iso: string): string {
+    const at = new Date(iso);
+    return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
+  }
+
+  /** The field has whole seconds, so an unchanged one must not replace the exact time. */
+  function changed(local: string, iso: string): string | null {
+    const at = new Date(local);
+    return at.getTime() === new Date(localOf(iso)).getTime() ? null : at.toISOString();
+  }
+
+  async function bill() {
+    await control.post('/cpo-sessions/{id}/bill', {
+      energyWh,
+      start: changed(start, session.startedAt),
+      end: changed(end, session.lastAt) ?? session.lastAt,
+      amount: typeof amount === 'number' ? { amount, currency } : null,
+      payer: form.payer.trim() || null,
+      card: form.card.trim() || null,
+      note: form.note || null,
+    }, { id: session.id });
+    form = { ...empty };
+    done();
+  }
+</script>
+
+<Action
+  label={$t(isHeld ? 'bill' : 'correct')}
+  meaning={$t(session.cdr === null ? 'bill.means' : 'correct.means')}
+  needs="money"
+  primary={isHeld}
+  {ready}
+  act={bill}
+>
+  <div class="pairs">
+    <label class="field">
+      <span>{$t('bill.start', { zone: ownZone() })}</span>
+      <input type="datetime-local" step="1" bind:value={start} />
+    </label>
+    <label class="field">
+      <span>{$t('bill.end', { zone: ownZone() })}</span>
+      <input type="datetime-local" step="1" bind:value={end} />
+    </label>
+    <label class="field">
+      <span>{$t('bill.energy')}</span>
+      <input
+        inputmode="decimal"
+        placeholder={String(session.energyWh / 1000)}
+        aria-invalid={energyWh === null}
+        bind:value={form.kwh}
+      />
+    </label>
+    <label class="field">
+      <span>{$t('bill.amount', { currency })}</span>
+      <input
+        inputmode="decimal"
+        placeholder={session.cost ? decimalDigits(session.cost.amount, exponent(currency)) : ''}
+        aria-invalid={amount === null}
+        bind:value={form.amount}
+      />
+    </label>
+  </div>
+  {#if session.cap}<p class="soft small">{$t('bill.cap', { amount: $cash(session.cap) })}</p>{/if}
+  <details open={session.home === null}>
+    <summary>{$t('ask')}</summary>
+    <p class="soft small">{$t('ask.means')}</p>
+    <div class="pairs">
+      <label class="field"><span>{$t('ask.card')}</span><input bind:value={form.card} /></label>
+      <label class="field">
+        <span>{$t('ask.payer')}</span><input placeholder={session.home} bind:value={form.payer} />
+      </label>
+    </div>
+  </details>
+  <label class="field">
+    <span>{$t('note.label')}</span><input bind:value={form.note} maxlength="500" />
+  </label>
+</Action>
+
+<style>
+  .pairs {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(13rem, 1fr));
+    gap: 0.75rem;
+  }
+</style>
