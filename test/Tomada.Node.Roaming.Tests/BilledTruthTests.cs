@@ -11,7 +11,8 @@ namespace Tomada.Node.Roaming.Tests;
 public sealed class BilledTruthTests
 {
     private static readonly OcpiPrice s_hourly = new(PriceDimension.Time, 6_000_000, null, 1);
-    private static readonly OcpiPrice s_parking = s_hourly with { Type = PriceDimension.ParkingTime };
+    private static readonly OcpiPrice s_parking =
+        s_hourly with { Type = PriceDimension.ParkingTime };
 
     [Theory]
     [InlineData(0, false)]
@@ -66,7 +67,8 @@ public sealed class BilledTruthTests
         ReportRequest report = await world.ChargeAsync();
         EnergyReading end = new(report.StartedAt.Plus(TimeSpan.FromMinutes(minutes)), 0, time);
 
-        CpoSession session = await world.SendAsync(report with { Readings = [end], Reason = reason });
+        CpoSession session =
+            await world.SendAsync(report with { Readings = [end], Reason = reason });
 
         Assert.Null(session.Review);
         Assert.Equal(total is { } cost ? [cost] : [], world.Billed);
@@ -82,7 +84,8 @@ public sealed class BilledTruthTests
         await using RoamingWorld world = new(Rules.Default with { Edition = edition });
         world.Publish(isHourly ? s_hourly : s_parking);
         ReportRequest report = await world.ChargeAsync();
-        EnergyReading waited = new(report.StartedAt.Plus(TimeSpan.FromMinutes(20)), 0, TimeUse.Unbilled);
+        EnergyReading waited =
+            new(report.StartedAt.Plus(TimeSpan.FromMinutes(20)), 0, TimeUse.Unbilled);
 
         CpoSession session =
             await world.SendAsync(report with { Readings = [waited, report.Readings[0]] });
@@ -132,14 +135,15 @@ public sealed class BilledTruthTests
         foreach (long perKwh in (long[])[3, 9])
         {
             await world.PassAsync(TimeSpan.FromHours(1));
-            world.Ledger.Submit(Owner, new PutTariff(
-                id, new(Currency.Brl, [new([new(TariffDimension.Energy, perKwh * 1_000_000, 1)])])));
-            world.Ledger.Submit(
-                Owner, world.Ledger.State.Evses[RoamingWorld.Evse].Published with { Evse = evse, Tariff = id });
+            PriceComponent price = new(TariffDimension.Energy, perKwh * 1_000_000, 1);
+            PutEvse other = world.Ledger.State.Evses[RoamingWorld.Evse].Published;
+            world.Ledger.Submit(Owner, new PutTariff(id, new(Currency.Brl, [new([price])])));
+            world.Ledger.Submit(Owner, other with { Evse = evse, Tariff = id });
         }
 
         await world.PassAsync(TimeSpan.FromHours(1));
-        await world.SendAsync(Report(start, await world.TapAsync(start, evse)) with { Evse = evse });
+        CardVerdict late = await world.TapAsync(start, evse);
+        await world.SendAsync(Report(start, late) with { Evse = evse });
 
         Assert.Equal([3_000], world.Billed);
     }

@@ -28,7 +28,7 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
 
         Assert.Contains("gives 20.00 BRL", await BillAsync(billed, new(Amount: Brl(2_001))));
         Assert.Contains("negative", await BillAsync(billed, new(Amount: Brl(-1))));
-        Assert.Contains("only be lower", await BillAsync(billed, new(Amount: new(1, Currency.Eur))));
+        Assert.Contains("be lower", await BillAsync(billed, new(Amount: new(1, Currency.Eur))));
         Assert.Null(await BillAsync(billed, new(Amount: Brl(750))));
         Assert.Equal([750], _world.Billed);
     }
@@ -163,7 +163,8 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     [Fact]
     public async Task Staff_can_close_a_session_whose_station_ignores_the_stop()
     {
-        CpoSession running = await _world.SendAsync(await _world.ChargeAsync() with { Reason = null });
+        CpoSession running =
+            await _world.SendAsync(await _world.ChargeAsync() with { Reason = null });
         Assert.Contains("Stop it first", await BillAsync(running, new()));
 
         await _world.Cpo.Review.StopAsync(running.Id, null);

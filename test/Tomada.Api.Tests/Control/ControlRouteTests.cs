@@ -65,16 +65,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync($"GET /session-history/detail?id={trip}/1/1", null, 404);
         await _node.CallAsync("POST /dispute-statements", """{"text":"No energy."}""");
         await _node.CallAsync($"GET /dispute-statements/{trip}");
-        await _node.CallAsync("GET /session-requests");
-        await _node.CallAsync("POST /session-requests/0123abcd/accept", "{}", 404);
-        await _node.CallAsync("POST /session-requests/0123abcd/reject", "{}", 404);
-        await _node.CallAsync("GET /cpo-sessions");
-        await _node.CallAsync("GET /cpo-sessions/0123abcd", null, 404);
-        foreach (string action in (string[])["bill", "write-off", "dismiss", "stop"])
-        {
-            await _node.CallAsync($"POST /cpo-sessions/0123abcd/{action}", "{}", 404);
-        }
-
+        await CallSessionReviewAsync();
         await _node.CallAsync("POST /meter-keys", """{"key":"00"}""", 400);
         JsonElement link = await _node.CallAsync("POST /links", """{"roles":["money"]}""");
         string code = link.GetProperty("address").GetString()!.Split('=')[1];
@@ -165,6 +156,19 @@ public sealed class ControlRouteTests : IAsyncLifetime
     internal static PutTariff Tariff(long priceMicros) => new(
         TariffId.Parse("br-aaa/dc"),
         new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, priceMicros, 1)])]));
+
+    private async Task CallSessionReviewAsync()
+    {
+        await _node.CallAsync("GET /session-requests");
+        await _node.CallAsync("POST /session-requests/0123abcd/accept", "{}", 404);
+        await _node.CallAsync("POST /session-requests/0123abcd/reject", "{}", 404);
+        await _node.CallAsync("GET /cpo-sessions");
+        await _node.CallAsync("GET /cpo-sessions/0123abcd", null, 404);
+        foreach (string action in (string[])["bill", "write-off", "dismiss", "stop"])
+        {
+            await _node.CallAsync($"POST /cpo-sessions/0123abcd/{action}", "{}", 404);
+        }
+    }
 
     private async Task SetUpAsync()
     {

@@ -20,9 +20,12 @@ internal static class HonestMoves
         foreach (var open in turn.State.Of(Tables.Disputes).Values.Where(each => each.IsOpen)
             .GroupBy(each => (each.Debtor, each.Creditor)))
         {
+            // Judges' nodes vote on proven disputes, so those hide no other one from their staff.
+            bool isFlood = open.Count(each => !each.IsProven) > GuaranteeChecks.ReadableMax;
             if (open.Count() > GuaranteeChecks.ReadableMax)
             {
-                turn.Market.Unread.UnionWith(open.Select(each => each.Session));
+                turn.Market.Unread.UnionWith(
+                    open.Where(each => isFlood || each.IsProven).Select(each => each.Session));
             }
 
             foreach (Dispute dispute in open.Where(x => !turn.Market.Unread.Contains(x.Session)))

@@ -1648,6 +1648,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/session-requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the sessions that CPOs ask this company to accept, oldest first.
+         * @description Role: `look`.
+         */
+        get: operations["listSessionRequests"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-requests/{id}/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Promise to pay the amount of a requested session.
+         * @description Role: `money`.
+         */
+        post: operations["acceptSessionRequest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-requests/{id}/reject": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reject a requested session. The CPO gets the note.
+         * @description Role: `money`.
+         */
+        post: operations["rejectSessionRequest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/cpo-sessions": {
         parameters: {
             query?: never;
@@ -1698,7 +1758,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Bill a session. If it has a CDR, that is revoked and replaced.
+         * Bill a session. If it has a CDR, that is replaced.
          * @description Role: `money`.
          */
         post: operations["billSession"];
@@ -3301,6 +3361,14 @@ export interface components {
             end?: components["schemas"]["Time"];
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+            /** @description The start, in ledger time. Default: the session's present start. */
+            start?: components["schemas"]["Time"];
+            /** @description The amount with taxes, if it is lower than the tariff gives. */
+            amount?: components["schemas"]["Money"];
+            /** @description An eMSP. The session is billed once its staff accept it. */
+            payer?: string;
+            /** @description The ID of the card that was used. Its eMSP becomes the payer. */
+            card?: string;
         };
         /** @description A difference between the books and the ledger. */
         BookDifference: {
@@ -6973,10 +7041,42 @@ export interface components {
             /** @description The value of `page` for the next page; null on the last page. */
             next: null | string;
         };
-        /** @description Stops, writes off or dismisses a session. */
+        /** @description Stops, writes off, dismisses, accepts or rejects a session. */
         SessionNoteRequest: {
-            /** @description The reason, for this company's records. At most 500 characters. */
+            /** @description The reason. At most 500 characters. */
             note?: string;
+        };
+        /** @description A session that no voucher covers, which its CPO asks this company to accept. */
+        SessionRequest: {
+            /** @description The request's ID. It changes if the CPO changes any value. */
+            id: string;
+            /** @description The EVSE, which names the CPO. */
+            evse: string;
+            /** @description The start, in ledger time. */
+            startedAt: components["schemas"]["Time"];
+            /** @description The end, in ledger time. */
+            endedAt: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The energy, in Wh.
+             */
+            energyWh: number;
+            /** @description The most that an acceptance promises to pay, taxes included. */
+            amount: components["schemas"]["Money"];
+            /** @description The driver's car or OCPI connection, if it is known. */
+            driver: null | string;
+            /**
+             * Format: int64
+             * @description The number of the card, if the CPO named one.
+             */
+            card: null | number;
+            /** @description Why the CPO's node did not bill it. The CPO wrote this text. */
+            why: null | string;
+        };
+        /** @description The sessions that wait for this company's acceptance. */
+        SessionRequestList: {
+            /** @description The requests, the oldest first. */
+            items: components["schemas"]["SessionRequest"][];
         };
         /** @description A charging session, or a fee for a reservation that was not used or honored. */
         SessionRow: {
@@ -9827,6 +9927,86 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DriverSessionPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listSessionRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionRequestList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    acceptSessionRequest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The request's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionRequest"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    rejectSessionRequest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The request's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionRequest"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -35,7 +35,8 @@ internal sealed class SessionPricing(
     /// <summary>Does the same with the tariffs that applied at a session's start.</summary>
     public ImmutableArray<Offer> Pin(LedgerState state, EvseId evse, Timestamp startedAt)
     {
-        if (!state.Evses.ContainsKey(evse) && findRemoved?.Invoke(state, evse, startedAt) is { } old)
+        if (!state.Evses.ContainsKey(evse)
+            && findRemoved?.Invoke(state, evse, startedAt) is { } old)
         {
             return Offer.Of(
                 old.Terms.Published, id => old.Tariffs[id] is { } then ? Keep(then) : null);

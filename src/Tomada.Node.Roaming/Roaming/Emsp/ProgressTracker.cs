@@ -37,7 +37,8 @@ internal sealed class ProgressTracker(
         DriverSession after = isStale ? before : before with { Progress = call };
         after = after with { Stop = after.Stop ?? WhyCardStops(after, now) };
         string? waitsFor = null;
-        if (!isStale && after is { PowerW: > 0, AcceptedRequest: null, Voucher.Voucher: var voucher })
+        if (!isStale
+            && after is { PowerW: > 0, AcceptedRequest: null, Voucher.Voucher: var voucher })
         {
             (after, waitsFor) = Fund(rows, after, voucher, call, now);
         }
