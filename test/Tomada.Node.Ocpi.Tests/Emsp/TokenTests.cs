@@ -103,6 +103,26 @@ public sealed class TokenTests
     }
 
     [Fact]
+    public async Task A_late_session_goes_to_the_contract_of_its_start()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.PutAsync(Token());
+        Timestamp before = node.Ledger.Now();
+        node.Wall.Advance(TimeSpan.FromHours(1));
+        JsonObject passedOn = Token(updated: OcpiJson.Time(node.Wall.GetUtcNow()));
+        passedOn["contract_id"] = "BR-AAA-C2";
+        await node.PutAsync(passedOn);
+        Timestamp after = node.Ledger.Now();
+        node.Wall.Advance(TimeSpan.FromHours(1));
+
+        Assert.Equal("BR-AAA-C1", ContractOf(await node.TapAsync(before)));
+        Assert.Equal("BR-AAA-C2", ContractOf(await node.TapAsync(after)));
+
+        string ContractOf(AuthorizeResult result) =>
+            node.Service.Find(result.Voucher!.Voucher.Leg)!.Backend!.ContractId;
+    }
+
+    [Fact]
     public async Task Tokens_that_vanish_are_removed_after_two_pulls_or_by_staff()
     {
         await using EmspNode node = await StartAsync();

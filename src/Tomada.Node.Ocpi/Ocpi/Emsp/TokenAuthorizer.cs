@@ -15,7 +15,7 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
 
     /// <inheritdoc cref="AskBackend"/>
     public async Task<BackendVerdict> AskAsync(
-        long token, IReadOnlyList<EvseId>? evses, CancellationToken ct)
+        long token, IReadOnlyList<EvseId>? evses, Timestamp? startedAt, CancellationToken ct)
     {
         if (cards.Find(token) is not { } stored
             || context.Partners.Find(stored.Connection) is not { } partner)
@@ -23,7 +23,12 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
             return new BackendVerdict(null);
         }
 
-        BackendUse listed = TokenJson.UseOf(stored);
+        // The card may have passed to another driver since the session.
+        string? earlier = startedAt is { } start
+            ? cards.FindEarlierContract(token, context.Ledger.State().Clock.ToWall(start))
+            : null;
+        BackendUse listed =
+            TokenJson.UseOf(stored with { ContractId = earlier ?? stored.ContractId });
         if (evses is null)
         {
             return new BackendVerdict(listed);

@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Sqlite;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cards;
 
@@ -62,6 +63,12 @@ internal sealed class BackendCards(
         database.Read(db => db.Select(
             Select + " WHERE uid = ?2 AND type = ?3 AND connection = ?4 AND party = ?5",
             Read, CardLimits.TokenMissesMax, uid, (int)type, connection, party)).SingleOrDefault();
+
+    /// <summary>Finds a token's contract at a wall time, or null if that is today's.</summary>
+    public string? FindEarlierContract(long number, Timestamp at) => database.Read(db => db.Select(
+        "SELECT contract FROM token_contracts WHERE token = ?1 AND until > ?2 "
+        + "ORDER BY until LIMIT 1",
+        row => row.GetString(0), number, at.UnixMs)).FirstOrDefault();
 
     /// <summary>Stores tokens in one write. One that is older than the stored one is ignored.
     /// </summary>

@@ -124,9 +124,28 @@ internal static class CardTables
         ALTER TABLE listed ADD COLUMN offline_until INTEGER;
         """;
 
+    private const string EarlierContracts =
+        """
+        -- A token's earlier contracts, for sessions that are reported late. until is the
+        -- last_updated of the change. Each change removes the token's rows older than 100 days.
+        CREATE TABLE token_contracts (
+            token INTEGER NOT NULL, until INTEGER NOT NULL, contract TEXT NOT NULL,
+            PRIMARY KEY (token, until)) STRICT, WITHOUT ROWID;
+        CREATE TRIGGER contract_changed AFTER UPDATE OF contract ON tokens
+        WHEN new.contract <> old.contract BEGIN
+            DELETE FROM token_contracts
+            WHERE token = old.number AND until < new.updated_at - 100 * 86400000;
+            INSERT INTO token_contracts VALUES (old.number, new.updated_at, old.contract)
+            ON CONFLICT DO NOTHING;
+        END;
+        CREATE TRIGGER token_erased AFTER DELETE ON tokens BEGIN
+            DELETE FROM token_contracts WHERE token = old.number;
+        END;
+        """;
+
     /// <summary>It is a file of its own, so that a large import never delays a vote.</summary>
     public static DatabaseSpec Spec { get; } = Databases.Cards.WithSteps(
-        Cards, Tokens, EarlierTerms) with
+        Cards, Tokens, EarlierTerms, EarlierContracts) with
     {
         OnCreated = db => db.Execute(
             "INSERT INTO settings VALUES (?1, NULL, 0, 0)", RandomNumberGenerator.GetBytes(32)),

@@ -82,7 +82,8 @@ internal sealed class BackendSessions(
         Timestamp now = ledger.Now();
         bool isSettled = areCardsHeld() || issuer.HasPassed(card.InvalidFrom, now)
             || now.Since(call.StartedAt ?? now) > ChargingLimits.ClockSlack * state.Clock.Factor;
-        return await ask(token, isSettled ? null : call.Evses, ct).ConfigureAwait(false);
+        return await ask(token, isSettled ? null : call.Evses, call.StartedAt, ct)
+            .ConfigureAwait(false);
     }
 
     private bool IsOwn(LegId leg) =>

@@ -61,6 +61,7 @@ internal sealed record BackendVerdict(
 /// <summary>Decides about a card that came from a backend.</summary>
 /// <param name="token">The number of the card's token.</param>
 /// <param name="evses">The EVSEs of one location, or null to decide from the stored token.</param>
+/// <param name="startedAt">The ledger time of the start, if the session has started.</param>
 /// <param name="ct">Canceled when the node stops.</param>
 internal delegate Task<BackendVerdict> AskBackend(
-    long token, IReadOnlyList<EvseId>? evses, CancellationToken ct);
+    long token, IReadOnlyList<EvseId>? evses, Timestamp? startedAt, CancellationToken ct);
