@@ -77,6 +77,10 @@ public static class ChargingLimits
     /// </summary>
     public static TimeSpan VoucherWait { get; } = TimeSpan.FromDays(30);
 
+    /// <summary>The largest difference between a backend's total and the ledger's price that
+    /// counts as rounding, in minor units of the currency.</summary>
+    public const int TotalDifferenceMax = 2;
+
     /// <summary>How long an ended session waits for the backend's CDR before its last values are
     /// billed, in ledger time. It waits at most half of the time that is left to report it.
     /// </summary>

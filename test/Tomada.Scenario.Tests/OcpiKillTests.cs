@@ -18,8 +18,6 @@ public sealed class OcpiKillTests : IAsyncDisposable
     private const int StepsPerSession = 3;
     private const int CentsPerKwh = 200;
 
-    private static readonly TimeSpan s_duration = TimeSpan.FromSeconds(15);
-
     private readonly OutsideNetwork _network = new();
     private readonly ConcurrentBag<(string? Card, decimal? Kwh, decimal? Total)> _charged = [];
 
@@ -145,14 +143,12 @@ public sealed class OcpiKillTests : IAsyncDisposable
     {
         // While its node is down, the backend starts the session from its list of cards.
         TapResult tap = await Eventually.UntilAsync(
-            () => cpo.TapAsync(
-                card, $"LOC{(number % Evses) + 1}",
-                startedAt: TimeProvider.System.GetUtcNow() - s_duration),
+            () => cpo.TapAsync(card, $"LOC{(number % Evses) + 1}"),
             each => each.Session is not null,
             $"card {number} to be accepted");
         step();
         decimal kwh = (101 + (number % 500)) / 1_000m;
-        await tap.Session!.ChargeAsync(kwh, s_duration);
+        await tap.Session!.ChargeAsync(kwh);
         step();
         JsonObject cdr = await tap.Session.StopAsync();
         step();

@@ -28,11 +28,13 @@ public sealed record OcpiAnswer(
 /// <param name="Unsent">The changes that the backend has not confirmed.</param>
 /// <param name="Problems">The problems that are listed for staff.</param>
 /// <param name="Evses">The backend's EVSEs that the node knows, published or not.</param>
+/// <param name="IgnoredCdrs">The CDRs of the last 100 days that the node acknowledged and that
+/// belong to no session, such as those of the backend's own customers.</param>
 public sealed record OcpiConnectionAnswer(
     string Name, string State, string? Failure, string[] Parties, string NetworkParty, bool Hub,
     string? Version, string? BusinessName, string? Url, string[] Roles, string[] Modules,
     string[] Origins, OcpiSettingValue[] Settings, Timestamp? LastSeen, long Unsent, long Problems,
-    int Evses);
+    int Evses, long IgnoredCdrs = 0);
 
 /// <summary>One setting of a connection.</summary>
 /// <param name="Name">The option of <c>tomada ocpi set</c>, without its dashes.</param>

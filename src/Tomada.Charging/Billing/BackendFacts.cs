@@ -44,23 +44,48 @@ public sealed record LegClaim(LegSecret Key, Timestamp At, Grant? Fallback)
         .Optional(3, "fallback", x => x.Fallback, Grant.Codec);
 }
 
+/// <summary>What a backend's CDR states apart from its times and energy.</summary>
+/// <param name="Total">Its total after credits. Absent if the backend names no price.</param>
+/// <param name="IsBeforeTaxes">Whether that total lacks the taxes.</param>
+/// <param name="IsBinding">Whether it is a correction or was partly credited. A lower total is then
+/// billed without review.</param>
+/// <param name="ClockDoubtMs">The session may have happened this much later, in ledger time.
+/// </param>
+/// <param name="Doubt">If present, staff must decide. This is the reason.</param>
+public sealed record CdrTerms(
+    Money? Total, bool IsBeforeTaxes = false, bool IsBinding = false, long ClockDoubtMs = 0,
+    string? Doubt = null)
+{
+    public static Codec<CdrTerms> Codec { get; } = RecordCodec<CdrTerms>.Part()
+        .OptionalValue(1, "total", x => x.Total, Money.Codec)
+        .Field(2, "isBeforeTaxes", x => x.IsBeforeTaxes, Codecs.Bool)
+        .Field(3, "isBinding", x => x.IsBinding, Codecs.Bool)
+        .Field(4, "clockDoubtMs", x => x.ClockDoubtMs, Codecs.Long(-long.MaxValue, long.MaxValue))
+        .Optional(5, "doubt", x => x.Doubt, Codecs.Text(1, 1_024));
+}
+
 /// <summary>What is stored only for a session that a backend reports.</summary>
 /// <param name="Stage">The stage of the session's current report.</param>
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
 /// <param name="Claim">Present if a reservation pays.</param>
 /// <param name="Most">What is left of its CDR after partial credits, taxes included.</param>
+/// <param name="Terms">Present if the report comes from a CDR.</param>
 public sealed record BackendFacts(
-    BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null, Money? Most = null)
+    BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null, Money? Most = null,
+    CdrTerms? Terms = null)
 {
     public static Codec<BackendFacts> Codec { get; } = RecordCodec<BackendFacts>.Part()
         .Field(1, "stage", x => x.Stage, Codecs.Enum<BackendStage>())
         .OptionalValue(2, "cdr", x => x.Cdr, Digest.Codec)
         .Optional(3, "claim", x => x.Claim, LegClaim.Codec)
-        .OptionalValue(4, "most", x => x.Most, Money.Codec);
+        .OptionalValue(4, "most", x => x.Most, Money.Codec)
+        .Optional(5, "terms", x => x.Terms, CdrTerms.Codec);
 }
 
 /// <summary>A backend's newest statement about a session.</summary>
 /// <param name="Report">The session's times and energy.</param>
 /// <param name="Stage">Any but <see cref="BackendStage.Overdue"/>.</param>
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
-public sealed record BackendReport(ReportRequest Report, BackendStage Stage, Digest? Cdr = null);
+/// <param name="Terms">Present if the report comes from a CDR.</param>
+public sealed record BackendReport(
+    ReportRequest Report, BackendStage Stage, Digest? Cdr = null, CdrTerms? Terms = null);

@@ -151,6 +151,11 @@ public static class BillingPolicy
     /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
     public static string? WhyHeld(CpoSession session, SessionCosts costs)
     {
+        if (session.State == CpoState.Reporting && TotalPolicy.WhyHeld(session, costs) is { } why)
+        {
+            return why;
+        }
+
         if (session is not { State: CpoState.Reporting, Decided: null, Cost: { } cost }
             || session.Grant is not { Voucher.Voucher.Cap: var cap } grant)
         {

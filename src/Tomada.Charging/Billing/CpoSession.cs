@@ -102,7 +102,8 @@ public sealed record CpoSession(
     private static readonly Codec<BackendReport> s_next = RecordCodec<BackendReport>.Part()
         .Field(1, "report", x => x.Report, s_report)
         .Field(2, "stage", x => x.Stage, Codecs.Enum<BackendStage>())
-        .OptionalValue(3, "cdr", x => x.Cdr, Digest.Codec);
+        .OptionalValue(3, "cdr", x => x.Cdr, Digest.Codec)
+        .Optional(4, "terms", x => x.Terms, CdrTerms.Codec);
 
     public static Codec<CpoSession> Codec { get; } = RecordCodec<CpoSession>.Versioned(1)
         .Field(1, "id", x => x.Id, Digest.Codec)

@@ -121,6 +121,9 @@ internal static class ConnectionOutput
             ("origins", string.Join(", ", connection.Origins)),
             ("settings", string.Join(", ", connection.Settings.Select(x => $"{x.Name}={x.Value}"))),
             ("unsent", Display.Count(connection.Unsent, "change")),
+            ("ignored", connection.IgnoredCdrs == 0
+                ? null
+                : $"{Display.Count(connection.IgnoredCdrs, "CDR")} without a network session"),
             ("problems", connection.Problems == 0
                 ? "none"
                 : $"{connection.Problems}; see 'tomada ocpi problems'"),

@@ -74,9 +74,8 @@ public class BackendPayerTests
         (await world.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
 
         Assert.Contains(
-            "another card", Assert.Single(world.Problems(ChargeIntake.WaitingProblem)).Text,
+            "another card", (await world.WaitForAsync(4_000, CpoState.Held)).Review,
             StringComparison.Ordinal);
-        Assert.True((await world.WaitForAsync(4_000, CpoState.Reporting)).AwaitsCdr);
     }
 
     private static async Task PullCreditOfUnknownCardAsync(ChargingWorld world)

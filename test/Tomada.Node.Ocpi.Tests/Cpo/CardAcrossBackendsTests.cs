@@ -72,10 +72,8 @@ public class CardAcrossBackendsTests
         {
             SimulatedSession? session = null;
             await Eventually.UntilAsync(async () =>
-                (session = (await cpo.Cpo.TapAsync(
-                    Card, startedAt: TimeProvider.System.GetUtcNow().AddSeconds(-20))).Session)
-                is not null);
-            await session!.ChargeAsync(0.505m + (at / 1_000m), TimeSpan.FromSeconds(15));
+                (session = (await cpo.Cpo.TapAsync(Card)).Session) is not null);
+            await session!.ChargeAsync(0.205m + (at / 1_000m));
 
             // One node stops during a session, and the other just after a CDR was acknowledged.
             await (at % 100 == 1 ? world.B.RestartAsync() : Task.CompletedTask);

@@ -19,25 +19,36 @@ public class ChargePeriodTests
 
     private static readonly DateTimeOffset s_start = new(2027, 1, 5, 10, 0, 0, TimeSpan.Zero);
 
-    // A period is its minute and its dimensions. A result is each period's minute and its Wh.
+    // A period is its minute and its dimensions. A result is each period's minute and its Wh,
+    // and the initial of its time if that is stated.
     [Theory]
     [InlineData(10, 0, "", "0:10000")]
-    [InlineData(10, 0.25, "", "0:10000 45:0")]
-    [InlineData(10, 0, "0 ENERGY=10 TIME=0.5; 30 PARKING_TIME=0.5", "0:10000 30:0")]
-    [InlineData(10, 0, "30 PARKING_TIME=0.5; 0 ENERGY=10", "0:10000 30:0")]
-    [InlineData(10, 0, "0 ENERGY=10 TIME=0.75 PARKING_TIME=0.25", "0:10000 45:0")]
-    [InlineData(10, 0.5, "0 ENERGY=10; 30 ENERGY=0", "0:10000 30:0")]
-    [InlineData(10, 0, "0 ENERGY=9.9; 30 ENERGY=0.1 PARKING_TIME=0.5", "0:10000 30:0")]
+    [InlineData(10, 0.25, "", "0:10000 45:0P")]
+    [InlineData(10, 0, "0 ENERGY=10 TIME=0.5; 30 PARKING_TIME=0.5", "0:10000 30:0P")]
+    [InlineData(10, 0, "30 PARKING_TIME=0.5; 0 ENERGY=10", "0:10000 30:0P")]
+    [InlineData(10, 0, "0 ENERGY=10 TIME=0.75 PARKING_TIME=0.25", "0:10000 45:0P")]
+    [InlineData(10, 0.5, "0 ENERGY=10; 30 ENERGY=0", "0:10000 30:0P")]
+    [InlineData(10, 0, "0 ENERGY=9.9; 30 ENERGY=0.1 PARKING_TIME=0.5", "0:10000 30:0P")]
     [InlineData(10, 0, "0 ENERGY=1; 30 ENERGY=3", "0:2500 30:7500")]
     [InlineData(10, 0, "0 ENERGY=4000; 30 ENERGY=6000", "0:4000 30:6000")]
     [InlineData(10_000, 0, "0 ENERGY=4; 30 ENERGY=6", "0:4000 30:6000")]
     [InlineData(10, 0, "0 TIME=0.25; 15 TIME=0.75", "0:2500 15:7500")]
-    [InlineData(10, 0, "0 ENERGY=4; 30 TIME=0.5", "0:4000 30:6000")]
-    [InlineData(10, 0, "0 ENERGY=0 TIME=0.5; 30 ENERGY=10", "0:1 30:9999")]
+    [InlineData(10, 0, "0 ENERGY=4; 30 TIME=0.5", "0:4000U 30:6000")]
+    [InlineData(10, 0, "0 ENERGY=0 TIME=0.5; 30 ENERGY=10 TIME=0.5", "0:0C 30:10000")]
+    [InlineData(10, 0, "0 ENERGY=10 TIME=0.25", "0:10000 15:0U")]
+    [InlineData(10, 0, "0 ENERGY=10 TIME=0.9999", "0:10000")]
+    [InlineData(10, 0, "0 ENERGY=10 TIME=0", "0:10000U")]
+    [InlineData(10, 0, "0 ENERGY=10; 15 PARKING_TIME=0; 45 PARKING_TIME=1", "0:10000 15:0U 45:0P")]
+    [InlineData(10, 0, "0 ENERGY=10; 30 PARKING_TIME=0.25", "0:10000 30:0U 45:0P")]
+    [InlineData(10, 0.25, "0 ENERGY=4; 15 ENERGY=0; 30 ENERGY=6", "0:4000 15:0P 30:6000")]
+    [InlineData(10, 0, "0 ENERGY=10; 30 ENERGY=0", "0:10000 30:0")]
+    [InlineData(10, 0, "0 ENERGY_IMPORT=4; 30 ENERGY_IMPORT=6", "0:4000 30:6000")]
+    [InlineData(10, 0, "0 ENERGY_IMPORT=8000; 15 ENERGY=4; 60 ENERGY=6", "0:4000 15:6000")]
+    [InlineData(0, 1, "", "0:0P")]
     [InlineData(10, 0, "0 RESERVATION_TIME=0.25; 15 ENERGY=10", "15:10000")]
     [InlineData(10, 0, "-5 ENERGY=4; 30 ENERGY=5; 90 ENERGY=1", "0:4000 30:6000")]
     [InlineData(10, 1, "0 PARKING_TIME=1", "0:10000")]
-    [InlineData(0, 0, "0 ENERGY=0 TIME=1", "0:0")]
+    [InlineData(0, 0, "0 ENERGY=0 TIME=1", "0:0C")]
     [InlineData(5_000, 0, "", "0:1000000")]
     public void The_total_energy_is_spread_over_the_charging_periods(
         double kwh, double parkingHours, string periods, string expected)
@@ -48,8 +59,10 @@ public class ChargePeriodTests
         ReportedPeriods result = PeriodsOf(cdr);
 
         long startMs = s_start.ToUnixTimeMilliseconds();
-        Assert.Equal(expected, string.Join(' ', result.Periods.Select(
-            each => $"{(each.From.UnixMs - startMs) / 60_000}:{each.EnergyWh}")));
+        Assert.Equal(expected, string.Join(' ', result.Periods.Zip(
+            ChargePeriods.ToReadings(ChargeFields.ReadCdr(new OcpiFields(cdr)), result),
+            (each, reading) => $"{(each.From.UnixMs - startMs) / 60_000}:{each.EnergyWh}"
+                + reading.Time?.ToString()[..1])));
         Assert.Equal(startMs + 3_600_000, result.End.UnixMs);
     }
 

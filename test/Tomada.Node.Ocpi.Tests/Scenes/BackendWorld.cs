@@ -51,6 +51,24 @@ internal sealed class BackendWorld : SceneWorld
         await ShowAsync(EvseStatus.Unknown);
     }
 
+    /// <summary>Charges in the window, and reports that only after the no-show fee.</summary>
+    /// <returns>The state of the fee.</returns>
+    public async Task<PenaltyState?> ReportTooLateAsync()
+    {
+        _backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
+        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+        await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
+        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
+        await session.ChargeAsync(EnergyWh / 1_000m);
+        JsonObject cdr = await session.StopAsync(sendCdr: false);
+        await StayAwayAsync();
+        Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
+
+        _backend.Quirks = default;
+        (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+    }
+
     protected override async Task ConnectAsync(int evses)
     {
         _backend = await SimulatedBackend.StartAsync(new BackendOptions

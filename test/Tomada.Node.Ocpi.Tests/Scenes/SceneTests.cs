@@ -1,4 +1,5 @@
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 
 namespace Tomada.Node.Ocpi.Tests.Scenes;
 
@@ -52,6 +53,15 @@ public class SceneTests
         await scene.Play(world);
 
         Assert.Equal(scene.Amounts, await world.SettleAsync());
+    }
+
+    [Fact]
+    public async Task A_CDR_that_comes_after_the_no_show_fee_credits_it()
+    {
+        await using BackendWorld world = new();
+        await world.StartAsync(evses: 1, isTaken: false, minutes: 20);
+
+        Assert.Equal(PenaltyState.Credited, await world.ReportTooLateAsync());
     }
 
     private static async Task FailAndChargeAsync(SceneWorld world)

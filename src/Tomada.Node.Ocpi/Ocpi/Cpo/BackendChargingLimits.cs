@@ -9,9 +9,9 @@ internal static class BackendChargingLimits
     /// <summary>The most dimensions in one charging period. More get status 2001.</summary>
     public const int DimensionsMax = 64;
 
-    /// <summary>The largest difference from the backend's total that is not listed, in minor
-    /// units of the currency.</summary>
-    public const int DifferenceMax = 2;
+    /// <summary>The most sessions with one ID among which a PATCH looks for the running one.
+    /// </summary>
+    public const int NamesakesMax = 100;
 
     /// <summary>The most cards that one write compares with the backend's tokens.</summary>
     public const int TokensPerWriteMax = 1_000;
@@ -53,6 +53,13 @@ internal static class BackendChargingLimits
     /// <summary>How far the backend's clock may be behind the node's when a session is matched
     /// with an authorization or a CDR.</summary>
     public static TimeSpan ClockSlack { get; } = TimeSpan.FromMinutes(2);
+
+    /// <summary>How far a session's start may lie in the future before its charging station's
+    /// clock counts as wrong.</summary>
+    public static TimeSpan ClockAheadMax { get; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>How far from its authorization a session can really have started.</summary>
+    public static TimeSpan StartDistanceMax { get; } = TimeSpan.FromDays(1);
 
     /// <summary>How far back the daily pull requests sessions and CDRs.</summary>
     public static TimeSpan LookBack { get; } = TimeSpan.FromDays(35);

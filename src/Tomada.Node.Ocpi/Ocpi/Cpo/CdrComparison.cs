@@ -1,4 +1,5 @@
 using System.Globalization;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -18,28 +19,26 @@ internal sealed record CdrComparison(
     public bool Differs => IsPriced
         && (BackendCurrency != Ledger.Currency.Code
             || Math.Abs((Backend * MinorPerUnit) - Ledger.Amount)
-                > BackendChargingLimits.DifferenceMax);
+                > ChargingLimits.TotalDifferenceMax);
+
+    public bool IsLedgerLower => Differs
+        && BackendCurrency == Ledger.Currency.Code && Backend * MinorPerUnit > Ledger.Amount;
 
     private decimal MinorPerUnit => (decimal)Math.Pow(10, Ledger.Currency.Exponent);
 
     public static CdrComparison Of(
         BackendTotal total, TariffContent tariff, string timeZone, ReportedPeriods session)
     {
-        Money price = ReportPricing.Price(tariff, timeZone, session);
         bool isBeforeTaxes = total.AfterTaxes is null && tariff.Ocpi is not null;
-        if (isBeforeTaxes)
-        {
-            IEnumerable<ChargingPeriod> periods = session.Periods.Zip(
-                session.Periods.Skip(1).Select(each => each.From).Append(session.End),
-                (each, until) => new ChargingPeriod(
-                    new TimeWindow(each.From, until), each.Activity, each.EnergyWh));
-            price = OcpiPricing.Price(
-                tariff.Ocpi!, new PricedSession([.. periods], false, timeZone)).BeforeTaxes;
-        }
-
+        Money price = isBeforeTaxes
+            ? TotalPolicy.Price(tariff.Ocpi!, timeZone, session).BeforeTaxes
+            : ReportPricing.Price(tariff, timeZone, session);
+        TimeSpan billed = session.End.Since(session.Window.From)
+            - TimeSpan.FromMilliseconds(session.UnbilledMs);
+        bool isFree = session.EnergyWh == 0 && billed < ChargingLimits.FailedAttemptTime;
         return new CdrComparison(
-            session.EnergyWh == 0 ? Money.Zero(price.Currency) : price,
-            total.AfterTaxes ?? total.BeforeTaxes, total.Currency, isBeforeTaxes);
+            isFree ? Money.Zero(price.Currency) : price, total.Amount, total.Currency,
+            isBeforeTaxes);
     }
 
     /// <summary>Returns both amounts as one sentence.</summary>

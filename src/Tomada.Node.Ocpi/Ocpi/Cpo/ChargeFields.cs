@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Cpo;
 
@@ -29,13 +31,14 @@ internal sealed record UsedToken(string Uid, string Contract, OcpiParty? Party, 
 /// <summary>One of OCPI's charging periods.</summary>
 /// <param name="From">Its start.</param>
 /// <param name="Kwh">Null if it has no such dimension.</param>
-/// <param name="IsCharging">Whether it has charging time.</param>
-/// <param name="ParkingHours">Its parking time.</param>
+/// <param name="ChargingHours">Its charging time, if it states one.</param>
+/// <param name="ParkingHours">Its parking time, if it states one.</param>
 /// <param name="IsReservation">Whether the EVSE was only reserved.</param>
 /// <param name="Tariff">The backend's ID of its tariff.</param>
+/// <param name="IsImport">Whether its energy comes from <c>ENERGY_IMPORT</c>.</param>
 internal sealed record PeriodFields(
-    DateTimeOffset From, decimal? Kwh, bool IsCharging, decimal ParkingHours,
-    bool IsReservation = false, string? Tariff = null)
+    DateTimeOffset From, decimal? Kwh, decimal? ChargingHours, decimal? ParkingHours,
+    bool IsReservation = false, string? Tariff = null, bool IsImport = false)
 {
     public static PeriodFields Read(OcpiFields period)
     {
@@ -45,19 +48,42 @@ internal sealed record PeriodFields(
                 each => each.Text("type"), each => Math.Max(0, each.Number("volume")),
                 StringComparer.OrdinalIgnoreCase);
         decimal? kwh = Sum("ENERGY") ?? Sum("ENERGY_IMPORT");
-        bool isCharging = Sum("TIME") > 0;
-        decimal parking = Sum("PARKING_TIME") ?? 0;
+        (decimal? charging, decimal? parking) = (Sum("TIME"), Sum("PARKING_TIME"));
         return new PeriodFields(
-            period.Time("start_date_time"), kwh, isCharging, parking,
-            Sum("RESERVATION_TIME") > 0 && !(kwh > 0) && !isCharging && parking == 0,
-            period.OptionalText("tariff_id"));
+            period.Time("start_date_time"), kwh, charging, parking,
+            Sum("RESERVATION_TIME") > 0 && !(kwh > 0 || charging > 0 || parking > 0),
+            period.OptionalText("tariff_id"), kwh is not null && !volumes.Contains("ENERGY"));
 
         decimal? Sum(string type) => volumes.Contains(type) ? volumes[type].Sum() : null;
     }
 }
 
 /// <summary>What a backend's CDR says that the session costs.</summary>
-internal sealed record BackendTotal(string Currency, decimal BeforeTaxes, decimal? AfterTaxes);
+internal sealed record BackendTotal(string Currency, decimal BeforeTaxes, decimal? AfterTaxes)
+{
+    /// <summary>The total, with taxes if the backend states them.</summary>
+    public decimal Amount => AfterTaxes ?? BeforeTaxes;
+
+    /// <exception cref="OcpiFieldException">A field is missing or invalid.</exception>
+    public static BackendTotal Read(OcpiFields cdr)
+    {
+        OcpiFields cost = cdr.Object("total_cost");
+        string currency = cdr.Id("currency", 3).ToUpperInvariant();
+        return new BackendTotal(
+            currency.Length == 3 && currency.All(char.IsAsciiLetter)
+                ? currency
+                : throw cdr.Invalid("currency", "must have three letters"),
+            cost.Number("excl_vat"),
+            cost.OptionalNumber("incl_vat") is { } withTaxes and not 0 ? withTaxes : null);
+    }
+
+    public Money ToMoney()
+    {
+        Currency currency = Primitives.Currency.Parse(Currency);
+        decimal minor = Math.Round(Amount * (decimal)Math.Pow(10, currency.Exponent));
+        return new Money((long)Math.Clamp(minor, -Money.AmountMax, Money.AmountMax), currency);
+    }
+}
 
 /// <summary>The fields of a backend's session or CDR that the node uses. Times are wall times.
 /// </summary>
@@ -88,6 +114,8 @@ internal sealed record ChargeFields
 
     /// <summary>The end, or the time of the latest values.</summary>
     public required DateTimeOffset End { get; init; }
+
+    public DateTimeOffset? Updated { get; init; }
 
     public required decimal Kwh { get; init; }
 
@@ -131,6 +159,7 @@ internal sealed record ChargeFields
             Connector = session.OptionalId("connector_id"),
             Start = start,
             End = end > start ? end : start,
+            Updated = updated,
             Kwh = session.Number("kwh", 0),
             Periods = periods,
         };
@@ -140,7 +169,6 @@ internal sealed record ChargeFields
     public static ChargeFields ReadCdr(OcpiFields cdr)
     {
         OcpiFields location = cdr.Object("cdr_location");
-        OcpiFields cost = cdr.Object("total_cost");
         ImmutableArray<PeriodFields> periods = ReadPeriods(cdr);
         DateTimeOffset start = StartOf(cdr, periods);
         DateTimeOffset end = cdr.Time("end_date_time");
@@ -156,12 +184,11 @@ internal sealed record ChargeFields
             End = end >= start
                 ? end
                 : throw cdr.Invalid("end_date_time", "must not be before start_date_time"),
+            Updated = OcpiJson.LastUpdatedOf(cdr.Json),
             Kwh = cdr.Number("total_energy", 0),
             Periods = periods,
             ParkingHours = cdr.OptionalNumber("total_parking_time") ?? 0,
-            Total = new BackendTotal(
-                cdr.Id("currency", 3).ToUpperInvariant(), cost.Number("excl_vat"),
-                cost.OptionalNumber("incl_vat")),
+            Total = BackendTotal.Read(cdr),
             Tariff = periods.Select(each => each.Tariff).OfType<string>().FirstOrDefault()
                 ?? cdr.Objects("tariffs").Select(each => each.OptionalText("id")).FirstOrDefault(),
             Signed = cdr.OptionalObject("signed_data") is { } signed
@@ -175,6 +202,12 @@ internal sealed record ChargeFields
     public static string? ReadCredited(OcpiFields cdr) =>
         cdr.OptionalFlag("credit") == true ? cdr.Id("credit_reference_id", CdrIdMax) : null;
 
+    /// <summary>Reads the IDs of the location and the EVSE without checking the object.</summary>
+    public static (string? Location, string? Evse) PlaceOf(JsonObject json) =>
+        json["cdr_location"] is JsonObject place
+            ? (place["id"]?.ToString(), place["evse_uid"]?.ToString())
+            : (json["location_id"]?.ToString(), json["evse_uid"]?.ToString());
+
     /// <summary>Returns whether a repeated CDR is the same in all that decides the money.</summary>
     public bool BillsLike(ChargeFields other) =>
         (Token.Uid, Start, End, Kwh, Total) ==
@@ -182,11 +215,26 @@ internal sealed record ChargeFields
         && Evse.Equals(other.Evse, StringComparison.OrdinalIgnoreCase)
         && Periods.SequenceEqual(other.Periods);
 
-    private static ImmutableArray<PeriodFields> ReadPeriods(OcpiFields charge) =>
-    [
-        .. charge.Objects("charging_periods", 0, BackendChargingLimits.PeriodsMax)
-            .Select(PeriodFields.Read).OrderBy(each => each.From),
-    ];
+    private static ImmutableArray<PeriodFields> ReadPeriods(OcpiFields charge)
+    {
+        ImmutableArray<PeriodFields> all =
+        [
+            .. charge.Objects("charging_periods", 0, BackendChargingLimits.PeriodsMax)
+                .Select(PeriodFields.Read).OrderBy(each => each.From),
+        ];
+        if (!all.Any(each => each.IsImport) || all.All(each => each.IsImport || each.Kwh is null))
+        {
+            return all;
+        }
+
+        // Beside ENERGY, ENERGY_IMPORT is the meter's register. If the first period has nothing
+        // else, the periods are meter readings, and each describes the time before it.
+        IEnumerable<PeriodFields> periods =
+            all[0] is { IsImport: true, ChargingHours: null or 0, ParkingHours: null or 0 }
+                ? all.Skip(1).Zip(all, (each, before) => each with { From = before.From })
+                : all;
+        return [.. periods.Select(each => each.IsImport ? each with { Kwh = null } : each)];
+    }
 
     /// <summary>The time in which the EVSE was only reserved is not part of the session.</summary>
     private static DateTimeOffset StartOf(OcpiFields charge, ImmutableArray<PeriodFields> periods)

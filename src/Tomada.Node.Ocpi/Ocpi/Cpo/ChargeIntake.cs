@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
-using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.Charging;
-using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -32,6 +30,8 @@ internal sealed class ChargeIntake(
     // An authorization is valid for a whole location, so its sessions are matched one at a time.
     private readonly ConcurrentDictionary<LocationId, SemaphoreSlim> _gates = [];
 
+    private readonly ChargeReports _reports = new(context, payers, cpo);
+
     /// <summary>Applies an object, or lists it as a problem and leaves it for a retry.</summary>
     public async Task ApplyAsync(ReceivedObject stored, CancellationToken ct)
     {
@@ -58,9 +58,10 @@ internal sealed class ChargeIntake(
                 return;
             }
 
+            string verb = stored.Credits is null ? "bill it" : "carry out this credit";
             context.Problems.Raise(db, new OcpiProblem(
                 stored.Connection, WaitingProblem, stored.Name,
-                $"The node cannot bill it, because {why}. It keeps retrying.")
+                $"The node cannot {verb}, because {why}. It keeps retrying.")
             {
                 Actions = ["write-off"],
                 IsAboutMoney = true,
@@ -72,13 +73,22 @@ internal sealed class ChargeIntake(
         ReceivedObject credit, string credited, CancellationToken ct)
     {
         // A CDR that arrives after its credit finds the credit by itself.
-        Charge? charge = context.Database.Read(db =>
-            ReceivedObjects.Find(db, credit.Party, true, credited)?.Charge is { } key
-                ? Charges.Find(db, key)
-                : null);
-        return charge is null
-            ? null
-            : await RunAloneAsync(charge.Location, () => ApplyCdrsAsync(charge, null), ct);
+        if (context.Database.Read(db => ReceivedObjects.Find(db, credit.Party, true, credited))
+            is not { Credits: null } cdr)
+        {
+            return context.Partners.Find(credit.Connection) is { } partner
+                && !payers.IsOfNetwork(partner.Connection, new OcpiFields(credit.ParseJson()))
+                    ? null
+                    : $"the backend has not sent CDR {credited}, which it credits";
+        }
+
+        if (cdr.Charge is not { } key || charges.Find(key) is not { } charge)
+        {
+            return null;
+        }
+
+        return await RunAloneAsync(charge.Location, () => ApplyCdrsAsync(charge, null, ct), ct)
+            ?? CdrStanding.WhyNot(credit.ParseCredit(), cdr.ParseFields().Total!);
     }
 
     private async Task<string?> ApplyChargeAsync(
@@ -102,24 +112,19 @@ internal sealed class ChargeIntake(
         ReceivedObject stored, ChargeFields given, BackendEvse evse, CancellationToken ct)
     {
         string token = payers.IdOf(given.Token);
-        Charge? known = (stored.Charge is { } key ? charges.Find(key) : null)
-            ?? charges.Match(stored.Party, given, evse.Id, token);
-        bool isVoid = given.IsCdr
-            ? context.Database.Read(db => ReceivedObjects.IsCredited(db, stored))
-            : given.Status == "INVALID";
-        if (known is null && isVoid)
+        Charge? known = stored.Charge is { } key && charges.Find(key) is { } linked
+            && (given.IsCdr || linked.IsNamedBy(given, evse.Id, token, FindEnergyWh))
+                ? linked
+                : charges.Match(stored.Party, given, evse.Id, token, FindEnergyWh);
+        if (known is null && (given.Status == "INVALID" || (given.IsCdr
+            && context.Database.Read(db => CdrStanding.Of(db, stored, given)).IsVoid)))
         {
             return null;
         }
 
-        if (given.IsCdr && !isVoid && known is not null && known.Token != token
-            && cards.Accepted.Find(token) is not null)
-        {
-            return "it names another card than its session";
-        }
-
+        bool isSpare = known is not null && IsSpare(known, stored, given);
         Charge charge =
-            Update(known ?? Charge.Create(stored.Party, given, evse, token), given, evse);
+            isSpare ? known! : Update(known ?? Create(stored, given, evse), given, evse);
         string? whyNobody = null;
         if (charge.Payer is null && !IsSettled(charge))
         {
@@ -127,7 +132,8 @@ internal sealed class ChargeIntake(
         }
 
         if (known is null && whyNobody is not null
-            && !context.Ledger.State().Evses.ContainsKey(evse.Id))
+            && !cpo.Cards.WasPublished(
+                evse.Id, ChargePeriods.ToLedger(context.Ledger.State(), charge.Start)))
         {
             return $"EVSE {given.Evse} of location {given.Location} is not on the ledger";
         }
@@ -142,11 +148,11 @@ internal sealed class ChargeIntake(
                     db, stored.Connection, BackendStations.NotStoppedProblem, session);
             }
 
-            return ReceivedObjects.CdrsOf(db, charge.Key).Count > 0;
+            return given.IsCdr || ReceivedObjects.Of(db, charge.Key).Exists(each => each.IsCdr);
         });
-        if (hasCdr)
+        if (hasCdr || isSpare)
         {
-            return given.IsCdr ? await ApplyCdrsAsync(charge, whyNobody) : null;
+            return hasCdr ? await ApplyCdrsAsync(charge, whyNobody, ct) : null;
         }
 
         BackendStage stage = given switch
@@ -155,13 +161,38 @@ internal sealed class ChargeIntake(
             { IsEnded: true } => BackendStage.Ended,
             _ => BackendStage.Running,
         };
-        return WhyNot(await ReportAsync(charge, given, stage, whyNobody), stage);
+        return WhyNot(await _reports.SendAsync(charge, given, stage, whyNobody), stage);
+    }
+
+    private Charge Create(ReceivedObject stored, ChargeFields given, BackendEvse evse)
+    {
+        Charge first = Charge.Create(stored.Party, given, evse, payers.IdOf(given.Token));
+        return charges.Find(first.Key) is null
+            ? first
+            : Charge.Create(stored.Party, given, evse, first.Token, isIdTaken: true);
+    }
+
+    private long FindEnergyWh(Charge charge) =>
+        cpo.Store.Find(charge.SessionId)?.Last.EnergyWh ?? 0;
+
+    /// <summary>Of two sessions for one charge, the newer one counts, unless it has less energy.
+    /// </summary>
+    private bool IsSpare(Charge charge, ReceivedObject stored, ChargeFields given)
+    {
+        if (given.IsCdr
+            || given.Id.Equals(charge.Session ?? given.Id, StringComparison.OrdinalIgnoreCase))
+        {
+            return false;
+        }
+
+        long moreWh = ChargePeriods.EnergyWhOf(given) - FindEnergyWh(charge);
+        return moreWh < 0 || (moreWh == 0 && (given.IsEnded || stored.Charge == charge.Key));
     }
 
     private static Charge Update(Charge charge, ChargeFields given, BackendEvse evse) =>
         charge with
         {
-            Session = charge.Session ?? given.Session,
+            Session = given.Session ?? charge.Session,
             Connector = (given.Connector is { } id && evse.Id == charge.Evse
                 ? evse.ConnectorNumber(id)
                 : null) ?? charge.Connector,
@@ -174,31 +205,54 @@ internal sealed class ChargeIntake(
 
     /// <summary>Returns whether asking for a payer again is pointless.</summary>
     private bool IsSettled(Charge charge) =>
-        cpo.Store.Find(CpoSession.IdOf(charge.Evse, charge.Key.ToString()))
-            is { HasPayer: true } or { Decided: not null };
+        cpo.Store.Find(charge.SessionId) is { HasPayer: true } or { Decided: not null };
 
     /// <summary>Bills the first CDR of a session that was not credited, or else nothing.</summary>
-    private async Task<string?> ApplyCdrsAsync(Charge charge, string? whyNobody)
+    private async Task<string?> ApplyCdrsAsync(
+        Charge charge, string? whyNobody, CancellationToken ct)
     {
-        List<(ReceivedObject Cdr, bool IsCredited)> all = context.Database.Read(db =>
-            ReceivedObjects.CdrsOf(db, charge.Key)
-                .ConvertAll(each => (each, ReceivedObjects.IsCredited(db, each))));
-        ReceivedObject? billed = all.Find(each => !each.IsCredited).Cdr;
-        ChargeFields given = (billed ?? all[0].Cdr).ParseFields();
-        BackendStage stage = billed is null ? BackendStage.Void : BackendStage.Final;
-        CpoSession? session = await ReportAsync(charge, given, stage, whyNobody);
-        CdrComparison? comparison = billed is null ? null : Compare(given, session);
-        if (all.Count > 1 || billed is null || comparison is { Differs: true })
+        List<CdrStanding> all = context.Database.Read(db => CdrStanding.ListOf(db, charge));
+        if (all.Count == 0)
+        {
+            return "its session has just been replaced";
+        }
+
+        if (all.Where(each => !each.IsVoid).MinBy(each => each.Fields.Kwh == 0) is not { } billed)
+        {
+            await _reports.SendAsync(charge, all[0].Fields, BackendStage.Void, whyNobody);
+            await context.Database.WriteAsync(db => all.ForEach(x => ListProblems(db, x, null)));
+            return null;
+        }
+
+        (ReceivedObject stored, ChargeFields given) = (billed.Stored, billed.Fields);
+        string token = payers.IdOf(given.Token);
+        bool isOtherCard = token != charge.Token && cards.Accepted.Find(token) is not null;
+        bool isCorrection = all.Exists(each => each.IsVoid);
+        if (isCorrection
+            && evses.Find(stored.Connection, stored.Party, given.Location, given.Evse) is { } evse
+            && (isOtherCard || evse.Id != charge.Evse || !CoversStart(charge, given)))
+        {
+            return await ReplaceAsync(charge, billed, evse, ct);
+        }
+
+        // Some backends never name a price, but a correction to 0 may be a refund.
+        BackendTotal left = billed.Left!;
+        CdrTerms terms = new(
+            left.Amount == 0 && !isCorrection ? null : left.ToMoney(), left.AfterTaxes is null,
+            IsBinding: isCorrection || left != given.Total,
+            Doubt: isOtherCard ? "the backend's CDR names another card than its session" : null);
+        CpoSession? session =
+            await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
+        string? difference = FindDifference(session, left, terms);
+        if (all.Count > 1 || terms.IsBinding || difference is not null)
         {
             await context.Database.WriteAsync(db =>
             {
-                all.ForEach(each => ListProblems(db, each.Cdr, each.IsCredited, billed));
-                if (comparison is { Differs: true })
+                all.ForEach(each => ListProblems(db, each, stored));
+                if (difference is not null)
                 {
                     context.Problems.Raise(db, new OcpiProblem(
-                        billed!.Connection, DifferenceProblem, billed.Name,
-                        $"{comparison.Describe()} The ledger's price is billed. Check the tariff "
-                        + "in the backend.")
+                        stored.Connection, DifferenceProblem, stored.Name, difference)
                     {
                         Group = given.Tariff is { } tariff ? $"tariff {tariff}" : "no tariff ID",
                     });
@@ -206,18 +260,49 @@ internal sealed class ChargeIntake(
             });
         }
 
-        return WhyNot(session, stage);
+        await NoShowFees.CreditAsync(context, charge, stored, ct);
+        return WhyNot(session, BackendStage.Final);
     }
 
-    private void ListProblems(
-        SqliteConnection db, ReceivedObject cdr, bool isCredited, ReceivedObject? billed)
+    /// <summary>Returns whether the session's payer also covers a corrected start.</summary>
+    private bool CoversStart(Charge charge, ChargeFields given) =>
+        given.Start == charge.StartedAt || charge.LegKey is not null
+        || cpo.Store.Find(charge.SessionId)?.Voucher?.Start.Contains(
+            ChargePeriods.ToLedger(context.Ledger.State(), given.Start + charge.ShiftOf(given)))
+            == true;
+
+    /// <summary>A correction that the old voucher does not cover becomes a new session.</summary>
+    private async Task<string?> ReplaceAsync(
+        Charge old, CdrStanding cdr, BackendEvse evse, CancellationToken ct)
     {
-        if (isCredited)
+        ChargeFields given = cdr.Fields;
+        if (await _reports.SendAsync(old, given, BackendStage.Void, null)
+            is { State: not CpoState.WrittenOff } or { Next: not null })
+        {
+            return "the CDR that the correction replaces is not revoked yet";
+        }
+
+        Charge created =
+            Charge.Create(old.Party, given, evse, payers.IdOf(given.Token), isIdTaken: true);
+        (Charge charge, string? whyNobody) = await payers.FindAsync(
+            Update(created, given, evse) with { Shift = old.ShiftOf(given) }, ct);
+        await context.Database.WriteAsync(db =>
+        {
+            charges.Save(db, charge);
+            ReceivedObjects.Of(db, old.Key).ForEach(x => ReceivedObjects.Link(db, x, charge.Key));
+        });
+        return await ApplyCdrsAsync(charge, whyNobody, ct);
+    }
+
+    private void ListProblems(SqliteConnection db, CdrStanding standing, ReceivedObject? billed)
+    {
+        ReceivedObject cdr = standing.Stored;
+        if (standing.Left != standing.Fields.Total)
         {
             OcpiProblems.Clear(db, cdr.Connection, DifferenceProblem, cdr.Name);
         }
 
-        if (isCredited || cdr.Number == billed!.Number)
+        if (standing.IsVoid || cdr.Number == billed!.Number)
         {
             OcpiProblems.Clear(db, cdr.Connection, SecondCdrProblem, cdr.Name);
             return;
@@ -232,49 +317,31 @@ internal sealed class ChargeIntake(
         });
     }
 
-    private CdrComparison? Compare(ChargeFields cdr, CpoSession? session)
+    /// <summary>
+    /// Describes a difference that is billed without review. A roaming session whose price is
+    /// higher is held instead.
+    /// </summary>
+    private string? FindDifference(CpoSession? session, BackendTotal total, CdrTerms terms)
     {
-        LedgerState state = context.Ledger.State();
-        return session is { HasPayer: true, Offer: { } offer }
-            && cpo.Store.FindTariff(offer.Tariff) is { } tariff
-                ? CdrComparison.Of(
-                    cdr.Total!, tariff, session.TimeZone,
-                    ChargePeriods.Of(cdr, time => ChargePeriods.ToLedger(state, time)))
-                : null;
-    }
+        if (session is not { HasPayer: true, Offer: { } offer }
+            || cpo.Store.FindTariff(offer.Tariff) is not { } tariff)
+        {
+            return null;
+        }
 
-    private Task<CpoSession?> ReportAsync(
-        Charge charge, ChargeFields given, BackendStage stage, string? whyNobody)
-    {
-        LedgerState state = context.Ledger.State();
-        ReportedPeriods periods =
-            ChargePeriods.Of(given, time => ChargePeriods.ToLedger(state, time));
-        long totalWh = 0;
-        EnergyReading[] readings =
-        [
-            .. periods.Periods.Zip(
-                periods.Periods.Skip(1).Select(each => each.From).Append(periods.End),
-                (each, until) => new EnergyReading(until, totalWh += each.EnergyWh)),
-        ];
-        long claimedWh = ChargePeriods.EnergyWhOf(given);
-        ReportRequest report = new(
-            charge.Key, charge.Evse, periods.Window.From, [.. readings],
-            charge.LegKey is null && Digest.TryParse(charge.Payer, out Digest id) ? id : null,
-            Connector: charge.Connector,
-            Reason: stage == BackendStage.Running ? null : SessionEndReason.Driver,
-            Doubt: claimedWh > periods.EnergyWh
-                ? new EnergyDoubt($"the backend reports {claimedWh} Wh", claimedWh)
-                : null,
-            SignedValues: given.Signed);
-        Grant? fallback = charge.LegKey is null
-            ? null
-            : cpo.Cards.CreateOffline(charge.Token, charge.Evse, report.StartedAt);
-        Digest? cdr = stage == BackendStage.Final
-            ? Digest.Of(Encoding.UTF8.GetBytes(given.Id.ToUpperInvariant()))
+        bool isOwn = session.IsOffLedger(context.Ledger.Self);
+        if (isOwn && terms.Doubt is not null)
+        {
+            return $"The session's card pays, although {terms.Doubt}.";
+        }
+
+        session = session with { Report = session.Next?.Report ?? session.Report, Decided = null };
+        CdrComparison found =
+            CdrComparison.Of(total, tariff, session.TimeZone, SessionCosts.PeriodsOf(session));
+        return found.IsLedgerLower || (found.Differs && isOwn && !terms.IsBinding)
+            ? $"{found.Describe()} The ledger's price is billed. Compare the CDR's tariff and "
+                + "times with 'tomada session list'."
             : null;
-        return cpo.BackendReports.ReportAsync(
-            new BackendReport(report, stage, cdr),
-            new BackendPayer(charge.LegKey, fallback, whyNobody));
     }
 
     private async Task<string?> RunAloneAsync(

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -6,7 +8,7 @@ namespace Tomada.Node.Ocpi.Cpo;
 
 /// <summary>
 /// Turns a backend's charging periods into the ledger's. The total energy decides, and the periods
-/// only show when it flowed and when the car was parked.
+/// show when it flowed and which time is billed.
 /// </summary>
 internal static class ChargePeriods
 {
@@ -38,42 +40,89 @@ internal static class ChargePeriods
         long totalWh = Math.Min(EnergyWhOf(charge), LedgerLimits.EnergyWhMax);
         List<Part> parts = Split(charge);
         decimal[] weights = Weigh(parts, totalWh);
-        if (weights.Sum() == 0)
+        if (weights.Sum() == 0 && totalWh > 0)
         {
-            (parts, weights) = ([new Part(charge.End, 1, null, false)], [1]);
+            Activity? whole = StatesCharging(charge) ? Activity.Unbilled : null;
+            (parts, weights) = ([new Part(charge.End, 1, null, whole)], [1]);
         }
 
-        // The ledger takes time without energy for parking, so a pause in charging gets 1 Wh.
-        int pauses = parts.Where((each, at) => each.IsTimed && weights[at] == 0).Count();
-        pauses = pauses < totalWh ? pauses : 0;
-        (decimal sum, decimal weighed, int paused) = (weights.Sum(), 0, 0);
+        (decimal sum, decimal weighed) = (weights.Sum(), 0);
         List<TimedReading> readings = [];
         foreach ((Part part, decimal weight) in parts.Zip(weights))
         {
             weighed += weight;
-            paused += pauses > 0 && part.IsTimed && weight == 0 ? 1 : 0;
-            long energyWh = (long)Math.Round(weighed / sum * (totalWh - pauses)) + paused;
-            readings.Add(new TimedReading(toLedger(part.Until), energyWh));
+            long energyWh = sum == 0 ? 0 : (long)Math.Round(weighed / sum * totalWh);
+            readings.Add(new TimedReading(toLedger(part.Until), energyWh, part.Activity));
         }
 
         return ReportedPeriods.Of(toLedger(charge.Start), readings);
     }
 
-    /// <summary>Splits each period into its charging time and the parking time after it.</summary>
-    private static List<Part> Split(ChargeFields charge)
+    /// <summary>Returns the periods as readings, with the time that the backend stated.</summary>
+    public static ImmutableArray<EnergyReading> ToReadings(
+        ChargeFields charge, ReportedPeriods periods)
+    {
+        long totalWh = 0;
+        bool statesParking = StatesParking(charge);
+        return
+        [
+            .. periods.Periods.Zip(
+                periods.Periods.Skip(1).Select(each => each.From).Append(periods.End),
+                (each, until) => new EnergyReading(until, totalWh += each.EnergyWh, each switch
+                {
+                    { Activity: Activity.Unbilled } => TimeUse.Unbilled,
+                    { Activity: Activity.Charging, EnergyWh: 0 } => TimeUse.Charging,
+                    { Activity: Activity.Parking } when statesParking => TimeUse.Parking,
+                    _ => null,
+                })),
+        ];
+    }
+
+    private static bool StatesCharging(ChargeFields charge) =>
+        charge.Periods.Any(each => each.ChargingHours is not null);
+
+    private static bool StatesParking(ChargeFields charge) =>
+        charge.ParkingHours > 0 || charge.Periods.Any(each => each.ParkingHours is not null);
+
+    /// <summary>Lists the periods. If only the total parking time is known, it goes to those
+    /// without energy and charging time, or else to the end.</summary>
+    private static List<PeriodFields> ListPeriods(ChargeFields charge)
     {
         List<PeriodFields> periods = [.. charge.Periods.Where(each => !each.IsReservation)];
         if (periods.Count == 0)
         {
-            periods.Add(new PeriodFields(charge.Start, null, false, 0));
+            periods.Add(new PeriodFields(charge.Start, null, null, null));
         }
 
-        if (periods.TrueForAll(each => each.ParkingHours == 0)
-            && periods.SkipLast(1).All(each => each.Kwh != 0 || each.IsCharging))
+        if (charge.ParkingHours <= 0 || periods.Exists(each => each.ParkingHours is not null))
         {
-            periods[^1] = periods[^1] with { ParkingHours = Math.Max(0, charge.ParkingHours) };
+            return periods;
         }
 
+        decimal leftHours = charge.ParkingHours;
+        for (int i = 0; i < periods.Count - 1; i++)
+        {
+            if (periods[i] is { Kwh: 0, ChargingHours: null or 0 })
+            {
+                TimeSpan length = periods[i + 1].From - periods[i].From;
+                decimal hours = Math.Min(leftHours, (long)length.TotalMilliseconds / HourMs);
+                (periods[i], leftHours) =
+                    (periods[i] with { ParkingHours = hours }, leftHours - hours);
+            }
+        }
+
+        periods[^1] = periods[^1] with { ParkingHours = leftHours };
+        return periods;
+    }
+
+    /// <summary>
+    /// Splits each period into charging, unbilled and parking time. If the backend states volumes
+    /// of time, the time that they leave over is not billed.
+    /// </summary>
+    private static List<Part> Split(ChargeFields charge)
+    {
+        List<PeriodFields> periods = ListPeriods(charge);
+        (bool statesCharging, bool statesParking) = (StatesCharging(charge), StatesParking(charge));
         List<Part> parts = [];
         DateTimeOffset from = charge.Start;
         for (int i = 0; i < periods.Count; i++)
@@ -84,23 +133,40 @@ internal static class ChargePeriods
                 : charge.End;
             until = until > from ? until : from;
             long wholeMs = (long)(until - from).TotalMilliseconds;
-            long parkingMs = (long)Math.Min(wholeMs, period.ParkingHours * HourMs);
-
-            // OCPI gives hours with four decimals, and times in whole seconds.
-            bool isParked = parkingMs > 0 && (wholeMs - parkingMs < 1_000
-                || (!period.IsCharging && !(period.Kwh > 0) && periods.Count > 1));
-            if (!isParked)
+            long parkingMs = Fit(period.ParkingHours, wholeMs);
+            long restMs = wholeMs - parkingMs;
+            long chargingMs = Fit(period.ChargingHours, restMs);
+            bool isIdle = period.Kwh == 0
+                || (period is { Kwh: null, ParkingHours: not null } && periods.Count > 1);
+            if (chargingMs > 0)
             {
-                parts.Add(new Part(
-                    until.AddMilliseconds(-parkingMs), wholeMs - parkingMs, period.Kwh,
-                    period.IsCharging));
+                parts.Add(new(
+                    from.AddMilliseconds(chargingMs), chargingMs, period.Kwh, Activity.Charging));
+            }
+            else if (restMs > 0 || parkingMs == 0)
+            {
+                // A price for no energy can only be one for time.
+                Activity? unstated = charge is { Kwh: 0, Total.Amount: > 0 }
+                    ? Activity.Charging
+                    : null;
+                parts.Add(new(
+                    from.AddMilliseconds(restMs), isIdle ? 0 : restMs, period.Kwh,
+                    statesCharging || (isIdle && statesParking) ? Activity.Unbilled : unstated));
             }
 
-            parts.Add(new Part(until, 0, 0, false));
+            parts.Add(new Part(from.AddMilliseconds(restMs), 0, 0, Activity.Unbilled));
+            parts.Add(new Part(until, 0, 0, Activity.Parking));
             from = until;
         }
 
         return parts;
+    }
+
+    /// <summary>OCPI gives hours with four decimals, and times in whole seconds.</summary>
+    private static long Fit(decimal? hours, long roomMs)
+    {
+        long statedMs = (long)Math.Min(roomMs, (hours ?? 0) * HourMs);
+        return statedMs > 0 && roomMs - statedMs < 1_500 ? roomMs : statedMs;
     }
 
     /// <summary>Energy that no period names goes to the periods without one, by time.</summary>
@@ -115,8 +181,9 @@ internal static class ChargePeriods
     }
 
     /// <param name="Until">Its end.</param>
-    /// <param name="ChargingMs">Its length; 0 for parking.</param>
+    /// <param name="ChargingMs">Its length; 0 if no energy can have flowed.</param>
     /// <param name="Kwh">Its energy, if the backend gave one.</param>
-    /// <param name="IsTimed">Whether the backend calls it charging time.</param>
-    private sealed record Part(DateTimeOffset Until, long ChargingMs, decimal? Kwh, bool IsTimed);
+    /// <param name="Activity">Null if the energy decides.</param>
+    private sealed record Part(
+        DateTimeOffset Until, long ChargingMs, decimal? Kwh, Activity? Activity);
 }

@@ -52,7 +52,8 @@ internal sealed class ChargeReceiver
     private static bool IsSame(ReceivedObject stored, ReceivedObject given) =>
         stored.Credits is null && given.Credits is null
             ? stored.ParseFields().BillsLike(given.ParseFields())
-            : string.Equals(stored.Credits, given.Credits, StringComparison.OrdinalIgnoreCase);
+            : string.Equals(stored.Credits, given.Credits, StringComparison.OrdinalIgnoreCase)
+                && stored.ParseCredit() == given.ParseCredit();
 
     private OcpiReply Get(OcpiRequest request, bool isCdr) =>
         Find(request.From, isCdr, request.Path["id"]) is { } stored
@@ -72,7 +73,11 @@ internal sealed class ChargeReceiver
             return OcpiReply.Invalid("id", "must be the session ID in the URL");
         }
 
-        if (isPatch && Find(request.From, false, id) is null)
+        ReceivedObject? patched = isPatch
+            ? _context.Database.Read(
+                db => ReceivedObjects.FindPatched(db, request.From, id, request.Fields.Json))
+            : null;
+        if (isPatch && patched is null)
         {
             // OCPI has no request for a single session.
             return OcpiReply.NotFound("The session is unknown. Send it with PUT.") with
@@ -81,7 +86,8 @@ internal sealed class ChargeReceiver
             };
         }
 
-        await TakeSessionAsync(request.Partner, request.From, id, request.Fields.Json, isPatch, ct);
+        await TakeSessionAsync(
+            request.Partner, request.From, patched?.Id ?? id, request.Fields.Json, isPatch, ct);
         return OcpiReply.Ok();
     }
 
@@ -108,7 +114,8 @@ internal sealed class ChargeReceiver
     {
         (ReceivedObject stored, ChargeFields given) = await _context.Database.WriteAsync(db =>
         {
-            ReceivedObject? known = ReceivedObjects.Find(db, party, false, id);
+            string key = isPatch ? id : ReceivedObjects.IdOf(db, party, false, id, json);
+            ReceivedObject? known = ReceivedObjects.Find(db, party, false, key);
             JsonObject? before = known?.ParseJson();
             if (before is not null && OcpiPatch.IsOlder(json, before))
             {
@@ -122,7 +129,8 @@ internal sealed class ChargeReceiver
             }
 
             ChargeFields fields = ChargeFields.ReadSession(new OcpiFields(whole));
-            return (Save(db, new(party, false, id, partner.Name, OcpiJson.ToBytes(whole))), fields);
+            byte[] bytes = OcpiJson.ToBytes(whole);
+            return (Save(db, new(party, false, key, partner.Name, bytes)), fields);
         });
         await ApplyAsync(partner, stored, given, ct);
     }
@@ -147,10 +155,16 @@ internal sealed class ChargeReceiver
         try
         {
             ReceivedObject received = new(
-                party, true, cdr.Id("id", ChargeFields.CdrIdMax), partner.Name,
+                party, true, IdOf(cdr.Id("id", ChargeFields.CdrIdMax)), partner.Name,
                 OcpiJson.ToBytes(cdr.Json));
             name = received.Name;
-            received = received with { Credits = ChargeFields.ReadCredited(cdr) };
+            if (ChargeFields.ReadCredited(cdr) is { } credited)
+            {
+                // An invalid amount is rejected before the credit is stored.
+                _ = received.ParseCredit();
+                received = received with { Credits = IdOf(credited) };
+            }
+
             ChargeFields? given = received.Credits is null ? ChargeFields.ReadCdr(cdr) : null;
             ReceivedObject stored = Find(party, true, received.Id)
                 ?? await _context.Database.WriteAsync(db =>
@@ -178,6 +192,9 @@ internal sealed class ChargeReceiver
             });
             throw;
         }
+
+        string IdOf(string id) =>
+            _context.Database.Read(db => ReceivedObjects.IdOf(db, party, true, id, cdr.Json));
     }
 
     private ReceivedObject Save(SqliteConnection db, ReceivedObject received) =>
@@ -191,7 +208,7 @@ internal sealed class ChargeReceiver
     public Task ApplyIfOursAsync(
         OcpiPartner partner, ReceivedObject stored, ChargeFields? given, CancellationToken ct) =>
         given is null || stored.Charge is not null
-        || _payers.IsOfNetwork(partner.Connection, given.Token, given.Start)
+        || _payers.IsOfNetwork(partner.Connection, given.Token, given.Start, given.Location)
             ? _intake.ApplyAsync(stored, ct)
             : _context.Database.WriteAsync(db => ReceivedObjects.MarkApplied(db, stored));
 
@@ -228,9 +245,7 @@ internal sealed class ChargeReceiver
         // A credit can come long after its card was removed.
         bool isCredit = OcpiJson.TextOf(fields.Json, "credit_reference_id") is { } credited
             && Find(party, true, credited) is not null;
-        if (known is null && !isCredit && fields.Has("cdr_token") && !_payers.IsOfNetwork(
-            partner.Connection, UsedToken.Read(fields),
-            OcpiJson.ParseTime(OcpiJson.TextOf(fields.Json, "start_date_time")) ?? default))
+        if (known is null && !isCredit && !_payers.IsOfNetwork(partner.Connection, fields))
         {
             return;
         }

@@ -28,17 +28,27 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// <param name="Home">The eMSP, if one pays.</param>
 /// <param name="Payer">The ID of the node's authorization, or of the reservation's leg.</param>
 /// <param name="LegKey">Present if a reservation pays.</param>
+/// <param name="Shift">Corrects the charging station's clock. It is added to all times.</param>
+/// <param name="Doubt">The times are taken as they are, but may be this much too early.</param>
 internal sealed record Charge(
     MessageId Key, OcpiParty Party, string? Session, EvseId Evse, LocationId Location,
     int? Connector, string Token, string? Reference, DateTimeOffset StartedAt,
     DateTimeOffset LastAt, bool IsEnded, CompanyId? Home = null, string? Payer = null,
-    LegSecret? LegKey = null)
+    LegSecret? LegKey = null, TimeSpan Shift = default, TimeSpan Doubt = default)
 {
-    /// <summary>The key depends only on the backend's ID, so a restored node derives it again.
+    /// <summary>The start by the node's clock.</summary>
+    public DateTimeOffset Start => StartedAt + Shift;
+
+    /// <summary>The ID of its session in the node's billing.</summary>
+    public Digest SessionId => CpoSession.IdOf(Evse, Key.ToString());
+
+    /// <summary>The key depends only on the backend's object, so a restored node derives it again.
     /// </summary>
-    public static Charge Create(OcpiParty party, ChargeFields given, BackendEvse evse, string token)
+    public static Charge Create(
+        OcpiParty party, ChargeFields given, BackendEvse evse, string token, bool isIdTaken = false)
     {
         string name = given.Session is { } id ? $"{party} session {id}" : $"{party} cdr {given.Id}";
+        name += isIdTaken ? $" {given.Id} {evse.Id} {OcpiJson.Time(given.Start)}" : "";
         byte[] bytes = Digest.Tagged(
             "tomada/v1/backend-session", Encoding.UTF8.GetBytes(name.ToUpperInvariant()))
             .ToArray()[..16];
@@ -51,15 +61,45 @@ internal sealed record Charge(
             evse.Location, null, token, given.Token.Reference, given.Start, given.End, false);
     }
 
+    /// <summary>Returns the shift for an object. The backend may have corrected it itself.
+    /// </summary>
+    public TimeSpan ShiftOf(ChargeFields given) =>
+        (given.Start - Start).Duration() < (given.Start - StartedAt).Duration()
+            ? TimeSpan.Zero
+            : Shift;
+
+    /// <summary>Returns whether an object with this session's ID is this session. Some backends
+    /// count their IDs for each charging station, or use them again.</summary>
+    public bool IsNamedBy(
+        ChargeFields given, EvseId evse, string token, Func<Charge, long> findEnergyWh)
+    {
+        if (evse != Evse)
+        {
+            return token == Token && given.Start == StartedAt;
+        }
+
+        if (given.Start == StartedAt || (given.Start < LastAt && given.End > StartedAt))
+        {
+            return true;
+        }
+
+        return token == Token && (HasReferenceOf(given)
+            ?? (given.Kwh > 0 && findEnergyWh(this) == ChargePeriods.EnergyWhOf(given)));
+    }
+
     /// <summary>Returns whether a session or CDR without a matching ID is this session.</summary>
     public bool IsSameAs(ChargeFields given, string token)
     {
-        bool? hasReference = Reference is null || given.Token.Reference is null
-            ? null
-            : Reference.Equals(given.Token.Reference, StringComparison.OrdinalIgnoreCase);
-        if ((Session is not null && given.Session is not null) || !(hasReference ?? Token == token))
+        bool? hasReference = HasReferenceOf(given);
+        if (!(hasReference ?? Token == token))
         {
             return false;
+        }
+
+        // A charging station that repeats its start can get a second session from its backend.
+        if (Session is not null && given.Session is not null)
+        {
+            return given.Start == StartedAt;
         }
 
         // One EVSE charges one car at a time, so two sessions cannot mostly overlap.
@@ -79,6 +119,11 @@ internal sealed record Charge(
     }
 
     public override string ToString() => Key.ToString();
+
+    private bool? HasReferenceOf(ChargeFields given) =>
+        Reference is null || given.Token.Reference is null
+            ? null
+            : Reference.Equals(given.Token.Reference, StringComparison.OrdinalIgnoreCase);
 }
 
 /// <summary>Stores the sessions at the backends' EVSEs, and finds them again. Thread-safe.
@@ -89,7 +134,7 @@ internal sealed class Charges(OcpiContext context)
 
     private const string Select =
         "SELECT key, party, session, evse, location, connector, token, reference, started_at, "
-        + "last_at, is_ended, home, payer, leg_key FROM cpo_charges WHERE ";
+        + "last_at, is_ended, home, payer, leg_key, shift_ms, doubt_ms FROM cpo_charges WHERE ";
 
     public static Charge? Find(SqliteConnection db, MessageId key) =>
         db.Select(Select + "key = ?1", Read, key.ToString()).FirstOrDefault();
@@ -103,24 +148,29 @@ internal sealed class Charges(OcpiContext context)
     public Charge? FindLatest(EvseId evse) =>
         Read("evse = ?1 ORDER BY started_at DESC, is_ended LIMIT 1", $"{evse}").FirstOrDefault();
 
-    public Charge? FindBySession(OcpiParty party, string? session) => session is null
-        ? null
-        : Read("party = ?1 AND session = ?2", party.ToString(), session).FirstOrDefault();
-
     /// <summary>Finds the session of a CDR, or the reverse, by ID, reference, token and time.
     /// </summary>
-    public Charge? Match(OcpiParty party, ChargeFields given, EvseId evse, string token)
+    public Charge? Match(
+        OcpiParty party, ChargeFields given, EvseId evse, string token,
+        Func<Charge, long> findEnergyWh)
     {
         // Without a session ID, a CDR often has the ID of its session.
-        if (FindBySession(party, given.Session ?? given.Id) is { } named
-            && (given.Session is not null || (named.Evse, named.Token) == (evse, token)))
+        Charge? named = Read(
+                "party = ?1 AND session = ?2 AND (evse = ?3 OR started_at = ?4) "
+                + "ORDER BY abs(started_at - ?4), changed_at DESC LIMIT ?5",
+                party.ToString(), given.Session ?? given.Id, evse.ToString(),
+                given.Start.ToUnixTimeMilliseconds(), NeighborsMax)
+            .Find(each => each.IsNamedBy(given, evse, token, findEnergyWh));
+        if (named is not null && (given.Session is not null || named.Token == token))
         {
             return named;
         }
 
+        DateTimeOffset latest =
+            given.IsEnded ? given.End : given.Start + BackendChargingLimits.ClockSlack;
         return Read(
                 "evse = ?1 AND started_at <= ?2 ORDER BY started_at DESC LIMIT ?3",
-                evse.ToString(), given.End.ToUnixTimeMilliseconds(), NeighborsMax)
+                evse.ToString(), latest.ToUnixTimeMilliseconds(), NeighborsMax)
             .Where(each => each.IsSameAs(given, token))
             .MinBy(each => (each.StartedAt - given.Start).Duration());
     }
@@ -133,16 +183,18 @@ internal sealed class Charges(OcpiContext context)
     public void Save(SqliteConnection db, Charge charge) => db.Execute(
         """
         INSERT INTO cpo_charges
-        VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15)
+        VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17)
         ON CONFLICT DO UPDATE SET session = ?3, connector = ?6, started_at = ?9, last_at = ?10,
-            is_ended = ?11, home = ?12, payer = ?13, leg_key = ?14, changed_at = ?15
+            is_ended = ?11, home = ?12, payer = ?13, leg_key = ?14, changed_at = ?15,
+            shift_ms = ?16, doubt_ms = ?17
         """,
         charge.Key.ToString(), charge.Party.ToString(), CardTables.OrNull(charge.Session),
         charge.Evse.ToString(), charge.Location.ToString(), CardTables.OrNull(charge.Connector),
         charge.Token, CardTables.OrNull(charge.Reference),
         charge.StartedAt.ToUnixTimeMilliseconds(), charge.LastAt.ToUnixTimeMilliseconds(),
         charge.IsEnded, CardTables.OrNull(charge.Home?.Value), CardTables.OrNull(charge.Payer),
-        Tickets.WriteKey(charge.LegKey), context.Clock.NowMs());
+        Tickets.WriteKey(charge.LegKey), context.Clock.NowMs(),
+        (long)charge.Shift.TotalMilliseconds, (long)charge.Doubt.TotalMilliseconds);
 
     private static Charge Read(SqliteDataReader row) => new(
         MessageId.Parse(row.GetString(0)), OcpiParty.Parse(row.GetString(1)), row.TextOrNull(2),
@@ -150,7 +202,8 @@ internal sealed class Charges(OcpiContext context)
         (int?)row.NumberOrNull(5), row.GetString(6), row.TextOrNull(7), row.TimeOrNull(8)!.Value,
         row.TimeOrNull(9)!.Value, row.GetBoolean(10),
         row.TextOrNull(11) is { } home ? CompanyId.Parse(home) : null, row.TextOrNull(12),
-        Tickets.ReadKey(row, 13));
+        Tickets.ReadKey(row, 13), TimeSpan.FromMilliseconds(row.GetInt64(14)),
+        TimeSpan.FromMilliseconds(row.GetInt64(15)));
 
     private List<Charge> Read(string where, params object[] values) =>
         context.Database.Read(db => db.Select(Select + where, Read, values));

@@ -63,7 +63,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     /// has ended with energy.
     /// </summary>
     public bool IsCharging(LegId leg) => _charges.FindByPayer(leg.ToString()) is { } charge
-        && (_cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}")) is { } seen
+        && (_cpo.Store.Find(charge.SessionId) is { } seen
             ? seen.Backend?.Claim is not null && (!charge.IsEnded || seen.Total.EnergyWh > 0)
             : !charge.IsEnded);
 
@@ -75,7 +75,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     {
         if (_charges.FindByPayer(id.ToString()) is not { LegKey: { } key } charge
             || charge.Evse == leg.Request.Evse
-            || _cpo.Store.Find(CpoSession.IdOf(charge.Evse, $"{charge.Key}"))
+            || _cpo.Store.Find(charge.SessionId)
                 is not { Backend.Claim: null, Total.EnergyWh: > 0 } session)
         {
             return null;

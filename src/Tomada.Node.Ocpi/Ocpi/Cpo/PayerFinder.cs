@@ -18,7 +18,8 @@ internal sealed class PayerFinder(
     /// Returns whether a token came from the node. A backend may also send the sessions of its own
     /// customers and of its other partners, which must never reach the ledger.
     /// </summary>
-    public bool IsOfNetwork(OcpiConnection connection, UsedToken used, DateTimeOffset start)
+    public bool IsOfNetwork(
+        OcpiConnection connection, UsedToken used, DateTimeOffset start, string location)
     {
         if (tickets.Find(used.Reference) is not null
             || tokens.FindByContract(used.Contract) is not null
@@ -26,6 +27,14 @@ internal sealed class PayerFinder(
             || used.Contract.Equals(
                 cards.Accepted.Find(used.Uid)?.Alias,
                 StringComparison.OrdinalIgnoreCase))
+        {
+            return true;
+        }
+
+        // A backend that did not store the token knows only the uid that it asked about.
+        if (used.Party is null && evses.FindLocation(connection.Name, null, location) is { } at
+            && tickets.Of(used.Uid, new(long.MaxValue))
+                .Exists(each => each.Location == at && MayBelongTo(each, start)))
         {
             return true;
         }
@@ -44,55 +53,140 @@ internal sealed class PayerFinder(
                 && !connection.LeavesOut(known.Card.Home));
     }
 
+    /// <summary>Does the same for an object that was not checked. One without a token counts.
+    /// </summary>
+    public bool IsOfNetwork(OcpiConnection connection, OcpiFields fields) =>
+        !fields.Has("cdr_token") || IsOfNetwork(
+            connection, UsedToken.Read(fields),
+            OcpiJson.ParseTime(OcpiJson.TextOf(fields.Json, "start_date_time")) ?? default,
+            ChargeFields.PlaceOf(fields.Json).Location ?? "");
+
+    /// <summary>Returns the eMSP of a session's token, also if it does not pay.</summary>
+    public CompanyId? FindHome(Charge charge) => cards.Accepted.Find(charge.Token)?.Home
+        ?? tickets.Of(charge.Token, new(long.MaxValue)).FirstOrDefault()?.Home;
+
     /// <summary>Returns the token's ID. OCPI 2.1.1 names a card only by its contract.</summary>
     public string IdOf(UsedToken used) => tickets.Find(used.Reference)?.Token is { } named
         && (named == used.Uid || CardId.Normalize(used.Contract) == used.Uid)
             ? named
             : tokens.FindByContract(used.Contract)?.Card.Id ?? used.Uid;
 
-    /// <summary>Uses an authorization that the backend was given, or requests one afterwards.
+    /// <summary>
+    /// Uses an authorization that the backend was given, or requests one afterwards. If the
+    /// charging station's clock is wrong, it moves the session and keeps its length.
     /// </summary>
     /// <returns>The session with its payer, or the reason why nobody pays.</returns>
     public async Task<(Charge Charge, string? Why)> FindAsync(Charge charge, CancellationToken ct)
     {
-        LedgerState state = context.Ledger.State();
-        Timestamp start = ChargePeriods.ToLedger(state, charge.StartedAt);
-        Timestamp until =
-            ChargePeriods.ToLedger(state, charge.LastAt + BackendChargingLimits.ClockSlack);
-        Ticket? ticket = new[] { tickets.Find(charge.Reference) }.OfType<Ticket>()
-            .Concat(tickets.Of(charge.Token, until).OrderBy(x => x.At.Since(start).Duration()))
-            .FirstOrDefault(each => Covers(each, charge, start));
-        if (ticket is null || IsLate(state, ticket, charge))
+        DateTimeOffset now = ToWall(context.Ledger.Now());
+        TimeSpan ahead = (charge.IsEnded ? charge.LastAt : charge.StartedAt) + charge.Shift - now;
+        bool isAhead = ahead > BackendChargingLimits.ClockAheadMax;
+        Charge past = charge.Start - now > BackendChargingLimits.ClockAheadMax
+            ? charge with { Shift = charge.Shift - ahead }
+            : charge;
+        if (FindTicket(past) is not { } ticket)
         {
-            (Charge asked, string? why) = await AskAsync(charge, start, ct);
-            if (ticket is null || asked.Payer is not null)
-            {
-                return (asked, why);
-            }
+            (Charge asked, string? why) = await AskAsync(past, ct);
+            return asked.Payer is null && FindOnlyTicket(past, now) is { } only
+                ? (Pay(past, only, OffsetOf(only, past)), null)
+                : (asked, why);
         }
 
-        return (
-            charge with { Home = ticket.Home, Payer = ticket.Payer, LegKey = ticket.LegKey }, null);
+        TimeSpan offset = OffsetOf(ticket, past);
+        bool isExpired = ToLedger(past.Start) >= ticket.StartBy;
+        bool isEarly = offset > ChargingLimits.ClockSlack
+            && !(ToLedger(past.Start) >= FindWindow(ticket)?.From);
+        if (!isExpired && !isEarly)
+        {
+            bool isMoved = isAhead && ticket.LegKey is null && offset < TimeSpan.Zero;
+            return (Pay(past, ticket, isMoved ? offset : TimeSpan.Zero), null);
+        }
+
+        // The times may be right. A backend authorizes an offline start when it learns of it.
+        bool mayBeRight = isExpired || (ticket.LegKey is null
+            && (offset < BackendChargingLimits.StartDistanceMax
+                || (charge.IsEnded && ahead + offset > BackendChargingLimits.ClockAheadMax)));
+        if (mayBeRight && !isAhead
+            && cards.Accepted.Find(charge.Token) is { Whitelist: not Whitelist.Never }
+            && await AskAsync(past, ct) is ({ Payer: not null } paid, _))
+        {
+            // A card is also presented to stop its session, or to start the next one.
+            bool isStop = charge.IsEnded && (ToWall(ticket.At) - charge.LastAt).Duration()
+                <= BackendChargingLimits.ClockSlack;
+            return (paid with { Doubt = isStop ? TimeSpan.Zero : offset }, null);
+        }
+
+        return (Pay(past, ticket, offset), null);
     }
 
-    /// <summary>
-    /// Returns whether the card was probably presented to stop the session, or to start the next
-    /// one. That authorization would pay only for the session's last moments.
+    private static Charge Pay(Charge charge, Ticket ticket, TimeSpan offset) => charge with
+    {
+        Home = ticket.Home,
+        Payer = ticket.Payer,
+        LegKey = ticket.LegKey,
+        Shift = charge.Shift + offset,
+    };
+
+    private Timestamp ToLedger(DateTimeOffset wall) =>
+        ChargePeriods.ToLedger(context.Ledger.State(), wall);
+
+    private DateTimeOffset ToWall(Timestamp time) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(context.Ledger.State().Clock.ToWall(time).UnixMs);
+
+    private TimeWindow? FindWindow(Ticket ticket) =>
+        context.Ledger.State() is var state && state.FindLeg(ticket.LegKey?.Leg) is { } leg
+            ? LegReports.StartWindow(state.Rules, leg)
+            : null;
+
+    /// <summary>Returns the time from a session's start to the first that a ticket allows.
     /// </summary>
-    private static bool IsLate(LedgerState state, Ticket ticket, Charge charge)
+    private TimeSpan OffsetOf(Ticket ticket, Charge charge) =>
+        ToWall(FindWindow(ticket)?.From is { } from && from > ticket.At ? from : ticket.At)
+        - charge.Start;
+
+    private bool MayBelongTo(Ticket ticket, DateTimeOffset start) =>
+        charges.FindByPayer(ticket.Payer) is { } paid
+            ? (paid.StartedAt - start).Duration() <= BackendChargingLimits.ClockSlack
+            : (ToWall(ticket.At) - start).Duration() <= BackendChargingLimits.StartDistanceMax;
+
+    /// <summary>Finds the ticket that a session names, or else the nearest one of its time.
+    /// </summary>
+    private Ticket? FindTicket(Charge charge)
     {
-        DateTimeOffset middle = charge.StartedAt + ((charge.LastAt - charge.StartedAt) / 2);
-        return ticket.IsCard && charge.IsEnded
-            && !ticket.Reference.Equals(charge.Reference, StringComparison.OrdinalIgnoreCase)
-            && ticket.At > ChargePeriods.ToLedger(state, middle + BackendChargingLimits.ClockSlack);
+        Timestamp start = ToLedger(charge.Start);
+        Timestamp until = ToLedger(charge.LastAt + charge.Shift + BackendChargingLimits.ClockSlack);
+        Ticket? named = tickets.Find(charge.Reference) is { } found && Covers(found, charge)
+            ? found
+            : tickets.Of(charge.Token, new(long.MaxValue))
+                .Find(each => !each.IsCard && Covers(each, charge));
+        if (start < named?.StartBy)
+        {
+            return named;
+        }
+
+        Ticket? near = tickets.Of(charge.Token, until).OrderBy(x => x.At.Since(start).Duration())
+            .FirstOrDefault(each => start < each.StartBy && Covers(each, charge));
+        return near ?? (named is not null && MayBelongTo(named, charge.StartedAt) ? named : null);
     }
 
-    private async Task<(Charge Charge, string? Why)> AskAsync(
-        Charge charge, Timestamp start, CancellationToken ct)
+    /// <summary>A card that cannot start offline was authorized, whatever the clock shows.
+    /// </summary>
+    private Ticket? FindOnlyTicket(Charge charge, DateTimeOffset now) =>
+        cards.Accepted.Find(charge.Token) is { Whitelist: Whitelist.Never } card
+        && card.IsValid(context.Clock.NowMs())
+            ? tickets.Of(charge.Token, new(long.MaxValue)).FindAll(each => each.LegKey is null
+                    && Covers(each, charge) && MayBelongTo(each, charge.StartedAt)
+                    && charge.LastAt + charge.Shift + OffsetOf(each, charge)
+                        <= now + BackendChargingLimits.ClockAheadMax)
+                .MinBy(each => OffsetOf(each, charge).Duration())
+            : null;
+
+    private async Task<(Charge Charge, string? Why)> AskAsync(Charge charge, CancellationToken ct)
     {
+        Timestamp start = ToLedger(charge.Start);
         if (cards.Accepted.Find(charge.Token) is not { } card)
         {
-            return (charge, "its token is unknown, or its authorization had expired");
+            return (charge, "its token is unknown, or its authorization was used or had expired");
         }
 
         CardVerdict verdict = await cpo.Cards.AuthorizeAsync(
@@ -133,8 +227,8 @@ internal sealed class PayerFinder(
             : [charge.Evse];
     }
 
-    private bool Covers(Ticket ticket, Charge charge, Timestamp start) =>
-        ticket.Location == charge.Location && ticket.Token == charge.Token && start < ticket.StartBy
+    private bool Covers(Ticket ticket, Charge charge) =>
+        ticket.Location == charge.Location && ticket.Token == charge.Token
         && (ticket.LegKey is not null
             || (Digest.TryParse(ticket.Payer, out Digest id)
                 && charges.FindByPayer(ticket.Payer) is null

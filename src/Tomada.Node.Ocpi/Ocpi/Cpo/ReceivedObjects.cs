@@ -10,7 +10,7 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// <summary>A backend's session or CDR as it arrived. It does not print its JSON.</summary>
 /// <param name="Party">The backend's party.</param>
 /// <param name="IsCdr">False for a session.</param>
-/// <param name="Id">The backend's ID.</param>
+/// <param name="Id">The backend's ID. If another EVSE has used it, the EVSE follows.</param>
 /// <param name="Connection">The connection over which it came.</param>
 /// <param name="Bytes">Its JSON.</param>
 /// <param name="Credits">For a credit CDR: the ID of the CDR that it cancels.</param>
@@ -29,6 +29,13 @@ internal sealed record ReceivedObject(
     public ChargeFields ParseFields() => IsCdr
         ? ChargeFields.ReadCdr(new OcpiFields(ParseJson()))
         : ChargeFields.ReadSession(new OcpiFields(ParseJson()));
+
+    /// <summary>Returns the amount of a credit; null if it names none, and so credits all.
+    /// </summary>
+    public BackendTotal? ParseCredit() =>
+        new OcpiFields(ParseJson()) is var credit && credit.Has("total_cost")
+            ? BackendTotal.Read(credit)
+            : null;
 }
 
 /// <summary>The statements on the table of received sessions and CDRs.</summary>
@@ -42,6 +49,43 @@ internal static class ReceivedObjects
         SqliteConnection db, OcpiParty party, bool isCdr, string id) => db.Select(
         Select + "party = ?1 AND is_cdr = ?2 AND id = ?3", Read, party.ToString(), isCdr, id)
         .FirstOrDefault();
+
+    /// <summary>
+    /// Returns the ID under which an object is stored. Some backends count their IDs for each
+    /// charging station, so an ID that another EVSE has used gets the place as a suffix.
+    /// </summary>
+    public static string IdOf(
+        SqliteConnection db, OcpiParty party, bool isCdr, string id, JsonObject json)
+    {
+        if (SuffixOf(json) is not { } suffix)
+        {
+            return id;
+        }
+
+        bool isTaken = Find(db, party, isCdr, id + suffix) is not null
+            || (Find(db, party, isCdr, id) is { } first && SuffixOf(first.ParseJson()) is { } other
+                && !other.Equals(suffix, StringComparison.OrdinalIgnoreCase)
+                && (isCdr || first.ParseFields().HasStarted));
+        return isTaken ? id + suffix : id;
+    }
+
+    /// <summary>Finds the session that a PATCH changes. Null if none or several fit.</summary>
+    public static ReceivedObject? FindPatched(
+        SqliteConnection db, OcpiParty party, string id, JsonObject patch)
+    {
+        if (SuffixOf(patch) is not null)
+        {
+            return Find(db, party, false, IdOf(db, party, false, id, patch));
+        }
+
+        List<ReceivedObject> all = db.Select(
+            Select + "party = ?1 AND is_cdr = 0 AND id BETWEEN ?2 AND ?2 || ' at ~' "
+            + "AND (id = ?2 OR id > ?2 || ' at ') ORDER BY changed_at DESC LIMIT ?3",
+            Read, party.ToString(), id, BackendChargingLimits.NamesakesMax);
+        List<ReceivedObject> running =
+            all.Count > 1 ? all.FindAll(each => !each.ParseFields().IsEnded) : all;
+        return running.Count > 1 ? null : running.Concat(all).FirstOrDefault();
+    }
 
     /// <summary>Stores a new or changed object as not applied, and returns it as stored.</summary>
     public static ReceivedObject Save(SqliteConnection db, ReceivedObject given, long nowMs)
@@ -65,17 +109,24 @@ internal static class ReceivedObjects
         "UPDATE cpo_objects SET is_applied = 1 WHERE number = ?1 AND json = ?2 AND is_applied = 0",
         stored.Number, stored.Bytes) > 0;
 
-    public static bool IsCredited(SqliteConnection db, ReceivedObject cdr) => db.Select(
-        "SELECT 1 FROM cpo_objects WHERE party = ?1 AND credits = ?2 LIMIT 1",
-        _ => true, cdr.Party.ToString(), cdr.Id).Count > 0;
+    public static List<ReceivedObject> CreditsOf(SqliteConnection db, ReceivedObject cdr) =>
+        db.Select(Select + "party = ?1 AND credits = ?2", Read, cdr.Party.ToString(), cdr.Id);
 
-    /// <summary>Lists a session's CDRs in the order of their arrival.</summary>
-    public static List<ReceivedObject> CdrsOf(SqliteConnection db, MessageId charge) =>
-        db.Select(Select + "charge = ?1 AND is_cdr = 1 ORDER BY number", Read, $"{charge}");
+    /// <summary>Lists the objects of one physical session in the order of their arrival.</summary>
+    public static List<ReceivedObject> Of(SqliteConnection db, MessageId charge) =>
+        db.Select(Select + "charge = ?1 ORDER BY number", Read, $"{charge}");
+
+    /// <summary>Counts the CDRs that were acknowledged and belong to no session.</summary>
+    public static long CountIgnored(SqliteConnection db, string connection) => db.Number(
+        "SELECT count(*) FROM cpo_objects WHERE connection = ?1 "
+        + "AND is_cdr = 1 AND is_applied = 1 AND charge IS NULL AND credits IS NULL", connection);
 
     public static List<ReceivedObject> Waiting(SqliteConnection db, long after, int count) =>
         db.Select(
             Select + "is_applied = 0 AND number > ?1 ORDER BY number LIMIT ?2", Read, after, count);
+
+    private static string? SuffixOf(JsonObject json) =>
+        ChargeFields.PlaceOf(json) is ({ } location, { } evse) ? $" at {location}/{evse}" : null;
 
     private static ReceivedObject Read(SqliteDataReader row) => new(
         OcpiParty.Parse(row.GetString(0)), row.GetBoolean(1), row.GetString(2), row.GetString(3),

@@ -11,8 +11,10 @@ namespace Tomada.Node.Roaming.Cpo;
 /// <param name="Leg">The reservation, if one pays.</param>
 /// <param name="Fallback">Pays if the ledger no longer accepts that reservation.</param>
 /// <param name="WhyNobody">The reason, if the session has no authorization either.</param>
+/// <param name="Home">The token's eMSP, if it is known.</param>
 internal sealed record BackendPayer(
-    LegSecret? Leg = null, Grant? Fallback = null, string? WhyNobody = null);
+    LegSecret? Leg = null, Grant? Fallback = null, string? WhyNobody = null,
+    CompanyId? Home = null);
 
 /// <summary>
 /// Stores what a backend reports. Unlike a station, a backend ends a session first and sends the
@@ -53,7 +55,8 @@ internal sealed class BackendIntake(
         {
             Report = next.Report,
             HeardAt = wall.Now(),
-            Backend = known.Backend! with { Stage = next.Stage, Cdr = next.Cdr },
+            Backend =
+                known.Backend! with { Stage = next.Stage, Cdr = next.Cdr, Terms = next.Terms },
             Next = null,
         };
         (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(ledger.State(), known);
@@ -79,6 +82,15 @@ internal sealed class BackendIntake(
             };
         }
 
+        if (known.Decided is not null && next.Cdr is not null && next.Cdr == known.Backend!.Cdr)
+        {
+            return session with
+            {
+                Review = $"the backend lowered its CDR to {next.Terms?.Total} after staff had "
+                    + "closed the session",
+            };
+        }
+
         return known.Decided is not null && known.Backend!.Stage < BackendStage.Final
             ? AfterDecision(session)
             : Reopen(known, session, (cdr?.Session.Attempt ?? 0) + 1);
@@ -89,6 +101,9 @@ internal sealed class BackendIntake(
         known is { Backend.Stage: BackendStage.Ended, Next: null, Decided: null }
         && given.Stage == BackendStage.Ended
         && CpoSession.LastOf(given.Report).EnergyWh > known.Last.EnergyWh;
+
+    private static Money? BindingTotal(CdrTerms? terms) =>
+        terms is { IsBinding: true } ? terms.Total : null;
 
     /// <summary>The decision of staff stands against the backend's first CDR.</summary>
     private static CpoSession AfterDecision(CpoSession session) =>
@@ -131,7 +146,7 @@ internal sealed class BackendIntake(
 
     private CpoSession? Create(Digest id, BackendReport given, BackendPayer payer) =>
         given.Stage != BackendStage.Void && reports.Create(id, given.Report) is { } session
-            ? Pay(session with { Backend = new(given.Stage, given.Cdr) }, payer)
+            ? Pay(session with { Backend = new(given.Stage, given.Cdr, Terms: given.Terms) }, payer)
             : null;
 
     private CpoSession? Follow(CpoSession known, BackendReport given, BackendPayer payer) =>
@@ -142,10 +157,11 @@ internal sealed class BackendIntake(
 
     private CpoSession? Replace(CpoSession known, BackendReport given, BackendPayer payer)
     {
-        (BackendStage, Digest?) newest = known.Next is { } next
-            ? (next.Stage, next.Cdr)
-            : (known.Backend!.Stage, known.Backend.Cdr);
-        if (newest == (given.Stage, given.Cdr) && given.Stage != BackendStage.Ended)
+        (BackendStage, Digest?, Money?) newest = known.Next is { } next
+            ? (next.Stage, next.Cdr, BindingTotal(next.Terms))
+            : (known.Backend!.Stage, known.Backend.Cdr, BindingTotal(known.Backend.Terms));
+        if (newest == (given.Stage, given.Cdr, BindingTotal(given.Terms))
+            && given.Stage != BackendStage.Ended)
         {
             return null;
         }
@@ -160,16 +176,14 @@ internal sealed class BackendIntake(
     private CpoSession Reopen(CpoSession known, CpoSession session, int attempt)
     {
         ReportRequest report = session.Report;
-        session = pricing.Priced(session with
-        {
-            Decided = null,
-            Offer = known.Grant is { } grant
-                ? Offer.Pick(grant.Offers, report.Evse, report.Connector)
-                : known.Offer,
-        });
+        Offer? offer = known.Grant is { } grant
+            ? Offer.Pick(grant.Offers, report.Evse, report.Connector)
+            : known.Offer;
+        session = TotalPolicy.Apply(session with { Decided = null, Offer = offer }, pricing);
         if (known.State == CpoState.Billed && report.SignedValues is null
             && (session.Start, session.Total, session.Cost)
-                == (known.Start, known.Total, known.Cost))
+                == (known.Start, known.Total, known.Cost)
+            && TotalPolicy.WhyHeld(session, pricing) is null)
         {
             return session;
         }
@@ -193,13 +207,19 @@ internal sealed class BackendIntake(
 
     private CpoSession Pay(CpoSession session, BackendPayer payer)
     {
-        if (session is not { State: CpoState.Charging, Grant: null, Leg: null })
+        if (session is { State: CpoState.Charging, Grant: null, Leg: null })
         {
-            return session;
+            session = payer.Leg is { } key
+                ? legs.Claim(session, key, payer.Fallback)
+                : session with
+                {
+                    Stop = session.Stop ?? payer.WhyNobody,
+                    Home = session.Home ?? payer.Home,
+                };
         }
 
-        return payer.Leg is { } key
-            ? legs.Claim(session, key, payer.Fallback)
-            : session with { Stop = session.Stop ?? payer.WhyNobody };
+        return session.Backend!.Terms is { IsBinding: true }
+            ? TotalPolicy.Apply(session, pricing)
+            : session;
     }
 }

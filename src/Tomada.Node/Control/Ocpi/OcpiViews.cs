@@ -4,6 +4,7 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
 using Tomada.Primitives;
@@ -82,7 +83,8 @@ internal static class OcpiViews
             [.. OcpiSettings.All.Select(x => new OcpiSettingValue(x.Name, connection.Get(x)))],
             partner.LastSeen is { } seen ? Of(seen) : null,
             bridge.Context.Outbox.Count(partner.Name), bridge.Context.Problems.Count(partner.Name),
-            bridge.Module<SitesModule>().Evses.CountEvses(partner.Name));
+            bridge.Module<SitesModule>().Evses.CountEvses(partner.Name),
+            bridge.Context.Database.Read(db => ReceivedObjects.CountIgnored(db, partner.Name)));
     }
 
     /// <summary>Returns the objects of the company's backends; null while OCPI is off.</summary>

@@ -1,0 +1,98 @@
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>Keeps the ledger from billing more than a backend's own CDR asks for.</summary>
+public static class TotalPolicy
+{
+    /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
+    public static string? WhyHeld(CpoSession session, SessionCosts costs)
+    {
+        if (session is not { Backend.Terms: { } terms, Decided: null, CappedCost: { } billed })
+        {
+            return null;
+        }
+
+        if (terms.Doubt is not null)
+        {
+            return terms.Doubt;
+        }
+
+        if (FindAsked(session, costs) is { } asked && Exceeds(billed, asked))
+        {
+            return $"the ledger would bill {billed}, but the backend's CDR asks for {terms.Total}"
+                + (asked == terms.Total ? "" : $" before taxes, which is {asked}");
+        }
+
+        return terms.ClockDoubtMs != 0 && PriceAt(session, costs, terms.ClockDoubtMs) is var other
+            && Exceeds(billed, other)
+                ? $"it costs {billed} by the charging station's clock, but {other} if it started "
+                    + "when it was authorized"
+                : null;
+    }
+
+    /// <summary>Returns the session with its cost, which a binding total limits.</summary>
+    public static CpoSession Apply(CpoSession session, SessionCosts costs)
+    {
+        CpoSession full = costs.Priced(session with
+        {
+            Backend = session.Backend! with { Most = null },
+        });
+        return full.Backend!.Terms is { IsBinding: true }
+            && FindAsked(full, costs) is { Amount: > 0 } asked
+            && asked.Currency == full.Cost?.Currency && asked.Amount < full.Cost?.Amount
+                ? costs.Priced(full with { Backend = full.Backend with { Most = asked } })
+                : full;
+    }
+
+    /// <summary>Prices periods before and after taxes.</summary>
+    public static SessionPrice Price(OcpiTariff tariff, string timeZone, ReportedPeriods session)
+    {
+        IEnumerable<ChargingPeriod> periods = session.Periods.Zip(
+            session.Periods.Skip(1).Select(each => each.From).Append(session.End),
+            (each, until) => new ChargingPeriod(
+                new TimeWindow(each.From, until), each.Activity, each.EnergyWh));
+        return OcpiPricing.Price(tariff, new PricedSession([.. periods], false, timeZone));
+    }
+
+    private static bool Exceeds(Money billed, Money limit) => billed.Currency != limit.Currency
+        || billed.Amount - limit.Amount > ChargingLimits.TotalDifferenceMax;
+
+    /// <summary>A total before taxes gets the share of taxes that the ledger's price has.</summary>
+    private static Money? FindAsked(CpoSession session, SessionCosts costs)
+    {
+        CdrTerms terms = session.Backend!.Terms!;
+        if (terms is not { IsBeforeTaxes: true, Total: { } total } || session.Offer is null
+            || costs.TariffOf(session.Offer).Ocpi is not { } tariff)
+        {
+            return terms.Total;
+        }
+
+        SessionPrice price = Price(tariff, session.TimeZone, SessionCosts.PeriodsOf(session));
+        (long before, long after) = (price.BeforeTaxes.Amount, price.AfterTaxes.Amount);
+        return before == 0 ? total : total with
+        {
+            Amount = (long)Int128.Clamp(
+                (((Int128)total.Amount * after) + (before / 2)) / before,
+                -Money.AmountMax, Money.AmountMax),
+        };
+    }
+
+    private static Money PriceAt(CpoSession session, SessionCosts costs, long shiftMs)
+    {
+        IEnumerable<EnergyReading> moved =
+            session.Readings().Select(each => each with { At = new(each.At.UnixMs + shiftMs) });
+        return costs.Priced(session with
+        {
+            Grant = null,
+            Backend = null,
+            Report = session.Report with
+            {
+                StartedAt = new(session.Start.UnixMs + shiftMs),
+                Readings = [.. moved],
+            },
+        }).Cost!.Value;
+    }
+}

@@ -1,0 +1,64 @@
+using System.Text;
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>Reports a backend's session or CDR to the node's billing, by the node's clock.
+/// </summary>
+internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, CpoService cpo)
+{
+    /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
+    public Task<CpoSession?> SendAsync(
+        Charge charge, ChargeFields given, BackendStage stage, string? whyNobody,
+        CdrTerms? terms = null)
+    {
+        LedgerState state = context.Ledger.State();
+        DateTimeOffset now = context.Clock.GetUtcNow();
+        TimeSpan shift = charge.ShiftOf(given);
+        if (!given.IsEnded && shift != TimeSpan.Zero)
+        {
+            // The time of an update can come from the backend's clock or from the station's.
+            given = given with { End = now - shift > given.Start ? now - shift : given.Start };
+        }
+
+        ReportedPeriods periods =
+            ChargePeriods.Of(given, time => ChargePeriods.ToLedger(state, time + shift));
+        long claimedWh = ChargePeriods.EnergyWhOf(given);
+        ReportRequest report = new(
+            charge.Key, charge.Evse, periods.Window.From, ChargePeriods.ToReadings(given, periods),
+            charge.LegKey is null && Digest.TryParse(charge.Payer, out Digest id) ? id : null,
+            Connector: charge.Connector,
+            Reason: stage == BackendStage.Running ? null : SessionEndReason.Driver,
+            Doubt: claimedWh > periods.EnergyWh
+                ? new EnergyDoubt($"the backend reports {claimedWh} Wh", claimedWh)
+                : null,
+            SignedValues: given.Signed,
+            TimeDoubt: FindTimeDoubt(charge, given, now));
+        Grant? fallback = charge.LegKey is null
+            ? null
+            : cpo.Cards.CreateOffline(charge.Token, charge.Evse, report.StartedAt);
+        Digest? cdr = stage == BackendStage.Final
+            ? Digest.Of(Encoding.UTF8.GetBytes(given.Id.ToUpperInvariant()))
+            : null;
+        long doubtMs = ChargePeriods.ToLedger(state, charge.Start + charge.Doubt).UnixMs
+            - ChargePeriods.ToLedger(state, charge.Start).UnixMs;
+        return cpo.BackendReports.ReportAsync(
+            new(report, stage, cdr, terms is null ? null : terms with { ClockDoubtMs = doubtMs }),
+            new BackendPayer(
+                charge.LegKey, fallback, whyNobody,
+                whyNobody is null ? null : payers.FindHome(charge)));
+    }
+
+    /// <summary>Only the start is too early if the clock was set during the session.</summary>
+    private static string? FindTimeDoubt(Charge charge, ChargeFields given, DateTimeOffset now) =>
+        given.IsEnded && charge.Doubt > TimeSpan.Zero
+        && given.End > given.Start + charge.Doubt + BackendChargingLimits.ClockSlack
+        && given.End + charge.Doubt > now + BackendChargingLimits.ClockAheadMax
+            ? $"it was authorized {(long)charge.Doubt.TotalMinutes} minute(s) after its start, so "
+                + "it began offline or the charging station's clock was set"
+            : null;
+}

@@ -1,0 +1,57 @@
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Cpo;
+
+/// <summary>Credits the no-show fee of a reservation whose session was reported too late.</summary>
+internal static class NoShowFees
+{
+    /// <summary>The problem of such a fee that the node could not credit.</summary>
+    public const string Problem = "no-show-fee";
+
+    /// <summary>
+    /// Lists the fees that a session disproves. Only the eMSP knows whose card it was, but if
+    /// another of its drivers had taken the EVSE, no fee is due either.
+    /// </summary>
+    private static IEnumerable<BrokenLeg> Find(LedgerState state, Charge charge, Timestamp start) =>
+        from fee in state.Of(Tables.BrokenLegs).Values
+        where fee.Home == charge.Home && fee.Owner == charge.Evse.Company
+        where fee.Penalty.Amount > 0 && fee.State != PenaltyState.Credited
+        let leg = state.FindLeg(fee.Leg)
+        where leg is { State: LegState.Unused } && !(start >= leg.GivenUpAt)
+        where leg.Request.Evse == charge.Evse || fee.Leg == charge.LegKey?.Leg
+        where LegReports.StartWindow(state.Rules, leg).Contains(start)
+        select fee;
+
+    public static async Task CreditAsync(
+        OcpiContext context, Charge charge, ReceivedObject cdr, CancellationToken ct)
+    {
+        // A card that was authorized in real time would have opened its reservation.
+        if (charge is { Reference: not null, LegKey: null })
+        {
+            return;
+        }
+
+        LedgerState state = context.Ledger.State();
+        foreach (BrokenLeg fee in Find(state, charge, ChargePeriods.ToLedger(state, charge.Start)))
+        {
+            string key = $"{Problem} {fee.Leg}";
+            bool isCredited = state.Edition.CorrectsCharges
+                && (await context.Submitter.SubmitAsync(key, new CreditCdr(fee.Leg), ct))
+                    .Outcome?.IsApplied == true;
+            context.Submitter.Forget(key);
+            if (!isCredited)
+            {
+                await context.Problems.RaiseAsync(new OcpiProblem(
+                    cdr.Connection, Problem, cdr.Name,
+                    $"It shows that reservation {fee.Leg} was used. Refund the no-show fee of "
+                    + $"{fee.Penalty} with 'tomada company credit-cdr'.")
+                {
+                    IsAboutMoney = true,
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+using static Tomada.Charging.Tests.Site;
+
+namespace Tomada.Charging.Tests;
+
+public class TotalTests
+{
+    private readonly Site _site = new(isBackend: true);
+
+    [Theory]
+    [InlineData(null, false, 2_000, null)]
+    [InlineData(1_998, false, 2_000, null)]
+    [InlineData(3_000, false, 2_000, null)]
+    [InlineData(1_997, false, 2_000, "19.97 BRL")]
+    [InlineData(-2_000, false, 2_000, "-20.00 BRL")]
+    [InlineData(1_500, true, 1_500, null)]
+    [InlineData(3_000, true, 2_000, null)]
+    [InlineData(0, true, 2_000, "0.00 BRL")]
+    public void A_price_above_the_backends_total_is_lowered_or_held(
+        int? total, bool isBinding, long cost, string? asked)
+    {
+        CdrTerms terms = new(total is { } amount ? Brl(amount) : null, IsBinding: isBinding);
+
+        CpoSession session = TotalPolicy.Apply(Reporting(terms), _site);
+
+        Assert.Equal(Brl(cost), session.Cost);
+        Assert.Equal(
+            asked is null
+                ? null
+                : $"the ledger would bill 20.00 BRL, but the backend's CDR asks for {asked}",
+            BillingPolicy.WhyHeld(session, _site));
+        Assert.Null(BillingPolicy.WhyHeld(session with { Decided = session.Last }, _site));
+        Assert.Equal(terms, BackendFacts.Codec.Decode(
+            BackendFacts.Codec.Encode(session.Backend!)).Terms);
+    }
+
+    [Fact]
+    public void The_capped_price_is_compared_and_only_in_one_currency()
+    {
+        Assert.Null(TotalPolicy.WhyHeld(Reporting(new(Brl(1_000)), cap: 1_000), _site));
+        Assert.NotNull(TotalPolicy.WhyHeld(
+            Reporting(new(new Money(9_000, Currency.Parse("EUR")))), _site));
+    }
+
+    [Fact]
+    public void A_total_before_taxes_gets_the_tariffs_taxes()
+    {
+        Fixed taxed = new(new OcpiElement([new(PriceDimension.Energy, 2_000_000, 190_000, 1)]));
+
+        Assert.Null(TotalPolicy.WhyHeld(taxed.Priced(Reporting(new(Brl(2_000), true))), taxed));
+        Assert.NotNull(TotalPolicy.WhyHeld(taxed.Priced(Reporting(new(Brl(2_000)))), taxed));
+        Assert.Equal(
+            Brl(1_190), TotalPolicy.Apply(Reporting(new(Brl(1_000), true, true)), taxed).Most);
+    }
+
+    [Fact]
+    public void A_doubtful_clock_holds_a_session_only_if_the_other_time_is_cheaper()
+    {
+        // Minute 0 is on 23 November.
+        Fixed dated = new(
+            new OcpiElement(
+                [new(PriceDimension.Energy, 3_000_000, null, 1)],
+                new PriceRestrictions { EndDate = new DateOnly(2026, 11, 24) }),
+            new OcpiElement([new(PriceDimension.Energy, 1_000_000, null, 1)]));
+
+        Assert.Null(WhyHeld(hours: 1));
+        Assert.Equal(
+            "it costs 30.00 BRL by the charging station's clock, but 10.00 BRL if it started when "
+                + "it was authorized",
+            WhyHeld(hours: 24));
+
+        string? WhyHeld(int hours) => TotalPolicy.WhyHeld(
+            dated.Priced(Reporting(new(null, ClockDoubtMs: hours * 3_600_000L))), dated);
+    }
+
+    private CpoSession Reporting(CdrTerms terms, long cap = 10_000) =>
+        _site.Charge(10_000, cap) with
+        {
+            State = CpoState.Reporting,
+            Backend = new(BackendStage.Final, Terms: terms),
+        };
+
+    private sealed class Fixed(params OcpiElement[] elements) : SessionCosts
+    {
+        public override TariffContent TariffOf(Offer offer) => new(
+            null,
+            new OcpiTariff(
+                Currency.Brl, TaxIncluded.No, [.. elements], null, null, LocalClock.Version));
+    }
+}

@@ -1,0 +1,221 @@
+using System.Text.Json.Nodes;
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.OcpiSimulator;
+
+namespace Tomada.Node.Ocpi.Tests.Cpo;
+
+/// <summary>Each session has its own energy, by which it is found. A kWh costs 2.00.</summary>
+public sealed class BackendCorrectionTests : IAsyncLifetime
+{
+    private const string Never = "0A11CE04";
+
+    private readonly DateTimeOffset _now = TimeProvider.System.GetUtcNow();
+    private readonly Dictionary<string, JsonObject> _tokens = [];
+    private ChargingWorld _world = null!;
+    private int _ids;
+
+    public async ValueTask InitializeAsync()
+    {
+        _world = await ChargingWorld.StartAsync();
+        await _world.B.Control.AddCardAsync(new(Never) { Whitelist = "NEVER" }, OcpiWorld.Stop);
+        foreach (string uid in (string[])[ChargingWorld.Card, Never])
+        {
+            _tokens[uid] = await _world.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == uid);
+        }
+    }
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Fact]
+    [FullCheck]
+    public async Task Totals_credits_clocks_and_IDs_never_cause_a_wrong_bill()
+    {
+        await AskForLessAsync();
+        await CreditAsync();
+        await CorrectAsync();
+        await ReuseIdsAsync();
+        await RepeatStartAsync();
+        await UseWrongClocksAsync();
+        await NameOnlyTheUidAsync();
+    }
+
+    private static JsonObject With(JsonObject json, params (string Name, JsonNode? Value)[] changes)
+    {
+        JsonObject copy = json.DeepClone().AsObject();
+        Array.ForEach(changes, each => copy[each.Name] = each.Value);
+        return copy;
+    }
+
+    private static JsonObject Cost(decimal total) => new() { ["excl_vat"] = total };
+
+    private static TimeSpan LengthOf(CpoSession session) => session.Total.At.Since(session.Start);
+
+    private async Task AskForLessAsync()
+    {
+        await PostAsync(With(Cdr(-2, 1), ("total_cost", Cost(1))));
+        Assert.Equal(
+            "the ledger would bill 2.00 BRL, but the backend's CDR asks for 1.00 BRL",
+            (await _world.WaitForAsync(1_000, CpoState.Held)).Review);
+        await PostAsync(With(Cdr(-4, 2), ("total_cost", Cost(-4))));
+        await _world.WaitForAsync(2_000, CpoState.Held);
+        Assert.Empty(_world.Cdrs);
+    }
+
+    private async Task CreditAsync()
+    {
+        JsonObject cdr = await BillAsync(Cdr(-6, 3));
+        await CreditAsync(cdr, 1);
+        await WaitForAmountAsync(3_000, 500);
+        await CreditAsync(cdr, 5);
+        await _world.WaitForAsync(3_000, CpoState.WrittenOff);
+
+        JsonObject late = Cdr(-8, 4);
+        await CreditAsync(late, 2);
+        Assert.Single(_world.Problems(ChargeIntake.WaitingProblem));
+        await PostAsync(late);
+        await WaitForAmountAsync(4_000, 600);
+        await RetryAsync();
+        Assert.Empty(_world.Problems(ChargeIntake.WaitingProblem));
+
+        JsonObject invalid = await BillAsync(Cdr(-10, 5));
+        await PutAsync(invalid, "INVALID");
+        await _world.WaitForAsync(5_000, CpoState.WrittenOff);
+    }
+
+    private async Task CorrectAsync()
+    {
+        await CreditAsync(await BillAsync(Cdr(-12, 6)), 12);
+        JsonObject cheaper = With(Cdr(-12, 7), ("total_cost", Cost(3)));
+        await PostAsync(cheaper);
+        await WaitForAmountAsync(7_000, 300);
+
+        // The correction overtakes the credit, and the first voucher does not cover its start.
+        JsonObject earlier = With(Cdr(-12.5, 8), ("session_id", cheaper.Text("session_id")));
+        await PostAsync(earlier);
+        await CreditAsync(cheaper, 3);
+        await _world.WaitForAsync(7_000, CpoState.WrittenOff);
+        await RetryAsync();
+        Assert.Equal(TimeSpan.FromHours(1), LengthOf(await _world.WaitForAsync(8_000)));
+        Assert.Empty(_world.Problems(ChargeIntake.SecondCdrProblem));
+
+        await CreditAsync(earlier, 16);
+        await PostAsync(With(Cdr(-12.5, 9), ("total_cost", Cost(0))));
+        await _world.WaitForAsync(9_000, CpoState.Held);
+    }
+
+    private async Task ReuseIdsAsync()
+    {
+        JsonObject[] cdrs =
+        [
+            .. new[] { Cdr(-16, 10), Cdr(-15.9, 11, "LOC1-2") }
+                .Select(each => With(each, ("id", "1"), ("session_id", "1"))),
+        ];
+        await PutAsync(cdrs[0], "ACTIVE");
+        await PutAsync(cdrs[1], "ACTIVE");
+        OcpiReply patched = await _world.Backend.SendAsync(
+            HttpMethod.Patch, "sessions", "BR/AAA/1", new JsonObject { ["kwh"] = 99 });
+        Assert.Equal(404, patched.HttpStatus);
+        await _world.WaitForAsync(10_000, CpoState.Charging);
+        await BillAsync(cdrs[1]);
+        await BillAsync(cdrs[0]);
+        await BillAsync(With(Cdr(-18, 12), ("session_id", "1")));
+    }
+
+    private async Task RepeatStartAsync()
+    {
+        (JsonObject unused, JsonObject used) = (Cdr(-20, 0), Cdr(-20, 13));
+        int sessions = _world.Sessions.Count;
+        await PutAsync(unused, "ACTIVE");
+        await PutAsync(used, "ACTIVE");
+        await PutAsync(unused, "INVALID");
+        await _world.WaitForAsync(13_000, CpoState.Charging);
+        await BillAsync(used);
+        await PostAsync(Cdr(-20, 13));
+        Assert.Single(_world.Problems(ChargeIntake.SecondCdrProblem));
+        Assert.Equal(sessions + 1, _world.Sessions.Count);
+    }
+
+    private async Task UseWrongClocksAsync()
+    {
+        (double Hours, string Card, string Evse, bool IsAsked)[] scenes =
+        [
+            (1, Never, "LOC2-1", true), (-1, Never, "LOC2-2", true),
+            (1, ChargingWorld.Card, "LOC1-1", false), (-1, ChargingWorld.Card, "LOC1-2", true),
+        ];
+        foreach ((int at, (double hours, string card, string evse, bool isAsked)) in scenes.Index())
+        {
+            JsonObject cdr = Cdr(hours, (at + 1) / 1_000m, evse, card, seconds: 1);
+            cdr["authorization_reference"] = isAsked ? await TapAsync(card, evse) : null;
+            await PutAsync(cdr, "ACTIVE");
+            await PostAsync(cdr);
+
+            CpoSession session = await _world.WaitForAsync(at + 1);
+            Assert.Equal((TimeSpan.FromSeconds(1), null), (LengthOf(session), session.Stop));
+        }
+    }
+
+    private async Task NameOnlyTheUidAsync()
+    {
+        JsonObject token = new() { ["uid"] = Never, ["contract_id"] = Never };
+        await PostAsync(With(Cdr(-40, 14, "LOC2-1"), ("cdr_token", token.DeepClone())));
+        OcpiAnswer all = await _world.A.Control.OcpiAsync(OcpiWorld.Stop);
+        Assert.Equal(1, all.Connections.Single().IgnoredCdrs);
+
+        await TapAsync(Never, "LOC2-1");
+        await BillAsync(With(Cdr(-3, 0.005m, "LOC2-1", seconds: 1), ("cdr_token", token)));
+    }
+
+    private JsonObject Cdr(
+        double hours, decimal kwh, string evse = "LOC1-1", string card = ChargingWorld.Card,
+        int seconds = 3_600) => new()
+        {
+            ["id"] = $"C{++_ids}",
+            ["session_id"] = $"S{_ids}",
+            ["start_date_time"] = Protocol.OcpiJson.Time(_now.AddHours(hours)),
+            ["end_date_time"] = Protocol.OcpiJson.Time(_now.AddHours(hours).AddSeconds(seconds)),
+            ["cdr_token"] = _tokens[card].DeepClone(),
+            ["cdr_location"] = new JsonObject { ["id"] = evse[..4], ["evse_uid"] = evse },
+            ["currency"] = "BRL",
+            ["total_cost"] = Cost(2 * kwh),
+            ["total_energy"] = kwh,
+            ["last_updated"] = Protocol.OcpiJson.Time(_now),
+        };
+
+    private async Task<string?> TapAsync(string card, string evse) =>
+        (await _world.Backend.SendAsync(
+            HttpMethod.Post, "tokens", $"{card}/authorize",
+            new JsonObject { ["location_id"] = evse[..4] })).Data.Text("authorization_reference");
+
+    private async Task PostAsync(JsonObject cdr) =>
+        (await _world.Backend.SendAsync(HttpMethod.Post, "cdrs", "", cdr)).EnsureSuccess();
+
+    private async Task PutAsync(JsonObject cdr, string status)
+    {
+        JsonNode place = cdr["cdr_location"]!;
+        JsonObject session = With(
+            cdr, ("id", cdr.Text("session_id")), ("status", status), ("cdr_location", null),
+            ("kwh", cdr["total_energy"]!.DeepClone()), ("location_id", place.Text("id")),
+            ("evse_uid", place.Text("evse_uid")));
+        (await _world.Backend.SendAsync(
+            HttpMethod.Put, "sessions", $"BR/AAA/{session.Text("id")}", session)).EnsureSuccess();
+    }
+
+    private async Task<JsonObject> BillAsync(JsonObject cdr)
+    {
+        await PostAsync(cdr);
+        await _world.WaitForAsync((long)(cdr["total_energy"]!.GetValue<decimal>() * 1_000));
+        return cdr;
+    }
+
+    private Task CreditAsync(JsonObject cdr, decimal amount) => PostAsync(With(
+        cdr, ("id", $"C{++_ids}"), ("credit", true), ("credit_reference_id", cdr.Text("id")),
+        ("total_cost", Cost(-amount))));
+
+    private Task RetryAsync() =>
+        _world.A.Bridge.Module<ChargingModule>().RunRoundAsync(OcpiWorld.Stop);
+
+    private Task WaitForAmountAsync(long energyWh, long amount) => Eventually.UntilAsync(
+        () => _world.Cdrs.Any(each => each.EnergyWh == energyWh && each.Total.Amount == amount));
+}
