@@ -132,9 +132,37 @@ async function driveTrip(page: Page, charger: Charger, members: Company[]): Prom
   await expect(page.getByRole('region', { name: 'Price details' })).toBeVisible();
 }
 
+/** Bills a session that a station let an unknown card start, to a card of the partner. */
+async function askToAccept(page: Page, charger: Charger, company: Company, partner: Company) {
+  await charger.charge('FFFFFFFF', 80);
+  await expect.poll(() => ask(company, '/cpo-sessions?review=true'))
+    .toMatchObject({ items: [{ state: 'held', energyWh: 80 }] });
+  await open(page, '#/sessions');
+  await follow(page, 'Review');
+  await button(page, 'Bill session').click();
+  await page.getByLabel(/^Lower amount/).fill('1,25');
+  await page.getByLabel('Card ID').fill('04B1B2B3');
+  await glance(page, 'billing a session');
+  await confirm(page, 'Bill session');
+  await expect(page.getByText('it waits for the staff of br-bbb to accept 1.25 BRL')).toBeVisible();
+
+  await expect.poll(() => ask(partner, '/session-requests')).toMatchObject({ items: [{}] });
+  const other = await page.context().newPage();
+  await other.goto((await ask(partner, '/links', { roles: [] }) as { address: string }).address);
+  await other.getByRole('link', { name: 'Sessions', exact: true }).click();
+  await expect(other.getByRole('region', { name: 'Sessions to accept' })).toContainText('R$1.25');
+  await glance(other, 'a session to accept');
+  await button(other, 'Accept session').click();
+  await confirm(other, 'Accept session');
+  await expect.poll(() => ask(company, '/cpo-sessions?limit=1'))
+    .toMatchObject({ items: [{ state: 'billed', cost: { amount: 125 } }] });
+  await other.close();
+}
+
 newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its first trip', async ({
   page, members, browser,
 }) => {
+  test.slow();
   const [company, partner] = members;
   await glance(page, 'the checklist');
   await addLocation(page);
@@ -181,6 +209,7 @@ newNetwork('Aratu', 'Baobá')('an empty company gets to its first CDR and its fi
       items: [{ evse: 'br-aaa/alp-0012-1', energyWh: 50, total: { amount: 160, currency: 'BRL' } }],
     });
   });
+  await test.step('a session without a voucher', () => askToAccept(page, charger, company, partner!));
   await test.step('a vote for a restricted audit', () => restrictAudit(page, company, partner!));
   await test.step('a trip on the phone', () => driveTrip(phone, charger, members));
   await test.step('the restricted explorer', () => readRestricted(page, browser, company));

@@ -16,8 +16,11 @@
 
   const empty = { kwh: '', amount: '', payer: '', card: '', note: '' };
   let form = $state({ ...empty });
-  let start = $derived(localOf(session.startedAt));
-  let end = $derived(localOf(session.lastAt));
+  // Through these, a refresh with the same times keeps what was typed.
+  const startedAt = $derived(session.startedAt);
+  const lastAt = $derived(session.lastAt);
+  let start = $derived(localOf(startedAt));
+  let end = $derived(localOf(lastAt));
 
   const energyWh = $derived(form.kwh === '' ? session.energyWh : parseDecimal(form.kwh, 3));
   const currency = $derived(session.cost?.currency ?? 'BRL');
@@ -111,5 +114,9 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(13rem, 1fr));
     gap: 0.75rem;
+  }
+
+  details p {
+    margin: 0.25rem 0 0.5rem;
   }
 </style>

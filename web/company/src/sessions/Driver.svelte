@@ -28,3 +28,11 @@
 {#if typeof row.card === 'number'}
   <span class="soft small">{$t('driver.card', { number: row.card })}</span>
 {/if}
+
+<style>
+  /* Next to other text, color alone does not show a link. */
+  a:not(:last-child) {
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+</style>
