@@ -1,5 +1,4 @@
 using Microsoft.Data.Sqlite;
-using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
