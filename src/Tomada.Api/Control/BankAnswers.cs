@@ -8,8 +8,8 @@ namespace Tomada.Api.Control;
 /// <param name="Unmatched">The entries that need a decision and belong to no payment.</param>
 /// <param name="Decided">The entries that a person accepted or dismissed, newest first.</param>
 /// <param name="Omitted">The payments and unmatched entries that did not fit the lists.</param>
-/// <param name="ChecksAccount">Whether the company has listed its own account. If not, entries of
-/// any account count.</param>
+/// <param name="ChecksAccount">Whether the company has listed its own account. If not, entries
+/// count only while the journal has a single account.</param>
 /// <param name="CanWithdraw">Whether the ledger's edition lets a payer withdraw a report.</param>
 public sealed record BankReviewAnswer(
     BankPaymentAnswer[] Payments,
@@ -128,8 +128,10 @@ public sealed record BankSubmissionAnswer(BankPaymentAnswer Payment, string? Fai
 /// <param name="Subject">An entry's ID or a payment's reference.</param>
 /// <param name="References">For `ACCEPT`: the payments, in the order in which the entry pays
 /// them.</param>
+/// <param name="KeptBy">For `RELEASE` after only a part came back: `BANK` or `PAYEE`, whichever
+/// kept the rest.</param>
 public sealed record BankDecisionRequest(
-    string Action, string Subject, string[]? References = null);
+    string Action, string Subject, string[]? References = null, string? KeptBy = null);
 
 /// <summary>Requests a pain.001 file with the payments that the company can pay now.</summary>
 /// <param name="Period">Only payments of this period. Default: all periods.</param>

@@ -139,7 +139,11 @@ internal static class BankCommand
             Example: tomada company bank release TOMADA-1a2b3c4d-3-1 --data aratu
             """),
         new("reference") { Description = ReferenceHelp },
-        subject => $"Released {subject}. Your next payment file has it again.");
+        subject => $"Released {subject}. Your next payment file has it again.",
+        keptBy: new Option<string?>("--kept-by")
+        {
+            Description = "If only a part came back: who kept the rest. It is then required.",
+        }.AcceptOnlyFromAmong("bank", "payee"));
 
     private static Command Submit()
     {
@@ -270,9 +274,14 @@ internal static class BankCommand
 
     private static Command Decision(
         Command command, Argument<string> subject, Func<string, string> describe,
-        Argument<string[]>? references = null)
+        Argument<string[]>? references = null, Option<string?>? keptBy = null)
     {
         command.Add(subject);
+        if (keptBy is not null)
+        {
+            command.Add(keptBy);
+        }
+
         if (references is not null)
         {
             command.Add(references);
@@ -282,7 +291,8 @@ internal static class BankCommand
         {
             BankDecisionRequest decision = new(
                 command.Name.ToUpperInvariant(), parsed.GetRequiredValue(subject),
-                references is null ? null : parsed.GetValue(references));
+                references is null ? null : parsed.GetValue(references),
+                keptBy is null ? null : parsed.GetValue(keptBy)?.ToUpperInvariant());
             BankReviewAnswer review =
                 await new BankClient(node.Control).DecideAsync(decision, node.Stop);
             Screen.Write(describe(decision.Subject));

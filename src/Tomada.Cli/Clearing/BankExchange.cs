@@ -140,8 +140,13 @@ internal sealed class BankExchange(CompanyNode node)
         string count = Display.Count(answer.Included.Length, "payment");
         if (answer.File is not { } created)
         {
-            return isDryRun && answer.Included.Length > 0
-                ? $"This was a dry run. {file} would have {count}."
+            if (isDryRun && answer.Included.Length > 0)
+            {
+                return $"This was a dry run. {file} would have {count}.";
+            }
+
+            return answer.LeftOut.Any(each => each.Payment.Hold is null || each.Payment.NeedsReview)
+                ? "No payment can go into a file now, so none was written."
                 : "You have nothing to pay now, so no file was written.";
         }
 

@@ -22,7 +22,7 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
             .. If(review.Omitted > 0, $"{review.Omitted} more appear when these are resolved."),
             .. If(
                 !review.ChecksAccount,
-                "Warning: accounts.json lacks your own account, so entries of any account count."),
+                "Warning: accounts.json lacks your own account, so it is not checked. Add it."),
             count == 0
                 ? "Nothing needs review."
                 : $"{Display.Count(count, "item needs", "items need")} review. Decide with 'tomada "

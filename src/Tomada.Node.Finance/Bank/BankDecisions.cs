@@ -18,10 +18,15 @@ internal static class BankDecisions
                 "action", request.Action, "ACCEPT, DISMISS, RELEASE or UNDO");
         }
 
+        if (request.KeptBy is not (null or "BANK" or "PAYEE"))
+        {
+            throw ControlProblem.Invalid("keptBy", request.KeptBy, "BANK or PAYEE");
+        }
+
         bool isEntry = request.Action == "ACCEPT"
             || (request.Action != "RELEASE" && JournalEntry.IsId(request.Subject));
         string subject = isEntry ? OnEntry(session, request) : OnPayment(session, request);
-        return $"{request.Action} {subject}";
+        return $"{request.Action} {subject} {request.KeptBy}".TrimEnd();
     }
 
     private static string OnEntry(BankSession session, BankDecisionRequest request)
@@ -73,7 +78,7 @@ internal static class BankDecisions
         PaymentNotes notes = session.Journal.NotesOf(own.Id);
         session.Journal.SetNotes(own.Id, request.Action switch
         {
-            "RELEASE" => notes with { Released = session.RequireOwed(request.Subject).Situation },
+            "RELEASE" => notes with { Released = Release(session, request).Situation },
             "DISMISS" => notes with
             {
                 Dismissed = session.Match().Payments
@@ -82,5 +87,42 @@ internal static class BankDecisions
             _ => notes with { Dismissed = null, Released = null },
         });
         return own.Reference.ToString();
+    }
+
+    /// <summary>If only a part came back, the amount of another transfer depends on who kept the
+    /// rest. Where a bank did, the transfer and its return are dismissed.</summary>
+    private static PaymentMatch Release(BankSession session, BankDecisionRequest request)
+    {
+        PaymentMatch match = session.RequireOwed(request.Subject);
+        if (match is not { Result: MatchResult.Returned, Booked.Amount: > 0 }
+            || request.KeptBy == "PAYEE")
+        {
+            return match;
+        }
+
+        if (request.KeptBy is null)
+        {
+            throw ControlProblem.Unprocessable(
+                $"{match.Booked} of this payment did not come back. Ask your bank who kept it. "
+                + "Then add --kept-by bank to pay all again, or --kept-by payee to pay the rest.",
+                $"{match.Booked} deste pagamento não voltaram. Informe quem ficou com esse valor.");
+        }
+
+        HashSet<string> entries = [.. match.Shares.Select(each => each.Entry.Id)];
+        if (session.Match().Payments.Any(other => other.Own.Id != match.Own.Id
+            && other.Shares.Any(each => entries.Contains(each.Entry.Id))))
+        {
+            throw ControlProblem.Unprocessable(
+                "An entry of this payment also belongs to another one. Accept that entry for the "
+                + "other payment only, and release this one again.",
+                "Um lançamento deste pagamento também pertence a outro. Aceite-o só para o outro.");
+        }
+
+        foreach (string entry in entries)
+        {
+            session.Journal.Decide(entry, [], session.Ledger.Now);
+        }
+
+        return session.RequireOwed(request.Subject);
     }
 }

@@ -82,6 +82,8 @@ public sealed partial record PaymentAccount(
     /// <summary>Whether a pain.001 file can name the account.</summary>
     public bool HasAccount => Iban is not null || Number is not null;
 
+    private bool IsBrazilianIban => Iban is ['B', 'R', ..] and { Length: 29 };
+
     /// <summary>
     /// Checks whether a bank file's account is this one. Punctuation and leading zeros do not
     /// count, and the number may follow the branch, or the bank code and the branch.
@@ -90,6 +92,23 @@ public sealed partial record PaymentAccount(
     {
         string given = Significant(account);
         return given.Length > 0 && Spellings().Any(each => Significant(each) == given);
+    }
+
+    /// <summary>Checks that a file's bank code and branch, if it has any, are not another's.
+    /// </summary>
+    public bool MayBeAt(string? bankCode, string? branch)
+    {
+        // A Brazilian bank has a code of three digits and an ISPB of eight.
+        bool isSameKind = (bankCode?.Length > 4) == (BankCode?.Length > 4);
+        return (!isSameKind || MayBeSame(bankCode, BankCode))
+            && MayBeSame(branch, Branch ?? (IsBrazilianIban ? Iban![13..17] : null));
+
+        // One of them can have a check digit, which the other lacks.
+        static bool MayBeSame(string? one, string? other) => one is null || other is null
+            || Significant(one.Split('-')[0]) == Significant(other.Split('-')[0])
+            || Significant(one) == Significant(other)
+            || (one.Length > 4 && Significant(one[..^1]) == Significant(other))
+            || (other.Length > 4 && Significant(other[..^1]) == Significant(one));
     }
 
     /// <summary>Checks whether money would go elsewhere than with an earlier record.</summary>
@@ -127,8 +146,8 @@ public sealed partial record PaymentAccount(
         }
 
         // A Brazilian IBAN contains the branch and the number, which OFX files use.
-        (string? branch, string? number) = Iban is ['B', 'R', ..] and { Length: 29 }
-            ? (Iban[13..17], Iban[17..27])
+        (string? branch, string? number) = IsBrazilianIban
+            ? (Iban![13..17], Iban[17..27])
             : (Branch, Number);
         if (number is null)
         {

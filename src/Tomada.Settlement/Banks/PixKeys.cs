@@ -23,17 +23,17 @@ internal static partial class PixKeys
             return compact;
         }
 
-        if (Cpf().IsMatch(compact) && HasCheckDigits(compact, weightMax: 11))
-        {
-            return compact;
-        }
-
-        return Cnpj().IsMatch(compact) && HasCheckDigits(compact, weightMax: 9)
+        return IsTaxId(compact)
             ? compact
             : throw new FormatException(
                 $"'{text}' is not a Pix key; use a CNPJ or CPF with its check digits, an e-mail "
                 + "address, a phone number with +55, or a random key.");
     }
+
+    /// <summary>Checks a CPF or a CNPJ that is written without punctuation.</summary>
+    public static bool IsTaxId(string id) => Cpf().IsMatch(id)
+        ? HasCheckDigits(id, weightMax: 11)
+        : Cnpj().IsMatch(id) && HasCheckDigits(id, weightMax: 9);
 
     private static bool HasCheckDigits(string id, int weightMax) =>
         id[^2] == CheckDigit(id[..^2], weightMax) && id[^1] == CheckDigit(id[..^1], weightMax);

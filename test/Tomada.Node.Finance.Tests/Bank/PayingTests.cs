@@ -1,3 +1,4 @@
+using System.Text;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Bank;
@@ -128,13 +129,16 @@ public sealed class PayingTests : IDisposable
         Assert.Null(_bank.Pay().File);
     }
 
-    [Fact]
-    public void After_a_partial_return_a_released_file_has_only_what_came_back()
+    [Theory]
+    [InlineData("PAYEE", 3_000)]
+    [InlineData("BANK", 10_000)]
+    public void After_a_partial_return_a_release_asks_who_kept_the_rest(string keptBy, int due)
     {
         _bank.Import(s_debit, s_return with { Amount = 30 });
         Assert.Null(_bank.Pay().File);
-        _bank.Decide("RELEASE", One);
-        Assert.Equal([new Money(3_000, Currency.Eur)], _bank.Pay().File!.Totals);
+        Assert.Throws<ControlProblemException>(() => _bank.Decide("RELEASE", One));
+        BankDecisions.Apply(_bank.Session, new("RELEASE", One, KeptBy: keptBy));
+        Assert.Equal([new Money(due, Currency.Eur)], _bank.Pay().File!.Totals);
     }
 
     [Fact]
@@ -160,6 +164,52 @@ public sealed class PayingTests : IDisposable
 
         _bank.Import(s_debit with { Amount = -85, Id = "c", Day = 20 });
         Assert.Equal(due == 8_500 ? "REPORT" : "NONE", _bank[One].Step);
+    }
+
+    [Theory]
+    [InlineData("<BANKTRANLIST>", "<BANKTRANLIST><DTEND>20261209", "PENDING")]
+    [InlineData("<BANKTRANLIST>", "<BANKTRANLIST><DTEND>20261210", "PAID")]
+    [InlineData("<OFX>", "<OFX><DTSERVER>20261209", "PENDING")]
+    [InlineData("<ACCTID>", "<BANKID>341<BRANCHID>0123<ACCTID>", "UNCLEAR")]
+    [InlineData("<ACCTID>", "<BANKID>001<BRANCHID>9999<ACCTID>", "UNCLEAR")]
+    [InlineData("<ACCTID>", "<BANKID>0001<BRANCHID>123-4<ACCTID>", "PAID")]
+    [InlineData("-100.00", "-100.004", "UNCLEAR")]
+    public void Only_a_booked_ofx_entry_on_the_own_account_proves_a_payment(
+        string written, string changed, string result)
+    {
+        PaymentAccount own = _bank.Accounts.Accounts[0];
+        _bank.Accounts = new([own with { BankCode = "001", Branch = "0123" }]);
+        string ofx = Encoding.UTF8.GetString(Booking.Ofx([s_debit])).Replace(written, changed);
+
+        _bank.Import(Encoding.UTF8.GetBytes(ofx));
+
+        Assert.Equal(result, _bank[One].Result);
+    }
+
+    [Theory]
+    [InlineData(92, "UNCLEAR")]
+    [InlineData(5, "PAID")]
+    public void A_return_without_a_reference_may_have_lost_a_fee(int amount, string result)
+    {
+        _bank.Import(Booking.Ofx([s_debit, new(amount, "DEVOLUCAO TED")]));
+        Assert.Equal(result, _bank[One].Result);
+    }
+
+    [Fact]
+    public void An_ofx_entry_whose_date_and_id_change_between_downloads_counts_once()
+    {
+        _bank.Import(Booking.Ofx([new(-50, One, Day: 12)]));
+        _bank.Import(Booking.Ofx([new(-7, "Other", Day: 11), new(-50, One, Day: 14)]));
+        Assert.Equal(("UNDERPAID", true), (_bank[One].Result, _bank[One].IsCountUncertain));
+    }
+
+    [Fact]
+    public void Without_a_listed_account_a_second_one_proves_nothing()
+    {
+        _bank.Accounts = new([]);
+        _bank.Import(s_debit);
+        _bank.Import(Booking.Camt("053", [new(-100, Two, "z")], account: PartnerAccount));
+        Assert.Equal("UNCLEAR", _bank[Two].Result);
     }
 
     [Fact]

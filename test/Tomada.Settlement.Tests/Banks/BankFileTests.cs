@@ -157,7 +157,6 @@ public class BankFileTests
             (Camt(good + Entry("1.001", "CRDT")), "'1.001' is not an amount"),
             (Camt(good + Entry("-1", "CRDT")), "'-1' is not an amount"),
             (Camt(good + Entry("1", "BOTH")), "neither a credit nor a debit"),
-            (Ofx(OfxTransfer("1.234")), "is not an amount"),
             (Ofx(OfxTransfer("1,2,3")), "'1,2,3' is not an amount"),
             (Ofx(OfxTransfer("1"))[..^10], "ends before </OFX>"),
             ("<OFX><STMTRS><STMTTRN><TRNAMT>1</OFX>", "no currency"),

@@ -65,6 +65,13 @@ public class PaymentOrderTests
     }
 
     [Fact]
+    public void Fees_are_shared_within_the_eea_in_every_currency()
+    {
+        PainFile file = s_writer.Write([Transfer(1, "pt-bbb", new(1, Currency.Brl))], s_now);
+        Assert.Equal(["SHAR"], Values(file, "ChrgBr"));
+    }
+
+    [Fact]
     public void Sepa_transfers_have_their_own_group_with_the_sepa_rules()
     {
         PainFile file = s_writer.Write(s_owed, s_now);

@@ -67,9 +67,9 @@ internal static class Duplicates
             return false;
         }
 
-        // Some banks number the entries of each OFX download anew.
+        // Some banks number the entries of each OFX download anew, and move a weekend's entries.
         bool idsDiffer = Differ(a.DetailId, b.DetailId) || Differ(a.EntryId, b.EntryId);
-        return days > 0 || (idsDiffer && formats.Any(each => each != "OFX"));
+        return (days > 0 || idsDiffer) && formats.Any(each => each != "OFX");
     }
 
     /// <summary>Returns whether two whole entries can describe one transfer.</summary>

@@ -20,6 +20,7 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
     private readonly HashSet<string> _taken = [];
 
     private ILookup<Money, JournalEntry>? _accepted;
+    private bool _hasSeveralAccounts;
 
     /// <summary>The shares of each payment that has any.</summary>
     public Dictionary<OwnPayment, List<EntryShare>> Shares { get; } = [];
@@ -50,8 +51,12 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
     public bool IsFree(JournalEntry entry) =>
         entry is { Assigned: null, Bank.IsFee: false } && !_taken.Contains(entry.Id);
 
-    public bool IsOwnAccount(BankEntry entry) => !input.ChecksAccount
-        || (entry.Account is { } account && input.Accounts.Owns(input.Company, account));
+    /// <summary>Without a listed account, the journal must have only one.</summary>
+    public bool IsOwnAccount(BankEntry entry) => input.ChecksAccount
+        ? entry.Account is { } account && input.Accounts.Accounts.Any(each =>
+            each.Company == input.Company && each.IsAccount(account)
+            && each.MayBeAt(entry.BankCode, entry.Branch))
+        : !_hasSeveralAccounts;
 
     public OwnPayment? Find(PaymentId id) =>
         _payments.TryGetValue(id, out OwnPayment? known) ? known : _payments[id] = input.Find(id);
@@ -59,6 +64,8 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
     public void Allocate(IReadOnlyList<JournalEntry> linked)
     {
         _accepted = linked.Where(each => each.Assigned is [_, ..]).ToLookup(x => x.Bank.Booked);
+        BankEntry[] undecided = [.. linked.Where(x => x.Assigned is null).Select(x => x.Bank)];
+        _hasSeveralAccounts = Differ(x => x.Account) || Differ(x => x.BankCode);
         foreach (JournalEntry entry in linked)
         {
             if (entry.Assigned is { } assigned)
@@ -73,6 +80,9 @@ internal sealed class EntryAllocation(MatchInput input, IReadOnlyList<PaymentOrd
 
         LinkReversals(linked.Where(each => each.Bank.IsReversal && IsFree(each)));
         Reversals.AddRange(linked.Where(each => each.Bank.IsReversal && IsFree(each)));
+
+        bool Differ(Func<BankEntry, string?> read) =>
+            undecided.Select(read).OfType<string>().Distinct().Skip(1).Any();
     }
 
     private void Add(OwnPayment payment, EntryShare share)

@@ -157,7 +157,7 @@ internal sealed class EntrySuggestions(
 
     /// <summary>
     /// While a confirmation is at stake, any equal amount that goes back is a doubt, and so is a
-    /// part of it that goes back to the same party. Fees can change a return's amount.
+    /// part of it that goes back to the same party. Fees can take up to half of a return.
     /// </summary>
     private bool MayUndo(BankEntry entry, OwnPayment payment, EntryShare paid)
     {
@@ -177,9 +177,14 @@ internal sealed class EntrySuggestions(
             || Math.Abs(value ?? 0) == paid.Amount;
         if (!isEqual)
         {
+            (long back, long sent) =
+                (Math.Abs(entry.Amount.Amount), Math.Abs(original.Amount.Amount));
+            bool mayLackFee = back < sent && back >= sent / 2
+                && entry.Amount.Currency == original.Amount.Currency
+                && !Duplicates.Differ(entry.EndToEndId, original.EndToEndId);
             return isOpen && isOpposite && (entry.IsReversal
-                ? isSameParty || HasName(entry, NamesOf(payment))
-                : isSameParty && Math.Abs(entry.Amount.Amount) < Math.Abs(original.Amount.Amount));
+                ? isSameParty || mayLackFee || HasName(entry, NamesOf(payment))
+                : isSameParty && back < sent);
         }
 
         // A return can come from an account of the bank.

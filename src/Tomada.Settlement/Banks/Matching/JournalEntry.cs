@@ -42,9 +42,13 @@ public sealed record JournalEntry(
                     BinaryPrimitives.ReadInt64BigEndian(statement.ToArray()), file.Format!);
             }
 
-            // Equal entries in one statement are separate transfers.
+            // Earlier releases did not read the bank and the branch, and an entry keeps its ID.
             byte[] stored = StoredEntry.Write(entry);
-            Digest content = Digest.Of(stored);
+            Digest content = Digest.Of((entry.BankCode ?? entry.Branch) is null
+                ? stored
+                : StoredEntry.Write(entry with { BankCode = null, Branch = null }));
+
+            // Equal entries in one statement are separate transfers.
             int repeat = repeats.GetValueOrDefault((source.Statement, content));
             repeats[(source.Statement, content)] = repeat + 1;
             Digest id = repeat == 0 ? content : Digest.Of(content.ToArray(), Bytes(repeat));

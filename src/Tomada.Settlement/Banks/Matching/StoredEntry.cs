@@ -44,6 +44,12 @@ public static class StoredEntry
             to.Write(text);
         }
 
+        if ((entry.BankCode ?? entry.Branch) is not null)
+        {
+            to.Write(entry.BankCode ?? "");
+            to.Write(entry.Branch ?? "");
+        }
+
         return bytes.ToArray();
     }
 
@@ -74,6 +80,8 @@ public static class StoredEntry
             Doubt = Text(),
             Texts =
                 [.. Enumerable.Range(0, from.Read7BitEncodedInt()).Select(_ => from.ReadString())],
+            BankCode = from.BaseStream.Position < stored.Length ? Text() : null,
+            Branch = from.BaseStream.Position < stored.Length ? Text() : null,
         };
 
         int? Number() => from.ReadInt32() is >= 0 and var number ? number : null;

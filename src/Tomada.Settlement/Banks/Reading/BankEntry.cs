@@ -12,6 +12,12 @@ public sealed record BankEntry
     /// <summary>The IBAN or number of the statement's account, without spaces.</summary>
     public string? Account { get; init; }
 
+    /// <summary>The national code of that account's bank, if the file states it apart.</summary>
+    public string? BankCode { get; init; }
+
+    /// <summary>The branch of that account, if the file states it apart.</summary>
+    public string? Branch { get; init; }
+
     /// <summary>The booking day in the bank's time zone, or else the value day.</summary>
     public DateOnly? Day { get; init; }
 

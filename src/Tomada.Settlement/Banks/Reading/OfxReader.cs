@@ -19,6 +19,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
     private bool _isPending;
     private bool _isConverted;
     private string? _repeated;
+    private DateOnly? _downloadedOn;
 
     public static bool Recognizes(string head) => Start().IsMatch(head);
 
@@ -54,18 +55,22 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
     }
 
     /// <summary>Reads a signed amount. Its last comma or point is the decimal separator.</summary>
-    private static Money AmountOf(string written, string currency)
+    /// <returns>The amount, and whether it had a fraction of a cent, which is left out.</returns>
+    private static (Money Amount, bool IsCut) AmountOf(string written, string currency)
     {
         Match form = Amount().Match(written);
         if (!form.Success)
         {
             // This throws, with the text as the bank wrote it.
-            return BankAmounts.Parse(written, currency);
+            return (BankAmounts.Parse(written, currency), false);
         }
 
         string whole = string.Concat(form.Groups["whole"].Value.Where(char.IsAsciiDigit));
-        Money amount = BankAmounts.Parse($"0{whole}.{form.Groups["cents"].Value}", currency);
-        return written[0] == '-' ? -amount : amount;
+        string cents = form.Groups["cents"].Value.TrimEnd('0');
+        int decimals = BankAmounts.Parse($"0{whole}", currency).Currency.Exponent;
+        Money amount =
+            BankAmounts.Parse($"0{whole}.{cents[..Math.Min(decimals, cents.Length)]}", currency);
+        return (written[0] == '-' ? -amount : amount, cents.Length > decimals);
     }
 
     private void Apply(string tag, string value)
@@ -92,7 +97,10 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
                 when _isInTransfer && value.Length > 0:
                 _repeated = _transfer.TryAdd(tag, value) ? _repeated : tag;
                 break;
-            case "CURDEF" or "ACCTID" or "DTSTART" or "DTEND"
+            case "DTSERVER":
+                _downloadedOn = BankValues.Day(value, DayFormat);
+                break;
+            case "CURDEF" or "BANKID" or "BRANCHID" or "ACCTID" or "DTSTART" or "DTEND"
                 when !_isInTransfer && value.Length > 0:
                 _ = _statement.TryAdd(tag, value);
                 break;
@@ -120,15 +128,23 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             ?? _statement.GetValueOrDefault("CURDEF")
             ?? throw new FormatException(
                 "the statement has no currency (CURDEF); ask your bank for a valid file");
-        Money amount = AmountOf(Field("TRNAMT")!, currency.ToUpperInvariant());
+        (Money amount, bool isCut) = AmountOf(Field("TRNAMT")!, currency.ToUpperInvariant());
         string? type = Field("TRNTYPE")?.ToUpperInvariant();
         bool hasWrongSign = type == (amount.Amount > 0 ? "DEBIT" : "CREDIT") && amount.Amount != 0;
         amount = hasWrongSign && amount.Amount > 0 ? -amount : amount;
         ImmutableArray<string> texts = Texts();
+        DateOnly? day = BankValues.Day(Field("DTPOSTED") ?? Field("DTTRAN"), DayFormat);
+        DateOnly? from = BankValues.Day(_statement.GetValueOrDefault("DTSTART"), DayFormat);
+        DateOnly? until = BankValues.Day(_statement.GetValueOrDefault("DTEND"), DayFormat);
+
+        // Some banks list scheduled transfers, which only their date marks.
+        bool isScheduled = day > until || (day > _downloadedOn && !(_downloadedOn < from));
         return new BankEntry
         {
             Account = BankValues.Account(_statement.GetValueOrDefault("ACCTID")),
-            Day = BankValues.Day(Field("DTPOSTED") ?? Field("DTTRAN"), DayFormat),
+            BankCode = BankValues.Id(_statement.GetValueOrDefault("BANKID")),
+            Branch = BankValues.Id(_statement.GetValueOrDefault("BRANCHID")),
+            Day = day,
             Amount = amount,
             Booked = amount,
             EntryId = BankValues.Id(Field("FITID")),
@@ -137,11 +153,13 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
             CounterpartyAccount = BankValues.Account(Field("ACCTID")),
             IsReversal = texts.Any(Reversal().IsMatch),
             IsFee = amount.Amount < 0 && (type is "FEE" or "SRVCHG" || texts.Any(Fee().IsMatch)),
-            IsPending = _isPending || type == "HOLD",
+            IsPending = _isPending || type == "HOLD" || isScheduled,
             Statement = _statements - 1,
-            CoversFrom = BankValues.Day(_statement.GetValueOrDefault("DTSTART"), DayFormat),
-            CoversUntil = BankValues.Day(_statement.GetValueOrDefault("DTEND"), DayFormat),
-            Doubt = Doubt(hasWrongSign),
+            CoversFrom = from,
+            CoversUntil = until,
+            Doubt = isCut
+                ? $"the amount {BankValues.Shorten(Field("TRNAMT")!, 40)} has a fraction of a cent"
+                : Doubt(hasWrongSign),
         };
     }
 

@@ -71,8 +71,7 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
             Account("DbtrAcct", route.Payer),
             Bank("DbtrAgt", route.Payer)
                 ?? Part("DbtrAgt", Part("FinInstnId", Other("NOTPROVIDED"))),
-            // SEPA has only SLEV. Elsewhere the payer bears the fees, so the whole amount arrives.
-            Part("ChrgBr", route.IsSepa ? "SLEV" : "DEBT"),
+            Part("ChrgBr", route.FeeBearer),
             group.Transfers.Select(Transfer));
     }
 

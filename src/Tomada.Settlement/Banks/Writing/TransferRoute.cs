@@ -20,8 +20,21 @@ internal sealed record TransferRoute(PaymentAccount Payer, PaymentAccount Payee,
     public bool NeedsPlainText => IsSepa || IsAbroad;
 
     /// <summary>Whether banks require both addresses, as they do outside the EEA.</summary>
-    public bool NeedsAddresses =>
-        IsAbroad && !(s_eea.Contains(CountryOf(Payer)) && s_eea.Contains(CountryOf(Payee)));
+    public bool NeedsAddresses => IsAbroad && !IsWithinEea;
+
+    /// <summary>
+    /// Who bears the banks' fees. SEPA has only SLEV, and PSD2 (Article 62) prescribes shared fees
+    /// within the EEA. Elsewhere the payer bears them, so that the whole amount arrives.
+    /// </summary>
+    public string FeeBearer => (IsSepa, IsWithinEea) switch
+    {
+        (true, _) => "SLEV",
+        (_, true) => "SHAR",
+        _ => "DEBT",
+    };
+
+    private bool IsWithinEea =>
+        s_eea.Contains(CountryOf(Payer)) && s_eea.Contains(CountryOf(Payee));
 
     private bool IsAbroad =>
         CountryOf(Payer) is { } from && CountryOf(Payee) is { } to && from != to;

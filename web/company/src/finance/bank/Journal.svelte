@@ -19,8 +19,8 @@
 
   const doubts = $derived(bank.data?.[0].payments.filter((each) => each.needsReview) ?? []);
 
-  const decide: Decide = async (action, subject, references) => {
-    await control.post('/bank/decisions', { action, subject, references });
+  const decide: Decide = async (action, subject, references, keptBy) => {
+    await control.post('/bank/decisions', { action, subject, references, keptBy });
     bank.refresh();
   };
 </script>

@@ -23,6 +23,7 @@
   const due = $derived(owed.filter((each) => each.toPay !== null));
   let version = $state(9);
   let date = $state('');
+  const keptBy = $state<Record<string, string | undefined>>({});
   let created = $state.raw<Schemas['NewPaymentFile']>();
   const isOutdated = $derived(files.some((each) => each.id === created?.file?.id && each.isOutdated));
   let pix = $state.raw<Schemas['PixCode']>();
@@ -59,14 +60,26 @@
           <Action label={$t('pix')} meaning={$t('pix.means')} needs="money" act={() => showPix(match.reference)} />
         {/if}
         {#if match.hold !== null}
+          {@const isPartlyBack = match.result === 'RETURNED' && match.booked.amount > 0}
           <Action
             label={$t('release')}
             meaning={$t('release.means')}
             needs="money"
             danger
-            act={() => decide('RELEASE', match.reference)}
+            ready={!isPartlyBack || keptBy[match.reference] !== undefined}
+            act={() => decide('RELEASE', match.reference, undefined, keptBy[match.reference])}
           >
             <Title {match} />
+            {#if isPartlyBack}
+              <label class="field">
+                <span>{$t('keptBy', { amount: $cash(match.booked) })}</span>
+                <select bind:value={keptBy[match.reference]}>
+                  <option value={undefined} disabled></option>
+                  <option value="BANK">{$t('keptBy.bank')}</option>
+                  <option value="PAYEE">{$t('keptBy.payee')}</option>
+                </select>
+              </label>
+            {/if}
           </Action>
         {/if}
       </div>

@@ -11,6 +11,7 @@ export type Entry = Schemas['BankEntry'];
 /** Stores a decision on an entry's ID or a payment's reference. */
 export type Decide = (
   action: 'ACCEPT' | 'DISMISS' | 'RELEASE' | 'UNDO', subject: string, references?: string[],
+  keptBy?: string,
 ) => Promise<unknown>;
 
 /** `BankFileLimits.FileBytesMax`, in MiB. */

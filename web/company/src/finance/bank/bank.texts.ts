@@ -10,8 +10,8 @@ export const t = texts({
     'Somente quem cuida dos pagamentos pode ver os extratos. Peça acesso ao administrador.',
   ],
   noAccount: [
-    'Your own bank account is not listed, so the statement of any account counts.',
-    'A conta da sua empresa não está cadastrada, então o extrato de qualquer conta é aceito.',
+    'Your own bank account is not listed, so statements are not checked against it.',
+    'A conta da sua empresa não está cadastrada, então os extratos não são conferidos com ela.',
   ],
   'noAccount.add': ['Edit bank accounts', 'Editar contas bancárias'],
 
@@ -246,6 +246,9 @@ export const t = texts({
     + 'Recupere esse valor primeiro.',
   ],
   release: ['Allow another transfer', 'Liberar outra transferência'],
+  keptBy: ['Who kept the {amount} that did not come back?', 'Quem ficou com os {amount} que não voltaram?'],
+  'keptBy.bank': ['A bank, so pay the whole amount', 'Um banco: pagar o valor inteiro'],
+  'keptBy.payee': ['The payee, so pay the rest', 'O recebedor: pagar o restante'],
   'release.means': [
     'Do this only if your bank has not paid it and never will, for example because it rejected '
     + 'the file. Otherwise you pay twice. After a partial payment, the missing amount is ordered.',
