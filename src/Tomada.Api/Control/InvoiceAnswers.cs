@@ -20,6 +20,10 @@ public sealed record InvoiceListAnswer(
 /// <param name="Files">The names of its files.</param>
 /// <param name="Problems">What you must correct before you can issue it.</param>
 /// <param name="Warnings">What you should check before you issue it.</param>
+/// <param name="Cancels">The number of the document that it cancels. Its amounts are the opposite.
+/// </param>
+/// <param name="Replaces">The number of the canceled document whose place it takes.</param>
+/// <param name="CanceledBy">The number of the document that has canceled it.</param>
 public sealed record InvoiceAnswer(
     string Number,
     string Buyer,
@@ -28,7 +32,10 @@ public sealed record InvoiceAnswer(
     InvoiceAmountsAnswer Amounts,
     InvoiceFilesAnswer Files,
     string[] Problems,
-    string[] Warnings);
+    string[] Warnings,
+    string? Cancels = null,
+    string? Replaces = null,
+    string? CanceledBy = null);
 
 /// <summary>The sums of an invoice. Those of a credit note are negative.</summary>
 /// <param name="Net">The amount without tax.</param>
@@ -43,7 +50,9 @@ public sealed record InvoiceAmountsAnswer(Money Net, Money Tax, Money Rounding, 
 /// decimals.</param>
 /// <param name="Annex">The list of its charges, as CSV.</param>
 /// <param name="NotaFiscal">The data for a nota fiscal, as CSV; null outside Brazil.</param>
-public sealed record InvoiceFilesAnswer(string Pdf, string? Ubl, string Annex, string? NotaFiscal);
+/// <param name="DraftUbl">A draft's EN 16931 document, which is only for validation.</param>
+public sealed record InvoiceFilesAnswer(
+    string Pdf, string? Ubl, string Annex, string? NotaFiscal, string? DraftUbl = null);
 
 /// <summary>An invoice or credit note that another company should send.</summary>
 /// <param name="Seller">The ID of that company.</param>
@@ -56,4 +65,7 @@ public sealed record ExpectedInvoiceAnswer(
 /// <param name="Buyer">Issue only the invoices to this company. Default: all.</param>
 /// <param name="Language">`en` or `pt`. Default: `pt` for a buyer in Brazil or Portugal, and
 /// otherwise `en`.</param>
-public sealed record IssueInvoicesRequest(string? Buyer = null, string? Language = null);
+/// <param name="Replace">The number of an issued invoice. It is canceled and issued again with
+/// today's company details, and no draft is issued.</param>
+public sealed record IssueInvoicesRequest(
+    string? Buyer = null, string? Language = null, string? Replace = null);

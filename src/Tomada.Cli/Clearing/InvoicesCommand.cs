@@ -21,7 +21,8 @@ internal static class InvoicesCommand
         fiscal. Tomada issues no notas fiscais and gives no tax advice.
 
         An invoice is a draft until you issue it, and then never changes. The names, addresses and
-        tax IDs come from accounts.json. With --issue, the exit code is 1 if a draft remains.
+        tax IDs come from accounts.json. If they were wrong, correct them and use --replace. With
+        --issue, the exit code is 1 if a draft remains.
 
         Examples:
           tomada company invoices 3 --data aratu
@@ -33,6 +34,13 @@ internal static class InvoicesCommand
 
     private static readonly Option<bool> s_issue =
         new("--issue") { Description = "Issue the drafts. This cannot be undone." };
+
+    private static readonly Option<string?> s_replace = new("--replace")
+    {
+        Description = "Cancel this issued invoice by a credit note, and issue it again with "
+            + "today's company details. Default: none.",
+        HelpName = "NUMBER",
+    };
 
     private static readonly Option<CompanyId?> s_buyer = new("--buyer")
     {
@@ -59,7 +67,7 @@ internal static class InvoicesCommand
     {
         Command command = new("invoices", Help)
         {
-            s_period, s_data, s_issue, s_buyer, s_language, s_out, s_json,
+            s_period, s_data, s_issue, s_replace, s_buyer, s_language, s_out, s_json,
         };
         command.SetAction(RunAsync);
         return command;
@@ -76,9 +84,15 @@ internal static class InvoicesCommand
             throw new UserException(ExitCodes.Usage, "--buyer needs --issue; add it");
         }
 
+        string? replaced = parsed.GetValue(s_replace);
+        if (replaced is not null && issues)
+        {
+            throw new UserException(ExitCodes.Usage, "use either --issue or --replace");
+        }
+
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
-        InvoiceListAnswer list = await (issues
-            ? control.IssueInvoicesAsync(period, new(buyer, language), stop)
+        InvoiceListAnswer list = await (issues || replaced is not null
+            ? control.IssueInvoicesAsync(period, new(buyer, language, replaced), stop)
             : control.InvoicesAsync(period, stop));
         bool isJson = parsed.GetValue(s_json);
         if (isJson)
@@ -117,7 +131,9 @@ internal static class InvoicesCommand
         {
             yield return $"{each.Number}: {KindOf(each.Amounts)} to "
                 + $"{names[CompanyId.Parse(each.Buyer)]}, "
-                + (each.IssuedOn is { } day ? $"issued on {day}" : "draft");
+                + (each.IssuedOn is { } day ? $"issued on {day}" : "draft")
+                + (each.CanceledBy is { } later ? $", canceled by {later}" : "")
+                + (each.Replaces is { } earlier ? $", replaces {earlier}" : "");
             yield return $"  {Describe(each.Amounts)}";
             foreach (string text in each.Problems.Select(x => $"  Cannot be issued. {x}")
                 .Concat(each.Warnings.Select(x => $"  Warning: {x}")))

@@ -34,6 +34,7 @@ internal sealed class InvoiceEndpoints(
         [".zip"] = ZipType,
         [".pdf"] = "application/pdf",
         [".xml"] = "application/xml",
+        [".ubl"] = "application/xml",
         [".csv"] = "text/csv",
     };
 
@@ -47,7 +48,7 @@ internal sealed class InvoiceEndpoints(
                 context, null, each => each.ListAsync(context.RequestAborted)));
         routes.Post<IssueInvoicesRequest, InvoiceListAnswer>(
             new("/invoices/{period:int}/issued", "issueInvoices", StaffRole.Money,
-                "Issue the drafts that have no problems. This cannot be undone.", s_period),
+                "Issue the drafts that have no problems, or replace an issued invoice.", s_period),
             async (request, context) =>
             {
                 CompanyId? buyer = BuyerOf(request);
@@ -55,7 +56,7 @@ internal sealed class InvoiceEndpoints(
                 await issuing.WaitAsync(context.RequestAborted);
                 try
                 {
-                    return await self().IssueAsync(context, request.Language, buyer);
+                    return await self().IssueAsync(context, request, buyer);
                 }
                 finally
                 {
@@ -67,13 +68,15 @@ internal sealed class InvoiceEndpoints(
             new("/invoices/{period:int}/file", "getInvoiceFile", StaffRole.Look,
                 "Download one or all files of a period's invoices and drafts.",
                 s_period, s_name, s_language),
-            new ControlBodies(null, typeof(string), [.. s_types.Values]),
+            new ControlBodies(null, typeof(string), [.. s_types.Values.Distinct()]),
             context => self().DownloadAsync(context));
     }
 
     private Task<InvoiceListAnswer> IssueAsync(
-        HttpContext context, string? language, CompanyId? buyer) => UseAsync(
-        context, language, each => each.IssueAsync(buyer, ledger.Now(), context.RequestAborted));
+        HttpContext context, IssueInvoicesRequest request, CompanyId? buyer) => UseAsync(
+        context, request.Language, each => request.Replace is { } number
+            ? each.ReplaceAsync(number, ledger.Now(), context.RequestAborted)
+            : each.IssueAsync(buyer, ledger.Now(), context.RequestAborted));
 
     private async Task DownloadAsync(HttpContext context)
     {

@@ -97,15 +97,21 @@ internal sealed record Invoice(
     InvoiceTexts Texts,
     DateOnly? IssuedOn = null)
 {
+    /// <summary>The issued document that this one cancels in full, with the same amounts.</summary>
+    public InvoiceAnswer? Cancels { get; init; }
+
+    /// <summary>The canceled document whose place this one takes.</summary>
+    public InvoiceAnswer? Replaces { get; init; }
+
     /// <summary>EN 16931 allows amounts with at most two decimals.</summary>
     public bool FitsUbl => Currency.Exponent <= 2;
 
     public Currency Currency => Charges.Key.Currency;
 
-    public bool IsCreditNote => Charges.Total.Amount < 0;
+    public bool IsCreditNote => (Sign < 0) != (Cancels is not null);
 
     /// <summary>A credit note shows the amounts that it returns as positive.</summary>
-    public int Sign => IsCreditNote ? -1 : 1;
+    public int Sign => Charges.Total.Amount < 0 ? -1 : 1;
 
     public bool IsPeppol => Seller.IsOnPeppol && Buyer.IsOnPeppol;
 
@@ -118,7 +124,8 @@ internal sealed record Invoice(
                 $"{name}.pdf",
                 IssuedOn is not null && FitsUbl ? $"{name}.xml" : null,
                 $"{name}.csv",
-                Seller.IsBrazilian ? $"{name}-nota-fiscal.csv" : null);
+                Seller.IsBrazilian && Cancels is null ? $"{name}-nota-fiscal.csv" : null,
+                IssuedOn is null && FitsUbl ? $"{name}.ubl" : null);
         }
     }
 

@@ -1,17 +1,28 @@
 using Tomada.Primitives;
+using Tomada.Settlement.Banks;
 
 namespace Tomada.Settlement.Invoices;
 
 /// <summary>Finds what a person must correct or check before an invoice is issued.</summary>
 internal static class InvoiceChecks
 {
-    public static IEnumerable<string> Problems(Invoice invoice, InvoiceTexts t) =>
-        from party in (InvoiceParty[])[invoice.Seller, invoice.Buyer]
-        let fields = string.Join(", ", Missing(invoice, party, t))
-        where fields.Length > 0
-        select t[
-            $"The company details of {party.Company} lack: {fields}.",
-            $"Faltam nos dados da empresa {party.Company}: {fields}."];
+    public static IEnumerable<string> Problems(Invoice invoice, InvoiceTexts t)
+    {
+        InvoiceParty[] parties = [invoice.Seller, invoice.Buyer];
+        foreach (string problem in parties.SelectMany(each => Problems(invoice, each, t)))
+        {
+            yield return problem;
+        }
+
+        if (PdfPages.FindUnprintable(parties.SelectMany(x => x.Texts)) is { Length: > 0 } letters)
+        {
+            yield return t[
+                $"The PDF cannot show '{letters}' in the company details. Write them in other "
+                + "letters.",
+                $"O PDF não consegue mostrar '{letters}' nos dados das empresas. Escreva-os com "
+                + "outras letras."];
+        }
+    }
 
     public static IEnumerable<string> Warnings(Invoice invoice, InvoiceTexts t)
     {
@@ -50,6 +61,74 @@ internal static class InvoiceChecks
                 $"It gets no UBL file, because {invoice.Currency} has more than two decimals.",
                 $"Ela não terá arquivo UBL, pois {invoice.Currency} tem mais de duas decimais."];
         }
+    }
+
+    private static IEnumerable<string> Problems(Invoice invoice, InvoiceParty party, InvoiceTexts t)
+    {
+        CompanyId company = party.Company;
+        if (string.Join(", ", Missing(invoice, party, t)) is { Length: > 0 } fields)
+        {
+            yield return t[
+                $"The company details of {company} lack: {fields}.",
+                $"Faltam nos dados da empresa {company}: {fields}."];
+        }
+
+        foreach ((string field, string value) in Invalid(party, t))
+        {
+            yield return t[
+                $"The {field} of {company}, '{value}', is not valid. Check its digits.",
+                $"O {field} de {company}, '{value}', não é válido. Confira os dígitos."];
+        }
+
+        if (NeededRegister(invoice, party) is { } register)
+        {
+            yield return t[
+                $"Peppol needs the {register} number of {company}. Enter it as its registration.",
+                $"O Peppol exige o número {register} de {company}. Informe-o como registro."];
+        }
+    }
+
+    private static IEnumerable<(string Field, string Value)> Invalid(
+        InvoiceParty party, InvoiceTexts t)
+    {
+        if (party is { IsBrazilian: true, TaxId: { } cnpj }
+            && !PixKeys.IsTaxId(CompanyNumbers.Compact(cnpj)))
+        {
+            yield return ("CNPJ", cnpj);
+        }
+
+        if (party.VatId is { } vatId && !CompanyNumbers.IsVatId(vatId))
+        {
+            yield return (t["VAT ID", "número de IVA"], party.TaxId!);
+        }
+
+        if (party.Endpoint is (var scheme, { } endpoint)
+            && !CompanyNumbers.IsValid(scheme, endpoint))
+        {
+            yield return (t["Peppol endpoint", "endereço Peppol"], $"{scheme}:{endpoint}");
+        }
+
+        if (party.Registration is (var register, { } id) && !CompanyNumbers.IsValid(register, id))
+        {
+            yield return (t["registration", "registro"], $"{register}:{id}");
+        }
+    }
+
+    /// <summary>Applies Peppol's rules NL-R-003, NL-R-005, DK-R-002 and DK-R-014.</summary>
+    private static string? NeededRegister(Invoice invoice, InvoiceParty party)
+    {
+        if (!invoice.IsPeppol || party.Country != invoice.Seller.Country)
+        {
+            return null;
+        }
+
+        bool hasLegalId = party.Registration.Id is not null || party.VatId is null;
+        return (party.Country, party.Registration.Scheme) switch
+        {
+            ("NL", not ("0106" or "0190")) when hasLegalId => "KVK",
+            ("DK", not "0184") when party == invoice.Seller => "CVR",
+            _ => null,
+        };
     }
 
     private static IEnumerable<string> Missing(Invoice invoice, InvoiceParty party, InvoiceTexts t)

@@ -10,7 +10,11 @@ public static class InvoiceLimits
     public const int RowsMax = 500_000;
 
     /// <summary>
-    /// Different non-ASCII characters in one PDF. Further ones are printed as question marks.
+    /// Different non-ASCII characters in the company details of one invoice. With more, it stays a
+    /// draft.
     /// </summary>
-    public const int PdfLettersMax = 150;
+    public const int DetailLettersMax = 130;
+
+    /// <summary>The same for a whole PDF, whose own texts have some too.</summary>
+    public const int PdfLettersMax = DetailLettersMax + 20;
 }

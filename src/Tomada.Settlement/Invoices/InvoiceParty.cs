@@ -7,6 +7,11 @@ namespace Tomada.Settlement.Invoices;
 /// <summary>The details of a seller or buyer, without characters that cannot be printed.</summary>
 internal sealed class InvoiceParty(CompanyId company, PaymentAccount? details)
 {
+    // Each group has a combining accent, and pairs of a plain letter and the accented one.
+    private const string Accents = "\u0300aàeèiìoòuù \u0301aáeéiíoóuúyýcćnńsśzź "
+        + "\u0302aâeêiîoôuû \u0303aãnñoõ \u0308aäeëiïoöuü \u030Aaåuů \u0327cçsş "
+        + "\u030Ccčeěnňrřsšzž";
+
     public CompanyId Company => company;
 
     public string? LegalName { get; } = Clean(details?.LegalName) ?? Clean(details?.Name);
@@ -32,7 +37,14 @@ internal sealed class InvoiceParty(CompanyId company, PaymentAccount? details)
 
     public (string? Scheme, string? Id) Endpoint { get; } = Split(Clean(details?.Peppol));
 
-    public (string? Scheme, string? Id) Registration { get; } = Split(Clean(details?.Registration));
+    public (string? Scheme, string? Id) Registration { get; } =
+        Split(Clean(details?.Registration), details?.Country ?? company.CountryCode);
+
+    /// <summary>The details that are printed.</summary>
+    public IEnumerable<string> Texts => new[]
+    {
+        LegalName, TaxId, Address, Postcode, Town, State, Email, Phone, Registration.Id,
+    }.OfType<string>();
 
     public bool IsBrazilian => Country == "BR";
 
@@ -44,8 +56,9 @@ internal sealed class InvoiceParty(CompanyId company, PaymentAccount? details)
     /// VAT ID, although it can start with letters.
     /// </summary>
     public string? VatId =>
-        string.Concat((TaxId ?? "").Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant()
-            is [>= 'A', >= 'A', _, ..] id && !IsBrazilian ? id : null;
+        CompanyNumbers.Compact(TaxId ?? "") is [>= 'A', >= 'A', _, ..] id && !IsBrazilian
+            ? id
+            : null;
 
     /// <summary>Removes control and invisible characters. Returns null if nothing is left.
     /// </summary>
@@ -58,13 +71,31 @@ internal sealed class InvoiceParty(CompanyId company, PaymentAccount? details)
                 UnicodeCategory.Control => " ",
                 _ => each.ToString(),
             }));
-        string[] words = visible.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
+        string[] words =
+            Compose(visible).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         return words.Length == 0 ? null : string.Join(' ', words);
     }
 
-    private static (string? Scheme, string? Id) Split(string? text) =>
-        text?.Split(':', 2) is [var scheme, { Length: > 0 } id]
-            && (scheme == "EM" || (scheme.Length == 4 && scheme.All(char.IsAsciiDigit)))
-            ? (scheme, id)
-            : (null, text);
+    /// <summary>Joins letters and their accents, which some systems store apart. The program has no
+    /// Unicode tables, so <see cref="string.Normalize()"/> would not.</summary>
+    private static string Compose(string text) => Accents.Split(' ')
+        .Where(group => text.Contains(group[0], StringComparison.Ordinal))
+        .SelectMany(group => (group[1..] + group[1..].ToUpperInvariant()).Chunk(2)
+            .Select(pair => (Apart: $"{pair[0]}{group[0]}", Joined: $"{pair[1]}")))
+        .Aggregate(text, (all, each) =>
+            all.Replace(each.Apart, each.Joined, StringComparison.Ordinal));
+
+    private static (string? Scheme, string? Id) Split(string? text, string country = "")
+    {
+        if (text is null)
+        {
+            return default;
+        }
+
+        (string? scheme, string id) = text.Split(':', 2) is [var named, { Length: > 0 } rest]
+            && (named == "EM" || (named.Length == 4 && named.All(char.IsAsciiDigit)))
+            ? (named, rest)
+            : (CompanyNumbers.SchemeOf(country, text), text);
+        return (scheme, CompanyNumbers.Normalize(scheme, id));
+    }
 }

@@ -51,16 +51,27 @@ public sealed class InvoiceTexts
         _ => $"{Number(category.Percent, "0.####")}%",
     };
 
-    internal string Terms(Invoice invoice) => this[
-        $"This amount is settled by netting in Tomada settlement period {invoice.Period}. Do not "
-        + "pay it separately. Make only the payments that the period lists.",
-        $"Este valor é liquidado por compensação no período {invoice.Period} do Tomada. Não o "
-        + "pague separadamente. Faça apenas os pagamentos listados no período."];
+    internal string Terms(Invoice invoice) => invoice.Cancels is { Number: var old }
+        ? this[
+            $"This document cancels {old} in full. A new one replaces it, and no payment changes.",
+            $"Este documento cancela {old}. Outro o substitui, e nenhum pagamento muda."]
+        : this[
+            $"This amount is settled by netting in Tomada settlement period {invoice.Period}. Do "
+            + "not pay it separately. Make only the payments that the period lists.",
+            $"Este valor é liquidado por compensação no período {invoice.Period} do Tomada. Não o "
+            + "pague separadamente. Faça apenas os pagamentos listados no período."];
 
     internal string Annex => this["List of charges", "Relação das cobranças"];
 
     internal IEnumerable<string> Notes(Invoice invoice)
     {
+        if (invoice.Replaces is { Number: var old })
+        {
+            yield return this[
+                $"This document replaces {old}, which was canceled.",
+                $"Este documento substitui {old}, que foi cancelado."];
+        }
+
         if (invoice.Charges.Taxes.Any(each => each.Category == TaxCategory.ReverseCharge))
         {
             yield return this[

@@ -69,8 +69,8 @@ internal sealed class InvoiceUbl(Invoice invoice)
     [
         Field("CustomizationID", invoice.IsPeppol ? $"{En16931}#compliant#{Peppol}3.0" : En16931),
         Field("ProfileID", invoice.IsPeppol ? $"{Peppol}01:1.0" : null),
-        Field("ID", invoice.Number),
-        Field("IssueDate", Day(invoice.IssuedOn)),
+        Field("ID", invoice.IssuedOn is null ? $"DRAFT-{invoice.Number}" : invoice.Number),
+        Field("IssueDate", Day(invoice.IssuedOn ?? invoice.Charges.Until)),
         Field($"{_kind}TypeCode", invoice.IsCreditNote ? "381" : "380"),
         Field("Note", string.Join(' ', _texts.Notes(invoice))),
         Field("DocumentCurrencyCode", invoice.Currency.Code),
@@ -79,10 +79,12 @@ internal sealed class InvoiceUbl(Invoice invoice)
             "InvoicePeriod",
             Field("StartDate", Day(invoice.Charges.From)),
             Field("EndDate", Day(invoice.Charges.Until))),
-        invoice.Corrected.Values.Select(each => Group("BillingReference", Group(
-            "InvoiceDocumentReference",
-            Field("ID", each.Number),
-            Field("IssueDate", each.IssuedOn)))),
+        new[] { invoice.Cancels, invoice.Replaces }.OfType<InvoiceAnswer>()
+            .Concat(invoice.Corrected.Values)
+            .Select(each => Group("BillingReference", Group(
+                "InvoiceDocumentReference",
+                Field("ID", each.Number),
+                Field("IssueDate", each.IssuedOn)))),
         Group(
             "AdditionalDocumentReference",
             Field("ID", invoice.Files.Annex),

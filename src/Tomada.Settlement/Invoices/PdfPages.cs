@@ -1,3 +1,4 @@
+using System.Text;
 using UglyToad.PdfPig.Content;
 using UglyToad.PdfPig.Core;
 using UglyToad.PdfPig.Fonts.TrueType;
@@ -27,6 +28,10 @@ internal sealed class PdfPages : IDisposable
     private const double Top = 792;
     private const double Bottom = 64;
     private const double Leading = 1.45;
+
+    // Both weights of the font have the same characters.
+    private static readonly Lazy<TrueTypeFont> s_font =
+        new(() => Parse(Read("NotoSans-Regular.ttf")));
 
     private readonly PdfDocumentBuilder _document = new();
     private readonly List<PdfPageBuilder> _pages = [];
@@ -102,14 +107,32 @@ internal sealed class PdfPages : IDisposable
 
     public void Dispose() => _document.Dispose();
 
-    private Font Load(string name)
+    /// <summary>Returns the first characters that a PDF with these texts could not show.</summary>
+    public static string FindUnprintable(IEnumerable<string> texts)
+    {
+        Rune[] letters =
+            [.. string.Concat(texts).EnumerateRunes().Where(each => !each.IsAscii).Distinct()];
+        return string.Concat(letters.Where((each, i) => i >= InvoiceLimits.DetailLettersMax
+            || !each.IsBmp
+            || s_font.Value.WindowsUnicodeCMap.CharacterCodeToGlyphIndex(each.Value) == 0)
+            .Take(10));
+    }
+
+    private static byte[] Read(string name)
     {
         using Stream resource = typeof(PdfPages).Assembly.GetManifestResourceStream(name)!;
         byte[] bytes = new byte[resource.Length];
         resource.ReadExactly(bytes);
-        return new(
-            _document.AddTrueTypeFont(bytes),
-            TrueTypeFontParser.Parse(new TrueTypeDataBytes(bytes)));
+        return bytes;
+    }
+
+    private static TrueTypeFont Parse(byte[] font) =>
+        TrueTypeFontParser.Parse(new TrueTypeDataBytes(font));
+
+    private Font Load(string name)
+    {
+        byte[] bytes = Read(name);
+        return new(_document.AddTrueTypeFont(bytes), Parse(bytes));
     }
 
     private Font FontOf(PdfCell cell) => cell.IsBold ? _bold : _regular;
@@ -127,7 +150,7 @@ internal sealed class PdfPages : IDisposable
         page.AddText(text, cell.Size, new PdfPoint(x, y), FontOf(cell).Added);
     }
 
-    /// <summary>Replaces the characters that the font lacks with question marks.</summary>
+    /// <summary>Marks the characters that the font lacks. Only a draft can have any.</summary>
     private string Printable(PdfCell cell) => string.Concat(cell.Text.Select(each =>
         each == '\n' || IsPrintable(each, FontOf(cell).Metrics) ? each : '?'));
 

@@ -67,6 +67,50 @@ public sealed class PeriodInvoices(
         return list;
     }
 
+    /// <summary>
+    /// Cancels an issued document, and issues it again under a new number with today's company
+    /// details. Calls for one archive must not overlap.
+    /// </summary>
+    /// <exception cref="UserException">It is unknown or canceled, or the details have problems.
+    /// </exception>
+    public async Task<InvoiceListAnswer> ReplaceAsync(
+        string number, Timestamp now, CancellationToken stop)
+    {
+        InvoiceAnswer[] issued =
+            [.. archive.ReadIndex(source.Period)?.Items.Where(x => x.IssuedOn is not null) ?? []];
+        InvoiceAnswer old = issued.FirstOrDefault(each => each.Number == number && Stands(each))
+            ?? throw UserException.Failed(messages[
+                $"Period {source.Period} has no issued invoice {number} that can be replaced.",
+                $"O período {source.Period} não tem uma fatura emitida {number} para substituir."]);
+        (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, keepsRows: true, stop);
+        Invoice draft = all.Single(each => each.Charges.Key.Matches(old)) with
+        {
+            IssuedOn = DayOf(now, plan.Zone),
+        };
+        if (string.Join(' ', InvoiceChecks.Problems(draft, messages)) is { Length: > 0 } problems)
+        {
+            throw UserException.Failed(problems);
+        }
+
+        int revision = 1 + issued.Count(x => x.Cancels is not null && draft.Charges.Key.Matches(x));
+        Invoice[] added =
+        [
+            draft with { Number = $"{draft.Number}-C{revision}", Cancels = old },
+            draft with { Number = $"{draft.Number}-R{revision}", Replaces = old },
+        ];
+        InvoiceListAnswer list = ListOf(plan with
+        {
+            Stored =
+            [
+                .. issued.Where(each => each.Number != number),
+                old with { CanceledBy = added[0].Number },
+                .. added.Select(Describe),
+            ],
+        });
+        archive.Add(list, write => WriteFiles(added, write));
+        return list;
+    }
+
     /// <summary>Writes a zip file with the files of all issued invoices and drafts.</summary>
     public async Task WriteZipAsync(Stream to, CancellationToken stop)
     {
@@ -99,6 +143,9 @@ public sealed class PeriodInvoices(
             }
         }
     }
+
+    private static bool Stands(InvoiceAnswer invoice) =>
+        invoice is { IssuedOn: not null, Cancels: null, CanceledBy: null };
 
     private static DateOnly DayOf(Timestamp time, DateTimeZone zone) =>
         Instant.FromUnixTimeMilliseconds(time.UnixMs).InZone(zone).Date.ToDateOnly();
@@ -156,7 +203,7 @@ public sealed class PeriodInvoices(
 
         try
         {
-            return await PlanDraftsAsync(issued, keepsRows, stop);
+            return (await PlanDraftsAsync(issued, keepsRows, stop)).Plan;
         }
         catch (UserException failure) when (index is not null)
         {
@@ -171,7 +218,7 @@ public sealed class PeriodInvoices(
         }
     }
 
-    private async Task<Plan> PlanDraftsAsync(
+    private async Task<(Plan Plan, Invoice[] All)> PlanDraftsAsync(
         InvoiceAnswer[] issued, bool keepsRows, CancellationToken stop)
     {
         Statement statement = await source.OpenStatementAsync(stop);
@@ -190,7 +237,7 @@ public sealed class PeriodInvoices(
             .ToLookup(each => each.Key.Seller == statement.Company);
         Invoice[] all = [.. isSale[true].Select((each, index) => Draft(each, index + 1, accounts))];
         RequireSame(issued, all);
-        return new(
+        Plan plan = new(
             issued,
             [.. all.Where(each => !issued.Any(each.Charges.Key.Matches))],
             [
@@ -198,6 +245,7 @@ public sealed class PeriodInvoices(
                     each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts)),
             ],
             zone);
+        return (plan, all);
     }
 
     /// <summary>
@@ -206,8 +254,9 @@ public sealed class PeriodInvoices(
     /// </summary>
     private void RequireSame(InvoiceAnswer[] issued, Invoice[] all)
     {
-        if (issued.FirstOrDefault(old => !all.Any(each => each.Number == old.Number
-            && each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
+        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null)
+            .FirstOrDefault(old => !all.Any(each => each.Number == old.Number
+                && each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
             is { Number: var number })
         {
             throw UserException.Failed(messages[
@@ -236,7 +285,7 @@ public sealed class PeriodInvoices(
             (
                 from period in charges.CorrectedPeriods
                 from each in archive.ReadIndex(period)?.Items ?? []
-                where each.IssuedOn is not null && key.Matches(each)
+                where Stands(each) && key.Matches(each)
                 select KeyValuePair.Create(period, each)
             ).ToImmutableSortedDictionary(),
             language ?? InvoiceTexts.For(buyer.Country));
@@ -256,10 +305,14 @@ public sealed class PeriodInvoices(
         invoice.Buyer.Company.Value,
         invoice.Charges.Key.IsUntaxed,
         invoice.IssuedOn?.ToString("O", CultureInfo.InvariantCulture),
-        invoice.Charges.Amounts,
+        invoice.Charges.Amounts is var sums && invoice.Cancels is null
+            ? sums
+            : new(-sums.Net, -sums.Tax, -sums.Rounding, -sums.Total),
         invoice.Files,
         [.. InvoiceChecks.Problems(invoice, messages)],
-        invoice.IssuedOn is null ? [.. InvoiceChecks.Warnings(invoice, messages)] : []);
+        invoice.IssuedOn is null ? [.. InvoiceChecks.Warnings(invoice, messages)] : [],
+        invoice.Cancels?.Number,
+        invoice.Replaces?.Number);
 
     private void WriteFiles(Invoice[] invoices, WriteInvoiceFile write)
     {
@@ -268,7 +321,7 @@ public sealed class PeriodInvoices(
             InvoiceFilesAnswer files = invoice.Files;
             write(files.Pdf, to => to.Write(InvoicePdf.Write(invoice)));
             write(files.Annex, invoice.Charges.WriteAnnex);
-            if (files.Ubl is { } ubl)
+            if ((files.Ubl ?? files.DraftUbl) is { } ubl)
             {
                 write(ubl, new InvoiceUbl(invoice).Write);
             }

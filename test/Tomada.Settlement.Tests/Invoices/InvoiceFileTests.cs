@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Tomada.Api.Control;
+using Tomada.Common;
 using UglyToad.PdfPig;
 
 namespace Tomada.Settlement.Tests.Invoices;
@@ -118,7 +119,7 @@ public sealed class InvoiceFileTests
         InvoiceAnswer invoice = (await company.IssueAsync())[0];
         Assert.Equal(
             "AAA-DDDDDDDD-1-01,1,2026-11-30,2026-11-30,11.222.333/0001-81,Aratu Energia Ltda.,"
-            + "\"Rua da Conceição, 120\",40015-250,Salvador,BA,BR,AB.ABC.345/01DE-35,"
+            + "\"Rua da Conceição, 120\",40015-250,Salvador,BA,BR,12.ABC.345/01DE-35,"
             + "Baobá Recarga S.A.,\"Rua da Conceição, 120\",40015-250,Salvador,BA,BR,CDR,"
             + "br-aaa/posto,\"'=Posto, Sul\",\"BR-101, km 5\",Aracaju,,,-10.911,-37.071,2,40.000,"
             + "2040.00,10.00,17,348.50,2398.50,BRL",
@@ -142,10 +143,10 @@ public sealed class InvoiceFileTests
     public async Task Names_stay_text_and_long_invoices_get_more_pages()
     {
         using InvoicedCompany company = new("de-aaa");
-        string letters = string.Concat(Enumerable.Range(0x100, 100).Select(each => (char)each));
+        string letters = string.Concat(Enumerable.Range(0x100, 55).Select(each => (char)each));
         company.Change("de-bbb", each => each with
         {
-            LegalName = "<b>A&B</b> (x\\) Tj\u0001\u202E 東京 Ελλάς\uFFFF",
+            LegalName = "<b>A&B</b> (x\\) Tj\u0001\u202E Sa\u0303o Ελλάς\uFFFF",
             Address = letters,
             Town = string.Concat(Enumerable.Range(0x410, 64).Select(each => (char)each)),
         });
@@ -156,10 +157,10 @@ public sealed class InvoiceFileTests
 
         InvoiceAnswer invoice = Assert.Single(await company.IssueAsync());
         Assert.Equal(
-            "Ahorn Strom GmbH|<b>A&B</b> (x\\) Tj 東京 Ελλάς",
+            "Ahorn Strom GmbH|<b>A&B</b> (x\\) Tj São Ελλάς",
             Values(await UblAsync(company, invoice), "RegistrationName"));
         string pdf = await PdfAsync(company, invoice);
-        Assert.Contains("<b>A&B</b> (x\\) Tj ?? Ελλάς", pdf);
+        Assert.Contains("<b>A&B</b> (x\\) Tj São Ελλάς", pdf);
         Assert.Contains(letters, pdf);
         Assert.Contains("page 3 of 3", pdf);
     }
@@ -174,6 +175,74 @@ public sealed class InvoiceFileTests
         InvoiceAnswer invoice = Assert.Single(await company.IssueAsync());
         Assert.Equal(hasUbl, invoice.Files.Ubl is not null);
         Assert.Contains(total, (await PdfAsync(company, invoice)).Replace(",", ""));
+    }
+
+    [Theory]
+    [InlineData("de-bbb", "DE 12345", null, null, "VAT ID of de-bbb, 'DE 12345'")]
+    [InlineData("de-bbb", "BE 0123.456.748", null, null, "VAT ID")]
+    [InlineData("br-bbb", "11.222.333/0001-82", null, null, "CNPJ of br-bbb")]
+    [InlineData("de-bbb", null, "0208:0123.456.748", null, "endpoint of de-bbb, '0208:0123456748'")]
+    [InlineData("de-bbb", null, "0088:7300010000002", null, "endpoint")]
+    [InlineData("de-bbb", null, "0192:991825828", null, "endpoint")]
+    [InlineData("de-bbb", null, "0007:2021005488", null, "endpoint")]
+    [InlineData("nl-ddd", null, null, "KVK 1234", "needs the KVK number of nl-ddd")]
+    [InlineData("nl-ddd", null, null, "東京", "cannot show '東京'")]
+    [InlineData("de-bbb", "BE 0123.456.749", "0208:0123.456.749", "0088:7300010000001", null)]
+    [InlineData("de-bbb", null, "0192:991 825 827", "0007:202100-5489", null)]
+    [InlineData("nl-ddd", null, null, "8765 4321", null)]
+    public async Task Wrong_numbers_keep_an_invoice_a_draft(
+        string buyer, string? taxId, string? peppol, string? registration, string? problem)
+    {
+        using InvoicedCompany company = new("nl-ccc");
+        company.Sell(buyer, 1_000, 21);
+        company.Change(buyer, each => each with
+        {
+            TaxId = taxId ?? each.TaxId,
+            Peppol = peppol ?? each.Peppol,
+            Registration = registration ?? each.Registration,
+        });
+
+        InvoiceAnswer invoice = Assert.Single(await company.IssueAsync());
+
+        Assert.Equal(problem is null, invoice.IssuedOn is not null);
+        Assert.Contains(problem ?? "", string.Join(' ', invoice.Problems));
+        XElement ubl =
+            XElement.Parse(await company.TextAsync(invoice.Files.Ubl ?? invoice.Files.DraftUbl));
+        Assert.Matches("^[A-Z0-9|]+$", Values(ubl, "EndpointID"));
+        Assert.Equal(problem is not null, Values(ubl, "ID") is ['D', 'R', 'A', ..]);
+    }
+
+    [Fact]
+    public async Task A_credit_note_cancels_an_invoice_that_is_replaced()
+    {
+        using InvoicedCompany company = new("de-aaa");
+        var sale = company.Sell("de-bbb", 1_000, 19);
+        InvoiceAnswer first = Assert.Single(await company.IssueAsync());
+        byte[] pdf = await company.BytesAsync(first.Files.Pdf);
+        company.Change("de-bbb", each => each with { TaxId = "DE1" });
+        await Assert.ThrowsAsync<UserException>(() => ReplaceAsync(first.Number));
+        company.Change("de-bbb", each => each with { TaxId = "DE111111111" });
+
+        await ReplaceAsync(first.Number);
+        await Assert.ThrowsAsync<UserException>(() => ReplaceAsync(first.Number));
+        await Assert.ThrowsAsync<UserException>(() => ReplaceAsync($"{first.Number}-C1"));
+        await ReplaceAsync($"{first.Number}-R1");
+
+        InvoiceAnswer[] all = (await company.ListAsync()).Items;
+        Assert.Equal(
+            [("", 1_190), ("-C1", -1_190), ("-C2", -1_190), ("-R1", 1_190), ("-R2", 1_190L)],
+            all.Select(each => (each.Number[first.Number.Length..], each.Amounts.Total.Amount)));
+        Assert.Equal(pdf, await company.BytesAsync(first.Files.Pdf));
+        XElement note = await UblAsync(company, all[1]);
+        Assert.Equal(("CreditNote", "11.90"), (note.Name.LocalName, Values(note, "PayableAmount")));
+        Assert.StartsWith(first.Number, Values(note, "BillingReference"));
+        Assert.Contains("DE111111111", Values(await UblAsync(company, all[4]), "CompanyID"));
+        company.Credit(sale, 0, period: 2);
+        XElement later = await UblAsync(company, (await company.IssueAsync(2))[0], 2);
+        Assert.StartsWith(all[4].Number, Values(later, "BillingReference"));
+
+        Task ReplaceAsync(string number) => company.Invoices()
+            .ReplaceAsync(number, company.Now, TestContext.Current.CancellationToken);
     }
 
     private static async Task<XElement> UblAsync(

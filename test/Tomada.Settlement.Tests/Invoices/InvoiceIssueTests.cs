@@ -59,7 +59,7 @@ public sealed class InvoiceIssueTests : IDisposable
         Assert.Contains("AAA-DDDDDDDD-1-01-draft.pdf", before.Keys);
         Assert.DoesNotContain(before.Keys, each => each.Contains("draft.xml"));
 
-        _company.Change("de-bbb", each => each with { TaxId = "DE1", Town = "Bonn" });
+        _company.Change("de-bbb", each => each with { TaxId = "DE111111111", Town = "Bonn" });
         _company.Change("de-aaa", each => each with { LegalName = "Renamed GmbH" });
         _company.Now = Timestamp.Parse("2027-01-05T23:30:00.000Z");
         InvoiceAnswer[] second = await _company.IssueAsync();

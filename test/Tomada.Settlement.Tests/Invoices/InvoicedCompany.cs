@@ -27,7 +27,7 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
         Account("nl-ccc", "Ceder Laden B.V.", "NL123456789B01", "0106:12345678"),
         Account("nl-ddd", "Den Laadpas B.V.", "NL987654321B01", "0106:87654321"),
         Account("br-aaa", "Aratu Energia Ltda.", "11.222.333/0001-81", null),
-        Account("br-bbb", "Baobá Recarga S.A.", "AB.ABC.345/01DE-35", null),
+        Account("br-bbb", "Baobá Recarga S.A.", "12.ABC.345/01DE-35", null),
     ];
 
     public PeriodState State { get; set; } = PeriodState.Closed;

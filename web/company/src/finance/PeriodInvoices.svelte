@@ -12,7 +12,7 @@
 
   const { period }: { period: number } = $props();
 
-  const kinds = ['pdf', 'ubl', 'annex', 'notaFiscal'] as const;
+  const kinds = ['pdf', 'ubl', 'draftUbl', 'annex', 'notaFiscal'] as const;
   const file = $derived(`/control/v1/invoices/${period}/file`);
   const list = resource((signal) => control.get('/invoices/{period}', signal, { period }));
   const ready = $derived(
@@ -29,6 +29,11 @@
     await control.post(
       '/invoices/{period}/issued', { buyer: buyer || null, language: chosenLanguage || null }, { period });
     buyer = '';
+    list.refresh();
+  }
+
+  async function replace(number: string) {
+    await control.post('/invoices/{period}/issued', { replace: number }, { period });
     list.refresh();
   }
 </script>
@@ -76,7 +81,7 @@
         </div>
       </div>
       <ul class="rows">
-        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings } (number)}
+        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy } (number)}
           <li class="stack" aria-label={number}>
             <div>
               <p class="row spread">
@@ -85,7 +90,8 @@
               </p>
               <p class="row">
                 <code>{number}</code>
-                {#if issuedOn !== null}<Badge text={$t('issued', { day: dayOf(issuedOn) })} tone="good" />
+                {#if canceledBy}<Badge text={$t('canceled', { number: canceledBy })} tone="wait" />
+                {:else if issuedOn !== null}<Badge text={$t('issued', { day: dayOf(issuedOn) })} tone="good" />
                 {:else if problems.length > 0}<Badge text={$t('blocked')} tone="bad" />
                 {:else}<Badge text={$t('draft')} tone="wait" />{/if}
               </p>
@@ -95,10 +101,10 @@
               <p class="note">{problems.join(' ')} <a href="#/finance/accounts">{$t('details')}</a></p>
             {/if}
             {#each warnings as text (text)}<p class="note">{text}</p>{/each}
-            <p class="row">
+            <div class="row">
               {#each kinds as kind (kind)}
                 {@const name = files[kind]}
-                {#if name !== null}
+                {#if name}
                   <a
                     href="{file}?name={encodeURIComponent(name)}"
                     download
@@ -106,7 +112,16 @@
                   >
                 {/if}
               {/each}
-            </p>
+              {#if issuedOn !== null && !cancels && !canceledBy}
+                <Action
+                  label={$t('replace')}
+                  meaning={$t('replaceMeans', { number })}
+                  needs="money"
+                  quiet
+                  act={() => replace(number)}
+                />
+              {/if}
+            </div>
           </li>
         {:else}
           <li class="soft">{$t('none')}</li>

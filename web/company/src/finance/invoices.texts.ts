@@ -23,6 +23,15 @@ export const t = texts({
   rounding: [', rounding {amount}', ', arredondamento {amount}'],
   details: ['Edit company details', 'Editar dados das empresas'],
   'file.pdf': ['PDF', 'PDF'],
+  canceled: ['Canceled by {number}', 'Cancelada por {number}'],
+  replace: ['Cancel and replace', 'Cancelar e substituir'],
+  replaceMeans: [
+    'A credit note cancels {number}, and a new document with today’s company details replaces it. '
+    + 'The amounts stay the same. Correct the details first.',
+    'Uma nota de crédito cancela {number}, e um novo documento com os dados atuais das empresas a '
+    + 'substitui. Os valores não mudam. Corrija os dados antes.',
+  ],
+  'file.draftUbl': ['UBL for validation', 'UBL para validação'],
   'file.ubl': ['UBL', 'UBL'],
   'file.annex': ['List of charges', 'Relação das cobranças'],
   'file.notaFiscal': ['Nota fiscal data', 'Dados para a nota fiscal'],
