@@ -2,8 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 
@@ -64,6 +62,9 @@ public sealed class Gateway
     /// <summary>Where chargers connect, once that is known.</summary>
     public IPEndPoint? EndPoint { get; private set; }
 
+    /// <summary>Present if the certificate expires soon, or its files cannot be used.</summary>
+    public string? CertificateProblem { get; private set; }
+
     internal IProgress<ChargerEvent> Progress { get; }
 
     internal CancellationToken Stopping { get; private set; }
@@ -111,7 +112,7 @@ public sealed class Gateway
         GatewayConfig config = Read(_options.ConfigFile);
         IPEndPoint listen = _options.Listen ?? ParseEndPoint("listen", config.Listen);
         Follow(config);
-        using X509Certificate2? certificate = Load(config.Tls);
+        GatewayCertificate? certificate = config.Tls is { } tls ? new(Folder, tls) : null;
         await using WebApplication app =
             await StartAsync(listen, certificate, ct).ConfigureAwait(false);
         EndPoint = new IPEndPoint(listen.Address, new Uri(app.Urls.First()).Port);
@@ -131,6 +132,7 @@ public sealed class Gateway
                     FollowIfRight();
                 }
 
+                LookAt(certificate);
                 power.Look(_powerLimits, _chargers.Select(each => each.Value.Charger));
             }
         }
@@ -186,7 +188,7 @@ public sealed class Gateway
     }
 
     private async Task<WebApplication> StartAsync(
-        IPEndPoint listen, X509Certificate2? certificate, CancellationToken ct)
+        IPEndPoint listen, GatewayCertificate? certificate, CancellationToken ct)
     {
         try
         {
@@ -277,21 +279,16 @@ public sealed class Gateway
             : throw new GatewayConfigException(
                 $"{name}: '{text}' is not an IP address and port, such as 127.0.0.1:9000.");
 
-    private X509Certificate2? Load(TlsFiles? tls)
+    private void LookAt(GatewayCertificate? certificate)
     {
-        try
+        certificate?.Refresh();
+        string? problem = certificate?.FindProblem(_options.Wall.GetUtcNow());
+        if (problem is not null && problem != CertificateProblem)
         {
-            return tls is null
-                ? null
-                : X509Certificate2.CreateFromPemFile(
-                    Path.Combine(Folder, tls.Certificate),
-                    Path.Combine(Folder, tls.Key));
+            Warn(problem);
         }
-        catch (Exception wrong) when (wrong is IOException or CryptographicException)
-        {
-            throw new GatewayConfigException(
-                $"tls: cannot load the certificate: {wrong.Message} Check both PEM files.");
-        }
+
+        CertificateProblem = problem;
     }
 
     private string ReadText(string path)

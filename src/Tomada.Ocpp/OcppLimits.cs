@@ -176,4 +176,8 @@ public static class OcppLimits
 
     /// <summary>Interval between checks for changes to the file that lists the stations.</summary>
     public static TimeSpan LookInterval { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>The gateway warns this long before its certificate expires, but only in the last
+    /// quarter of the certificate's lifetime.</summary>
+    public static TimeSpan CertificateWarning { get; } = TimeSpan.FromDays(21);
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using Tomada.Api;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices.Broker;
 using Tomada.Ocpp;
@@ -20,6 +21,24 @@ internal sealed partial class EmbeddedGateway(
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
 
+    private volatile string? _failure;
+    private volatile Gateway? _gateway;
+
+    public IEnumerable<HealthFinding> CheckHealth()
+    {
+        if (_failure is { } failure)
+        {
+            yield return new(
+                HealthCodes.OcppGatewayDown, "",
+                $"The OCPP gateway cannot start, so no charging station can connect: {failure}");
+        }
+
+        if (_gateway?.CertificateProblem is { } problem)
+        {
+            yield return new(HealthCodes.OcppCertificate, "", problem);
+        }
+    }
+
     /// <summary>
     /// Serves charging stations until cancelled. A configuration error is logged once and retried,
     /// so that it does not stop the node.
@@ -27,12 +46,12 @@ internal sealed partial class EmbeddedGateway(
     public async Task RunAsync(CancellationToken stop)
     {
         string file = GatewayFile.PathOf(dataDirectory);
-        string? lastError = null;
         using PeriodicTimer retry = new(s_retry);
         while (await retry.WaitForNextTickAsync(stop))
         {
             if (ReadListen() is not { } listen)
             {
+                _failure = null;
                 continue;
             }
 
@@ -57,12 +76,12 @@ internal sealed partial class EmbeddedGateway(
             }
             catch (GatewayConfigException invalid)
             {
-                if (invalid.Message != lastError)
+                if (invalid.Message != _failure)
                 {
                     LogCannotStart(invalid.Message);
                 }
 
-                lastError = invalid.Message;
+                _failure = invalid.Message;
             }
         }
     }
@@ -72,6 +91,7 @@ internal sealed partial class EmbeddedGateway(
         switch (value)
         {
             case ChargerEvent.Listening each:
+                _failure = null;
                 LogListening(each.Address);
                 break;
             case ChargerEvent.Connected each:
@@ -100,7 +120,8 @@ internal sealed partial class EmbeddedGateway(
     private async Task ServeAsync(GatewayOptions options, CancellationToken stop)
     {
         using CancellationTokenSource moved = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task serving = new Gateway(options, this).RunAsync(moved.Token);
+        _gateway = new Gateway(options, this);
+        Task serving = _gateway.RunAsync(moved.Token);
         using PeriodicTimer poll = new(s_retry);
         try
         {
@@ -111,6 +132,7 @@ internal sealed partial class EmbeddedGateway(
         }
         finally
         {
+            _gateway = null;
             await moved.CancelAsync();
             await serving.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

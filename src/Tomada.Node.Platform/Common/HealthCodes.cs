@@ -35,6 +35,8 @@ public static class HealthCodes
     public const string PeerMismatch = "peer-mismatch";
     public const string NoPeers = "no-peers";
     public const string CheckFailed = "check-failed";
+    public const string OcppGatewayDown = "ocpp-gateway-down";
+    public const string OcppCertificate = "ocpp-certificate";
     public const string OcpiBackendOffline = "ocpi-backend-offline";
     public const string OcpiReviewNeeded = "ocpi-review-needed";
     public const string PlannerLimit = "planner-limit";
@@ -56,6 +58,7 @@ public static class HealthCodes
         new(DiskHung, HealthSeverity.Critical),
         new(DiskFull, HealthSeverity.Critical),
         new(BrokerLost, HealthSeverity.Critical),
+        new(OcppGatewayDown, HealthSeverity.Critical),
         new(DuplicateNode, HealthSeverity.Critical),
         new(KeyChangePending, HealthSeverity.Critical),
         new(KeysOutdated, HealthSeverity.Critical),
@@ -81,6 +84,7 @@ public static class HealthCodes
         new(PostgresBehind, HealthSeverity.Warning),
         new(PeerMismatch, HealthSeverity.Warning),
         new(NoPeers, HealthSeverity.Warning),
+        new(OcppCertificate, HealthSeverity.Warning),
         new(OcpiBackendOffline, HealthSeverity.Warning),
         new(OcpiReviewNeeded, HealthSeverity.Warning),
         new(SpendingLimit, HealthSeverity.Warning),

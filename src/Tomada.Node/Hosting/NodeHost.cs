@@ -76,9 +76,10 @@ public static class NodeHost
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
-        Task gateway = new EmbeddedGateway(
-            dataDirectory, config.Ocpp?.Listen, config.Mqtt, logs.CreateLogger("Tomada.Node.Ocpp"))
-            .RunAsync(ending.Token);
+        EmbeddedGateway embedded = new(
+            dataDirectory, config.Ocpp?.Listen, config.Mqtt, logs.CreateLogger("Tomada.Node.Ocpp"));
+        Task gateway = embedded.RunAsync(ending.Token);
+        settings.CheckGateway = embedded.CheckHealth;
         try
         {
             // The features restart after a change of the identity or TLS key, and when the node is
@@ -88,7 +89,10 @@ public static class NodeHost
             {
                 settings = new(
                     dataDirectory, config.ListeningAt(bound), settings.Clock,
-                    SnapshotLook.After(settings.Clock));
+                    SnapshotLook.After(settings.Clock))
+                {
+                    CheckGateway = embedded.CheckHealth,
+                };
             }
         }
         finally

@@ -1,4 +1,5 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Replication;
 
@@ -18,4 +19,7 @@ internal sealed record NodeSettings(
     /// The state that a follower of this directory just reached. It saves loading the ledger.
     /// </summary>
     public StartPoint? Warm { get; set; }
+
+    /// <summary>Checks the OCPP gateway, which outlives the features.</summary>
+    public Func<IEnumerable<HealthFinding>> CheckGateway { get; set; } = () => [];
 }

@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.WebSockets;
-using System.Security.Authentication;
-using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -27,7 +25,7 @@ internal static class GatewayServer
     /// <param name="gateway">Who is served.</param>
     /// <param name="stop">Gives up starting.</param>
     public static async Task<WebApplication> StartAsync(
-        IPEndPoint listen, X509Certificate2? certificate, Gateway gateway, CancellationToken stop)
+        IPEndPoint listen, GatewayCertificate? certificate, Gateway gateway, CancellationToken stop)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
         {
@@ -53,10 +51,9 @@ internal static class GatewayServer
                 Refusals.Follow(options);
                 if (certificate is not null)
                 {
-                    options.UseHttps(new HttpsConnectionAdapterOptions
+                    options.UseHttps(new TlsHandshakeCallbackOptions
                     {
-                        ServerCertificate = certificate,
-                        SslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
+                        OnConnection = _ => new(certificate.CreateOptions()),
                     });
                 }
             });

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Chargers;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Handlers;
@@ -23,6 +24,7 @@ internal sealed class CpoFeature(
     CardService cards,
     SignedValueService signed,
     EmspService emsp,
+    HealthSources health,
     Supervisor tasks,
     ILogger<DeviceHandlers> logger) : NodeFeature<CpoService>
 {
@@ -43,6 +45,7 @@ internal sealed class CpoFeature(
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };
         service.AddWorkers(tasks);
+        health.Add(settings.CheckGateway);
         return Task.FromResult(service);
     }
 }

@@ -59,6 +59,8 @@ export const t = texts({
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],
   'check.no-peers': ['Discovery of other nodes', 'Descoberta de outros nós'],
+  'check.ocpp-gateway-down': ['OCPP gateway', 'Gateway OCPP'],
+  'check.ocpp-certificate': ['Certificate of the OCPP gateway', 'Certificado do gateway OCPP'],
   'check.ocpi-backend-offline': ['Connection to OCPI backends', 'Conexão com os backends OCPI'],
   'check.ocpi-review-needed': ['OCPI billing problems', 'Pendências de cobrança do OCPI'],
   'check.spending-limit': ['Spending limits', 'Limites de gastos'],
