@@ -156,7 +156,7 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         Assert.Equal(trip, root.Attributes["tomada.trip.id"]);
         Assert.Equal("OK", root.Attributes["tomada.reply.code"]);
         Assert.Equal("aratu", root.Resource["service.name"]);
-        Assert.Equal("br-aaa", root.Resource["service.instance.id"]);
+        Assert.Matches("^br-aaa/[0-9a-f-]{36}$", root.Resource["service.instance.id"]);
         OtlpSpan[] steps =
             [.. receiver.Spans.Where(each => each.ParentId != "").OrderBy(each => each.StartNs)];
         Assert.Equal(

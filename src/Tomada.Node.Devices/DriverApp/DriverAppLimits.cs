@@ -51,7 +51,7 @@ internal static class DriverAppLimits
     public const int SendersMax = 32;
 
     /// <summary>Attempts to deliver a notification before it is dropped.</summary>
-    public const int PushAttemptsMax = 3;
+    public const int PushAttemptsMax = 8;
 
     /// <summary>How long a pairing code can be used.</summary>
     public static TimeSpan PairingValid { get; } = TimeSpan.FromMinutes(10);
@@ -62,8 +62,15 @@ internal static class DriverAppLimits
     /// <summary>Timeout of a request to a push service or to another company.</summary>
     public static TimeSpan Timeout { get; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Delay before a notification is sent again.</summary>
+    /// <summary>The first delay before a notification is sent again. Later ones double.</summary>
     public static TimeSpan PushRetry { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>The longest such delay. If a push service asks for more, the notification is
+    /// dropped.</summary>
+    public static TimeSpan PushRetryMax { get; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long one VAPID token is used. Apple allows a new one only every hour.</summary>
+    public static TimeSpan VapidTokenUse { get; } = TimeSpan.FromHours(6);
 
     /// <summary>How long a push service keeps a notification for an offline phone.</summary>
     public static TimeSpan NoticeKept { get; } = TimeSpan.FromHours(6);

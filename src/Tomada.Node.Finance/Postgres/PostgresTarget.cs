@@ -110,7 +110,8 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
         }
     }
 
-    private static NpgsqlConnectionStringBuilder Parse(string text)
+    /// <summary>Converts a URL in the format of libpq.</summary>
+    internal static NpgsqlConnectionStringBuilder Parse(string text)
     {
         if (!Uri.TryCreate(text, UriKind.Absolute, out Uri? url)
             || url is not { Scheme: "postgresql" or "postgres", Host.Length: > 0, Fragment: "" }
@@ -144,7 +145,39 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
             Apply(settings, Array.ConvertAll(parameter.Split('=', 2), Uri.UnescapeDataString));
         }
 
+        VerifyAsLibpq(settings, url.Query.Contains("sslmode=", StringComparison.Ordinal));
         return settings;
+    }
+
+    /// <summary>Npgsql ignores a root certificate in the mode require, and trusts the system's
+    /// authorities without one. libpq does neither.</summary>
+    private static void VerifyAsLibpq(NpgsqlConnectionStringBuilder settings, bool hasMode)
+    {
+        string usual = Path.Combine(
+            Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".postgresql",
+            "root.crt");
+        string? root = settings.RootCertificate
+            ?? Environment.GetEnvironmentVariable("PGSSLROOTCERT")
+            ?? (File.Exists(usual) ? usual : null);
+        if (root == "system" && hasMode && settings.SslMode != SslMode.VerifyFull)
+        {
+            throw UserException.Configuration(
+                "The PostgreSQL URL has sslrootcert=system, which needs sslmode=verify-full.");
+        }
+
+        if (root is null && settings.SslMode == SslMode.VerifyCA)
+        {
+            throw UserException.Configuration(
+                "The PostgreSQL URL has sslmode=verify-ca without sslrootcert, so any public "
+                + "certificate would pass. Add sslrootcert, or use verify-full.");
+        }
+
+        (settings.SslMode, settings.RootCertificate) = (root, settings.SslMode) switch
+        {
+            ("system", _) => (SslMode.VerifyFull, null),
+            (not null, SslMode.Require) => (SslMode.VerifyCA, root),
+            var (_, mode) => (mode, root),
+        };
     }
 
     private static void Apply(NpgsqlConnectionStringBuilder settings, string[] parameter)
@@ -170,10 +203,13 @@ internal sealed partial class PostgresTarget : IAsyncDisposable
                         + "verify-ca or verify-full."),
                 };
                 break;
+            case ["channel_binding", "disable" or "prefer" or "require"]:
+                settings.ChannelBinding = Enum.Parse<ChannelBinding>(parameter[1], true);
+                break;
             default:
                 throw UserException.Configuration(
                     $"The PostgreSQL URL has the unsupported parameter '{parameter[0]}'. Use only "
-                    + "sslmode, sslrootcert and host, each with a value.");
+                    + "sslmode, sslrootcert, channel_binding and host, each with a valid value.");
         }
     }
 

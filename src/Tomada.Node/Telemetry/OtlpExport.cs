@@ -14,6 +14,9 @@ namespace Tomada.Node.Telemetry;
 /// </summary>
 internal sealed partial class OtlpExport : IDisposable
 {
+    // A receiver would merge the series of a node and its standby, or of all followers.
+    private static readonly Guid s_instance = Guid.NewGuid();
+
     private readonly OpenTelemetrySdk _sdk;
     private readonly FailureListener _failures;
 
@@ -44,7 +47,8 @@ internal sealed partial class OtlpExport : IDisposable
 
     /// <summary>Names the node. OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES win.</summary>
     public static void Describe(ResourceBuilder resource, CompanyId company) => resource
-        .AddService("tomada", null, NodeGauges.Version, false, company.Value)
+        .AddService("tomada", null, NodeGauges.Version, false, $"{company}/{s_instance}")
+        .AddAttributes([new("tomada.company", company.Value)])
         .AddEnvironmentVariableDetector();
 
     /// <summary>Sends what is still queued, for a few seconds at most.</summary>

@@ -189,7 +189,19 @@ public sealed class DriverAppTests : IAsyncLifetime
 public sealed class DriverAppRuleTests
 {
     [Theory]
+    [InlineData(1, null, 5)]
+    [InlineData(4, null, 40)]
+    [InlineData(1, 60, 60)]
+    [InlineData(1, 86_400, null)]
+    [InlineData(DriverAppLimits.PushAttemptsMax, null, null)]
+    public void A_notification_is_retried_after_growing_pauses_or_when_its_service_asks(
+        int attempt, int? askedSeconds, int? seconds) => Assert.Equal(
+        seconds,
+        PushSender.PauseAfter(attempt, askedSeconds * TimeSpan.FromSeconds(1))?.TotalSeconds);
+
+    [Theory]
     [InlineData("https://fcm.googleapis.com/fcm/send/a", true)]
+    [InlineData("https://jmt17.google.com/fcm/send/a", true)]
     [InlineData("https://web.push.apple.com/a", true)]
     [InlineData("http://web.push.apple.com/a", false)]
     [InlineData("https://web.push.apple.com:8443/a", false)]

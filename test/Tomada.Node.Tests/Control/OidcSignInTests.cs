@@ -72,6 +72,20 @@ public sealed class OidcSignInTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Entra_id_verifies_an_address_with_its_own_claim()
+    {
+        await _node.InviteAsync(Ana);
+        foreach (bool isVerified in (bool[])[false, true])
+        {
+            await SignInAsync(isVerified ? 204 : 401, claims =>
+            {
+                claims.Remove("email_verified");
+                claims["xms_edov"] = isVerified;
+            });
+        }
+    }
+
+    [Fact]
     public async Task An_address_does_not_open_an_account_that_has_a_passkey()
     {
         await new SoftPasskey(_node).RegisterAsync(await _node.InviteAsync(Ana));

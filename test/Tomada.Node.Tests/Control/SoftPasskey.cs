@@ -55,7 +55,7 @@ internal sealed class SoftPasskey(StaffNode node)
         {
             ["clientDataJSON"] = Base64Url.EncodeToString(ClientData("create", challenge)),
             ["attestationObject"] = Base64Url.EncodeToString(attestation.Encode()),
-            ["transports"] = new JsonArray("internal"),
+            ["transports"] = new JsonArray("cable", "internal"),
         });
     }
 

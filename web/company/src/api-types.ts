@@ -1598,7 +1598,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Issue the drafts that have no problems. This cannot be undone.
+         * Issue the drafts that have no problems, or replace an issued invoice.
          * @description Role: `money`.
          */
         post: operations["issueInvoices"];
@@ -3213,6 +3213,8 @@ export interface components {
             subject: string;
             /** @description For `ACCEPT`: the payments, in the order in which the entry pays them. */
             references?: string[];
+            /** @description For `RELEASE` after only a part came back: `BANK` or `PAYEE`, whichever kept the rest. */
+            keptBy?: string;
         };
         /** @description An entry of the bank journal. */
         BankEntry: {
@@ -3319,7 +3321,7 @@ export interface components {
              * @description The payments and unmatched entries that did not fit the lists.
              */
             omitted: number;
-            /** @description Whether the company has listed its own account. If not, entries of any account count. */
+            /** @description Whether the company has listed its own account. If not, entries count only while the journal has a single account. */
             checksAccount: boolean;
             /** @description Whether the ledger's edition lets a payer withdraw a report. */
             canWithdraw: boolean;
@@ -4501,6 +4503,12 @@ export interface components {
             problems: string[];
             /** @description What you should check before you issue it. */
             warnings: string[];
+            /** @description The number of the document that it cancels. Its amounts are the opposite. */
+            cancels: null | string;
+            /** @description The number of the canceled document whose place it takes. */
+            replaces: null | string;
+            /** @description The number of the document that has canceled it. */
+            canceledBy: null | string;
         };
         /** @description The sums of an invoice. Those of a credit note are negative. */
         InvoiceAmounts: {
@@ -4523,6 +4531,8 @@ export interface components {
             annex: string;
             /** @description The data for a nota fiscal, as CSV; null outside Brazil. */
             notaFiscal: null | string;
+            /** @description A draft's EN 16931 document, which is only for validation. */
+            draftUbl: null | string;
         };
         /** @description A company's invoices for one closed settlement period. */
         InvoiceList: {
@@ -4542,6 +4552,8 @@ export interface components {
             buyer?: string;
             /** @description `en` or `pt`. Default: `pt` for a buyer in Brazil or Portugal, and otherwise `en`. */
             language?: string;
+            /** @description The number of an issued invoice. It is canceled and issued again with today's company details, and no draft is issued. */
+            replace?: string;
         };
         /** @description A request to join an existing network. */
         JoinRequest: {

@@ -1,5 +1,7 @@
 using System.Buffers.Text;
+using System.Collections.Concurrent;
 using System.Net;
+using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Threading.Channels;
@@ -24,6 +26,7 @@ internal sealed partial class PushSender(
         new(() => settings.GetOrCreate("vapid", CreateKeys).Split(' '));
 
     private readonly TokenBuckets<string> _logs = new(1 / 60.0, 1, tasks.Clock);
+    private readonly ConcurrentDictionary<string, (string Value, long MadeAt)> _tokens = [];
     private readonly Lock _gate = new();
     private readonly HashSet<string> _tags = new(StringComparer.Ordinal);
     private readonly Queue<string> _tagOrder = [];
@@ -54,9 +57,12 @@ internal sealed partial class PushSender(
             UseCookies = false,
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
         };
+        // A delivery that waits for its retry must not hold up the others.
+        using SemaphoreSlim senders = new(DriverAppLimits.SendersMax);
+        Client client = new(handler, senders);
         ParallelOptions options = new()
         {
-            MaxDegreeOfParallelism = DriverAppLimits.SendersMax,
+            MaxDegreeOfParallelism = DriverAppLimits.NoticesMax,
             CancellationToken = ct,
         };
         await Parallel.ForEachAsync(
@@ -64,10 +70,25 @@ internal sealed partial class PushSender(
             async (notice, stop) =>
             {
                 Task delivered = Task.WhenAll(subscriptions.Of(notice.Driver)
-                    .Select(each => tasks.RunAsync(CreateDelivery(handler, notice, each), stop)));
+                    .Select(each => tasks.RunAsync(CreateDelivery(client, notice, each), stop)));
                 Interlocked.Decrement(ref _queued);
                 await delivered;
             });
+    }
+
+    /// <summary>Returns the pause after a failed attempt, or null to give up.</summary>
+    /// <param name="attempt">Its number, from 1.</param>
+    /// <param name="asked">The push service's Retry-After.</param>
+    internal static TimeSpan? PauseAfter(int attempt, TimeSpan? asked)
+    {
+        if (attempt >= DriverAppLimits.PushAttemptsMax || asked > DriverAppLimits.PushRetryMax)
+        {
+            return null;
+        }
+
+        TimeSpan own =
+            new Backoff(DriverAppLimits.PushRetry, DriverAppLimits.PushRetryMax).After(attempt);
+        return asked > own ? asked : own;
     }
 
     private static string CreateKeys()
@@ -97,15 +118,14 @@ internal sealed partial class PushSender(
         }
     }
 
-    private Worker CreateDelivery(HttpMessageHandler handler, Notice notice, AppSubscription to)
+    private Worker CreateDelivery(Client client, Notice notice, AppSubscription to)
     {
         int attempt = 0;
-        return new Worker("push delivery", ct => DeliverAsync(handler, notice, to, ++attempt, ct));
+        return new Worker("push delivery", ct => DeliverAsync(client, notice, to, ++attempt, ct));
     }
 
     private async Task<Due> DeliverAsync(
-        HttpMessageHandler handler, Notice notice, AppSubscription to, int attempt,
-        CancellationToken ct)
+        Client client, Notice notice, AppSubscription to, int attempt, CancellationToken ct)
     {
         if (!settings.Current.Push.Allows(to.Endpoint))
         {
@@ -113,7 +133,18 @@ internal sealed partial class PushSender(
         }
 
         AppNotification text = to.Language == "en" ? notice.English : notice.Portuguese;
-        HttpStatusCode? status = await SendAsync(handler, text, to, ct);
+        await client.Senders.WaitAsync(ct);
+        HttpStatusCode? status;
+        TimeSpan? asked;
+        try
+        {
+            (status, asked) = await SendAsync(client.Handler, text, to, ct);
+        }
+        finally
+        {
+            client.Senders.Release();
+        }
+
         if (status is HttpStatusCode.Created)
         {
             return Due.Done;
@@ -127,9 +158,9 @@ internal sealed partial class PushSender(
 
         bool isTemporary = status
             is null or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
-        if (isTemporary && attempt < DriverAppLimits.PushAttemptsMax)
+        if (isTemporary && PauseAfter(attempt, asked) is { } pause)
         {
-            return Due.In(DriverAppLimits.PushRetry);
+            return Due.In(pause);
         }
 
         // The rest of the URL identifies the phone, so only the host is logged.
@@ -142,8 +173,8 @@ internal sealed partial class PushSender(
         return Due.Done;
     }
 
-    /// <summary>Returns the push service's status, or null if it did not respond.</summary>
-    private async Task<HttpStatusCode?> SendAsync(
+    /// <summary>Returns the service's status if it responded, and its Retry-After.</summary>
+    private async Task<(HttpStatusCode? Status, TimeSpan? RetryAfter)> SendAsync(
         HttpMessageHandler handler, AppNotification text, AppSubscription to, CancellationToken ct)
     {
         PushSubscription subscription = new() { Endpoint = to.Endpoint };
@@ -164,20 +195,42 @@ internal sealed partial class PushSender(
                     ? $"mailto:{email}"
                     : settings.Current.Support.Url,
             };
-            using HttpClient http = new(new Signer(handler, vapid), disposeHandler: false);
+            using HttpClient http =
+                new(new Signer(handler, origin => TokenFor(vapid, origin)), disposeHandler: false);
             await new PushServiceClient(http) { AutoRetryAfter = false }
                 .RequestPushMessageDeliveryAsync(subscription, message, vapid, timeout.Token);
-            return HttpStatusCode.Created;
+            return (HttpStatusCode.Created, null);
         }
         catch (PushServiceClientException rejected)
         {
-            return rejected.StatusCode;
+            RetryConditionHeaderValue? retry = rejected.Headers?.RetryAfter;
+            return (rejected.StatusCode, retry?.Delta ?? retry?.Date - tasks.Clock.GetUtcNow());
         }
         catch (Exception) when (!ct.IsCancellationRequested)
         {
             // No subscription and no response of a push service may stop the node.
-            return null;
+            return default;
         }
+    }
+
+    private string TokenFor(VapidAuthentication vapid, string origin)
+    {
+        string key = $"{origin} {vapid.Subject}";
+        if (_tokens.TryGetValue(key, out (string Value, long MadeAt) known)
+            && tasks.Clock.GetElapsedTime(known.MadeAt) < DriverAppLimits.VapidTokenUse)
+        {
+            return known.Value;
+        }
+
+        // Drivers choose the subdomains of the push services.
+        if (_tokens.Count >= DriverAppLimits.NoticesMax)
+        {
+            _tokens.Clear();
+        }
+
+        string token = vapid.GetVapidSchemeAuthenticationHeaderValueParameter(origin);
+        _tokens[key] = (token, tasks.Clock.GetTimestamp());
+        return token;
     }
 
     [LoggerMessage(
@@ -186,18 +239,19 @@ internal sealed partial class PushSender(
             + "Check this node's internet access and its support contact.")]
     private static partial void LogDropped(ILogger logger, string host, string status);
 
+    private sealed record Client(HttpMessageHandler Handler, SemaphoreSlim Senders);
+
     /// <summary>
     /// Signs a request for its whole origin, as RFC 8292 requires. The library leaves out the port.
     /// </summary>
-    private sealed class Signer(HttpMessageHandler inner, VapidAuthentication vapid)
+    private sealed class Signer(HttpMessageHandler inner, Func<string, string> tokenFor)
         : DelegatingHandler(inner)
     {
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
             string origin = request.RequestUri!.GetLeftPart(UriPartial.Authority);
-            request.Headers.Authorization =
-                new("vapid", vapid.GetVapidSchemeAuthenticationHeaderValueParameter(origin));
+            request.Headers.Authorization = new("vapid", tokenFor(origin));
             return base.SendAsync(request, cancellationToken);
         }
     }

@@ -10,7 +10,10 @@ internal static class PushServices
 {
     /// <summary>The hosts of Chrome, Safari, Firefox and Edge, and their subdomains.</summary>
     private static readonly string[] s_vendors =
-        ["fcm.googleapis.com", "push.apple.com", "push.services.mozilla.com", "notify.windows.com"];
+    [
+        "fcm.googleapis.com", "jmt17.google.com", "push.apple.com", "push.services.mozilla.com",
+        "notify.windows.com",
+    ];
 
     public static bool Allows(this PushSettings settings, string endpoint)
     {

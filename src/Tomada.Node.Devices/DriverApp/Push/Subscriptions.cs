@@ -23,7 +23,9 @@ internal sealed class Subscriptions(NodeStore store, DeviceRegistry registry, Ap
         {
             return new AppRejection(
                 StatusCodes.Status403Forbidden, "PUSH_SERVICE",
-                "This node does not send notifications to the endpoint's push service.");
+                Uri.TryCreate(wanted.Endpoint, UriKind.Absolute, out Uri? url)
+                    ? $"This node does not send notifications to the push service {url.Host}."
+                    : "The endpoint is not the URL of a push service.");
         }
 
         if (!HasValidKeys(wanted) || wanted.Language is not ("en" or "pt-BR"))

@@ -24,6 +24,7 @@ internal sealed class OidcProvider(OidcConfig config, string redirectUri) : IDis
 {
     private const string PostedSecret = "client_secret_post";
     private const string BasicSecret = "client_secret_basic";
+    private const int CauseMax = 200;
 
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
@@ -80,10 +81,8 @@ internal sealed class OidcProvider(OidcConfig config, string redirectUri) : IDis
             }
         }
 
-        // Some providers send this claim as a string.
-        bool isVerified = claims.TryGetProperty("email_verified", out JsonElement verified)
-            && (verified.ValueKind == JsonValueKind.True
-                || Text(claims, "email_verified") == "true");
+        // Entra ID has its own claim.
+        bool isVerified = IsTrue(claims, "email_verified") || IsTrue(claims, "xms_edov");
         return new OidcUser(
             $"{config.Issuer} {subject}", isVerified ? Text(claims, "email") : null);
     }
@@ -96,6 +95,11 @@ internal sealed class OidcProvider(OidcConfig config, string redirectUri) : IDis
         && value.ValueKind == JsonValueKind.String
             ? value.GetString()
             : null;
+
+    // Some providers send a Boolean claim as a string.
+    private static bool IsTrue(JsonElement claims, string name) =>
+        claims.TryGetProperty(name, out JsonElement value)
+        && (value.ValueKind == JsonValueKind.True || Text(claims, name) is "true" or "1");
 
     private static ControlProblemException InvalidToken(string why) => ControlProblem.Unauthorized(
         $"The provider's ID token is rejected: {why}. Check staff.oidc in tomada.json and the "
@@ -212,11 +216,15 @@ internal sealed class OidcProvider(OidcConfig config, string redirectUri) : IDis
             using HttpResponseMessage response = await _http.SendAsync(request, stop);
             JsonElement json = JsonElement.Parse(await response.Content.ReadAsByteArrayAsync(stop));
             string error = Text(json, "error") ?? $"HTTP {(int)response.StatusCode}";
+            string cause = Text(json, "error_description") is { } text
+                ? $" ({string.Concat(text.Where(x => !char.IsControl(x)).Take(CauseMax))})"
+                : "";
             return response.IsSuccessStatusCode
                 ? json
                 : throw ControlProblem.Unauthorized(
-                    $"{Host} rejected the sign-in with '{ControlProblem.Shorten(error)}'. Sign in "
-                    + "again. If that fails, check the client ID and secret in tomada.json.");
+                    $"{Host} rejected the sign-in with '{ControlProblem.Shorten(error)}'{cause}. "
+                    + "Sign in again. If that fails, check the client ID and secret in "
+                    + "tomada.json.");
         }
         catch (Exception failure) when (failure is HttpRequestException or JsonException
             or TaskCanceledException or FormatException)

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Fido2NetLib;
 using Fido2NetLib.Objects;
@@ -113,13 +114,26 @@ internal sealed class Passkeys(
         "Esta chave de acesso não pertence a nenhuma conta. Peça um novo convite ao "
         + "administrador.");
 
+    /// <summary>WebAuthn allows unknown transports, but the library rejects them. The node does not
+    /// use any.</summary>
+    private static JsonNode? WithoutTransports(JsonElement response)
+    {
+        JsonNode? all = JsonNode.Parse(response.GetRawText());
+        if ((all as JsonObject)?["response"] is JsonObject inner)
+        {
+            inner["transports"] = new JsonArray();
+        }
+
+        return all;
+    }
+
     private async Task<NewSignIn> RegisterAsync(
         Challenge challenge, JsonElement response, string address)
     {
         RegisteredPublicKeyCredential passkey = await VerifyAsync(
             () => Verifier(challenge.Origin).MakeNewCredentialAsync(new MakeNewCredentialParams
             {
-                AttestationResponse = response.Deserialize(
+                AttestationResponse = WithoutTransports(response).Deserialize(
                     PasskeyJson.Default.AuthenticatorAttestationRawResponse)!,
                 OriginalOptions = CredentialCreateOptions.FromJson(challenge.Options),
                 // The write below checks this without a race.
