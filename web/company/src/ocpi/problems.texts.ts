@@ -24,7 +24,7 @@ export const t = texts({
     'The ledger’s price was billed. Check how the backend prices these sessions.',
     'Foi cobrado o valor do livro-razão. Confira como o backend calcula estas sessões.',
   ],
-  'kind.not-billed': ['Sessions that cannot be billed', 'Sessões que não puderam ser cobradas'],
+  'kind.not-billed': ['Sessions and credits that cannot be billed', 'Sessões e estornos não processados'],
   'advice.not-billed': [
     'The node keeps retrying. Correct the cause, or write the session off.',
     'O nó continua tentando. Corrija a causa ou dê baixa na sessão.',
@@ -38,6 +38,11 @@ export const t = texts({
   'advice.second-cdr': [
     'Only the first CDR was billed. To replace it, credit it in the backend.',
     'Só o primeiro CDR foi cobrado. Para substituí-lo, estorne-o no backend.',
+  ],
+  'kind.no-show-fee': ['No-show fees of drivers who charged', 'Taxas de ausência de quem recarregou'],
+  'advice.no-show-fee': [
+    'The session’s CDR came after the fee, and the node could not credit it. Refund the fee.',
+    'O CDR da sessão chegou depois da taxa, e o nó não conseguiu estorná-la. Devolva a taxa.',
   ],
   'kind.not-stopped': ['Sessions that did not stop', 'Sessões que não foram encerradas'],
   'advice.not-stopped': [
