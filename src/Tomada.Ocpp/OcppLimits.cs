@@ -28,10 +28,19 @@ public static class OcppLimits
     public const int TransactionsKept = 200;
 
     /// <summary>
-    /// Meter readings kept for a transaction that ran offline. At the limit, every second reading
-    /// is dropped.
+    /// Meter readings kept for a transaction that ran offline. At the limit, the two closest ones
+    /// are joined.
     /// </summary>
     public const int ReadingsKept = 1_000;
+
+    /// <summary>
+    /// Status changes kept between two readings of a transaction. At the limit, only those that
+    /// stop the billing of time are added.
+    /// </summary>
+    public const int OfferChangesMax = 256;
+
+    /// <summary>Statuses kept per station for transactions that it reports after them.</summary>
+    public const int StatusesKept = 256;
 
     /// <summary>
     /// Kinds of unused messages that are logged for one station, once each. Further kinds are not
@@ -136,6 +145,17 @@ public static class OcppLimits
     /// </summary>
     public static TimeSpan LiveFor { get; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>Difference up to which a timestamp counts as the time of its arrival.</summary>
+    public static TimeSpan ClockSlack { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// How long messages must arrive with the same delay before that counts as a clock error.
+    /// </summary>
+    public static TimeSpan ClockPaceMin { get; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>How long a stopped transaction waits for its signed final reading.</summary>
+    public static TimeSpan SignedEndMax { get; } = TimeSpan.FromSeconds(10);
+
     /// <summary>
     /// Clock error that is tolerated when an offline transaction is matched to a reservation
     /// window.
@@ -143,8 +163,7 @@ public static class OcppLimits
     public static TimeSpan ClockOffMax { get; } = TimeSpan.FromMinutes(2);
 
     /// <summary>
-    /// Maximum age of the start of a transaction that is reported late. The ledger rejects older
-    /// ones.
+    /// Maximum age of the start of a reserved transaction that is reported late.
     /// </summary>
     public static TimeSpan LateMax { get; } = TimeSpan.FromHours(24);
 

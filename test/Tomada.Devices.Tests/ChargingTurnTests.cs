@@ -100,7 +100,9 @@ public class ChargingTurnTests
         world.Advance(TimeSpan.FromHours(2));
         await charging;
 
-        SessionBody last = await world.LastAsync();
+        SessionBody[] signed = await world.AllAsync();
+        Assert.Contains(signed, each => each.Time == TimeUse.Unbilled);
+        SessionBody last = signed[^1];
         Assert.Equal(SessionEndReason.Complete, last.Reason);
         Assert.Equal(20_000, last.MeterWh);
         TimeSpan flowed = SocketWorld.Battery(300).TimeFor(20_000, PowerType.Dc, 60_000);

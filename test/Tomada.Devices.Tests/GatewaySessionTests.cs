@@ -46,6 +46,20 @@ public sealed class GatewaySessionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_reading_is_signed_wherever_the_use_of_the_time_changes()
+    {
+        MemoryPlug plug = await StartAsync();
+        _world.Advance(TimeSpan.FromMinutes(10));
+        plug.Say(new CableLine(CableKind.Draw, EnergyWh: 5, AtMs: At(0).UnixMs + 200));
+        plug.Say(Line(CableKind.Draw, 5, minute: 6) with { Time = TimeUse.Unbilled });
+        plug.Say(Line(CableKind.Unplug, 900, minute: 7));
+
+        Assert.Equal(
+            [(0, null), (5, null), (5, TimeUse.Unbilled), (900, null)],
+            (await _world.AllAsync()).Select(each => (each.MeterWh, each.Time)));
+    }
+
+    [Fact]
     public async Task Readings_that_were_kept_offline_count_with_their_own_times()
     {
         MemoryPlug plug = await StartAsync();

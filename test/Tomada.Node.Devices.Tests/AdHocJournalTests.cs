@@ -34,6 +34,22 @@ public sealed class AdHocJournalTests : IDisposable
     }
 
     [Fact]
+    public void Unbilled_time_stays_unbilled_when_readings_are_left_out()
+    {
+        ImmutableArray<EnergyReading> readings = [];
+        for (int minute = 1; minute <= 2 * DeviceLimits.ReadingsMax; minute++)
+        {
+            readings = AdHocReadings.Add(
+                readings, s_start, At(minute), 10, minute % 2 == 1 ? TimeUse.Unbilled : null);
+        }
+
+        Assert.Equal(DeviceLimits.ReadingsMax, readings.Length);
+        Assert.All(readings.Zip(readings.Skip(1)), pair => Assert.True(
+            pair.Second.Time == TimeUse.Unbilled
+            || pair.Second.At.Since(pair.First.At) == TimeSpan.FromMinutes(1)));
+    }
+
+    [Fact]
     public void A_lower_final_energy_corrects_the_readings_before_it()
     {
         ImmutableArray<EnergyReading> readings = [new(At(1), 100), new(At(2), 900)];

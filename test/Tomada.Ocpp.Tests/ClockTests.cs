@@ -55,6 +55,16 @@ public sealed class ClockTests : IDisposable
     }
 
     [Fact]
+    public void An_offset_does_not_survive_a_boot()
+    {
+        ChargerClock clock = NewClock();
+        clock.Compare(s_start.AddHours(2));
+        clock.Rebooted();
+        Assert.Equal(s_start, clock.When(s_start));
+        Assert.Equal(s_start, NewClock().When(s_start));
+    }
+
+    [Fact]
     public void Timeouts_do_not_run_while_a_station_is_offline()
     {
         ChargerContact contact = new(_wall);

@@ -42,8 +42,10 @@ public class EvidenceTests
         Assert.Equal(WildWh, Assert.Single(await world.AdHocAsync(1)).Report.Doubt?.ClaimedWh);
     }
 
-    [Fact]
-    public async Task Signed_values_arrive_unchanged_after_a_restart()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Signed_values_arrive_unchanged_after_a_restart(bool isAfterStop)
     {
         using SigningMeter meter = new();
         string[] signed = [.. meter.Session(100).Select(each => each.Data)];
@@ -59,10 +61,17 @@ public class EvidenceTests
 
         await world.RestartGatewayAsync();
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
+        using IDisposable pause = world.Wall.Pause();
         await charger.Line.CallAsync("StopTransaction", $$"""
             {"transactionId":{{told.Id}},"meterStop":70100,"timestamp":"{{QuirkCharger.Now}}",
-             "transactionData":{{Values(signed[1])}}}
+             "transactionData":{{(isAfterStop ? "[]" : Values(signed[1]))}}}
             """);
+        if (isAfterStop)
+        {
+            await charger.Line.CallAsync("MeterValues", $$"""
+                {"connectorId":1,"transactionId":{{told.Id}},"meterValue":{{Values(signed[1])}}}
+                """);
+        }
         ReportRequest report = Assert.Single(await world.AdHocAsync(1)).Report;
         Assert.Equal(signed, report.SignedValues?.Select(each => each.Data));
 

@@ -85,6 +85,8 @@ internal sealed class GatewayWorld : IAsyncDisposable
 
     public LocalLedger Ledger { get; }
 
+    public CpoService Cpo => _cpo;
+
     public Heard Heard { get; } = new();
 
     public IEnumerable<string> Warnings =>
@@ -241,6 +243,12 @@ internal sealed class GatewayWorld : IAsyncDisposable
         () => _cpo.Store.List(new(), long.MaxValue, count + 1).Select(each => each.Session)
             .Where(each => each.State != CpoState.Charging).ToArray(),
         ended => ended.Length >= count);
+
+    /// <summary>Waits until the node has an ad hoc session that matches.</summary>
+    public async Task<CpoSession> SessionAsync(Func<CpoSession, bool> which) =>
+        (await Eventually.UntilAsync(
+            () => _cpo.Store.List(new(), long.MaxValue, 1).Select(each => each.Session).ToArray(),
+            newest => newest.Any(which)))[0];
 
     public Task WarnedAsync(string text) => Heard.UntilAsync<ChargerEvent.Odd>(
         each => each.Why.Contains(text, StringComparison.Ordinal));

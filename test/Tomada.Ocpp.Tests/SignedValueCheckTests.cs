@@ -39,6 +39,23 @@ public sealed class SignedValueCheckTests : IDisposable
         }
     }
 
+    [Fact]
+    public void A_brainpool_curve_has_two_names() => Assert.All(
+        ["ECDSA-brainpool256r1-SHA256", "ECDSA-brainpoolP256r1-SHA256"],
+        name => Assert.True(MeterKey.IsAlgorithm(name)));
+
+    [Fact]
+    public void A_signature_without_DER_is_named()
+    {
+        string payload = SigningMeter.Payload(7, "B", 0);
+        string signature = Convert.ToHexString(
+            _meter.Key.SignData(Encoding.UTF8.GetBytes(payload), HashAlgorithmName.SHA256));
+        SignedValue value =
+            new("OCMF", $$"""OCMF|{{payload}}|{"SD":"{{signature}}"}""", _meter.KeyText);
+        Assert.Contains(
+            "DER", SignedValueCheck.Of([value], _meter.Hash, 0).Why, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(390, true)]
     [InlineData(410, true)]

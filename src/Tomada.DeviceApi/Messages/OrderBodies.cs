@@ -33,7 +33,10 @@ public sealed record StartCommand(
 /// <param name="Why">For the driver.</param>
 /// <param name="Authorization">If present, stop only the ad hoc session that has it, and cancel it
 /// if it has not started.</param>
-public sealed record StopCommand(EvseId Evse, string Why, Digest? Authorization = null)
+/// <param name="EndsParking">True if the CPO's staff stop the session. The time from now on is
+/// UNBILLED, even if the car stays or charging has already stopped.</param>
+public sealed record StopCommand(
+    EvseId Evse, string Why, Digest? Authorization = null, bool? EndsParking = null)
     : IDeviceBody<StopCommand>
 {
     public static JsonTypeInfo<StopCommand> Json => DeviceJson.Default.StopCommand;

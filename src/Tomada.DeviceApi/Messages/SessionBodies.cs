@@ -47,6 +47,8 @@ public enum SessionEndReason
 /// <param name="SignedValues">Of an end: what the meter itself signed.</param>
 /// <param name="FailedAttempt">Of an end: true if the session failed right after its start, and the
 /// station keeps the reservation for another attempt. It is not signed.</param>
+/// <param name="Time">The time since the previous message. By default it is CHARGING if the meter
+/// rose, and PARKING if it did not. It is not signed, and counts from edition 4 on.</param>
 public sealed record SessionBody(
     SessionEvent Event,
     int TxSeq,
@@ -60,7 +62,8 @@ public sealed record SessionBody(
     SessionEndReason? Reason = null,
     EnergyDoubt? Doubt = null,
     ImmutableArray<SignedValue>? SignedValues = null,
-    bool? FailedAttempt = null) : IDeviceBody<SessionBody>
+    bool? FailedAttempt = null,
+    TimeUse? Time = null) : IDeviceBody<SessionBody>
 {
     public static JsonTypeInfo<SessionBody> Json => DeviceJson.Default.SessionBody;
 
@@ -69,6 +72,7 @@ public sealed record SessionBody(
         .Long("meterWh", x => x.MeterWh, 0, DeviceLimits.MeterWhMax)
         .Long("txSeq", x => x.TxSeq, 0, DeviceLimits.TxSeqMax)
         .Known("reason", x => x.Reason)
+        .Known("time", x => x.Time)
         .Part("doubt", x => x.Doubt, EnergyDoubt.Rules)
         .Count("signedValues", x => x.SignedValues?.Length ?? 0, 0, DeviceLimits.SignedValuesMax)
         .Each("signedValues", x => x.SignedValues ?? [], SignedValue.Rules)

@@ -106,6 +106,19 @@ public sealed record CableLine(
     [JsonIgnore]
     public bool IsParked { get; init; }
 
+    /// <summary>Of Draw and Unplug: the use of the time since the last line. Not on a cable.
+    /// </summary>
+    [JsonIgnore]
+    public TimeUse? Time { get; init; }
+
+    /// <summary>Of Stop: no further parking is billed. Not on a cable.</summary>
+    [JsonIgnore]
+    public bool EndsParking { get; init; }
+
+    /// <summary>Of Unplug: present if the times are in doubt. Not on a cable.</summary>
+    [JsonIgnore]
+    public string? TimeDoubt { get; init; }
+
     /// <summary>Of Unplug: present if the energy is in doubt. Not on a cable.</summary>
     [JsonIgnore]
     public EnergyDoubt? Doubt { get; init; }

@@ -19,6 +19,11 @@ public interface IPlug : IAsyncDisposable
 
     /// <summary>The next line; null when the other side has let go.</summary>
     Task<CableLine?> ReadAsync(CancellationToken ct);
+
+    /// <summary>Makes a gateway report no further parking.</summary>
+    void EndParking()
+    {
+    }
 }
 
 /// <summary>Where the plugs of one EVSE come from.</summary>

@@ -28,6 +28,7 @@ internal sealed class ChargingTurn(
 {
     private readonly Channel<PowerOrder> _orders =
         Channel.CreateBounded<PowerOrder>(ClientLimits.PowerOrdersMax);
+    private readonly UnbilledSpan _unbilled = new();
     private Reservation _reservation = reservation;
     private PowerOrder? _overflow;
     private (Timestamp At, Task Ends)? _windowEnd;
@@ -52,6 +53,13 @@ internal sealed class ChargingTurn(
         {
             _overflow = order with { PowerMaxW = null };
         }
+    }
+
+    /// <summary>Bills no time from now on.</summary>
+    public void EndParking()
+    {
+        _unbilled.Begin(Clock.Now);
+        plug.EndParking();
     }
 
     /// <summary>Applies an extension of the reservation. A duplicate changes nothing.</summary>
@@ -195,6 +203,15 @@ internal sealed class ChargingTurn(
             else
             {
                 _isHeldBack = powerW == 0;
+                if (_isHeldBack)
+                {
+                    _unbilled.Begin(order.At);
+                }
+                else
+                {
+                    _unbilled.End(order.At);
+                }
+
                 socket.Show(
                     _isHeldBack ? TransactionPhase.SuspendedEvse : TransactionPhase.Charging,
                     order.At);
@@ -210,6 +227,11 @@ internal sealed class ChargingTurn(
     private async Task SwitchOffAsync(Task<CableLine?> read, PowerOrder off, CancellationToken ct)
     {
         _reason = off.Reason;
+        if (off.Reason == SessionEndReason.WindowEnded && _isHeldBack)
+        {
+            _unbilled.End(off.At);
+        }
+
         if (!_isParked)
         {
             await plug.SendAsync(
@@ -259,7 +281,7 @@ internal sealed class ChargingTurn(
             if (await Task.WhenAny(read, _isParked ? never : late).ConfigureAwait(false) != read)
             {
                 ct.ThrowIfCancellationRequested();
-                session.Add(off.At, session.EnergyWh);
+                session.Add(off.At, session.EnergyWh, TimeUse.Unbilled);
                 return;
             }
 
@@ -297,7 +319,8 @@ internal sealed class ChargingTurn(
             long wh = line.EnergyWh ?? session.EnergyWh;
             session.Add(
                 PlugTimes.Of(line, session.EndAt, now),
-                _unplug is null ? Math.Max(wh, session.EnergyWh) : wh);
+                _unplug is null ? Math.Max(wh, session.EnergyWh) : wh,
+                line.Time);
             return true;
         }
 
@@ -310,7 +333,8 @@ internal sealed class ChargingTurn(
         }
 
         Timestamp latest = now < Until || _isParked ? now : Until;
-        session.Add(PlugTimes.Of(line, session.EndAt, latest), energyWh);
+        Timestamp at = PlugTimes.Of(line, session.EndAt, latest);
+        session.Add(at, energyWh, _unbilled.Take(session.EndAt, at));
         return true;
     }
 

@@ -30,6 +30,21 @@ internal sealed class PlugHandler(SocketParts parts, StationSocket socket)
         _adHoc?.Stop(why, reason == SessionEndReason.Fault);
     }
 
+    /// <summary>Bills no more parking for the running session.</summary>
+    /// <param name="only">The ad hoc session that is meant. Null for any session.</param>
+    public void EndParking(MessageId? only)
+    {
+        if (only is null)
+        {
+            _reserved?.EndParking();
+        }
+
+        if (_adHoc is { } adHoc && adHoc.Id == (only ?? adHoc.Id))
+        {
+            adHoc.EndParking();
+        }
+    }
+
     public async Task ServeAsync(IPlug plug, CancellationToken ct)
     {
         try

@@ -12,6 +12,7 @@ internal sealed class SignedSession
     private readonly SessionBody _start;
     private SessionBody _last;
     private Timestamp _sampled;
+    private TimeUse? _time;
 
     /// <summary>Starts a session in the journal, or continues one that a restart interrupted.
     /// </summary>
@@ -56,8 +57,18 @@ internal sealed class SignedSession
 
     /// <summary>Takes a reading. The ledger accepts no energy below what is already signed.
     /// </summary>
-    public void Add(Timestamp at, long energyWh)
+    /// <param name="at">Its time.</param>
+    /// <param name="energyWh">The energy since the start.</param>
+    /// <param name="time">The use of the time since the previous reading.</param>
+    public void Add(Timestamp at, long energyWh, TimeUse? time)
     {
+        if (at > EndAt && time != _time)
+        {
+            // A signed reading has one use for all the time since the one before.
+            Sign();
+            _time = time;
+        }
+
         EnergyWh = Math.Clamp(energyWh, SignedWh, LedgerLimits.EnergyWhMax);
         EndAt = at;
     }
@@ -93,7 +104,8 @@ internal sealed class SignedSession
     {
         if (EndAt > _last.At && !_parts.Power.IsCut)
         {
-            Append(_parts.Signer.Update(_last, EndAt, _start.MeterWh + EnergyWh));
+            SessionBody update = _parts.Signer.Update(_last, EndAt, _start.MeterWh + EnergyWh);
+            Append(update with { Time = _time });
         }
     }
 
@@ -104,6 +116,9 @@ internal sealed class SignedSession
     public void Close(SessionEndReason reason, Reservation reservation, CableLine? unplug)
     {
         SessionBody end = _parts.Signer.End(_last, EndAt, _start.MeterWh + EnergyWh, reason);
+
+        // An end at the last reading is moved by 1 ms, which must not start a step of parking.
+        end = end with { Time = EndAt > _last.At ? _time : TimeUse.Unbilled };
         if (unplug is not null)
         {
             EnergyDoubt? doubt =

@@ -246,7 +246,7 @@ public sealed class Station : IAsyncDisposable
                 return At(envelope.Id, start.Evse, socket => Done(() => Invite(start, socket)));
             case CommandOp.Stop when envelope.TryRead(out StopCommand? stop, out why):
                 return At(envelope.Id, stop.Evse, socket => Done(
-                    () => socket.Stop(stop.Why, stop.Authorization)));
+                    () => socket.Stop(stop.Why, stop.Authorization, stop.EndsParking == true)));
             case CommandOp.Availability when envelope.TryRead(
                 out AvailabilityCommand? available, out why):
                 return At(envelope.Id, available.Evse, socket => Done(() =>

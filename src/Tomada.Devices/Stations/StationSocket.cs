@@ -63,11 +63,12 @@ internal sealed class StationSocket(SocketParts parts)
     public void Switch(bool isOff) => Change(m => m.Switch(isOff));
 
     /// <summary>Stops the running session, or only the one with the given authorization.</summary>
-    public void Stop(string why, Digest? authorization = null)
+    public void Stop(string why, Digest? authorization = null, bool endsParking = false)
     {
         if (authorization is not { } only)
         {
             Handler.Stop(why, SessionEndReason.Driver);
+            EndParking(null);
             return;
         }
 
@@ -76,6 +77,15 @@ internal sealed class StationSocket(SocketParts parts)
         if (parts.AdHoc.Find(only) is { } session)
         {
             parts.AdHoc.Stop(session.Id, why);
+            EndParking(session.Id);
+        }
+
+        void EndParking(MessageId? id)
+        {
+            if (endsParking)
+            {
+                Handler.EndParking(id);
+            }
         }
     }
 

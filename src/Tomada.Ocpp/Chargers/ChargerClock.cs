@@ -7,18 +7,12 @@ namespace Tomada.Ocpp;
 internal sealed record KeptClock(long BehindMs);
 
 /// <summary>
-/// When something happened at a charger. What it says at once has the gateway's own time; for what
-/// it kept while it had no network its own clock counts, corrected by how wrong it was the last
-/// time that it could be compared: some are off by their time zone for ever.
+/// Estimates the error of a charging station's clock, for statuses and starts that were queued
+/// offline. A transaction keeps the offset of its start in its <see cref="TransactionClock"/>.
 /// </summary>
 internal sealed class ChargerClock
 {
     private static readonly DateTimeOffset s_neverSet = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
-
-    // What was kept comes faster than it happened. What comes as fast as it says, for so long and
-    // so exactly, happens now.
-    private static readonly TimeSpan s_paceMin = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan s_paceOff = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan s_worthKeeping = TimeSpan.FromSeconds(10);
 
@@ -31,6 +25,7 @@ internal sealed class ChargerClock
     private TimeSpan _behind;
     private TimeSpan _kept;
     private (DateTimeOffset Said, DateTimeOffset Heard)? _pace;
+    private long _bootedAt;
 
     /// <param name="folder">The charger's.</param>
     /// <param name="wall">The gateway's clock.</param>
@@ -42,6 +37,17 @@ internal sealed class ChargerClock
         _path = Path.Combine(folder, "clock.json");
         long behindMs = JsonFile.Read(_path, ChargerJson.Default.KeptClock)?.BehindMs ?? 0;
         _behind = _kept = TimeSpan.FromMilliseconds(behindMs, 0);
+    }
+
+    /// <summary>When the station last booted, since the gateway started.</summary>
+    public DateTimeOffset BootedAt => new(Volatile.Read(ref _bootedAt), TimeSpan.Zero);
+
+    /// <summary>Forgets the offset, because a station sets its clock when it boots.</summary>
+    public void Rebooted()
+    {
+        Volatile.Write(ref _bootedAt, _wall.GetUtcNow().UtcTicks);
+        _pace = null;
+        Compare(_wall.GetUtcNow());
     }
 
     /// <summary>Something that is known to happen now: the clocks can be compared.</summary>
@@ -59,7 +65,7 @@ internal sealed class ChargerClock
         }
     }
 
-    /// <summary>A reading, which tells by its pace whether it happens now.</summary>
+    /// <summary>Learns from the pace of statuses. A queue is sent faster than it filled.</summary>
     public void Follow(DateTimeOffset? said)
     {
         if (said is not { } time)
@@ -69,11 +75,11 @@ internal sealed class ChargerClock
 
         DateTimeOffset now = _wall.GetUtcNow();
         if (_pace is not { } before
-            || (time - before.Said - (now - before.Heard)).Duration() > s_paceOff)
+            || !TransactionClock.IsSame(time - before.Said - (now - before.Heard)))
         {
             _pace = (time, now);
         }
-        else if (now - before.Heard > s_paceMin)
+        else if (now - before.Heard > OcppLimits.ClockPaceMin)
         {
             _pace = (time, now);
             Compare(time);
@@ -95,9 +101,15 @@ internal sealed class ChargerClock
     /// opened, because that message was queued.
     /// </summary>
     public DateTimeOffset WhenQueued(DateTimeOffset? said, DateTimeOffset connectedAt) =>
-        said is { } time && time > s_neverSet && time + _behind < connectedAt - s_paceOff
+        said is { } time && time > s_neverSet
+            && time + _behind < connectedAt - OcppLimits.ClockSlack
             ? time + _behind
             : When(said);
+
+    /// <summary>Returns true if a timestamp is in the future, or from a clock that was never set.
+    /// </summary>
+    public bool IsImpossible(DateTimeOffset? said) =>
+        said <= s_neverSet || said + _behind > _wall.GetUtcNow() + OcppLimits.LiveFor;
 
     /// <summary>Returns true if a timestamp is the present in a time zone behind UTC.</summary>
     public bool IsZoneOffset(DateTimeOffset? said)
@@ -109,7 +121,7 @@ internal sealed class ChargerClock
 
         TimeSpan behind = _wall.GetUtcNow() - time;
         TimeSpan zone = s_zoneStep * Math.Round(behind / s_zoneStep);
-        return zone > TimeSpan.Zero && zone <= s_zoneMax && (behind - zone).Duration() < s_paceOff;
+        return zone > TimeSpan.Zero && zone <= s_zoneMax && TransactionClock.IsSame(behind - zone);
     }
 
     /// <summary>Whether a time is so long ago that nobody heard of it then.</summary>

@@ -19,6 +19,9 @@ internal sealed class ChargerContact(TimeProvider wall)
 
     public void Heard() => Volatile.Write(ref _heardAt, wall.GetUtcNow().UtcTicks);
 
+    /// <summary>Returns true if the connection is so new that queued messages may follow.</summary>
+    public bool MayBeReplaying(TimeSpan limit) => wall.GetUtcNow() - ConnectedAt < limit;
+
     /// <summary>Returns how long the newest connection has worked since a time.</summary>
     public TimeSpan OnlineSince(DateTimeOffset at) =>
         HeardAt - (at > ConnectedAt ? at : ConnectedAt);

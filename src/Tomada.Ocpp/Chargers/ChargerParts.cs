@@ -64,6 +64,12 @@ internal sealed class ChargerParts
     /// <summary>Ends what waits.</summary>
     public CancellationToken Stopping { get; set; }
 
+    /// <summary>Whether the station has accepted a power limit of 0 W.</summary>
+    public bool HasNoPower => HeldW() == 0;
+
+    /// <summary>Returns the most power that the gateway's limit lets the station draw.</summary>
+    public Func<long?> HeldW { get; set; } = () => null;
+
     public bool IsConnected => _line is { IsGone: false };
 
     public ChargerPlugs PlugsOf(EvseId evse) => _plugs![evse];

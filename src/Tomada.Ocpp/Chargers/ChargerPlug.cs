@@ -11,9 +11,9 @@ internal sealed class ChargerPlug : IPlug
     private readonly ChargerParts _parts;
     private readonly Action<ChargerPlug, CableLine> _receive;
 
-    // Readings are cumulative, so the oldest can be dropped.
+    // Readings are cumulative, so the oldest can be dropped. All stored ones fit.
     private readonly Channel<CableLine> _draws = Channel.CreateBounded<CableLine>(
-        new BoundedChannelOptions(OcppLimits.ReadingsKept)
+        new BoundedChannelOptions(2 * OcppLimits.ReadingsKept)
         {
             FullMode = BoundedChannelFullMode.DropOldest,
         });
@@ -72,6 +72,7 @@ internal sealed class ChargerPlug : IPlug
             AtMs: ToLedger(energy.At))
         {
             IsParked = isParked,
+            Time = energy.Time,
         });
     }
 
@@ -83,21 +84,31 @@ internal sealed class ChargerPlug : IPlug
             return;
         }
 
-        if (transaction.ParkedUntil is not null)
+        // The status that follows a stop must not start a step of the parking price.
+        LateReading last = new(end.At, end.FlowedWh, end.Time);
+        if (transaction.ParkedUntil is { } until)
         {
-            Draw(new LateReading(end.At, end.FlowedWh), isParked: true);
+            Draw(last, isParked: true);
+            if ((until - end.At) * _parts.Clock.Factor > MeterLimits.SameMoment)
+            {
+                last = new(until, end.FlowedWh, TimeUse.Parking);
+                Draw(last, isParked: true);
+            }
         }
 
-        if (transaction.MayBeParked)
+        if (transaction.MayBeParked || transaction.AwaitsSignedEnd)
         {
             return;
         }
 
-        _unplug ??= new CableLine(
-            CableKind.Unplug, EnergyWh: end.FlowedWh,
-            AtMs: ToLedger(transaction.ParkedUntil ?? end.At))
+        _unplug ??= new CableLine(CableKind.Unplug, EnergyWh: end.FlowedWh, AtMs: ToLedger(last.At))
         {
             Reason = end.IsFault ? SessionEndReason.Fault : SessionEndReason.Driver,
+            Time = last.Time,
+            TimeDoubt = transaction.Clock is { IsGuess: true }
+                ? "The charging station's clock was wrong, so only the length of the session is "
+                    + "known."
+                : null,
             Doubt = end.Doubt,
             SignedValues = end.SignedValues,
         };
@@ -137,6 +148,9 @@ internal sealed class ChargerPlug : IPlug
 
         return Task.CompletedTask;
     }
+
+    public void EndParking() =>
+        _receive(this, new CableLine(CableKind.Stop) { EndsParking = true });
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 

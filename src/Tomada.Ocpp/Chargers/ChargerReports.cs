@@ -68,6 +68,13 @@ internal sealed record StopReport(
     /// <summary>Whether the message shows that the cable is out.</summary>
     public bool HasLeft { get; init; }
 
+    /// <summary>The idTag that stopped it, in OCPP 1.6.</summary>
+    [JsonIgnore]
+    public string? Tag { get; init; }
+
+    /// <summary>Whether it is known to have happened earlier than it was reported.</summary>
+    public bool IsOffline { get; init; }
+
     /// <summary>Recognizes a repeat that has no usable transaction ID.</summary>
     [JsonIgnore]
     public string? Key => At is null

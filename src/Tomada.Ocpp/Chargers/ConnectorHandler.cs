@@ -14,6 +14,7 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
 
     // Statuses that were queued offline. They wait in case a newer one follows.
     private readonly Dictionary<Key, ConnectorStatusAt> _queued = [];
+    private readonly Queue<(StatusReport Report, DateTimeOffset HeardAt)> _recent = [];
     private readonly HashSet<int> _stuck = [];
     private int[] _faultedInUse = [];
     private bool _isSilent = true;
@@ -29,6 +30,18 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
             lock (_gate)
             {
                 return [.. _current.Values];
+            }
+        }
+    }
+
+    /// <summary>The newest statuses as the station sent them, in order of arrival.</summary>
+    public (StatusReport Report, DateTimeOffset HeardAt)[] Recent
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _recent];
             }
         }
     }
@@ -61,12 +74,19 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
             return;
         }
 
+        clock.Follow(report.At);
         Key key = (report.Connector, report.Connector == 0 ? null : report.ConnectorId);
         ConnectorStatusAt status = new(
             key.Connector, key.ConnectorId, state, report.Error, clock.When(report.At),
             parts.Wall.GetUtcNow());
         lock (_gate)
         {
+            _recent.Enqueue((report, status.HeardAt));
+            if (_recent.Count > OcppLimits.StatusesKept)
+            {
+                _recent.Dequeue();
+            }
+
             if (clock.IsLate(status.Since))
             {
                 if (_queued.GetValueOrDefault(key) is not { } other || other.Since <= status.Since)
@@ -167,7 +187,9 @@ internal sealed class ConnectorHandler(ChargerParts parts, ChargerClock clock)
         Key key = (status.Connector, status.ConnectorId);
         _queued.Remove(key);
         ConnectorStatusAt? before = _current.GetValueOrDefault(key);
-        if (before?.Since > status.Since)
+
+        // The times before and after a boot can be from different clocks.
+        if (before?.Since > status.Since && before.HeardAt >= clock.BootedAt)
         {
             return;
         }

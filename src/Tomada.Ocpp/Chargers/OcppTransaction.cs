@@ -6,7 +6,10 @@ using Tomada.DeviceApi;
 namespace Tomada.Ocpp;
 
 /// <summary>The energy that a transaction had delivered at one time.</summary>
-internal sealed record LateReading(DateTimeOffset At, long FlowedWh);
+/// <param name="At">By the gateway's clock.</param>
+/// <param name="FlowedWh">The energy since the start.</param>
+/// <param name="Time">The use of the time before it. Null if the energy shows that.</param>
+internal sealed record LateReading(DateTimeOffset At, long FlowedWh, TimeUse? Time = null);
 
 /// <summary>How a transaction ended.</summary>
 /// <param name="At">By the gateway's clock.</param>
@@ -19,6 +22,9 @@ internal sealed record TransactionEnd(DateTimeOffset At, long FlowedWh, bool IsF
 
     /// <summary>Recognizes a repeated stop that has no usable transaction ID.</summary>
     public string? Key { get; init; }
+
+    /// <summary>The use of the time since the last reading.</summary>
+    public TimeUse? Time { get; init; }
 
     public EnergyDoubt? Doubt { get; init; }
 
@@ -72,8 +78,17 @@ internal sealed record OcppTransaction(
     /// <summary>Whether charging was stopped, but it lasts until the cable is out.</summary>
     public bool IsHalted { get; init; }
 
-    /// <summary>When charging was stopped. Null unless it is halted.</summary>
-    public DateTimeOffset? HaltedAt { get; init; }
+    /// <summary>Null in older files.</summary>
+    public TransactionClock? Clock { get; init; }
+
+    /// <summary>When power was on offer. Null until that changes.</summary>
+    public PowerHistory? Power { get; init; }
+
+    /// <summary>The end of the newest interval whose length is unknown.</summary>
+    public DateTimeOffset? UncertainUntil { get; init; }
+
+    /// <summary>Whether it has stopped, and its signed final reading may still arrive.</summary>
+    public bool AwaitsSignedEnd { get; init; }
 
     public TransactionMeter? Meter { get; init; }
 
@@ -83,7 +98,8 @@ internal sealed record OcppTransaction(
     /// <summary>The meter's unit when it started. Null in older files.</summary>
     public int? MeterFactor { get; init; }
 
-    /// <summary>The readings of a late transaction, until the station has them.</summary>
+    /// <summary>What the station needs after a restart: the readings at which the use of the time
+    /// changed, and all those of a late transaction.</summary>
     public ImmutableArray<LateReading> Readings { get; init; } = [];
 
     /// <summary>The newest accepted reading.</summary>
@@ -122,12 +138,41 @@ internal sealed record OcppTransaction(
         || (PlugCode.TryParse(tag, out string? code)
             && Convert.ToHexStringLower(PlugCode.SecretOf(code)) == Secret);
 
-    /// <summary>Adds a late reading. At the limit, every second one is dropped.</summary>
-    public OcppTransaction With(LateReading reading) => this with
+    /// <summary>Adds the newest reading. Unbilled time stays unbilled when readings are joined.
+    /// </summary>
+    public OcppTransaction With(LateReading reading)
     {
-        Readings = Readings.Length < OcppLimits.ReadingsKept
-            ? Readings.Add(reading)
-            : [.. Readings.Where((_, at) => at % 2 == 0), reading],
+        ImmutableArray<LateReading> all =
+            !IsLate && Readings is [.., var last] && last.Time == reading.Time
+                ? Readings.SetItem(Readings.Length - 1, reading)
+                : Readings.Add(reading);
+        if (all.Length > OcppLimits.ReadingsKept)
+        {
+            int at = Enumerable.Range(1, all.Length - 2)
+                .MinBy(i => (all[i].Time != all[i + 1].Time, all[i + 1].At - all[i - 1].At));
+            TimeUse? time = all[at].Time == all[at + 1].Time ? all[at].Time : TimeUse.Unbilled;
+            all = all.SetItem(at + 1, all[at + 1] with { Time = time }).RemoveAt(at);
+        }
+
+        return this with { Readings = all, Latest = reading, Power = Power?.From(reading.At) };
+    }
+
+    /// <summary>Records a change of the power on offer. Returns this if nothing changes.</summary>
+    public OcppTransaction With(DateTimeOffset at, OfferSource source, PowerOffer offer)
+    {
+        PowerHistory before = Power ?? PowerHistory.Empty;
+        PowerHistory after = before.With(at, source, offer);
+        return ReferenceEquals(before, after) ? this : this with { Power = after };
+    }
+
+    /// <summary>Moves it in time. Its meter keeps the times that it started with.</summary>
+    public OcppTransaction Shifted(TimeSpan by) => by == TimeSpan.Zero ? this : this with
+    {
+        StartedAt = StartedAt + by,
+        Readings = [.. Readings.Select(each => each with { At = each.At + by })],
+        Latest = Latest is null ? null : Latest with { At = Latest.At + by },
+        Power = Power?.Shifted(by),
+        UncertainUntil = UncertainUntil + by,
     };
 
     /// <summary>Marks it as done, and erases everything that can identify a card.</summary>
@@ -138,6 +183,8 @@ internal sealed record OcppTransaction(
         Tag = string.Empty,
         Card = null,
         Readings = [],
+        Power = null,
+        AwaitsSignedEnd = false,
 
         // The meter is needed only while the stop can still arrive.
         Meter = Meter is null || End is { IsAssumed: false }

@@ -54,7 +54,7 @@ internal sealed class ReportHandler(
     {
         // The text of a fault goes to the node, and can quote a card.
         connectors.Hear(status with { Error = status.Error is { } text ? mask.Text(text) : null });
-        transactions.StatusChanged();
+        transactions.StatusChanged(status);
     }
 
     /// <summary>Handles a reservation that the charging station no longer holds.</summary>

@@ -19,23 +19,19 @@ internal sealed class TransactionEnergy(ChargerParts parts)
     public (OcppTransaction After, MeterSample? Accepted) Read(
         OcppTransaction before, MeterSample sample, DateTimeOffset at)
     {
-        MeterStep step = MeterOf(before).Add(sample, at);
+        MeterStep step = MeterOf(before).Add(sample, at - ShiftOf(before));
         Log(before, step.Notes);
-        OcppTransaction after = before with { Meter = step.Meter, Energy = null };
 
         // Unchanged energy means parking, so it is not passed on while power flows.
-        LateReading last = before.Latest ?? new LateReading(before.StartedAt, 0);
-        if (step.Meter.CertainWh <= last.FlowedWh && step.PowerW != 0)
-        {
-            return (after, null);
-        }
-
-        // A halt may have no reading. The energy of the next one flowed before the halt.
-        DateTimeOffset flowedAt =
-            before.HaltedAt is { } halt && last.At < halt && halt < at ? halt : at;
-        LateReading latest = new(flowedAt > last.At ? flowedAt : last.At, step.Meter.CertainWh);
-        return (after with { Latest = latest }, sample with { PowerW = step.PowerW });
+        bool isNeeded = step.Meter.CertainWh > (before.Latest?.FlowedWh ?? 0) || step.PowerW == 0;
+        return (
+            before with { Meter = step.Meter, Energy = null },
+            isNeeded ? sample with { PowerW = step.PowerW } : null);
     }
+
+    /// <inheritdoc cref="ClockInput.EnergyTime"/>
+    public TimeSpan LeastTime(OcppTransaction transaction, RegisterValue? register) =>
+        register is { } value ? MeterOf(transaction).LeastTime(value) : TimeSpan.Zero;
 
     /// <summary>Returns the end of a transaction whose readings have all been counted.</summary>
     /// <param name="transaction">The transaction.</param>
@@ -44,10 +40,12 @@ internal sealed class TransactionEnergy(ChargerParts parts)
     public TransactionEnd Finish(OcppTransaction transaction, StopReport? stop, DateTimeOffset at)
     {
         // No energy flows after a halt, so the time since then needs no reading.
+        TimeSpan shift = ShiftOf(transaction);
+        DateTimeOffset? said = transaction.Clock is { HasJumped: true } ? null : stop?.At;
         MeterResult result = transaction is { IsHalted: true, Latest: { } last }
             && stop?.Register is null
-            ? MeterOf(transaction).Finish(last.At, null, null)
-            : MeterOf(transaction).Finish(at, stop?.At, stop?.Register);
+            ? MeterOf(transaction).Finish(last.At - shift, null, null)
+            : MeterOf(transaction).Finish(at - shift, said, stop?.Register);
         Log(transaction, result.Notes);
         return new TransactionEnd(at, result.EnergyWh, stop?.IsFault ?? !transaction.IsHalted)
         {
@@ -63,6 +61,10 @@ internal sealed class TransactionEnergy(ChargerParts parts)
             : transaction.Meter?.Origin?.Last.Wh) is { } wh
             ? new RegisterValue(wh, IsKwh: true)
             : null;
+
+    /// <summary>Returns how far a transaction has been moved since its meter started.</summary>
+    private static TimeSpan ShiftOf(OcppTransaction transaction) =>
+        transaction.StartedAt - (transaction.Meter?.StartedAt ?? transaction.StartedAt);
 
     private TransactionMeter MeterOf(OcppTransaction transaction)
     {

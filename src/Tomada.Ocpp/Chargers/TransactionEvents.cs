@@ -157,7 +157,9 @@ internal sealed class TransactionEvents(
         }
         else
         {
-            transactions.Read(started, pending.Readings, !pending.IsOffline);
+            transactions.Read(
+                started, pending.Readings, pending.Events.NewestAt, !pending.IsOffline,
+                (open, at) => WithState(open, at, pending.ChargingState, isHalted: false));
         }
 
         Forget(pending);
@@ -198,26 +200,33 @@ internal sealed class TransactionEvents(
     {
         OcppTransaction before = store.Find(next.Name, isName: true)!;
         EventSequence events = before.Events ?? new EventSequence();
+        OcppTransaction after = before with { Events = events.With(next) };
         if (next.SeqNo > events.SeqNo + 1)
         {
             parts.Warn($"transaction {before.Number} lacks the events between seqNo "
                 + $"{events.SeqNo} and {next.SeqNo}");
+
+            // A lost event may have reported that the station withholds power.
+            DateTimeOffset since = before.Clock?.LastAt ?? before.StartedAt;
+            if (before.Power?.OfferAt(since, OfferSource.ChargingState)
+                is null or PowerOffer.Offered)
+            {
+                after = after.With(since, OfferSource.ChargingState, PowerOffer.Unsure);
+            }
         }
 
-        OcppTransaction after = before with { Events = events.With(next) };
         if (next.Stop is { } stop)
         {
             transactions.Stop(after, stop);
         }
         else
         {
-            bool isHalted = events.IsNewest(next) ? IsHalted(before, next) : before.IsHalted;
-            after = after with
-            {
-                IsHalted = isHalted,
-                HaltedAt = isHalted ? before.HaltedAt ?? transactions.TimeOf(next.At) : null,
-            };
-            transactions.Read(after, next.Readings, !next.IsOffline);
+            bool isNewest = events.IsNewest(next);
+            bool isHalted = isNewest ? IsHalted(before, next) : before.IsHalted;
+            after = after with { IsHalted = isHalted };
+            transactions.Read(
+                after, next.Readings, next.At, !next.IsOffline,
+                (open, at) => WithState(open, at, next.ChargingState, isHalted && isNewest));
             if (after is { IsOpen: true, IsHalted: true } && !before.IsHalted
                 && next.Readings.IsEmpty)
             {
@@ -226,6 +235,20 @@ internal sealed class TransactionEvents(
         }
 
         return before;
+    }
+
+    /// <summary>A car that stays after its charging was stopped is parked.</summary>
+    private static OcppTransaction WithState(
+        OcppTransaction open, DateTimeOffset at, string? state, bool isHalted)
+    {
+        if (isHalted && state != "Idle")
+        {
+            return open.With(at, OfferSource.ChargingState, PowerOffer.Declined);
+        }
+
+        return state is null
+            ? open
+            : open.With(at, OfferSource.ChargingState, PowerHistory.Of(state));
     }
 
     /// <summary>With TxStopPoint EVConnected, a stop ends charging but not the transaction.

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using Tomada.DeviceApi;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -6,7 +8,8 @@ namespace Tomada.Ocpp;
 /// Moves transactions from their start to their end, stores each step, and passes it to the
 /// station. The caller holds <see cref="Gate"/>.
 /// </summary>
-internal sealed class TransactionFlow(ChargerParts parts, TransactionStore store)
+internal sealed class TransactionFlow(
+    ChargerParts parts, TransactionStore store, TransactionTime time)
 {
     private readonly Dictionary<int, ChargerPlug> _plugs = [];
 
@@ -66,18 +69,36 @@ internal sealed class TransactionFlow(ChargerParts parts, TransactionStore store
     public OcppTransaction Read(OcppTransaction before, MeterSample reading, DateTimeOffset at)
     {
         (OcppTransaction after, MeterSample? accepted) = Energy.Read(before, reading, at);
-        if (accepted is null || after.Latest is not { } energy)
-        {
-            return after;
-        }
+        LateReading last = before.Latest ?? new(before.StartedAt, 0);
+        LateReading next = new(at, after.Meter!.CertainWh);
 
-        if (after.IsLate)
-        {
-            return after.With(energy);
-        }
+        // A second reading of the same moment must not start a step of the parking price.
+        bool isSame = next.FlowedWh == last.FlowedWh && at - last.At <= MeterLimits.SameMoment;
+        return accepted is null || isSame
+            ? after
+            : Draw(after, time.Split(after, next, isFault: false), accepted);
+    }
 
-        PlugOf(after.Number)?.Draw(energy, accepted, after.IsHalted);
-        return after;
+    /// <summary>Ends a transaction at the stop that the charging station has reported.</summary>
+    public void Stop(OcppTransaction counted, TransactionEnd end, bool mayBeParked)
+    {
+        ImmutableArray<LateReading> rest =
+            time.Split(counted, new(end.At, end.FlowedWh), end.IsFault);
+        End(
+            Draw(counted, rest[..^1], null) with
+            {
+                AwaitsSignedEnd = SignedValueList.LacksEnd(end.SignedValues),
+            },
+            end with { Time = rest[^1].Time },
+            mayBeParked && counted.Power?.OfferAt(DateTimeOffset.MaxValue, OfferSource.Staff)
+                is not PowerOffer.Withheld);
+    }
+
+    /// <summary>Stores a change to an ended transaction, and passes it to the station.</summary>
+    public void Follow(OcppTransaction ended)
+    {
+        store.Save(ended);
+        PlugOf(ended.Number)?.Follow(ended);
     }
 
     /// <summary>Lets the station follow a late transaction that is still running.</summary>
@@ -116,42 +137,71 @@ internal sealed class TransactionFlow(ChargerParts parts, TransactionStore store
     /// <summary>Records that the car is still at the connector after its transaction.</summary>
     public void Park(OcppTransaction ended, DateTimeOffset until)
     {
-        OcppTransaction parked = ended with { ParkedUntil = until };
-        if (ended.ParkedUntil is not { } before)
+        if (ended.ParkedUntil != until)
         {
-            store.Save(parked);
-            PlugOf(parked.Number)?.Follow(parked);
-            return;
+            Follow(ended with { ParkedUntil = until });
         }
-
-        // After a crash, up to a minute of parking is not billed.
-        _ = before.Minute == until.Minute ? store.Note(parked) : store.Save(parked);
     }
 
     /// <summary>Ends the session of an ended transaction.</summary>
     /// <param name="ended">The transaction.</param>
     /// <param name="at">When the car left. Null if it did not park.</param>
-    public void Leave(OcppTransaction ended, DateTimeOffset? at)
+    public void Leave(OcppTransaction ended, DateTimeOffset? at) => Follow(ended with
     {
-        OcppTransaction left = store.Save(ended with
-        {
-            MayBeParked = false,
-            ParkedUntil = at > ended.End!.At ? at : null,
-        });
-        PlugOf(left.Number)?.Follow(left);
-    }
+        MayBeParked = false,
+        ParkedUntil = at > ended.End!.At ? at : null,
+    });
 
     private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset other) =>
         one > other ? other : one;
+
+    private OcppTransaction Draw(
+        OcppTransaction open, ImmutableArray<LateReading> readings, MeterSample? sample)
+    {
+        foreach (LateReading each in readings)
+        {
+            // Readings after the end only count towards the rest that is listed for staff.
+            open = open.With(each);
+            if (open is { IsLate: false, IsOpen: true })
+            {
+                PlugOf(open.Number)?.Draw(each, sample, open.IsHalted);
+            }
+        }
+
+        return open;
+    }
+
+    /// <summary>Lists the energy of a removed EVSE for staff, under the first remaining one.
+    /// </summary>
+    private void OfferWithoutEvse(OcppTransaction transaction)
+    {
+        parts.Odd($"transaction {transaction.Number} is not billed: {transaction.Evse} no longer "
+            + "belongs to this charging station. Its energy is listed for staff when it ends.");
+        if (transaction.End is not { FlowedWh: > 0 })
+        {
+            store.Save(transaction.Finished() with { Latest = null });
+            return;
+        }
+
+        Offer(store.Save(transaction with
+        {
+            Evse = $"{parts.Config.Evses[0].Id}",
+            Session = Guid.CreateVersion7(),
+            Secret = null,
+            Card = null,
+            IsFree = false,
+            IsLate = true,
+            IsRefused = true,
+            MayBeParked = false,
+        }));
+    }
 
     private void Offer(OcppTransaction transaction)
     {
         if (parts.Config.Evses.FirstOrDefault(each => $"{each.Id}" == transaction.Evse)
             is not { } evse)
         {
-            parts.Odd($"transaction {transaction.Number} is not billed: {transaction.Evse} no "
-                + "longer belongs to this charging station");
-            store.Save(transaction.Finished());
+            OfferWithoutEvse(transaction);
             return;
         }
 
@@ -182,6 +232,16 @@ internal sealed class TransactionFlow(ChargerParts parts, TransactionStore store
                     store.Save(transaction with { Secret = secret });
                 }
 
+                return;
+            case CableKind.Stop when line.EndsParking:
+                if (transaction.MayBeParked)
+                {
+                    Leave(transaction, transaction.ParkedUntil);
+                    return;
+                }
+
+                store.Save(transaction.With(
+                    parts.Wall.GetUtcNow(), OfferSource.Staff, PowerOffer.Withheld));
                 return;
             case CableKind.Refused:
                 parts.Odd($"transaction {plug.Number} rejected: {line.Why}");

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.DeviceApi;
 
 namespace Tomada.Ocpp;
 
@@ -12,6 +13,7 @@ internal sealed class TransactionHandler
     private readonly ChargerClock _clock;
     private readonly ConnectorHandler _connectors;
     private readonly TransactionStore _store;
+    private readonly TransactionTime _time;
     private readonly TransactionFlow _flow;
     private readonly TransactionStarts _starts;
     private readonly TransactionWatch _watch;
@@ -23,7 +25,8 @@ internal sealed class TransactionHandler
         _clock = clock;
         _connectors = connectors;
         _store = store;
-        _flow = new TransactionFlow(parts, store);
+        _time = new TransactionTime(parts, clock, connectors);
+        _flow = new TransactionFlow(parts, store, _time);
         Unbilled = new UnbilledEnergy(parts, store, _flow);
         Tags = new TagAuthorizer(parts, store);
         _starts = new TransactionStarts(parts, clock, connectors, store, Tags);
@@ -47,15 +50,25 @@ internal sealed class TransactionHandler
     public void Begin() => Locked(_flow.Resume);
 
     /// <summary>Ends the running transactions, unless the charging station continues.</summary>
-    public void Rebooted() => Locked(_watch.Rebooted);
+    public void Rebooted() => Locked(() =>
+    {
+        _clock.Rebooted();
+        _watch.Rebooted();
+    });
 
-    public void StatusChanged() => Locked(_watch.LookAtParking);
+    public void StatusChanged(StatusReport status) => Locked(() =>
+    {
+        ChangeOpen(each =>
+            status.State is null ? each : TransactionTime.WithStatus(each, status, Now));
+        _watch.LookAtParking();
+    });
 
     /// <summary>Applies the timeouts. Call it about once a second.</summary>
     public void Look() => Locked(() =>
     {
         _parts.Starts.Look();
         Events.Look();
+        ChangeOpen(_time.WithLimit);
         _watch.Look();
     });
 
@@ -106,6 +119,7 @@ internal sealed class TransactionHandler
             started = started with { IsRefused = true, Secret = null, Card = null, IsFree = false };
         }
 
+        started = _time.WithLimit(_time.WithStatuses(started, DateTimeOffset.MinValue));
         _flow.Open(started);
         _parts.Starts.Remove(expected);
         return started;
@@ -145,8 +159,15 @@ internal sealed class TransactionHandler
             return;
         }
 
-        if (Find(report.Transaction, report.Connector, report.Readings[^1].At) is not { } open)
+        DateTimeOffset? said = report.Readings[^1].At;
+        if (Find(report, said) is not { } open)
         {
+            if (report.Transaction is not (null or "0"))
+            {
+                _parts.Warn($"cannot bill readings of connector {report.Connector}: their "
+                    + "transaction is unknown. They are in the message log.");
+            }
+
             return;
         }
 
@@ -157,28 +178,35 @@ internal sealed class TransactionHandler
             return;
         }
 
-        Read(open, report.Readings);
+        Read(open, report.Readings, said);
     });
 
     /// <summary>Counts readings and saves the transaction. The caller holds the gate.</summary>
-    public void Read(OcppTransaction open, ImmutableArray<MeterSample> readings, bool isLive = true)
+    /// <param name="open">The transaction.</param>
+    /// <param name="readings">The readings of one message.</param>
+    /// <param name="said">The timestamp of that message.</param>
+    /// <param name="isLive">False if it is known to have waited in a queue.</param>
+    /// <param name="change">Applies the rest of the message, at its time.</param>
+    public void Read(
+        OcppTransaction open, ImmutableArray<MeterSample> readings, DateTimeOffset? said,
+        bool isLive = true, Func<OcppTransaction, DateTimeOffset, OcppTransaction>? change = null)
     {
-        DateTimeOffset? newest = readings.LastOrDefault()?.At;
         bool isNow = isLive && !readings.IsEmpty;
         if (!open.IsOpen)
         {
             // It still runs although its session is closed, so nobody pays for it.
-            if (isNow && open.End is not { IsAssumed: false } && !_clock.IsLate(TimeOf(newest)))
+            if (isNow && open.End is not { IsAssumed: false } && !_clock.IsLate(_clock.When(said)))
             {
                 _flow.Orders.SendStop(open);
             }
 
+            AddSignedValues(open, readings);
             return;
         }
 
-        _clock.Follow(isLive ? newest : null);
-        open = _store.Save(Count(open, readings) with { HeardAt = Now });
-        if (open.IsLate && isNow && !_clock.IsLate(_clock.When(newest)))
+        (open, DateTimeOffset at) = Step(open, said, readings.LastOrDefault()?.Register, !isLive);
+        open = _store.Save(Count(change?.Invoke(open, at) ?? open, readings, said, at));
+        if (open is { IsLate: true, Clock.IsGuess: false } && isNow && !_clock.IsLate(at))
         {
             _flow.TakeUp(open);
         }
@@ -192,7 +220,7 @@ internal sealed class TransactionHandler
         {
             OcppTransaction? transaction = _store.Find(stop.Transaction, isName: false)
                 ?? _store.All.LastOrDefault(each => stop.Key is { } key && each.End?.Key == key)
-                ?? Find(stop.Transaction, null, stop.At);
+                ?? FindOpen(stop.Transaction, null, stop.At, stop);
             if (transaction is null)
             {
                 Unbilled.ReportStop(stop, null);
@@ -212,8 +240,9 @@ internal sealed class TransactionHandler
             return;
         }
 
-        DateTimeOffset at = TimeOf(stop.At);
-        OcppTransaction counted = Count(transaction, stop.Readings) with { HeardAt = Now };
+        (OcppTransaction counted, DateTimeOffset at) =
+            Step(transaction, stop.At, stop.Register, stop.IsOffline);
+        counted = Count(counted, stop.Readings, stop.At, at);
         TransactionEnd end = _flow.Energy.Finish(counted, stop, at) with { Key = stop.Key };
         if (transaction.Evse.Length == 0)
         {
@@ -228,7 +257,7 @@ internal sealed class TransactionHandler
         }
 
         bool mayBeParked = MayBeParked(counted, stop, end);
-        _flow.End(counted, end, mayBeParked);
+        _flow.Stop(counted, end, mayBeParked);
         _watch.LookAtParking();
         if (mayBeParked && _store[counted.Number] is { MayBeParked: true, ParkedUntil: null })
         {
@@ -236,10 +265,6 @@ internal sealed class TransactionHandler
                 "status", version => version.Trigger("StatusNotification", counted.Connector));
         }
     }
-
-    /// <summary>Converts the timestamp of a message to the gateway's clock.</summary>
-    public DateTimeOffset TimeOf(DateTimeOffset? said) =>
-        _clock.WhenQueued(said, _parts.Contact.ConnectedAt);
 
     private static async Task<bool?> IsAcceptedAsync(ChargerPlug plug, CancellationToken ct)
     {
@@ -262,6 +287,41 @@ internal sealed class TransactionHandler
         }
     }
 
+    private void ChangeOpen(Func<OcppTransaction, OcppTransaction> change)
+    {
+        foreach (OcppTransaction before in _store.Active.Where(each => each.IsOpen))
+        {
+            if (change(before) is var after && !ReferenceEquals(before, after))
+            {
+                _store.Save(after);
+            }
+        }
+    }
+
+    /// <summary>Some stations send the signed final reading after the stop.</summary>
+    private void AddSignedValues(OcppTransaction ended, ImmutableArray<MeterSample> readings)
+    {
+        ImmutableArray<SignedValue> values = [.. readings.SelectMany(each => each.SignedValues)];
+        if (values.IsEmpty)
+        {
+            return;
+        }
+
+        if (ended is not ({ AwaitsSignedEnd: true } or { MayBeParked: true }))
+        {
+            _parts.Warn($"signed values of transaction {ended.Number} arrived after its session "
+                + "had ended. They are in the message log.");
+            return;
+        }
+
+        values = SignedValueList.Add(ended.End!.SignedValues ?? [], values);
+        _flow.Follow(ended with
+        {
+            End = ended.End with { SignedValues = values },
+            AwaitsSignedEnd = ended.AwaitsSignedEnd && SignedValueList.LacksEnd(values),
+        });
+    }
+
     private bool IsChargingBeside(OcppTransaction other, OcppTransaction started) =>
         other.IsOpen && other.Evse == started.Evse && other.Connector != started.Connector
         && _connectors.StatusOf(other.Connector) is { IsCharging: true };
@@ -274,17 +334,41 @@ internal sealed class TransactionHandler
         && !_clock.IsLate(end.At)
         && !_connectors.IsFree(transaction.Connector, transaction.ConnectorId);
 
-    private OcppTransaction Count(OcppTransaction open, ImmutableArray<MeterSample> readings) =>
-        readings.Aggregate(open, (counted, each) => _flow.Read(counted, each, TimeOf(each.At)));
+    private (OcppTransaction After, DateTimeOffset At) Step(
+        OcppTransaction before, DateTimeOffset? said, RegisterValue? register, bool isQueued) =>
+        _time.Step(before, said, _flow.Energy.LeastTime(before, register), isQueued);
 
-    /// <summary>Finds a transaction by its ID, or else as the only one that can be meant.</summary>
-    private OcppTransaction? Find(string? id, int? connector, DateTimeOffset? said)
+    private OcppTransaction Count(
+        OcppTransaction open, ImmutableArray<MeterSample> readings, DateTimeOffset? said,
+        DateTimeOffset at)
     {
-        if (_store.Find(id, isName: false) is { } named)
+        foreach ((MeterSample sample, DateTimeOffset time) in
+            readings.Select(each => TransactionTime.Place(open, each, said, at)).ToArray())
         {
-            return named;
+            open = _flow.Read(open, sample, time);
         }
 
+        return open with { HeardAt = Now };
+    }
+
+    private OcppTransaction? Find(ReadingsReport report, DateTimeOffset? said)
+    {
+        OcppTransaction? found = _store.Find(report.Transaction, isName: false)
+            ?? FindOpen(report.Transaction, report.Connector, said, null)
+            ?? _store.Active.LastOrDefault(
+                each => each.AwaitsSignedEnd && each.Connector == report.Connector);
+
+        // A reading without an ID can overtake the queued stop of a transaction that is long over.
+        return report.Transaction is null && found?.HeardAt < _parts.Contact.ConnectedAt
+            && _parts.Contact.MayBeReplaying(_parts.Patience.QuietMax)
+            ? null
+            : found;
+    }
+
+    /// <summary>Finds the only transaction that a message without a known ID can mean.</summary>
+    private OcppTransaction? FindOpen(
+        string? id, int? connector, DateTimeOffset? said, StopReport? stop)
+    {
         if (_store.IsLost(id))
         {
             // Its energy must not be billed to the driver of another transaction.
@@ -295,9 +379,18 @@ internal sealed class TransactionHandler
         OcppTransaction[] open = [.. _store.Active.Where(each => each.IsOpen
             && each.StartedAt <= at && each.Connector == (connector ?? each.Connector))];
 
+        if (stop?.Register is { } register)
+        {
+            Prefer(each => _flow.Energy.LeastTime(each, register) is { Ticks: >= 0 } least
+                && least <= at - each.StartedAt + OcppLimits.ClockOffMax);
+        }
+
         // A charging station lacks the ID only of a transaction that it started offline.
-        return (open.Length > 1 ? Array.FindAll(open, each => each.IsLate) : open) is [{ } only]
-            ? only
-            : null;
+        Prefer(each => stop?.Tag is { } tag && each.BelongsTo(tag));
+        Prefer(each => each.IsLate);
+        return open is [{ } only] ? only : null;
+
+        void Prefer(Predicate<OcppTransaction> fits) =>
+            open = Array.FindAll(open, fits) is [_, ..] fitting ? fitting : open;
     }
 }

@@ -26,12 +26,13 @@ internal sealed class TransactionStarts(
     {
         DateTimeOffset? acceptedAt = tags.Take(start.Tag);
         DateTimeOffset? presentedAt = expected?.Until - OcppLimits.PlugInMax ?? acceptedAt;
-        if (!start.IsOffline && IsLive(start, evse, presentedAt))
+        bool isLive = !start.IsOffline && IsLive(start, evse, presentedAt);
+        if (isLive)
         {
             clock.Compare(start.At);
         }
 
-        DateTimeOffset at = clock.When(start.At);
+        DateTimeOffset at = isLive ? Now : clock.When(start.At);
         bool isLate = clock.IsLate(at);
         string? secret = expected?.Secret;
         if (expected is null)
@@ -42,6 +43,14 @@ internal sealed class TransactionStarts(
         }
 
         bool isAdHoc = expected is null && secret is null;
+        bool isGuess = isAdHoc && !isLive && clock.IsImpossible(start.At)
+            && (start.IsOffline || parts.Contact.MayBeReplaying(parts.Patience.QuietMax));
+        if (isAdHoc && !isLive)
+        {
+            at = clock.WhenQueued(start.At, parts.Contact.ConnectedAt);
+            isLate |= isGuess;
+        }
+
         bool isFree = expected?.IsFree ?? (isAdHoc && parts.Config.FreeCharging == true);
         bool hasCard = isAdHoc && TagAuthorizer.IsCard(start.Tag);
         return Blank(start, at) with
@@ -53,6 +62,7 @@ internal sealed class TransactionStarts(
             IsApproved = !isAdHoc || isFree || acceptedAt is not null,
             Group = isLate ? null : parts.GroupAt(evse.Id),
             IsLate = isLate,
+            Clock = TransactionClock.Start(at, start.At, Now, isGuess),
         };
     }
 
@@ -75,7 +85,27 @@ internal sealed class TransactionStarts(
             return true;
         }
 
+        // The connector was free a moment ago, by both clocks.
+        (StatusReport Report, DateTimeOffset HeardAt)[] inPace = Array.FindAll(
+            connectors.Recent,
+            each => each.Report.Connector == start.Connector
+                && each.HeardAt >= parts.Contact.ConnectedAt
+                && start.At - each.Report.At - (Now - each.HeardAt) is { } difference
+                && TransactionClock.IsSame(difference));
         DateTimeOffset at = clock.When(start.At);
+        if (inPace.Any(each => each.Report.State == ConnectorState.Available)
+            || (start.At >= parts.Contact.ConnectedAt
+                && TransactionClock.IsSame(Now - start.At.Value)))
+        {
+            return true;
+        }
+
+        // The station was online at the claimed time, and has just reported the car.
+        if (inPace.Length > 0 && clock.IsLate(at) && at > parts.Contact.ConnectedAt)
+        {
+            return true;
+        }
+
         if (!clock.IsLate(at) || parts.PastSecretOf(start.Tag, evse.Id, at).Secret is not null)
         {
             return false;
@@ -88,9 +118,9 @@ internal sealed class TransactionStarts(
         }
 
         // A car is at the connector, and the timestamp is the present in another time zone.
-        return clock.IsZoneOffset(start.At)
-            && connectors.StatusOf(start.Connector) is { IsOccupied: true } status
-            && status.HeardAt >= parts.Contact.ConnectedAt;
+        return clock.IsZoneOffset(start.At) && (inPace.Length > 0
+            || (connectors.StatusOf(start.Connector) is { IsOccupied: true } status
+                && status.HeardAt >= parts.Contact.ConnectedAt));
     }
 
     private static string KeyOf(StartReport start) => string.Create(

@@ -1,3 +1,5 @@
+using Tomada.DeviceApi;
+
 namespace Tomada.Ocpp;
 
 /// <summary>
@@ -21,12 +23,24 @@ internal sealed class TransactionWatch(
         {
             store.Save(flow.Energy.Rebooted(each));
         }
+
+        // Nobody knows what happened at the connector while the power was off.
+        foreach (OcppTransaction each in store.Active.Where(each => each.MayBeParked))
+        {
+            flow.Leave(each, each.ParkedUntil);
+        }
     }
 
     /// <summary>Checks every unfinished transaction.</summary>
     public void Look()
     {
         LookAtParking();
+        foreach (OcppTransaction each in store.Active.Where(each =>
+            each.AwaitsSignedEnd && Now - each.HeardAt > OcppLimits.SignedEndMax))
+        {
+            flow.Follow(each with { AwaitsSignedEnd = false });
+        }
+
         if (!parts.IsConnected)
         {
             return;
@@ -74,6 +88,13 @@ internal sealed class TransactionWatch(
         if (flow.Orders.IsOverdue(open.Number))
         {
             connectors.DoesNotStop(open.Connector);
+        }
+
+        if (open is { Name: null, Latest.Time: not TimeUse.Unbilled }
+            && flow.PlugOf(open.Number) is { PowerW: 0 })
+        {
+            // Parking is being billed, and a lost status could hide that it should not be.
+            flow.Orders.AskForStatusIfDue(open.Connector, status?.HeardAt ?? open.StartedAt);
         }
 
         flow.Orders.RepeatStop(open);
@@ -138,9 +159,9 @@ internal sealed class TransactionWatch(
         if (isThere == false)
         {
             // After an outage, only a status with a past timestamp shows when the car left.
-            // The next driver's attempt does not show it either.
-            bool isExact = !status!.IsOccupied
-                && (known >= Contact.ConnectedAt || clock.IsLate(status.Since));
+            // The next driver's attempt and the response to a request do not show it either.
+            bool isExact = !status!.IsOccupied && (clock.IsLate(status.Since)
+                || (known >= Contact.ConnectedAt && !flow.Orders.WasAsked(status)));
             flow.Leave(ended, known is not null && isExact ? status.Since : known);
         }
         else if (Now - known > OcppLimits.ParkingSilenceMax

@@ -20,6 +20,7 @@ internal sealed class ChargerManager
         Connectors = connectors;
         Availability = new AvailabilityOrders(parts);
         Power = new ChargerPower(parts, WantsPower);
+        parts.HeldW = () => Power.HeldW;
         parts.Profile.Rebooted = () =>
         {
             Availability.Rebooted();

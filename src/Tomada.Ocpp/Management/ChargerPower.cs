@@ -43,6 +43,9 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
     /// <summary>Whether a profile of the gateway may be stored in the station.</summary>
     public bool HasProfile => _state.HasProfile;
 
+    /// <inheritdoc cref="PowerState.HeldW"/>
+    public long? HeldW => _state.HeldW;
+
     private bool IsControllable
     {
         get

@@ -39,6 +39,12 @@ internal static partial class SignedValueList
         return kept;
     }
 
+    /// <summary>Returns true if the meter has signed the start, but not yet the end.</summary>
+    public static bool LacksEnd(ImmutableArray<SignedValue>? values) => values is [var first, ..]
+        && (first.Format == SignedData.Ocmf
+            ? !values.Value.Any(each => End().IsMatch(each.Data))
+            : values.Value.Length == 1);
+
     private static bool IsPeriodic(SignedValue value) =>
         value.Format == SignedData.Ocmf && !BeginEndOrError().IsMatch(value.Data);
 
@@ -46,4 +52,9 @@ internal static partial class SignedValueList
         "TX"\s*:\s*"[BELRAPX]"|"ST"\s*:\s*"[^G]|"EF"\s*:\s*"t?E
         """)]
     private static partial Regex BeginEndOrError();
+
+    [GeneratedRegex("""
+        "TX"\s*:\s*"[ELRAP]
+        """)]
+    private static partial Regex End();
 }

@@ -111,6 +111,18 @@ internal sealed record TransactionMeter(
         return step;
     }
 
+    /// <summary>
+    /// Returns the least time from the highest recent reading to a register value. It is negative
+    /// for a lower value.
+    /// </summary>
+    public TimeSpan LeastTime(RegisterValue register)
+    {
+        decimal? highestWh = Recent.Max(each => (decimal?)each.Wh) ?? Origin?.Last.Wh;
+        double hours = (double)(InWh(register) - highestWh ?? 0)
+            / Math.Max(1, Settings.PowerMaxW) / Settings.ClockFactor;
+        return TimeSpan.FromHours(Math.Clamp(hours, -1, OcppLimits.LateMax.TotalHours));
+    }
+
     /// <summary>Returns the result. Add the readings of the stop message first.</summary>
     /// <param name="at">When energy stopped flowing, by the gateway's clock.</param>
     /// <param name="stationAt">The same by the station's clock, uncorrected.</param>

@@ -101,6 +101,7 @@ internal sealed class Ocpp16 : Ocpp16Orders
             MeterValues.Parse(said, "transactionData"))
         {
             HasLeft = said.Text("reason") == "EVDisconnected",
+            Tag = said.Text("idTag"),
         });
 
         // The status updates the station's cache, so it is sent only for a tag that was checked.

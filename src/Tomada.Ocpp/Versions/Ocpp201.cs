@@ -128,6 +128,7 @@ internal sealed class Ocpp201 : Ocpp201Orders
         {
             HasLeft = reason == "EVDisconnected" || ended.ChargingState == "Idle"
                 || ended.Trigger is "EVDeparted" or "EVCommunicationLost",
+            IsOffline = ended.IsOffline,
         };
     }
 

@@ -12,11 +12,12 @@ internal static class AdHocReadings
 {
     /// <summary>Adds a reading. One that is not later than the last corrects its energy.</summary>
     public static ImmutableArray<EnergyReading> Add(
-        ImmutableArray<EnergyReading> readings, Timestamp start, Timestamp at, long energyWh)
+        ImmutableArray<EnergyReading> readings, Timestamp start, Timestamp at, long energyWh,
+        TimeUse? time = null)
     {
         if (readings is [.., var last] && at <= last.At)
         {
-            at = last.At;
+            (at, time) = (last.At, last.Time);
             readings = readings[..^1];
         }
 
@@ -27,22 +28,36 @@ internal static class AdHocReadings
         }
 
         // The end of a pause replaces the reading inside it.
-        if (readings.Length > 0 && EnergyBefore(readings, readings.Length - 1) == energyWh)
+        if (readings is [.., var inside] && inside.Time == time
+            && EnergyBefore(readings, readings.Length - 1) == energyWh)
         {
             readings = readings[..^1];
         }
 
-        readings = readings.Add(new EnergyReading(SessionSigner.After(start, at), energyWh));
-        return readings.Length > DeviceLimits.ReadingsMax
-            ? readings.RemoveAt(LeastNeeded(readings, start))
-            : readings;
+        readings = readings.Add(new(SessionSigner.After(start, at), energyWh, time));
+        if (readings.Length <= DeviceLimits.ReadingsMax)
+        {
+            return readings;
+        }
+
+        // Unbilled time stays unbilled when two intervals are joined.
+        int first = LeastNeeded(readings, start);
+        (EnergyReading one, EnergyReading next) = (readings[first], readings[first + 1]);
+        TimeUse? joined = one.Time == next.Time ? one.Time : null;
+        return readings.RemoveAt(first).SetItem(first, next with
+        {
+            Time = IsUnbilled(one) || IsUnbilled(next) ? TimeUse.Unbilled : joined,
+        });
     }
 
     /// <summary>Finds the reading whose removal leaves the shortest gap.</summary>
     private static int LeastNeeded(ImmutableArray<EnergyReading> readings, Timestamp start) =>
         Enumerable.Range(0, readings.Length - 1).MinBy(i => (
+            IsUnbilled(readings[i]) != IsUnbilled(readings[i + 1]),
             IsFlowing(readings, i) != IsFlowing(readings, i + 1),
             readings[i + 1].At.Since(i == 0 ? start : readings[i - 1].At)));
+
+    private static bool IsUnbilled(EnergyReading reading) => reading.Time == TimeUse.Unbilled;
 
     private static bool IsFlowing(ImmutableArray<EnergyReading> readings, int until) =>
         readings[until].EnergyWh > EnergyBefore(readings, until);

@@ -11,11 +11,14 @@ namespace Tomada.Devices;
 internal sealed class AdHocSession(
     SocketParts parts, IPlug plug, AdHocRecord record, Action<TransactionPhase, Timestamp> show)
 {
+    private readonly UnbilledSpan _unbilled = new();
     private AdHocRecord _current = record;
     private Timestamp? _savedAt;
     private volatile bool _isFaulted;
     private SessionEndReason? _reason;
     private bool _isOff;
+
+    public MessageId Id => _current.Id;
 
     public Timestamp EndAt => _current.LastAt;
 
@@ -29,7 +32,19 @@ internal sealed class AdHocSession(
     public void Stop(string why, bool isFault)
     {
         _isFaulted |= isFault;
+        if (isFault)
+        {
+            _unbilled.Begin(Clock.Now);
+        }
+
         parts.AdHoc.Stop(_current.Id, why);
+    }
+
+    /// <summary>Bills no time from now on.</summary>
+    public void EndParking()
+    {
+        _unbilled.Begin(Clock.Now);
+        plug.EndParking();
     }
 
     /// <summary>The final report is in the journal when this returns, unless the power was cut.
@@ -171,7 +186,8 @@ internal sealed class AdHocSession(
             {
                 Readings = AdHocReadings.Add(
                     report.Readings, report.StartedAt, at,
-                    Math.Min(energyWh, DeviceLimits.EnergyWhMax)),
+                    Math.Min(energyWh, DeviceLimits.EnergyWhMax),
+                    IsGateway ? line.Time : _unbilled.Take(EndAt, at)),
                 PowerW = line.IsParked ? 0
                     : line.PowerW is >= 0 and <= DeviceLimits.PowerWMax ? line.PowerW
                     : null,
@@ -191,6 +207,7 @@ internal sealed class AdHocSession(
             {
                 Doubt = SessionEvidence.DoubtOf(unplug, energyWh, EnergyWh),
                 SignedValues = SessionEvidence.SignedValuesOf(unplug),
+                TimeDoubt = unplug.TimeDoubt,
             },
         };
     }

@@ -181,7 +181,15 @@ internal sealed class ChargingHandler(
 
     private Body TransactionOf(SessionBody body, Session? session)
     {
-        Body transaction = BodyOf(body);
+        // Parking is what the ledger assumes where the meter stands still.
+        Activity? activity = body.Time switch
+        {
+            _ when !ledger.State().Edition.CorrectsCharges => null,
+            TimeUse.Charging => Activity.Charging,
+            TimeUse.Unbilled => Activity.Unbilled,
+            _ => null,
+        };
+        Body transaction = BodyOf(body, activity);
         if (transaction is not EndSession end || session is null || body.FailedAttempt == true)
         {
             return transaction;
@@ -264,18 +272,20 @@ internal sealed class ChargingHandler(
         && row.Any(each =>
             state.Trips[each.Leg.Trip].Legs[each.Leg.Number - 1].State == LegState.Charging);
 
-    internal static Body BodyOf(SessionBody body) => body.Event switch
+    internal static Body BodyOf(SessionBody body, Activity? activity = null) => body.Event switch
     {
         SessionEvent.Started => new StartSession(
             new SessionStart(body.Session, body.Evse, body.Secret!, body.At, body.MeterWh),
             body.Signature),
         SessionEvent.Updated => new ReportMeter(
-            new MeterReading(body.Session, body.TxSeq, body.At, body.MeterWh), body.Signature),
+            new MeterReading(body.Session, body.TxSeq, body.At, body.MeterWh), body.Signature,
+            activity),
         SessionEvent.Ended => new EndSession(
             new SessionEnd(
                 body.Session, body.TxSeq, body.At, body.MeterWh, (EndReason)body.Reason!.Value),
             body.Signature,
-            FailedAttempt: body.FailedAttempt == true ? true : null),
+            FailedAttempt: body.FailedAttempt == true ? true : null,
+            Activity: activity),
         _ => throw new System.Diagnostics.UnreachableException(body.Event.ToString()),
     };
 

@@ -15,7 +15,7 @@ internal sealed record ReviewResult(CpoSession Session, string? Why, string? Por
 /// <summary>Carries out what staff decide about a session.</summary>
 internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, SessionPricing pricing)
 {
-    private const string Closed = "the operator ended the session";
+    public const string Closed = "the operator ended the session";
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
@@ -97,7 +97,7 @@ internal sealed class SessionReview(HandlerLedger ledger, SessionBook book, Sess
     public Task<ReviewResult> StopAsync(Digest id, string? note) =>
         DecideAsync(id, note, session =>
             session is { State: CpoState.Charging, Report.Reason: null }
-                ? new(session with { Stop = session.Stop ?? Closed }, null)
+                ? new(session with { Stop = Closed }, null)
                 : new(session, "it has already ended", "A sessão já terminou."));
 
     private static CpoSession Close(CpoSession session, CpoState state) => session with

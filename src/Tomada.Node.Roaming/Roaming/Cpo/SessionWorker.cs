@@ -25,7 +25,7 @@ internal sealed class SessionWorker(
     private ReportRequest? _tried;
     private ReportRequest? _sent;
     private Timestamp? _failingSince;
-    private bool _isStopAcknowledged;
+    private string? _acknowledgedStop;
     private bool _hasAsked;
     private int _finalRaises;
 
@@ -132,7 +132,7 @@ internal sealed class SessionWorker(
 
     private async Task<TimeSpan> StopAsync(CpoSession session, CancellationToken ct)
     {
-        if (session.Stop is not { } why || _isStopAcknowledged)
+        if (session.Stop is not { } why || why == _acknowledgedStop)
         {
             return CpoLimits.SilenceMax;
         }
@@ -146,11 +146,13 @@ internal sealed class SessionWorker(
 
         if (_stops.IsDue)
         {
+            // A driver cannot end parking by a stop, but staff can.
+            bool? byStaff = why == SessionReview.Closed ? true : null;
             OrderResult result = await (session.Backend is null
-                ? stations.StopAsync(new(session.Report.Evse, why, session.Grant!.Id), ct)
+                ? stations.StopAsync(new(session.Report.Evse, why, session.Grant!.Id, byStaff), ct)
                 : stations.StopSessionAsync(session.Report.Session, ct));
-            _isStopAcknowledged = result.Code != ReplyCode.Unavailable;
-            _stops.Note(_isStopAcknowledged);
+            _acknowledgedStop = result.Code == ReplyCode.Unavailable ? null : why;
+            _stops.Note(_acknowledgedStop is not null);
         }
 
         return _stops.Left;

@@ -84,16 +84,19 @@ public sealed class MeterKey
     /// <summary>Returns the key in hexadecimal DER, as transparency software expects it.</summary>
     public override string ToString() => Convert.ToHexString(_der);
 
-    /// <summary>Returns whether OCMF defines a signature algorithm.</summary>
-    internal static bool IsAlgorithm(string name) =>
-        s_curves.Any(curve => name == $"ECDSA-{curve.Name}-SHA256");
+    /// <summary>Returns whether OCMF defines a signature algorithm. Some meters use the name that
+    /// RFC 5639 gives to a Brainpool curve.</summary>
+    internal static bool IsAlgorithm(string name) => s_curves.Any(curve =>
+        name.Replace("brainpoolP", "brainpool", StringComparison.Ordinal)
+            == $"ECDSA-{curve.Name}-SHA256");
 
-    internal bool Verifies(byte[] data, byte[] signature)
+    internal bool Verifies(
+        byte[] data, byte[] signature,
+        DSASignatureFormat format = DSASignatureFormat.Rfc3279DerSequence)
     {
         using ECDsa ecdsa = ECDsa.Create();
         ecdsa.ImportSubjectPublicKeyInfo(_der, out _);
-        return ecdsa.VerifyData(
-            data, signature, HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
+        return ecdsa.VerifyData(data, signature, HashAlgorithmName.SHA256, format);
     }
 
     /// <summary>Decodes hexadecimal or Base64 text. Returns null for anything else.</summary>

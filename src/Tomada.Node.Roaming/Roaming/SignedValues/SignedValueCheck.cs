@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
@@ -78,7 +79,10 @@ internal static partial class SignedValueCheck
 
         if (!records.All(each => key.Verifies(each.Payload, each.Signature)))
         {
-            return new(SignedStatus.Invalid, "The signature of a meter value is wrong.");
+            return new(SignedStatus.Invalid, records.All(each => key.Verifies(
+                each.Payload, each.Signature, DSASignatureFormat.IeeeP1363FixedFieldConcatenation))
+                ? "The meter's signatures are not in the DER format that OCMF requires."
+                : "The signature of a meter value is wrong.");
         }
 
         return WhyUnusable(records) is { } why

@@ -1,0 +1,125 @@
+using System.Collections.Immutable;
+
+namespace Tomada.Ocpp;
+
+/// <summary>
+/// Passes a transaction's messages to its <see cref="TransactionClock"/>, and its statuses to its
+/// <see cref="PowerHistory"/>. The caller saves the results.
+/// </summary>
+internal sealed class TransactionTime(
+    ChargerParts parts, ChargerClock clock, ConnectorHandler connectors)
+{
+    private DateTimeOffset Now => parts.Wall.GetUtcNow();
+
+    /// <summary>Determines when a message happened.</summary>
+    /// <param name="before">Its transaction.</param>
+    /// <param name="said">Its timestamp.</param>
+    /// <param name="energyTime">See <see cref="ClockInput.EnergyTime"/>.</param>
+    /// <param name="isQueued">Whether it is known to have waited in a queue.</param>
+    public (OcppTransaction After, DateTimeOffset At) Step(
+        OcppTransaction before, DateTimeOffset? said, TimeSpan energyTime, bool isQueued)
+    {
+        DateTimeOffset now = Now;
+        TransactionClock old = ClockOf(before);
+        ClockStep step = old.Next(
+            new(said, now, isQueued ? now.AddTicks(1) : parts.Contact.ConnectedAt, energyTime),
+            mayShift: before is { IsLate: true, IsOpen: true, Secret: null });
+        OcppTransaction after = before.Shifted(step.Shift) with { Clock = step.Clock };
+        if (step.IsUncertain)
+        {
+            after = after with { UncertainUntil = step.At };
+        }
+
+        if (step.Clock.LiveAt == now && !isQueued)
+        {
+            clock.Compare(said);
+        }
+
+        // A status that came after the clock's jump was put at the wrong time.
+        bool hasJumped = step.Clock.Behind != old.Behind && step.Shift == TimeSpan.Zero;
+        return (hasJumped ? WithStatuses(after, before.HeardAt) : after, step.At);
+    }
+
+    /// <summary>Returns a sample of a message, as the meter needs it, and its time.</summary>
+    /// <param name="stepped">The transaction after <see cref="Step"/>.</param>
+    /// <param name="sample">The sample.</param>
+    /// <param name="said">The timestamp of the message.</param>
+    /// <param name="at">The time of the message.</param>
+    public static (MeterSample Sample, DateTimeOffset At) Place(
+        OcppTransaction stepped, MeterSample sample, DateTimeOffset? said, DateTimeOffset at)
+    {
+        TimeSpan age = said - sample.At is { Ticks: > 0 } older && !TransactionClock.IsReset(older)
+            ? older
+            : TimeSpan.Zero;
+        if (stepped.Clock is not { HasJumped: true })
+        {
+            return (sample, at - age);
+        }
+
+        // A stop can repeat old readings. The meter places them by the clock of the start.
+        bool isOld = age > TimeSpan.Zero && at - age <= (stepped.Latest?.At ?? stepped.StartedAt);
+        return isOld
+            ? (sample, stepped.StartedAt - OcppLimits.LiveFor)
+            : (sample with { At = null }, at - age);
+    }
+
+    /// <summary>Applies the statuses that have arrived since a time.</summary>
+    public OcppTransaction WithStatuses(OcppTransaction open, DateTimeOffset since) => connectors
+        .Recent.Where(each => each.HeardAt >= since)
+        .Aggregate(open, (after, each) => WithStatus(after, each.Report, each.HeardAt));
+
+    public static OcppTransaction WithStatus(
+        OcppTransaction open, StatusReport status, DateTimeOffset heardAt)
+    {
+        DateTimeOffset at = ClockOf(open).TimeOf(status.At, heardAt);
+        PowerOffer offer = PowerHistory.Of(status.State);
+        if (status.Connector == 0)
+        {
+            // Available is the normal status of a whole station.
+            return at < open.StartedAt ? open : open.With(
+                at, OfferSource.Station, status.State == ConnectorState.Faulted ? offer : default);
+        }
+
+        bool isOwn = status.Connector == open.Connector
+            && (status.ConnectorId ?? open.ConnectorId) == (open.ConnectorId ?? status.ConnectorId);
+
+        // Some stations report the charging state just before the start.
+        bool isSuspended = status.State is ConnectorState.Charging or ConnectorState.SuspendedEV
+            or ConnectorState.SuspendedEVSE;
+        bool applies =
+            at > open.StartedAt || (isSuspended && open.StartedAt - at < OcppLimits.LiveFor);
+        return isOwn && applies ? open.With(at, OfferSource.Connector, offer) : open;
+    }
+
+    /// <summary>Applies the gateway's own power limit, whatever status the station shows for it.
+    /// </summary>
+    public OcppTransaction WithLimit(OcppTransaction open) => open.With(
+        Now, OfferSource.PowerLimit,
+        parts.HasNoPower && !open.IsHalted ? PowerOffer.Withheld : PowerOffer.Offered);
+
+    /// <summary>Divides the time from the newest reading to another one by its use.</summary>
+    public ImmutableArray<LateReading> Split(OcppTransaction open, LateReading to, bool isFault)
+    {
+        LateReading from = open.Latest ?? new LateReading(open.StartedAt, 0);
+        to = to.At > from.At ? to : to with { At = from.At };
+
+        // The power failed in the last interval before a boot, or in a gap of the stored readings.
+        bool isCut = open.Meter?.Reboots.Any(boot => boot > from.At
+            && (to.At > boot - OcppLimits.LiveFor || to.At - from.At > MeterLimits.UnmeteredMax))
+            ?? false;
+
+        // OCPP 1.6 does not require a station to store its statuses while it is offline.
+        bool isUnseen =
+            open.Name is null && from.At < parts.Contact.ConnectedAt - OcppLimits.ClockSlack;
+        PowerOffer least = isUnseen ? PowerOffer.Unsure : PowerOffer.Offered;
+        MeterSettings meter = open.Meter?.Settings ?? new(open.Connector, int.MaxValue);
+        return (open.Power ?? PowerHistory.Empty).Split(
+            from, to,
+            isFault || isCut || open.UncertainUntil > from.At ? PowerOffer.Withheld : least,
+            (long)meter.PowerMaxW * meter.ClockFactor);
+    }
+
+    private static TransactionClock ClockOf(OcppTransaction transaction) => transaction.Clock
+        ?? TransactionClock.Start(
+            transaction.StartedAt, transaction.Meter?.StationStartedAt, transaction.HeardAt);
+}
