@@ -2479,6 +2479,9 @@ components:
           maxItems: 4
         failedAttempt:
           type: ["boolean","null"]
+        time:
+          type: "string"
+          enum: ["CHARGING","PARKING","UNBILLED"]
       required: ["event","txSeq","session","evse","at","meterWh","offline","signature"]
     heartbeat:
       type: "object"
@@ -7501,6 +7504,9 @@ components:
                 type: "integer"
                 minimum: 0
                 maximum: 1000000
+              time:
+                type: "string"
+                enum: ["CHARGING","PARKING","UNBILLED"]
             required: ["at","energyWh"]
           minItems: 0
           maxItems: 200
@@ -7559,6 +7565,10 @@ components:
           maxItems: 4
         gateway:
           type: ["boolean","null"]
+        timeDoubt:
+          type: ["string","null"]
+          minLength: 1
+          maxLength: 200
       required: ["session","evse","startedAt","readings"]
     reply-report:
       type: "object"
@@ -7795,6 +7805,8 @@ components:
           type: "string"
           pattern: "^[0-9a-f]{64}$"
           description: "32 bytes in lower-case hexadecimal"
+        endsParking:
+          type: ["boolean","null"]
       required: ["evse","why"]
     command-availability:
       type: "object"

@@ -93,6 +93,20 @@ public class BilledTimeTests
     }
 
     [Fact]
+    public async Task Time_under_a_power_limit_of_zero_is_unbilled_without_a_status()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
+        await world.RestartGatewayAsync(() => File.WriteAllText(
+            Path.Combine(world.ChargerFolder, PowerState.FileName), """{"heldW":0}"""));
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+        using IDisposable pause = world.Wall.Pause();
+        Told told = Told.Now("ANYBODY");
+        await charger.StartAsync(told);
+        await charger.StopAsync(told, 5);
+        Assert.Equal(TimeUse.Unbilled, Assert.Single(await world.AdHocAsync(1)).Last.Time);
+    }
+
+    [Fact]
     public async Task The_ledger_gets_the_unbilled_time_of_a_reserved_session()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();

@@ -53,6 +53,24 @@ public class RecoveryTests
     }
 
     [Fact]
+    public async Task The_energy_of_a_removed_EVSE_is_listed_for_staff()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
+        Told told = new("ANYBODY", 0, QuirkCharger.At(TimeSpan.FromMinutes(10)));
+        await using (SpokenCharger before = await SpokenCharger.ConnectAsync(world, Older))
+        {
+            await before.StartAsync(told);
+        }
+
+        await world.RestartGatewayAsync(() => File.WriteAllText(
+            FileOf(world),
+            File.ReadAllText(FileOf(world)).Replace("/dc-1", "/gone", StringComparison.Ordinal)));
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
+        await charger.StopAsync(told, 700);
+        Assert.Equal(700, Assert.Single(await world.AdHocAsync(1)).Last.EnergyWh);
+    }
+
+    [Fact]
     public async Task Files_with_a_card_are_private_and_leave_no_draft()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true);

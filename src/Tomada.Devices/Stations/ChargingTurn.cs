@@ -49,6 +49,11 @@ internal sealed class ChargingTurn(
     /// </summary>
     public void Order(PowerOrder order)
     {
+        if (order is { PowerMaxW: null, Reason: SessionEndReason.Fault })
+        {
+            _unbilled.Begin(order.At);
+        }
+
         if (!_orders.Writer.TryWrite(order))
         {
             _overflow = order with { PowerMaxW = null };

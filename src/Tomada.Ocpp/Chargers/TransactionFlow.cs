@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Tomada.DeviceApi;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
