@@ -35,6 +35,8 @@ public static class HealthCodes
     public const string PeerMismatch = "peer-mismatch";
     public const string NoPeers = "no-peers";
     public const string CheckFailed = "check-failed";
+    public const string OcppGatewayDown = "ocpp-gateway-down";
+    public const string OcppCertificate = "ocpp-certificate";
     public const string OcpiBackendOffline = "ocpi-backend-offline";
     public const string OcpiReviewNeeded = "ocpi-review-needed";
     public const string PlannerLimit = "planner-limit";
@@ -42,6 +44,7 @@ public static class HealthCodes
     public const string TaskFailing = "task-failing";
     public const string DisputeWaiting = "dispute-waiting";
     public const string VoteWaiting = "vote-waiting";
+    public const string SessionRequested = "session-requested";
     public const string CdrUnaccepted = "cdr-unaccepted";
     public const string PaymentUnconfirmed = "payment-unconfirmed";
     public const string SettlementRulesMissing = "settlement-rules-missing";
@@ -55,6 +58,7 @@ public static class HealthCodes
         new(DiskHung, HealthSeverity.Critical),
         new(DiskFull, HealthSeverity.Critical),
         new(BrokerLost, HealthSeverity.Critical),
+        new(OcppGatewayDown, HealthSeverity.Critical),
         new(DuplicateNode, HealthSeverity.Critical),
         new(KeyChangePending, HealthSeverity.Critical),
         new(KeysOutdated, HealthSeverity.Critical),
@@ -80,6 +84,7 @@ public static class HealthCodes
         new(PostgresBehind, HealthSeverity.Warning),
         new(PeerMismatch, HealthSeverity.Warning),
         new(NoPeers, HealthSeverity.Warning),
+        new(OcppCertificate, HealthSeverity.Warning),
         new(OcpiBackendOffline, HealthSeverity.Warning),
         new(OcpiReviewNeeded, HealthSeverity.Warning),
         new(SpendingLimit, HealthSeverity.Warning),
@@ -87,6 +92,7 @@ public static class HealthCodes
         new(TaskFailing, HealthSeverity.Warning),
         new(DisputeWaiting, HealthSeverity.Notice),
         new(VoteWaiting, HealthSeverity.Notice),
+        new(SessionRequested, HealthSeverity.Notice),
         new(CdrUnaccepted, HealthSeverity.Notice),
         new(PaymentUnconfirmed, HealthSeverity.Notice),
         new(SettlementRulesMissing, HealthSeverity.Notice),

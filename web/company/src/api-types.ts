@@ -1598,7 +1598,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Issue the drafts that have no problems. This cannot be undone.
+         * Issue the drafts that have no problems, or replace an issued invoice.
          * @description Role: `money`.
          */
         post: operations["issueInvoices"];
@@ -1642,6 +1642,66 @@ export interface paths {
         get: operations["listDriverSessions"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the sessions that CPOs ask this company to accept, oldest first.
+         * @description Role: `look`.
+         */
+        get: operations["listSessionRequests"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-requests/{id}/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Promise to pay the amount of a requested session.
+         * @description Role: `money`.
+         */
+        post: operations["acceptSessionRequest"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/session-requests/{id}/reject": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Reject a requested session. The CPO gets the note.
+         * @description Role: `money`.
+         */
+        post: operations["rejectSessionRequest"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1698,7 +1758,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Bill a session. If it has a CDR, that is revoked and replaced.
+         * Bill a session. If it has a CDR, that is replaced.
          * @description Role: `money`.
          */
         post: operations["billSession"];
@@ -3153,6 +3213,8 @@ export interface components {
             subject: string;
             /** @description For `ACCEPT`: the payments, in the order in which the entry pays them. */
             references?: string[];
+            /** @description For `RELEASE` after only a part came back: `BANK` or `PAYEE`, whichever kept the rest. */
+            keptBy?: string;
         };
         /** @description An entry of the bank journal. */
         BankEntry: {
@@ -3259,7 +3321,7 @@ export interface components {
              * @description The payments and unmatched entries that did not fit the lists.
              */
             omitted: number;
-            /** @description Whether the company has listed its own account. If not, entries of any account count. */
+            /** @description Whether the company has listed its own account. If not, entries count only while the journal has a single account. */
             checksAccount: boolean;
             /** @description Whether the ledger's edition lets a payer withdraw a report. */
             canWithdraw: boolean;
@@ -3301,6 +3363,14 @@ export interface components {
             end?: components["schemas"]["Time"];
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
+            /** @description The start, in ledger time. Default: the session's present start. */
+            start?: components["schemas"]["Time"];
+            /** @description The amount with taxes, if it is lower than the tariff gives. */
+            amount?: components["schemas"]["Money"];
+            /** @description An eMSP. The session is billed once its staff accept it. */
+            payer?: string;
+            /** @description The ID of the card that was used. Its eMSP becomes the payer. */
+            card?: string;
         };
         /** @description A difference between the books and the ledger. */
         BookDifference: {
@@ -4433,6 +4503,12 @@ export interface components {
             problems: string[];
             /** @description What you should check before you issue it. */
             warnings: string[];
+            /** @description The number of the document that it cancels. Its amounts are the opposite. */
+            cancels: null | string;
+            /** @description The number of the canceled document whose place it takes. */
+            replaces: null | string;
+            /** @description The number of the document that has canceled it. */
+            canceledBy: null | string;
         };
         /** @description The sums of an invoice. Those of a credit note are negative. */
         InvoiceAmounts: {
@@ -4455,6 +4531,8 @@ export interface components {
             annex: string;
             /** @description The data for a nota fiscal, as CSV; null outside Brazil. */
             notaFiscal: null | string;
+            /** @description A draft's EN 16931 document, which is only for validation. */
+            draftUbl: null | string;
         };
         /** @description A company's invoices for one closed settlement period. */
         InvoiceList: {
@@ -4474,6 +4552,8 @@ export interface components {
             buyer?: string;
             /** @description `en` or `pt`. Default: `pt` for a buyer in Brazil or Portugal, and otherwise `en`. */
             language?: string;
+            /** @description The number of an issued invoice. It is canceled and issued again with today's company details, and no draft is issued. */
+            replace?: string;
         };
         /** @description A request to join an existing network. */
         JoinRequest: {
@@ -6973,10 +7053,42 @@ export interface components {
             /** @description The value of `page` for the next page; null on the last page. */
             next: null | string;
         };
-        /** @description Stops, writes off or dismisses a session. */
+        /** @description Stops, writes off, dismisses, accepts or rejects a session. */
         SessionNoteRequest: {
-            /** @description The reason, for this company's records. At most 500 characters. */
+            /** @description The reason. At most 500 characters. */
             note?: string;
+        };
+        /** @description A session that no voucher covers, which its CPO asks this company to accept. */
+        SessionRequest: {
+            /** @description The request's ID. It changes if the CPO changes any value. */
+            id: string;
+            /** @description The EVSE, which names the CPO. */
+            evse: string;
+            /** @description The start, in ledger time. */
+            startedAt: components["schemas"]["Time"];
+            /** @description The end, in ledger time. */
+            endedAt: components["schemas"]["Time"];
+            /**
+             * Format: int64
+             * @description The energy, in Wh.
+             */
+            energyWh: number;
+            /** @description The most that an acceptance promises to pay, taxes included. */
+            amount: components["schemas"]["Money"];
+            /** @description The driver's car or OCPI connection, if it is known. */
+            driver: null | string;
+            /**
+             * Format: int64
+             * @description The number of the card, if the CPO named one.
+             */
+            card: null | number;
+            /** @description Why the CPO's node did not bill it. The CPO wrote this text. */
+            why: null | string;
+        };
+        /** @description The sessions that wait for this company's acceptance. */
+        SessionRequestList: {
+            /** @description The requests, the oldest first. */
+            items: components["schemas"]["SessionRequest"][];
         };
         /** @description A charging session, or a fee for a reservation that was not used or honored. */
         SessionRow: {
@@ -9827,6 +9939,86 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DriverSessionPage"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listSessionRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionRequestList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    acceptSessionRequest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The request's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionRequest"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    rejectSessionRequest: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The request's ID, or at least its first 4 digits. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SessionNoteRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SessionRequest"];
                 };
             };
             "4XX": components["responses"]["Problem"];
