@@ -112,6 +112,10 @@ public static class OcppLimits
     /// </summary>
     public static TimeSpan PlugInMax { get; } = TimeSpan.FromMinutes(3);
 
+    /// <summary>How long after a failed attempt the leg's secret starts another one. The attempt
+    /// has published the secret, so a later one needs the code, the card or the app.</summary>
+    public static TimeSpan SecretRetry { get; } = TimeSpan.FromMinutes(1);
+
     /// <summary>
     /// How long the response to an authorization or a start waits for the decision.
     /// </summary>

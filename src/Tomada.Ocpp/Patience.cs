@@ -37,6 +37,9 @@ public sealed record Patience
     /// </summary>
     public TimeSpan OldStatusWaits { get; init; } = OcppLimits.OldStatusWaits;
 
+    /// <inheritdoc cref="OcppLimits.SecretRetry"/>
+    public TimeSpan SecretRetry { get; init; } = OcppLimits.SecretRetry;
+
     /// <inheritdoc cref="ManagementLimits.BootSettles"/>
     public TimeSpan BootSettles { get; init; } = ManagementLimits.BootSettles;
 

@@ -33,6 +33,22 @@ public class SessionEndTests
     }
 
     [Fact]
+    public async Task The_secret_that_an_attempt_has_published_starts_no_later_one()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(
+            patience: new Patience { SecretRetry = TimeSpan.Zero });
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, Older);
+        (BookedLeg leg, Told told) = await StartAsync(world, charger);
+        await charger.StopAsync(told, 0);
+        await charger.ShowAsync("Available");
+
+        await Eventually.UntilAsync(async () => $"{(await world.PostAsync(
+            new JsonObject { ["secret"] = leg.SecretText })).Answer}".Contains("secret public"));
+
+        Assert.DoesNotContain("secret public", $"{await world.ShowAsync(leg)}");
+    }
+
+    [Fact]
     public async Task Parking_needs_a_status_which_the_gateway_requests()
     {
         await using GatewayWorld world =

@@ -168,6 +168,7 @@ export interface Requests {
     readings: {
       at: string;
       energyWh: number;
+      time?: 'CHARGING' | 'PARKING' | 'UNBILLED';
     }[];
     authorization?: string;
     free?: boolean;
@@ -185,6 +186,7 @@ export interface Requests {
       publicKey?: string;
     }[];
     gateway?: boolean;
+    timeDoubt?: string;
   };
   reserve: {
     legs: {

@@ -133,9 +133,18 @@ internal sealed class Charger
     }
 
     /// <summary>A driver shows a leg's secret at one of its EVSEs.</summary>
-    public async Task<PlugAnswer> ShowAsync(ChargerEvse evse, byte[] secret, CancellationToken ct)
+    public async Task<PlugAnswer> ShowAsync(
+        ChargerEvse evse, byte[] secret, bool isFromCode, CancellationToken ct)
     {
         await _ready.Task.WaitAsync(ct).ConfigureAwait(false);
+        if (!isFromCode
+            && _transactions.HasEnded(secret, Wall.GetUtcNow() - _parts.Patience.SecretRetry))
+        {
+            return new PlugAnswer(
+                PlugState.Refused,
+                "An earlier attempt has made this secret public. Enter the reservation's code.");
+        }
+
         return await _parts.Starts.ShowAsync(evse, secret).ConfigureAwait(false);
     }
 

@@ -46,6 +46,16 @@ internal sealed class TransactionHandler
     /// <summary>Searches the transactions that are not done. It takes no lock.</summary>
     public bool Has(Func<OcppTransaction, bool> which) => _store.Active.Any(which);
 
+    /// <summary>Returns whether a transaction with a leg's secret ended before a time.</summary>
+    public bool HasEnded(byte[] secret, DateTimeOffset before)
+    {
+        string text = Convert.ToHexStringLower(secret);
+        lock (_flow.Gate)
+        {
+            return _store.All.Any(each => each.Secret == text && each.End?.At < before);
+        }
+    }
+
     /// <summary>Offers every unfinished transaction to a station that has just started.</summary>
     public void Begin() => Locked(_flow.Resume);
 

@@ -37,12 +37,13 @@ internal static class PlugPage
             return;
         }
 
-        byte[]? secret = await ReadAsync(context.Request).ConfigureAwait(false);
+        (byte[]? secret, bool isFromCode) = await ReadAsync(context.Request).ConfigureAwait(false);
         PlugAnswer answer = secret is null
             ? new PlugAnswer(
                 PlugState.Refused,
                 "Enter a code of 20 letters and digits, or a secret of 64 hexadecimal digits.")
-            : await charger.ShowAsync(evse, secret, context.RequestAborted).ConfigureAwait(false);
+            : await charger.ShowAsync(evse, secret, isFromCode, context.RequestAborted)
+                .ConfigureAwait(false);
         await WriteAsync(
             context,
             answer.State switch
@@ -62,20 +63,20 @@ internal static class PlugPage
         Primitives.Encoding.EnumNames.UpperSnake(state.ToString());
 
     /// <summary>The secret that is shown; null when there is none.</summary>
-    private static async Task<byte[]?> ReadAsync(HttpRequest request)
+    private static async Task<(byte[]? Secret, bool IsFromCode)> ReadAsync(HttpRequest request)
     {
         try
         {
             PlugBody? body = await JsonSerializer.DeserializeAsync(
                 request.Body, PlugJson.Default.PlugBody, request.HttpContext.RequestAborted)
                 .ConfigureAwait(false);
-            return PlugCode.TryParse(body?.Code, out string? code) ? PlugCode.SecretOf(code)
-                : Digest.TryParse(body?.Secret, out Digest secret) ? secret.ToArray()
-                : null;
+            return PlugCode.TryParse(body?.Code, out string? code)
+                ? (PlugCode.SecretOf(code), true)
+                : (Digest.TryParse(body?.Secret, out Digest raw) ? raw.ToArray() : null, false);
         }
         catch (Exception unreadable) when (unreadable is JsonException or BadHttpRequestException)
         {
-            return null;
+            return default;
         }
     }
 

@@ -6201,6 +6201,12 @@ export interface components {
              * @description The backend's EVSEs that the node knows, published or not.
              */
             evses: number;
+            /**
+             * Format: int64
+             * @description The CDRs of the last 100 days that the node acknowledged and that belong to no session, such as those of the backend's own customers.
+             * @default 0
+             */
+            ignoredCdrs: number;
         };
         /** @description One result of checking an OCPI connection. */
         OcpiFinding: {
