@@ -173,6 +173,74 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
         Assert.Equal([2_000], _world.Billed);
     }
 
+    [Fact]
+    public async Task A_correction_keeps_the_earlier_ones_unless_it_names_no_value()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        Timestamp end = billed.Start.Plus(s_hour / 4);
+        await BillAsync(billed, new(Amount: Brl(900)), end: end);
+
+        Assert.Null(await BillAsync(billed, new(), energyWh: 6_000));
+        CpoSession kept = await _world.FindAsync(billed.Id);
+        Assert.Equal((end, Brl(900)), (kept.Total.At, kept.Cost));
+
+        Assert.Null(await BillAsync(billed, new()));
+        Assert.Equal([2_000], _world.Billed);
+    }
+
+    [Fact]
+    public async Task Both_companies_see_that_a_requested_session_overlaps_a_billed_one()
+    {
+        CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
+        CpoSession copy = await _world.SendAsync(Report(billed.Start, null));
+        Assert.Contains("overlaps it", copy.Review);
+
+        await BillAsync(copy, new(Card: "ana"));
+
+        Assert.Contains("overlaps it", Requests.List().Single().Request.Why);
+    }
+
+    [Fact]
+    public async Task The_final_report_of_a_silent_station_withdraws_a_request_for_less()
+    {
+        ReportRequest report = await _world.ChargeAsync();
+        CpoSession silent = await _world.SendAsync(report with { Reason = null });
+        await _world.Cpo.Review.StopAsync(silent.Id, null);
+        await BillAsync(silent, new(Payer: Home), energyWh: 5_000);
+
+        CpoSession held = await _world.SendAsync(report);
+
+        Assert.Equal((CpoState.Held, null), (held.State, held.Request));
+        Assert.StartsWith("the station reported 10000 Wh", held.Review);
+    }
+
+    [Theory]
+    [InlineData(BackendStage.Ended, 1, "asks for 12.00 BRL")]
+    [InlineData(BackendStage.Final, 1, "lowered its CDR")]
+    [InlineData(BackendStage.Final, 2, "sent a new CDR")]
+    public async Task A_backends_later_CDR_is_shown_to_the_staff_who_decided(
+        BackendStage first, byte cdr, string review)
+    {
+        ReportRequest report = await _world.ChargeAsync();
+        CpoSession session = await SendAsync(first, 1, new(Brl(2_000)));
+        Assert.Null(await BillAsync(session, new(Amount: Brl(1_500))));
+
+        bool isBinding = first == BackendStage.Final;
+        session = await SendAsync(BackendStage.Final, cdr, new(Brl(1_200), IsBinding: isBinding));
+
+        Assert.Contains(review, session.Review);
+        Assert.Equal([1_500], _world.Billed);
+
+        async Task<CpoSession> SendAsync(BackendStage stage, byte id, CdrTerms terms)
+        {
+            BackendReport sent = stage == BackendStage.Final
+                ? new(report, stage, Digest.Of([id]), terms)
+                : new(report, stage);
+            return await _world.FindAsync(
+                (await _world.Cpo.BackendReports.ReportAsync(sent, new BackendPayer()))!.Id);
+        }
+    }
+
     private static Money Brl(long centavos) => new(centavos, Currency.Brl);
 
     private async Task<string?> BillAsync(

@@ -51,11 +51,12 @@ public sealed record CpoSessionAnswer(
 /// <param name="Before">Pass it as `before` to get the next page. Absent on the last page.</param>
 public sealed record CpoSessionPageAnswer(CpoSessionAnswer[] Items, long? Before);
 
-/// <summary>Bills a session, or corrects its CDR.</summary>
+/// <summary>Bills a session, or corrects its CDR. Without any value, the session is billed as it
+/// was reported. Otherwise an omitted value keeps its earlier correction.</summary>
 /// <param name="EnergyWh">The energy, in Wh. Default: the reported energy.</param>
 /// <param name="End">The end, in ledger time. Default: the time of the last reading.</param>
 /// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
-/// <param name="Start">The start, in ledger time. Default: the session's present start.</param>
+/// <param name="Start">The start, in ledger time. Default: the reported start.</param>
 /// <param name="Amount">The amount with taxes, if it is lower than the tariff gives.</param>
 /// <param name="Payer">An eMSP. The session is billed once its staff accept it.</param>
 /// <param name="Card">The ID of the card that was used. Its eMSP becomes the payer.</param>

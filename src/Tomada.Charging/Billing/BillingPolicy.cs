@@ -193,12 +193,19 @@ public static class BillingPolicy
             return null;
         }
 
-        Money price = ReportPricing.Price(
-            costs.TariffOf(session.Offer!), session.TimeZone, PeriodsOf(state, session));
+        Money price = PriceIn(state, session, costs);
         return price.Amount > cost.Amount
             ? $"it cost {cost}, but {state.Edition} of the ledger rules would bill {price}"
             : null;
     }
+
+    /// <summary>Returns what the network's edition bills for a priced session, before its cap.
+    /// </summary>
+    public static Money PriceIn(LedgerState state, CpoSession session, SessionCosts costs) =>
+        state.Edition.CorrectsCharges
+            ? session.Cost!.Value
+            : ReportPricing.Price(
+                costs.TariffOf(session.Offer!), session.TimeZone, PeriodsOf(state, session));
 
     /// <summary>
     /// Returns the period that netted a session's CDR, if revoking it would refund money that the

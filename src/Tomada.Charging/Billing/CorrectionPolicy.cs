@@ -47,7 +47,9 @@ public static class CorrectionPolicy
     /// <param name="state">The ledger.</param>
     /// <param name="session">The priced session.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy, which may then be 0.</param>
-    public static Objection? CheckPrice(LedgerState state, CpoSession session, bool isEnergyGiven)
+    /// <param name="amount">The amount that staff named now.</param>
+    public static Objection? CheckPrice(
+        LedgerState state, CpoSession session, bool isEnergyGiven, Money? amount)
     {
         bool isTimeBilled = isEnergyGiven || EndPolicy.HasBillableTime(session);
         if (session.Total.EnergyWh == 0 && !(isTimeBilled && session.Cost?.Amount > 0))
@@ -57,7 +59,7 @@ public static class CorrectionPolicy
                 "A sessão ficaria sem energia. Informe a energia ou dê baixa nela.");
         }
 
-        return session.Corrected?.Amount is { } amount ? CheckAmount(state, session, amount) : null;
+        return amount is { } given ? CheckAmount(state, session, given) : null;
     }
 
     /// <summary>Checks that the session's own authorization covers it.</summary>

@@ -193,6 +193,14 @@ public sealed record CpoSession(
     /// <summary>Returns whether it is an ad hoc session of the CPO's own driver.</summary>
     public bool IsOffLedger(CompanyId self) => Home == self && Leg is null;
 
+    /// <summary>Lists it for review because of news that staff lacked. A request that waits for
+    /// the eMSP is withdrawn, because its values may be wrong.</summary>
+    public CpoSession Revisit(string why) => this with
+    {
+        Review = why,
+        Correction = Corrected is { } known ? known with { Request = null } : null,
+    };
+
     /// <summary>Returns the name that staff see.</summary>
     public static string NameOf(CpoState state) =>
         state == CpoState.WrittenOff ? "written-off" : state.ToString().ToLowerInvariant();

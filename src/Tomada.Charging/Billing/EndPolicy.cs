@@ -59,34 +59,35 @@ public static class EndPolicy
         return session with { State = why is null ? billed : CpoState.Held, Review = why };
     }
 
-    /// <summary>Holds a session that is about to be billed if it overlaps one that is.</summary>
+    /// <summary>Holds an ended session if it overlaps one that is billed, and tells staff so.
+    /// </summary>
     /// <param name="session">The session.</param>
     /// <param name="others">Lists the sessions at its EVSE that started before its end.</param>
     /// <param name="clockFactor">The speed of the ledger clock.</param>
     public static CpoSession HoldIfOverlapping(
         CpoSession session, Func<IEnumerable<CpoSession>> others, int clockFactor)
     {
-        if (!IsPaid(session) || session.Decided is not null)
+        bool isHeld = session.State == CpoState.Held;
+        if (!(isHeld || IsPaid(session)) || session.Decided is not null
+            || WhyOverlaps(session, others(), clockFactor) is not { } why)
         {
             return session;
         }
 
-        CpoSession? other = others().FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
-            && Overlaps.Conflict(each.Period, session.Period, clockFactor));
-        return other is null ? session : session with
+        return session with
         {
             State = CpoState.Held,
-            Review = $"session {other.Id.ToShortString()} overlaps it at this EVSE, so it may be "
-                + "billed already",
-        };
-
-        // The times of a backend's session are not final until its CDR arrives.
-        static bool IsPaid(CpoSession each) => each is
-        {
-            State: CpoState.Reporting or CpoState.Billed or CpoState.Recorded,
-            AwaitsCdr: false, HasPayer: true, Cost.Amount: > 0,
+            Review = isHeld ? $"{session.Review}; also, {why}" : why,
         };
     }
+
+    /// <summary>Names a billed session that overlaps this one, or returns null.</summary>
+    public static string? WhyOverlaps(
+        CpoSession session, IEnumerable<CpoSession> others, int clockFactor) =>
+        others.FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
+            && Overlaps.Conflict(each.Period, session.Period, clockFactor)) is { Id: var id }
+            ? $"session {id.ToShortString()} overlaps it at this EVSE, so it may be billed already"
+            : null;
 
     /// <summary>
     /// Returns whether a session without energy is priced by its tariff. Only time that is stated
@@ -137,6 +138,13 @@ public static class EndPolicy
         && offer.Connector != used
         && (session.Grant?.Offers ?? Offer.At(state, offer.Evse))
             .All(each => each.Evse != offer.Evse || each.Connector != used);
+
+    // The times of a backend's session are not final until its CDR arrives.
+    private static bool IsPaid(CpoSession session) => session is
+    {
+        State: CpoState.Reporting or CpoState.Billed or CpoState.Recorded,
+        AwaitsCdr: false, HasPayer: true, Cost.Amount: > 0,
+    };
 
     private static string? WhyHeld(
         LedgerState state, CpoSession session, EndChecks checks, Timestamp now)

@@ -33,7 +33,8 @@ internal static class SessionCommands
 
         The node prices the session under its tariff. If the session has a charge detail record
         (CDR), the node replaces it. If no voucher covers the session, add --card or --payer: the
-        eMSP's staff are then asked to accept it.
+        eMSP's staff are then asked to accept it. If you give any value, the others keep your
+        earlier corrections.
 
         Example: tomada session bill 3f9c21ab --data aratu --energy-wh 18400
         """;
@@ -93,7 +94,7 @@ internal static class SessionCommands
         "--end", "The end, as an ISO 8601 time. Default: the time of the last reading.");
 
     private static readonly Option<Timestamp?> s_start = CdrsCommand.Day(
-        "--start", "The start, as an ISO 8601 time. Default: the session's present start.");
+        "--start", "The start, as an ISO 8601 time. Default: the reported start.");
 
     private static readonly Option<string?> s_amount = new("--amount")
     {

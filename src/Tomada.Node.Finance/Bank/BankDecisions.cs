@@ -108,21 +108,31 @@ internal static class BankDecisions
                 $"{match.Booked} deste pagamento não voltaram. Informe quem ficou com esse valor.");
         }
 
+        // Another download can list the same entries again, and they count once these are gone.
+        while (!match.Shares.IsEmpty)
+        {
+            Dismiss(session, match);
+            match = session.RequireOwed(request.Subject);
+        }
+
+        return match;
+    }
+
+    private static void Dismiss(BankSession session, PaymentMatch match)
+    {
         HashSet<string> entries = [.. match.Shares.Select(each => each.Entry.Id)];
-        if (session.Match().Payments.Any(other => other.Own.Id != match.Own.Id
+        if (match.HasPending || session.Match().Payments.Any(other => other.Own.Id != match.Own.Id
             && other.Shares.Any(each => entries.Contains(each.Entry.Id))))
         {
             throw ControlProblem.Unprocessable(
-                "An entry of this payment also belongs to another one. Accept that entry for the "
-                + "other payment only, and release this one again.",
-                "Um lançamento deste pagamento também pertence a outro. Aceite-o só para o outro.");
+                "An entry of this payment is pending, or also belongs to another payment. Decide "
+                + "on that entry first.",
+                "Um lançamento deste pagamento está pendente ou pertence também a outro.");
         }
 
         foreach (string entry in entries)
         {
             session.Journal.Decide(entry, [], session.Ledger.Now);
         }
-
-        return session.RequireOwed(request.Subject);
     }
 }

@@ -142,6 +142,18 @@ public sealed class PayingTests : IDisposable
     }
 
     [Fact]
+    public void A_release_also_dismisses_what_another_download_repeats()
+    {
+        Booking[] both = [s_debit, new(95, $"DEVOLUCAO {One}")];
+        _bank.Import(Booking.Ofx(both));
+        _bank.Import(Booking.Ofx([new(-1, "Other"), new(-2, "Other"), .. both]));
+
+        BankDecisions.Apply(_bank.Session, new("RELEASE", One, KeptBy: "BANK"));
+
+        Assert.Equal([new Money(10_000, Currency.Eur)], _bank.Pay().File!.Totals);
+    }
+
+    [Fact]
     public void A_return_that_lost_a_fee_is_paid_in_full_after_its_entries_are_dismissed()
     {
         _bank.Import(s_debit, s_return with { Amount = 95 });

@@ -133,12 +133,10 @@ internal sealed partial class ClearingHandler(
             return cdr.State == CdrState.Issued ? new AcknowledgeCdr(cdr.Session) : null;
         }
 
-        string? why = WhyReview(state, cdr, adHoc);
-        if (adHoc?.AcceptedRequest is null)
-        {
-            why ??= WhyOverlaps(state, cdr) ?? emsp?.Spending.WhyNotAccept(cdr);
-        }
-
+        bool isApproved = adHoc is { AcceptedRequest: not null, Voucher.Voucher.Cap: var cap }
+            && cdr.DriverTotal.Amount <= cap.Amount;
+        string? why = WhyReview(state, cdr, adHoc) ?? WhyOverlaps(state, cdr)
+            ?? (isApproved ? null : emsp?.Spending.WhyNotAccept(cdr));
         if (why is not null)
         {
             LogLeft(logger, cdr.Session, cdr.Owner, why);

@@ -54,6 +54,11 @@ internal sealed record CdrStanding(ReceivedObject Stored, ChargeFields Fields, B
             return $"it is in {credit.Currency}, and its CDR is in {total.Currency}";
         }
 
+        if (credit is { Amount: not 0 } && total.Amount == 0)
+        {
+            return "it has an amount, and its CDR names no price";
+        }
+
         return credit?.Amount == 0 && total.Amount != 0 ? "its total_cost is 0" : null;
     }
 

@@ -209,7 +209,7 @@ internal sealed class ChargeIntake(
 
     /// <summary>Bills the first CDR of a session that was not credited, or else nothing.</summary>
     private async Task<string?> ApplyCdrsAsync(
-        Charge charge, string? whyNobody, CancellationToken ct)
+        Charge charge, string? whyNobody, CancellationToken ct, string? doubt = null)
     {
         List<CdrStanding> all = context.Database.Read(db => CdrStanding.ListOf(db, charge));
         if (all.Count == 0)
@@ -227,7 +227,7 @@ internal sealed class ChargeIntake(
         (ReceivedObject stored, ChargeFields given) = (billed.Stored, billed.Fields);
         string token = payers.IdOf(given.Token);
         bool isOtherCard = token != charge.Token && cards.Accepted.Find(token) is not null;
-        bool isCorrection = all.Exists(each => each.IsVoid);
+        bool isCorrection = all.Exists(each => each.IsVoid && each.Stored.Number < stored.Number);
         if (isCorrection
             && evses.Find(stored.Connection, stored.Party, given.Location, given.Evse) is { } evse
             && (isOtherCard || evse.Id != charge.Evse || !CoversStart(charge, given)))
@@ -240,7 +240,7 @@ internal sealed class ChargeIntake(
         CdrTerms terms = new(
             left.Amount == 0 && !isCorrection ? null : left.ToMoney(), left.AfterTaxes is null,
             IsBinding: isCorrection || left != given.Total,
-            Doubt: isOtherCard ? "the backend's CDR names another card than its session" : null);
+            Doubt: isOtherCard ? "the backend's CDR names another card than its session" : doubt);
         CpoSession? session =
             await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
         string? difference = FindDifference(session, left, terms);
@@ -276,8 +276,8 @@ internal sealed class ChargeIntake(
         Charge old, CdrStanding cdr, BackendEvse evse, CancellationToken ct)
     {
         ChargeFields given = cdr.Fields;
-        if (await _reports.SendAsync(old, given, BackendStage.Void, null)
-            is { State: not CpoState.WrittenOff } or { Next: not null })
+        CpoSession? revoked = await _reports.SendAsync(old, given, BackendStage.Void, null);
+        if (revoked is { State: not CpoState.WrittenOff } or { Next: not null })
         {
             return "the CDR that the correction replaces is not revoked yet";
         }
@@ -291,7 +291,8 @@ internal sealed class ChargeIntake(
             charges.Save(db, charge);
             ReceivedObjects.Of(db, old.Key).ForEach(x => ReceivedObjects.Link(db, x, charge.Key));
         });
-        return await ApplyCdrsAsync(charge, whyNobody, ct);
+        return await ApplyCdrsAsync(
+            charge, whyNobody, ct, revoked?.Decided is null ? null : BackendIntake.Reissued);
     }
 
     private void ListProblems(SqliteConnection db, CdrStanding standing, ReceivedObject? billed)

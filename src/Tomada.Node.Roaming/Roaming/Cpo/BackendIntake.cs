@@ -24,6 +24,9 @@ internal sealed class BackendIntake(
     HandlerLedger ledger, TimeProvider wall, SessionBook book, SessionPricing pricing,
     ReportIntake reports, LegUse legs)
 {
+    /// <summary>A new CDR must not undo a write-off or a correction by staff.</summary>
+    public const string Reissued = "the backend sent a new CDR after staff had closed the session";
+
     /// <summary>Stores a report. The same report again changes nothing.</summary>
     /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
     public Task<CpoSession?> ReportAsync(BackendReport given, BackendPayer payer)
@@ -84,11 +87,15 @@ internal sealed class BackendIntake(
 
         if (known.Decided is not null && next.Cdr is not null && next.Cdr == known.Backend!.Cdr)
         {
-            return session with
-            {
-                Review = $"the backend lowered its CDR to {next.Terms?.Total} after staff had "
-                    + "closed the session",
-            };
+            return session.Revisit(
+                $"the backend lowered its CDR to {next.Terms?.Total} after staff had closed the "
+                + "session");
+        }
+
+        if (known is { Decided: not null, Backend.Stage: >= BackendStage.Final })
+        {
+            CdrTerms terms = (next.Terms ?? new(null)) with { Doubt = Reissued };
+            session = session with { Backend = session.Backend with { Terms = terms } };
         }
 
         return known.Decided is not null && known.Backend!.Stage < BackendStage.Final
@@ -106,14 +113,20 @@ internal sealed class BackendIntake(
         terms is { IsBinding: true } ? terms.Total : null;
 
     /// <summary>The decision of staff stands against the backend's first CDR.</summary>
-    private static CpoSession AfterDecision(CpoSession session) =>
-        session.Last.EnergyWh == session.Total.EnergyWh
-            ? session
-            : session with
-            {
-                Review = $"the backend's CDR has {session.Last.EnergyWh} Wh, and came after staff "
-                    + "had closed the session",
-            };
+    private CpoSession AfterDecision(CpoSession session)
+    {
+        if (session.Last.EnergyWh != session.Total.EnergyWh)
+        {
+            return session.Revisit(
+                $"the backend's CDR has {session.Last.EnergyWh} Wh, and came after staff had "
+                + "closed the session");
+        }
+
+        bool isOwed = session.State is not (CpoState.Revoking or CpoState.WrittenOff);
+        return isOwed && TotalPolicy.WhyHeld(session with { Decided = null }, pricing) is { } why
+            ? session.Revisit($"{why}; that CDR came after staff had closed the session")
+            : session;
+    }
 
     /// <summary>Keeps the earlier readings of a backend that sends only the total.</summary>
     private static ReportRequest Accumulate(CpoSession known, ReportRequest report)

@@ -72,7 +72,7 @@ internal sealed class ReportIntake(
     public CpoSession? Merge(CpoSession known, ReportRequest report)
     {
         bool isNewer = IsNewer(report, known);
-        if (known.State is not (CpoState.Charging or CpoState.Held))
+        if (known.Decided is not null || known.State is not (CpoState.Charging or CpoState.Held))
         {
             return isNewer ? AfterDecision(known, report) : null;
         }
@@ -106,14 +106,9 @@ internal sealed class ReportIntake(
     {
         long energyWh = CpoSession.LastOf(report).EnergyWh;
         bool differs = report.Reason is not null && energyWh != known.Total.EnergyWh;
-        return known with
-        {
-            Report = report,
-            HeardAt = wall.Now(),
-            Review = differs
-                ? $"the station reported {energyWh} Wh after staff had closed the session"
-                : known.Review,
-        };
+        known = known with { Report = report, HeardAt = wall.Now() };
+        string why = $"the station reported {energyWh} Wh after staff had closed the session";
+        return differs ? known.Revisit(why) : known;
     }
 
     /// <summary>Gives a session the authorization that it names, or stops it.</summary>

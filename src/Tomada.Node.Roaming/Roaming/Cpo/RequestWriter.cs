@@ -8,7 +8,8 @@ namespace Tomada.Node.Roaming.Cpo;
 
 /// <summary>Writes the request that an eMSP's staff accept a session.</summary>
 internal sealed class RequestWriter(
-    HandlerLedger ledger, SessionPricing pricing, ICards cards, VoucherChecks checks)
+    HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
+    VoucherChecks checks)
 {
     /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
     /// <param name="session">The session with the values of staff.</param>
@@ -49,22 +50,26 @@ internal sealed class RequestWriter(
 
         string zone = evse?.TimeZone ?? session.TimeZone;
         CpoSession priced = pricing.Priced(session with { Offer = offer, TimeZone = zone });
-        if (CorrectionPolicy.CheckPrice(state, priced, isEnergyGiven) is { } wrong)
+        if (CorrectionPolicy.CheckPrice(state, priced, isEnergyGiven, changes.Amount) is { } wrong)
         {
             return (null, wrong);
         }
 
+        string? overlap = EndPolicy.WhyOverlaps(
+            priced, book.ListAt(offer.Evse, priced.Period.Until), state.Clock.Factor);
         PaymentRequest request = new(
             keepsId ? own!.Id : NewId(session), home, offer, location, zone,
-            pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh, priced.Cost!.Value,
+            pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh,
+            BillingPolicy.PriceIn(state, priced, pricing),
             ledger.Now(), card?.Alias ?? own?.Alias ?? own?.RejectedAlias,
-            cause is null ? null : OrderResult.Brief(cause));
+            (overlap ?? cause) is { } why ? OrderResult.Brief(why) : null);
         return (session with
         {
             State = CpoState.Held,
             Cost = request.Amount,
             Correction = session.Correction! with { Start = session.Start, Request = request },
-            Review = $"it waits for the staff of {home} to accept {request.Amount}",
+            Review = $"it waits for the staff of {home} to accept {request.Amount}"
+                + (overlap is null ? "" : $"; {overlap}"),
         }, null);
     }
 

@@ -1,5 +1,4 @@
 using Tomada.Charging;
-using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cards;
@@ -14,7 +13,7 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed record ReviewResult(CpoSession Session, string? Why, string? Portuguese = null);
 
 /// <summary>What staff change in a session, apart from its end and energy.</summary>
-/// <param name="Start">The start. Default: an earlier correction, or the reported start.</param>
+/// <param name="Start">The start.</param>
 /// <param name="Amount">A lower amount than the tariff gives.</param>
 /// <param name="Payer">The eMSP whose staff are asked to accept the session.</param>
 /// <param name="Card">The card that was used. Its eMSP is asked.</param>
@@ -28,7 +27,7 @@ internal sealed class SessionReview(
 {
     public const string Closed = "the operator ended the session";
 
-    private readonly RequestWriter _requests = new(ledger, pricing, cards, checks);
+    private readonly RequestWriter _requests = new(ledger, book, pricing, cards, checks);
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
@@ -152,12 +151,17 @@ internal sealed class SessionReview(
         CpoSession session, long? energyWh, Timestamp? end, BillChanges changes)
     {
         LedgerState state = ledger.State();
-        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(state, session);
+        Cdr? cdr = BillingPolicy.FindCdr(state, session).Cdr;
         bool isOwn = session.IsOffLedger(ledger.Self);
+
+        // Without any value, the report is billed. Otherwise earlier corrections stay.
+        bool isPlain = (energyWh, end, changes) == (null, null, new BillChanges());
+        Correction? kept = isPlain ? null : session.Corrected;
+        var (usualEnd, usualWh, _) = kept is null ? session.Last : session.Total;
         CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting) with
         {
-            Decided = new(end ?? session.Last.At, energyWh ?? session.Last.EnergyWh),
-            Correction = new(changes.Start ?? session.Corrected?.Start, changes.Amount),
+            Decided = new(end ?? usualEnd, energyWh ?? usualWh),
+            Correction = new(changes.Start ?? kept?.Start, changes.Amount ?? kept?.Amount),
             Attempt = (cdr?.Session.Attempt ?? 0) + 1,
         };
         if (CorrectionPolicy.CheckRange(billed, ledger.Now()) is { } range)
@@ -181,12 +185,19 @@ internal sealed class SessionReview(
         }
 
         billed = pricing.Priced(billed);
-        if ((CorrectionPolicy.CheckCovered(state, billed)
-            ?? CorrectionPolicy.CheckPrice(state, billed, energyWh is not null)) is { } objection)
+        Objection? objection = CorrectionPolicy.CheckCovered(state, billed)
+            ?? CorrectionPolicy.CheckPrice(state, billed, energyWh is not null, changes.Amount);
+        return objection is null ? Report(state, session, billed) : Rejected(session, objection);
+    }
+
+    private ReviewResult Report(LedgerState state, CpoSession session, CpoSession billed)
+    {
+        if (billed.State == CpoState.Reporting)
         {
-            return Rejected(session, objection);
+            billed = billed with { Cost = BillingPolicy.PriceIn(state, billed, pricing) };
         }
 
+        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(state, session);
         if (isLive && session.State == CpoState.Billed && cdr!.DriverTotal == billed.Cost
             && (billed.Period, billed.Total.EnergyWh) == (session.Period, session.Total.EnergyWh))
         {

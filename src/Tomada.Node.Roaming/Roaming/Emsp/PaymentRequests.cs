@@ -195,7 +195,9 @@ internal sealed class PaymentRequests(
         rows.KeepTariff(request.Offer.Tariff, request.Tariff);
 
         // Staff have accepted the energy, so the node must not dispute it.
-        long powerW = request.EnergyWh * TimeSpan.MillisecondsPerHour / (end.UnixMs - start.UnixMs);
+        long powerW = Math.Max(
+            request.EnergyWh * TimeSpan.MillisecondsPerHour / (end.UnixMs - start.UnixMs),
+            Math.Max(known?.PowerW ?? 0, EnergyCheck.PowerOf(ledger.State(), request.Offer.Evse)));
         ProgressCall final = new(
             voucher.Id, null, request.Offer.Evse, start, end, request.EnergyWh, request.Amount,
             IsEnded: true, null, null);
