@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Tomada.Ocpp.Tests;
 
 /// <summary>How a location's power is shared.</summary>
@@ -31,6 +33,25 @@ public class PowerAllocatorTests
         Assert.Equal(
             [0, 10 * AmpereW],
             PowerAllocator.Share(7_000, [ac with { HeldW = 0 }, ac with { HeldW = 6_900 }]));
+    }
+
+    [Theory]
+    [InlineData("Declining 0, Declining 14", false)]
+    [InlineData("Declining 0, Declining 15, Waiting 899", true)]
+    [InlineData("Declining 0, Declining 15, Waiting 900", false)]
+    [InlineData("Declining 0, Declining 2000", true)]
+    [InlineData("Declining 0, Waiting 5, Waiting 20", false)]
+    [InlineData("Declining 0, Declining 15, Charging 16", false)]
+    public void A_car_that_declines_power_yields_and_gets_another_turn(string shown, bool yields)
+    {
+        (PowerDemand demand, TimeSpan now) = (default, default);
+        foreach (string[] each in shown.Split(", ").Select(x => x.Split(' ')))
+        {
+            now = TimeSpan.FromSeconds(int.Parse(each[1], CultureInfo.InvariantCulture));
+            demand = demand.After(Enum.Parse<CarDemand>(each[0]), now);
+        }
+
+        Assert.Equal(yields, demand.Yields(now));
     }
 
     [Fact]

@@ -56,6 +56,25 @@ public class PowerLimitTests
         await ForeignChargerTests.FitsAsync(world.Heard.All, version);
     }
 
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task A_station_without_a_limit_of_its_own_gets_one_for_each_EVSE(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick, evses: 2);
+        string location = $"{world.Ledger.State.Evses[GatewayWorld.Evse].Published.Location}";
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(
+            world, version,
+            (_, payload) => Status($"{payload}".Contains("MaxProfile") ? "Rejected" : "Accepted"));
+        await charger.BootAsync();
+
+        await LocationPower.SetAsync(world.Folder, new(location, 50_000), world.Ledger.State, Ct);
+
+        await SharesAsync(world, 50_000);
+        string sent = world.Heard.All.OfType<ChargerEvent.Wire>()
+            .Last(each => each.Message.Contains("TxDefaultProfile")).Message;
+        Assert.Equal((25_000, "W"), LimitOf(JsonNode.Parse(sent)![3]!));
+    }
+
     [Fact]
     public async Task A_station_that_rejects_profiles_counts_at_full_power()
     {

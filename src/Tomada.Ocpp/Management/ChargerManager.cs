@@ -1,8 +1,12 @@
+using System.Collections.Concurrent;
+using Tomada.Primitives;
+
 namespace Tomada.Ocpp;
 
 /// <summary>Executes operators' requests at one charging station.</summary>
 internal sealed class ChargerManager
 {
+    private readonly ConcurrentDictionary<EvseId, PowerDemand> _demands = [];
     private readonly ChargerParts _parts;
     private readonly TransactionHandler _transactions;
     private readonly ConfigurationOrders _configuration;
@@ -159,6 +163,33 @@ internal sealed class ChargerManager
     private bool HasTransaction(int connector) =>
         _transactions.Has(each => each.IsOpen && (connector == 0 || each.Connector == connector));
 
-    private bool WantsPower(ChargerEvse evse) => evse.Connectors.Any(
-        each => HasTransaction(each) || Connectors.StatusOf(each) is { IsCharging: true });
+    private bool WantsPower(ChargerEvse evse)
+    {
+        CarDemand shown = evse.Connectors.Select(DemandAt).Max();
+        TimeSpan now = _parts.Wall.GetElapsedTime(0);
+        PowerDemand demand = _demands.AddOrUpdate(
+            evse.Id, _ => default(PowerDemand).After(shown, now), (_, x) => x.After(shown, now));
+        return shown != CarDemand.NoCar && !demand.Yields(now);
+    }
+
+    private CarDemand DemandAt(int connector)
+    {
+        var status = Connectors.StatusOf(connector);
+        if (!HasTransaction(connector) && status is not { IsCharging: true })
+        {
+            return CarDemand.NoCar;
+        }
+
+        // A station of OCPP 2.0.1 reports this in its transaction.
+        DateTimeOffset now = _parts.Wall.GetUtcNow();
+        bool Shows(PowerOffer offer) => PowerHistory.Of(status?.State) == offer
+            || _transactions.Has(each => each.IsOpen && each.Connector == connector
+                && each.Power?.OfferAt(now, OfferSource.ChargingState) == offer);
+        if (Power.HeldW == 0 || Shows(PowerOffer.Withheld))
+        {
+            return CarDemand.Waiting;
+        }
+
+        return Shows(PowerOffer.Declined) ? CarDemand.Declining : CarDemand.Charging;
+    }
 }

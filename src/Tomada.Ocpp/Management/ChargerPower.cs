@@ -9,9 +9,10 @@ namespace Tomada.Ocpp;
 /// <param name="HasProfile">Whether it may hold a profile, which must be cleared later.</param>
 /// <param name="IsAmperes">Whether it needs amperes. Null until that is known.</param>
 /// <param name="Error">Its response to the last profile, if it did not accept it.</param>
+/// <param name="IsPerEvse">Whether it accepts only a limit for each transaction.</param>
 public sealed record PowerState(
     long? HeldW = null, bool IsConfirmed = false, bool HasProfile = false, bool? IsAmperes = null,
-    string? Error = null)
+    string? Error = null, bool IsPerEvse = false)
 {
     internal const string FileName = "power.json";
 
@@ -21,7 +22,7 @@ public sealed record PowerState(
 
 /// <summary>Sends power limits to one station, and tracks the most that it can draw.</summary>
 /// <param name="parts">The charging station's shared state.</param>
-/// <param name="wantsPower">Whether a car is charging at an EVSE.</param>
+/// <param name="wantsPower">Whether a car at an EVSE would take power.</param>
 internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> wantsPower)
 {
     /// <summary>IEC 61851 cannot signal a lower current to a car.</summary>
@@ -66,10 +67,13 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         PowerState state = _state;
         ChargerEvse[] busy = [.. parts.Config.Evses.Where(wantsPower)];
         long maxW = parts.Config.PowerMaxW;
-        long stepW = state.IsAmperes == true ? WattsPerAmpere(voltageV) : StepW;
-        long minW = AcCurrentMinA * Phases * voltageV;
+
+        // With a limit for each transaction, every EVSE takes an equal part of the station's share.
+        int count = CountOf(state.IsPerEvse);
+        long stepW = (state.IsAmperes == true ? WattsPerAmpere(voltageV) : StepW) * count;
+        long minW = AcCurrentMinA * Phases * voltageV * count;
         return new PowerUser(
-            maxW, busy.Sum(each => (long)each.PowerMaxW), busy.Length,
+            maxW, state.IsPerEvse ? maxW : busy.Sum(each => (long)each.PowerMaxW), busy.Length,
             (minW + stepW - 1) / stepW * stepW, stepW, Math.Min(state.HeldW ?? maxW, maxW),
             state.IsConfirmed, IsControllable);
     }
@@ -102,10 +106,16 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
     public Task LimitAsync(long limitW, int voltageV) => SendAloneAsync(async () =>
     {
         bool? isAmperes = _state.IsAmperes ?? await ReadUnitAsync().ConfigureAwait(false);
-        CallEnd end = await SendAsync(limitW, voltageV, isAmperes ?? false).ConfigureAwait(false);
-        if (isAmperes is null && end is { IsAnswered: true, IsAccepted: false })
+        bool[] units = isAmperes is { } known ? [known] : [false, true];
+        bool[] scopes = _state.IsPerEvse ? [true] : [false, true];
+        CallEnd end = CallEnd.None("no profile was sent");
+        foreach ((bool isPerEvse, bool unit) in scopes.SelectMany(x => units.Select(y => (x, y))))
         {
-            end = await SendAsync(limitW, voltageV, isAmperes: true).ConfigureAwait(false);
+            end = await SendAsync(limitW, voltageV, unit, isPerEvse).ConfigureAwait(false);
+            if (end is not { IsAnswered: true, IsAccepted: false })
+            {
+                break;
+            }
         }
 
         if (end.IsAccepted)
@@ -184,9 +194,9 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         return units.Any(each => each is "CURRENT" or "A") ? true : null;
     }
 
-    private async Task<CallEnd> SendAsync(long limitW, int voltageV, bool isAmperes)
+    private async Task<CallEnd> SendAsync(long limitW, int voltageV, bool isAmperes, bool isPerEvse)
     {
-        long unitW = isAmperes ? WattsPerAmpere(voltageV) : 1;
+        long unitW = (isAmperes ? WattsPerAmpere(voltageV) : 1) * CountOf(isPerEvse);
         long sentW = limitW - (limitW % unitW);
         PowerState before;
         int boots;
@@ -209,19 +219,23 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
 
         // The profile starts in the past, so that it applies even if the station's clock is slow.
         ProfileLimit limit = new(
-            sentW / unitW, isAmperes, Phases == 1, parts.Wall.GetUtcNow().AddDays(-1));
+            sentW / unitW, isAmperes, Phases == 1, parts.Wall.GetUtcNow().AddDays(-1), isPerEvse);
         CallEnd end = await parts.TellAsync(
             "power limit", version => version.Management.LimitPower(limit)).ConfigureAwait(false);
         lock (_gate)
         {
             if (boots == _boots && end.Status is not null)
             {
-                Save(end.IsAccepted ? new PowerState(sentW, true, true, isAmperes) : before);
+                Save(end.IsAccepted
+                    ? new PowerState(sentW, true, true, isAmperes, IsPerEvse: isPerEvse)
+                    : before);
             }
         }
 
         return end;
     }
+
+    private int CountOf(bool isPerEvse) => isPerEvse ? parts.Config.Evses.Length : 1;
 
     private long WattsPerAmpere(int voltageV) =>
         Phases == 0 ? Math.Max(DcVoltageMaxV, ThreePhases * voltageV) : Phases * voltageV;

@@ -61,4 +61,10 @@ public static class ManagementLimits
     /// Time for a car to follow a lower power limit, before another station gets that power.
     /// </summary>
     public static TimeSpan PowerSettles { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>A car that declines power for this long yields its share to other cars.</summary>
+    public static TimeSpan YieldAfter { get; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>After this time, a car that has yielded is offered power again.</summary>
+    public static TimeSpan YieldFor { get; } = TimeSpan.FromMinutes(15);
 }

@@ -30,8 +30,9 @@ internal sealed record WantedSetting(string Key, params string[] Values)
 /// <param name="IsAmperes">Whether the unit is A.</param>
 /// <param name="IsSinglePhase">Whether the station has one phase. OCPP assumes three.</param>
 /// <param name="From">A time in the past, from which the limit applies.</param>
+/// <param name="IsPerEvse">Whether it is the default of each transaction instead.</param>
 internal sealed record ProfileLimit(
-    long Limit, bool IsAmperes, bool IsSinglePhase, DateTimeOffset From)
+    long Limit, bool IsAmperes, bool IsSinglePhase, DateTimeOffset From, bool IsPerEvse)
 {
     /// <summary>The ID of the gateway's profile. A profile with the same ID replaces it.</summary>
     public const int ProfileId = 1;

@@ -84,7 +84,8 @@ internal sealed class Ocpp16Management : IOcppManagement
             {
                 ["chargingProfileId"] = ProfileLimit.ProfileId,
                 ["stackLevel"] = 0,
-                ["chargingProfilePurpose"] = "ChargePointMaxProfile",
+                ["chargingProfilePurpose"] =
+                    limit.IsPerEvse ? "TxDefaultProfile" : "ChargePointMaxProfile",
                 ["chargingProfileKind"] = "Absolute",
                 ["chargingSchedule"] = limit.ToSchedule(),
             },

@@ -114,7 +114,8 @@ internal sealed partial class Ocpp201Management : IOcppManagement
             {
                 ["id"] = ProfileLimit.ProfileId,
                 ["stackLevel"] = 0,
-                ["chargingProfilePurpose"] = "ChargingStationMaxProfile",
+                ["chargingProfilePurpose"] =
+                    limit.IsPerEvse ? "TxDefaultProfile" : "ChargingStationMaxProfile",
                 ["chargingProfileKind"] = "Absolute",
                 ["chargingSchedule"] = new JsonArray(schedule),
             },
