@@ -109,6 +109,22 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_earlier_end_turns_no_charging_into_parking()
+    {
+        _world.Publish(
+            new(PriceDimension.Energy, 2_000_000, null, 1),
+            new(PriceDimension.ParkingTime, 6_000_000, null, 1));
+        ReportRequest report = await _world.ChargeAsync();
+        EnergyReading first = new(report.StartedAt.Plus(s_hour / 6), 3_000);
+        CpoSession billed =
+            await _world.SendAsync(report with { Readings = [first, report.Readings[0]] });
+
+        Assert.Null(await BillAsync(billed, new(), end: billed.Start.Plus(s_hour / 3)));
+
+        Assert.Equal([2_000], _world.Billed);
+    }
+
+    [Fact]
     public async Task A_rejection_reaches_the_cpo_and_leaves_the_cdr()
     {
         CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());

@@ -11,6 +11,8 @@ public sealed record Objection(string Why, string Portuguese);
 /// <summary>Checks the values with which staff bill a session.</summary>
 public static class CorrectionPolicy
 {
+    public const string NotAccepted = "did not accept it";
+
     /// <summary>Checks that a session's times and energy can be priced.</summary>
     public static Objection? CheckRange(CpoSession session, Timestamp now)
     {
@@ -121,7 +123,7 @@ public static class CorrectionPolicy
     {
         Decided = null,
         Correction = null,
-        Review = $"{session.Request!.Home} did not accept it: {why}",
+        Review = $"{session.Request!.Home} {NotAccepted}: {why}",
     };
 
     private static Objection? CheckAmount(LedgerState state, CpoSession session, Money amount)

@@ -230,8 +230,16 @@ public sealed record CpoSession(
                 .Select(each => each with { At = new(each.At.UnixMs + shiftMs) }),
         ];
         EnergyReading[] all = [.. moved.Where(each => each.At <= end.At)];
-        end = end with { Time = moved.FirstOrDefault(each => each.At >= end.At)?.Time ?? end.Time };
+        EnergyReading? next = moved.FirstOrDefault(each => each.At >= end.At);
+        end = end with { Time = next?.Time ?? end.Time };
         long reportedWh = all.Length == 0 ? 0 : all.Max(each => each.EnergyWh);
+        if (all is [.., var last] && next?.At > end.At && next.EnergyWh > reportedWh)
+        {
+            // Staff cut the session while energy flowed, which must not look like parking.
+            reportedWh += Math.Max(1, (long)((Int128)(next.EnergyWh - reportedWh)
+                * (end.At.UnixMs - last.At.UnixMs) / (next.At.UnixMs - last.At.UnixMs)));
+        }
+
         List<EnergyReading> kept = [];
         foreach (EnergyReading each in reportedWh == 0 && end.EnergyWh > 0 ? [] : all)
         {

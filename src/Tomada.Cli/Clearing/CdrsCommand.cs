@@ -198,8 +198,14 @@ internal static class CdrsCommand
                 out DateOnly day)
                 ? new Timestamp(new DateTimeOffset(day, TimeOnly.MinValue, TimeSpan.Zero)
                     .ToUnixTimeMilliseconds())
-                : Timestamp.Parse(text)),
+                : Timestamp.Parse(WithSeconds(text))),
     };
+
+    /// <summary>People leave out the seconds, as in 2026-12-26T17:30-03:00.</summary>
+    private static string WithSeconds(string text) =>
+        text.Length > 16 && text[13] == ':' && text[16] is 'Z' or '+' or '-'
+            ? text.Insert(16, ":00")
+            : text;
 }
 
 /// <summary>Filters CDRs.</summary>

@@ -1,8 +1,10 @@
 using System.CommandLine;
+using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Cli.Clearing;
 using Tomada.Cli.Publish;
 using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Sessions;
@@ -88,6 +90,10 @@ internal static class SessionCommands
     {
         HelpName = "Wh",
         Description = "The energy to bill, in Wh. Default: the energy that the station reported.",
+        CustomParser = result => OptionValue.Parse<long?>(result, text =>
+            long.TryParse(text, CultureInfo.InvariantCulture, out long wh)
+                ? wh
+                : throw new FormatException($"'{text}' is not a whole number of Wh, such as 600.")),
     };
 
     private static readonly Option<Timestamp?> s_end = CdrsCommand.Day(

@@ -53,17 +53,21 @@ internal static class SessionText
         Field(text, "State", session.State);
         Field(text, "EVSE", session.Evse + (session.Connector is { } n ? $", connector {n}" : ""));
         Field(text, "eMSP", PayerOf(session));
-        Field(text, "Started", Display.Time(session.StartedAt));
-        Field(text, isRunning ? "Last read" : "Ended", Display.Time(session.LastAt));
+        Field(text, "Started", Display.Second(session.StartedAt));
+        Field(text, isRunning ? "Last read" : "Ended", Display.Second(session.LastAt));
         Field(text, "Energy", $"{Kwh(session.EnergyWh)} kWh");
         Field(
             text, "Reported",
             session.ReportedWh == session.EnergyWh ? null : $"{Kwh(session.ReportedWh)} kWh");
         Field(text, "Claimed", session.ClaimedWh is { } claimed ? $"{Kwh(claimed)} kWh" : null);
         Field(text, "Cost", session.Cost?.ToString());
-        Field(text, "Cap", session.Cap?.ToString());
+        Field(
+            text, "Cap",
+            session.Cost?.Amount > session.Cap?.Amount
+                ? $"{session.Cap}. No more is billed unless the eMSP raises it."
+                : session.Cap?.ToString());
         Field(text, "Report by", session.ReportBy is { } by ? Display.Time(by) : null);
-        Field(text, "CDR", session.Cdr);
+        Field(text, session.State == "reporting" ? "Replaces" : "CDR", session.Cdr);
         Field(text, "Stopped", session.StopReason);
         Field(text, "Review", session.Review);
         Field(text, "Note", session.Note);
@@ -75,8 +79,8 @@ internal static class SessionText
         StringBuilder text = new();
         Field(text, "Request", request.Id[..ShownDigits]);
         Field(text, "EVSE", request.Evse);
-        Field(text, "Started", Display.Time(request.StartedAt));
-        Field(text, "Ended", Display.Time(request.EndedAt));
+        Field(text, "Started", Display.Second(request.StartedAt));
+        Field(text, "Ended", Display.Second(request.EndedAt));
         Field(text, "Energy", $"{Kwh(request.EnergyWh)} kWh");
         Field(text, "Amount", request.Amount.ToString());
         Field(text, "Driver", request.Driver ?? "unknown");

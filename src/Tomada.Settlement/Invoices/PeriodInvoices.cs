@@ -78,9 +78,11 @@ public sealed class PeriodInvoices(
     {
         InvoiceAnswer[] issued =
             [.. archive.ReadIndex(source.Period)?.Items.Where(x => x.IssuedOn is not null) ?? []];
+        string standing = string.Join(", ", issued.Where(Stands).Select(each => each.Number));
         InvoiceAnswer old = issued.FirstOrDefault(each => each.Number == number && Stands(each))
             ?? throw UserException.Failed(messages[
-                $"Period {source.Period} has no issued invoice {number} that can be replaced.",
+                $"Period {source.Period} has no issued invoice {number} that can be replaced."
+                    + (standing.Length == 0 ? "" : $" It has: {standing}."),
                 $"O período {source.Period} não tem uma fatura emitida {number} para substituir."]);
         (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, keepsRows: true, stop);
         Invoice draft = all.Single(each => each.Charges.Key.Matches(old)) with

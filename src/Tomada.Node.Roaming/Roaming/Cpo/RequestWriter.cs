@@ -17,7 +17,7 @@ internal sealed class RequestWriter(
     /// <param name="changes">They name the payer or the card.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy.</param>
     public (CpoSession? Asking, Objection? Why) Write(
-        CpoSession session, string? cause, BillChanges changes, bool isEnergyGiven)
+        CpoSession session, string cause, BillChanges changes, bool isEnergyGiven)
     {
         LedgerState state = ledger.State();
         ListedCard? card = changes.Card is null ? null : cards.Find(changes.Card);
@@ -62,7 +62,7 @@ internal sealed class RequestWriter(
             pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh,
             BillingPolicy.PriceIn(state, priced, pricing),
             ledger.Now(), card?.Alias ?? own?.Alias ?? own?.RejectedAlias,
-            (overlap ?? cause) is { } why ? OrderResult.Brief(why) : null);
+            OrderResult.Brief(overlap ?? cause));
         return (session with
         {
             State = CpoState.Held,

@@ -27,6 +27,8 @@ internal sealed class SessionReview(
 {
     public const string Closed = "the operator ended the session";
 
+    private const string NotAccepted = CorrectionPolicy.NotAccepted;
+
     private readonly RequestWriter _requests = new(ledger, book, pricing, cards, checks);
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
@@ -173,14 +175,15 @@ internal sealed class SessionReview(
         {
             return new(
                 session,
-                $"it was already reported {SessionId.AttemptMax} times, which is the limit",
+                $"it was already reported {SessionId.AttemptMax} times, which is the limit. Lower "
+                + "its CDR with 'tomada company credit-cdr'",
                 $"A sessão já foi enviada {SessionId.AttemptMax} vezes, que é o limite.");
         }
 
         if (changes is not { Payer: null, Card: null })
         {
             (CpoSession? asking, Objection? why) =
-                _requests.Write(billed, session.Review, changes, energyWh is not null);
+                _requests.Write(billed, CauseOf(session), changes, energyWh is not null);
             return why is null ? new(asking!, null) : Rejected(session, why);
         }
 
@@ -209,6 +212,15 @@ internal sealed class SessionReview(
 
         return WhyExpired(session) ?? new(billed, null);
     }
+
+    /// <summary>Returns what the eMSP's staff read about a request.</summary>
+    private static string CauseOf(CpoSession session) => session switch
+    {
+        { Request.Why: { } earlier } => earlier,
+        { State: CpoState.Billed } => "it replaces the CDR that this session has",
+        { Review: { } why } when !why.Contains(NotAccepted, StringComparison.Ordinal) => why,
+        _ => "the operator's staff have reviewed the session again",
+    };
 
     private static ReviewResult Rejected(CpoSession session, Objection objection) =>
         new(session, objection.Why, objection.Portuguese);
