@@ -3352,7 +3352,7 @@ export interface components {
             /** @description What agrees: `AMOUNT`, `ACCOUNT` or `NAME`. */
             reasons: string[];
         };
-        /** @description Bills a session, or corrects its CDR. */
+        /** @description Bills a session, or corrects its CDR. Without any value, the session is billed as it was reported. Otherwise an omitted value keeps its earlier correction. */
         BillSessionRequest: {
             /**
              * Format: int64
@@ -3363,7 +3363,7 @@ export interface components {
             end?: components["schemas"]["Time"];
             /** @description The reason, for this company's records. At most 500 characters. */
             note?: string;
-            /** @description The start, in ledger time. Default: the session's present start. */
+            /** @description The start, in ledger time. Default: the reported start. */
             start?: components["schemas"]["Time"];
             /** @description The amount with taxes, if it is lower than the tariff gives. */
             amount?: components["schemas"]["Money"];
