@@ -176,6 +176,41 @@ public sealed class CdrTests
     }
 
     [Fact]
+    public async Task The_first_CDR_in_2_1_1_has_the_sessions_ID_also_after_a_restore()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.Context.Partners.UpdateAsync(
+            node.Partner, each => each with { Version = OcpiVersion.V211 });
+        SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
+        node.Restart(file => File.Copy(file, file + ".backup"));
+        SessionId id = await node.ReportAsync(voucher, 5_000);
+        await node.PullAsync("cdrs");
+        await node.SubmitAsync(Operator, new RevokeCharge(id), id);
+        await node.ReportAsync(voucher, 3_000, attempt: 2);
+
+        List<JsonObject> cdrs = await node.PullAsync("cdrs");
+        string? session = (string?)(await node.PullAsync("sessions")).Single()["id"];
+        Assert.Equal([true, false], cdrs.Select(each => (string?)each["id"] == session));
+        node.Restart(file => File.Copy(file + ".backup", file, overwrite: true));
+        Assert.Equal(cdrs.Select(Summary), (await node.PullAsync("cdrs")).Select(Summary));
+    }
+
+    [Fact]
+    public async Task A_CDR_has_its_tariff_as_published_and_a_free_session_has_one_CDR()
+    {
+        await using EmspNode node = await StartAsync();
+        await node.Context.Partners.UpdateAsync(
+            node.Partner, each => each with { Version = OcpiVersion.V230 });
+        SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
+        await node.ProgressAsync(voucher, 1, isEnded: true);
+        JsonNode tariff = (await node.PullAsync("cdrs")).Single()["tariffs"]![0]!;
+        Assert.Equal(("BRBBB-day", "NO"), ((string?)tariff["id"], (string?)tariff["tax_included"]));
+
+        await node.ReportAsync(voucher, 1);
+        Assert.Single(await node.PullAsync("cdrs"));
+    }
+
+    [Fact]
     public async Task A_pull_includes_a_CDR_that_is_being_written()
     {
         await using EmspNode node = await StartAsync();

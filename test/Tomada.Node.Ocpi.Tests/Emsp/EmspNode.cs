@@ -181,10 +181,11 @@ internal sealed class EmspNode : IAsyncDisposable
         .NextPage(
             Operator, Cards.Sent.Open(Operator), 100).Cards.LastOrDefault(each => each.Id == card);
 
-    public Task<AuthorizeResult> TapAsync(Timestamp? startedAt = null, Digest? id = null) =>
+    public Task<AuthorizeResult> TapAsync(
+        Timestamp? startedAt = null, Digest? id = null, params EvseId[] before) =>
         CallAsync(RoamingCalls.Authorize, new AuthorizeCall(
             id ?? Digest.Of(BitConverter.GetBytes(++_ids)), CardAliases.ToText(Listed()!.Alias),
-            [Evse], startedAt));
+            [.. before, Evse], startedAt));
 
     public Task<ProgressResult> ProgressAsync(
         SignedVoucher voucher, long energyWh, bool isEnded = false) => CallAsync(

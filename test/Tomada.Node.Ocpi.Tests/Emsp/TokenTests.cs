@@ -188,6 +188,30 @@ public sealed class TokenTests
     }
 
     [Fact]
+    public async Task The_backend_is_asked_about_one_EVSE_and_repeated_errors_are_listed()
+    {
+        await using EmspNode node = await StartAsync();
+        EvseId named = new(Operator, "dc-2");
+        node.Ledger.Offer(named, new(Digest.Of([8])), node.Ledger.Now().Plus(TimeSpan.FromDays(1)));
+        await node.PutAsync(Token(whitelist: "NEVER"));
+        node.Answer(null, 500, 2001);
+        for (int at = 0; at < EmspModuleLimits.AuthorizeFailuresMax; at++)
+        {
+            Assert.Empty(node.Context.Problems.List());
+            await node.TapAsync(before: named);
+        }
+
+        JsonNode asked = node.Requests.First().Body!["evse_uids"]!;
+        Assert.Equal("BRBBB-dc-2", (string?)asked.AsArray().Single());
+        Assert.Contains("2001", node.Context.Problems.List()[0].Text, StringComparison.Ordinal);
+
+        node.Restart();
+        node.Answer(new JsonObject { ["allowed"] = "ALLOWED" });
+        Assert.NotNull((await node.TapAsync(before: named)).Voucher);
+        Assert.Empty(node.Context.Problems.List());
+    }
+
+    [Fact]
     public async Task A_slow_backend_delays_no_other_card_and_is_not_awaited()
     {
         await using EmspNode node = await StartAsync();

@@ -19,6 +19,7 @@ internal sealed record PastCdr(string Id, string? Tariff, CdrComparison? Compari
 internal sealed class PastCdrs(OcpiContext context, SitesModule sites, OcpiPartner partner)
 {
     private readonly Dictionary<(OcpiParty?, string), string> _timeZones = [];
+    private readonly Dictionary<LocationId, SitePlan?> _plans = [];
 
     public List<PastCdr> Results { get; } = [];
 
@@ -85,15 +86,28 @@ internal sealed class PastCdrs(OcpiContext context, SitesModule sites, OcpiPartn
         }
     }
 
-    /// <summary>The connector's published tariff is what the ledger would use.</summary>
+    /// <summary>The ledger uses the connector's tariff, which may not be published yet.
+    /// </summary>
     private TariffContent? FindTariff(OcpiParty? party, ChargeFields cdr)
     {
         LedgerState state = context.Ledger.State();
-        if (sites.Evses.Find(partner.Name, party, cdr.Location, cdr.Evse) is { } evse
-            && Vouchers.TariffOf(state, evse.Id, evse.ConnectorNumber(cdr.Connector ?? ""))
-                is { } hash)
+        if (sites.Evses.Find(partner.Name, party, cdr.Location, cdr.Evse) is { } evse)
         {
-            return TariffContent.Find(state, hash);
+            int? connector = evse.ConnectorNumber(cdr.Connector ?? "");
+            if (Vouchers.TariffOf(state, evse.Id, connector) is { } hash)
+            {
+                return TariffContent.Find(state, hash);
+            }
+
+            if (!_plans.TryGetValue(evse.Location, out SitePlan? plan))
+            {
+                _plans[evse.Location] = plan = sites.Publisher.FindPlan(evse.Location);
+            }
+
+            if (plan?.PricesAt(evse.Id, connector) is { } planned)
+            {
+                return new TariffContent(null, planned);
+            }
         }
 
         return cdr.Tariff is { } id && sites.PricesOf(partner.Name, party, id) is { } prices

@@ -187,12 +187,10 @@ internal sealed class TokenAuthorizer(
             ["token"] = TokenJson.Write(
                 card, request.Partner.Connection, context.Ledger.State(),
                 context.Clock.GetUtcNow()),
-        };
-        if (reference is not null)
-        {
-            info["authorization_reference"] = reference;
-        }
 
+            // It is optional, but some backends cannot parse a response without it.
+            ["authorization_reference"] = reference ?? Ticket.NewReference(),
+        };
         return OcpiReply.Ok(info);
     }
 

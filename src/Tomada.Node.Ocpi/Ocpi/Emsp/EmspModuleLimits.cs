@@ -14,6 +14,9 @@ internal static class EmspModuleLimits
     /// last minute. Further ones are rejected.</summary>
     public const int OpenCommandsMax = 10_000;
 
+    /// <summary>Failed authorization requests in a row after which a problem is listed.</summary>
+    public const int AuthorizeFailuresMax = 3;
+
     /// <summary>Attempts to post the result of a command.</summary>
     public const int ResultAttemptsMax = 3;
 

@@ -121,11 +121,11 @@ internal sealed class SessionFollower(
 
         cdrs.AddRange(live is null ? [] : [new IssuedCdr(key, json.Credit(live))]);
         cdrs.AddRange(next is null ? [] : [new IssuedCdr(key, next)]);
-
-        static (decimal, decimal) Billed(JsonObject cdr) => (
-            new OcpiFields(cdr).Number("total_energy"),
-            new OcpiFields(cdr).Object("total_cost").Number("incl_vat"));
     }
+
+    private static (decimal Kwh, decimal Total) Billed(JsonObject cdr) => (
+        new OcpiFields(cdr).Number("total_energy"),
+        new OcpiFields(cdr).Object("total_cost").Number("incl_vat"));
 
     /// <summary>One session that cannot be read must not hold up the others.</summary>
     private Action<SqliteConnection> TryCompare(LegId leg)
@@ -254,6 +254,16 @@ internal sealed class SessionFollower(
     private TimeSpan? AddCdrs(
         List<IssuedCdr> cdrs, SessionJson json, DriverSession session, List<OwedCharge> charges)
     {
+        // A free session got its CDR before the ledger had one.
+        if (charges is [{ IsNoShow: false, Cdr: { Total.Amount: 0, SignedData: null } free }]
+            && cdrs is [var sent] && Billed(sent.Body) == (free.EnergyWh / 1_000m, 0))
+        {
+            return null;
+        }
+
+        // The choice depends only on the ledger, so a restore changes no CDR's ID.
+        OwedCharge? first = charges.Find(each =>
+            !each.IsNoShow && (!each.IsOffLedger || session.Owner == context.Ledger.Self));
         if (charges is [{ IsOffLedger: false }, ..])
         {
             Bill(cdrs, json, OwedCharge.OffLedgerKey(session.Leg), null);
@@ -283,8 +293,9 @@ internal sealed class SessionFollower(
             Money owed = charge.Admitted ?? charge.Cdr.Total;
             Bill(cdrs, json, charge.Key, charge.Admitted?.Amount == 0 ? null : Writer(owed));
 
-            Func<int, JsonObject> Writer(Money amount) =>
-                revision => json.Cdr(charge, revision, amount, signed?.Bundle);
+            Func<int, JsonObject> Writer(Money amount) => revision => json.Cdr(
+                charge, revision, amount, signed?.Bundle,
+                charge.Key == first?.Key && !cdrs.Exists(x => x.Id == SessionJson.IdOf(session)));
         }
 
         return null;

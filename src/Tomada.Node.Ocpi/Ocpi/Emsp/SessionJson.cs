@@ -72,15 +72,21 @@ internal sealed class SessionJson(
     /// <param name="revision">How many CDRs of this charge came before.</param>
     /// <param name="owed">The amount.</param>
     /// <param name="signed">The values that the meter signed, if any.</param>
-    public JsonObject Cdr(OwedCharge charge, int revision, Money owed, SignedBundle? signed)
+    /// <param name="isFirst">Whether it is the session's first charge that can cost money.</param>
+    public JsonObject Cdr(
+        OwedCharge charge, int revision, Money owed, SignedBundle? signed, bool isFirst)
     {
-        JsonObject json = Common(
-            OutgoingIds.Of(session.Owner, $"cdr/{charge.Key}/{revision}"), charge, owed);
+        // OCPI 2.1.1 has no session_id, so its backends find the session by the CDR's ID.
+        string id = isFirst && revision == 0 && connection.Version == OcpiVersion.V211
+            ? IdOf(session)
+            : OutgoingIds.Of(session.Owner, $"cdr/{charge.Key}/{revision}");
+        JsonObject json = Common(id, charge, owed);
         json["session_id"] = charge.IsNoShow ? null : IdOf(session);
         json["cdr_location"] = LocationOf(charge);
         json["tariffs"] = charge.Tariff is { } tariff
             ? new JsonArray(OutgoingTariff.Write(
-                tariff, TariffIdOf(charge), Party.CountryCode, Party.PartyId, now))
+                tariff, TariffIdOf(charge), Party.CountryCode, Party.PartyId, now,
+                connection.Version >= OcpiVersion.V230))
             : null;
         json["charging_periods"] =
             Periods(charge, charge.Tariff is null ? null : TariffIdOf(charge));
@@ -216,8 +222,14 @@ internal sealed class SessionJson(
         return directory.CdrLocation(evse, Use.Connector ?? charge.Connector ?? byTariff);
     }
 
+    /// <summary>Returns the published ID, unless that now stands for other prices.</summary>
     private string TariffIdOf(OwedCharge charge) =>
-        OutgoingIds.Of(session.Owner, $"tariff/{charge.Cdr.Tariff}");
+        state.Evses.GetValueOrDefault(charge.Cdr.Evse)?.Published is { } evse
+        && evse.Connectors.Select(each => each.Tariff ?? evse.Tariff)
+            .Where(each => state.TariffHashes.GetValueOrDefault(each) == charge.Cdr.Tariff)
+            .ToList() is [var published, ..]
+            ? OutgoingIds.Of(published)
+            : OutgoingIds.Of(session.Owner, $"tariff/{charge.Cdr.Tariff}");
 
     private string Time(Timestamp at) => OcpiJson.Time(state.Clock.ToWall(at).ToDateTimeOffset());
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
@@ -11,7 +12,12 @@ namespace Tomada.Node.Ocpi.Emsp;
 /// <summary>Asks a backend in real time whether one of its cards may charge.</summary>
 internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
 {
+    public const string FailingProblem = "authorize-failed";
+
     private const string NotHere = "the card's provider does not allow it at this charging point";
+
+    /// <summary>The requests in a row without a decision, for each connection.</summary>
+    private readonly ConcurrentDictionary<string, int> _failures = [];
 
     /// <inheritdoc cref="AskBackend"/>
     public async Task<BackendVerdict> AskAsync(
@@ -44,8 +50,10 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
             return new BackendVerdict(listed);
         }
 
-        OcpiResponse response = await partner.SendAsync(CallOf(partner, listed, evses), ct);
-        if (Read(response, listed, evses) is { } verdict)
+        OcpiResponse response = await partner.SendAsync(CallOf(partner, listed, evses[0]), ct);
+        BackendVerdict? verdict = Read(response, listed, evses);
+        await (verdict is null ? NoteFailureAsync(partner, response) : NoteDecisionAsync(partner));
+        if (verdict is not null)
         {
             return verdict;
         }
@@ -99,21 +107,49 @@ internal sealed class TokenAuthorizer(OcpiContext context, BackendCards cards)
         }
     }
 
-    private OcpiCall CallOf(OcpiPartner partner, BackendUse use, IReadOnlyList<EvseId> evses) =>
+    private Task NoteFailureAsync(OcpiPartner partner, OcpiResponse response)
+    {
+        const int Most = EmspModuleLimits.AuthorizeFailuresMax;
+        if (_failures.AddOrUpdate(partner.Name, 1, (_, count) => count + 1) % Most != 0)
+        {
+            return Task.CompletedTask;
+        }
+
+        string why = response.IsSuccess ? "The response has no valid decision." : response.Why;
+        return context.Problems.RaiseAsync(new OcpiProblem(
+            partner.Name, FailingProblem, ModuleIds.Tokens,
+            $"At least {Most} authorization requests in a row failed, so cards are accepted "
+            + "unchecked, or rejected if their whitelist is NEVER. Repair the backend's "
+            + $"authorize endpoint. {why}"));
+    }
+
+    private Task NoteDecisionAsync(OcpiPartner partner)
+    {
+        // The problem may be left from before a restart.
+        bool mayBeListed = !_failures.TryGetValue(partner.Name, out int count)
+            || count >= EmspModuleLimits.AuthorizeFailuresMax;
+        _failures[partner.Name] = 0;
+        return mayBeListed && context.Problems.List(partner.Name, FailingProblem).Count > 0
+            ? context.Problems.ClearAsync(partner.Name, FailingProblem, ModuleIds.Tokens)
+            : Task.CompletedTask;
+    }
+
+    /// <summary>Some backends decide only for one EVSE. The CPO lists the card's own first.
+    /// </summary>
+    private OcpiCall CallOf(OcpiPartner partner, BackendUse use, EvseId id) =>
         new(HttpMethod.Post, ModuleIds.Tokens, OcpiSide.Sender, use.Uid, "authorize")
         {
-            Body = context.Ledger.State().Evses.GetValueOrDefault(evses[0]) is { } evse
+            Body = context.Ledger.State().Evses.GetValueOrDefault(id) is { } evse
                 ? new JsonObject
                 {
                     ["location_id"] = OutgoingIds.Of(evse.Published.Location),
-                    ["evse_uids"] =
-                        new JsonArray([.. evses.Select(each => (JsonNode)OutgoingIds.Of(each))]),
+                    ["evse_uids"] = new JsonArray((JsonNode)OutgoingIds.Of(id)),
                 }
                 : null,
             BodyKind = ObjectKind.LocationReferences,
             DataKind = ObjectKind.AuthorizationInfo,
             Query = [("type", use.Type)],
-            From = partner.Connection.PartyOf(evses[0].Company),
+            From = partner.Connection.PartyOf(id.Company),
             To = OcpiParty.Parse(use.Party),
             Timeout = EmspModuleLimits.AuthorizeTimeout,
         };

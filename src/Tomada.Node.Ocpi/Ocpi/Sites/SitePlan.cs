@@ -22,7 +22,6 @@ internal sealed class SitePlan
     /// <summary>A field of an EVSE that OCPI does not define.</summary>
     private const string MeterKeyField = "meter_public_key";
 
-    private readonly OcpiConnection _connection;
     private readonly LedgerState _state;
     private readonly DateTimeOffset _now;
     private readonly Func<BackendKey, TariffRow?> _findTariff;
@@ -35,7 +34,7 @@ internal sealed class SitePlan
         OcpiConnection connection, LedgerState state, DateTimeOffset now)
     {
         (Location, Rows, _findTariff) = (location, rows, findTariff);
-        (_connection, _state, _now) = (connection, state, now);
+        (Connection, _state, _now) = (connection, state, now);
         JsonObject json = location.Compose(rows);
         IsPublic = json.Flag("publish") != false;
         if (!IsPublic || !rows.Exists(each => each.Status.Exists()))
@@ -54,6 +53,8 @@ internal sealed class SitePlan
             _reasons.Add($"The ledger cannot store it: {failure.Message.TrimEnd('.')}");
         }
     }
+
+    public OcpiConnection Connection { get; }
 
     public LocationRow Location { get; }
 
@@ -79,6 +80,19 @@ internal sealed class SitePlan
 
     /// <summary>Why something is left out, without a final period.</summary>
     public IEnumerable<string> Reasons => _reasons;
+
+    /// <summary>Returns the prices of a connector, or of the EVSE if that is unknown.</summary>
+    public OcpiTariff? PricesAt(EvseId id, int? connector)
+    {
+        if (!Evses.TryGetValue(id, out PutEvse? evse))
+        {
+            return null;
+        }
+
+        TariffId tariff =
+            evse.Connectors.FirstOrDefault(each => each.Number == connector)?.Tariff ?? evse.Tariff;
+        return First.OfType<PutOcpiTariff>().FirstOrDefault(each => each.Id == tariff)?.Tariff;
+    }
 
     private void Convert(JsonObject json)
     {
@@ -219,12 +233,12 @@ internal sealed class SitePlan
             return new(evse.Id, evse.Location, StationKeys.None, evse.Connectors, evse.Tariff);
         }
 
-        ReservationGuarantee keeps = _connection.Get(SiteSettings.Keeps) switch
+        ReservationGuarantee keeps = Connection.Get(SiteSettings.Keeps) switch
         {
             _ when !evse.IsOffered => ReservationGuarantee.None,
             "locked" when Rows.Find(each => each.Evse.Id == evse.Id)!.Evse.Can("RESERVABLE") =>
                 ReservationGuarantee.Locked,
-            "promised" when SiteSettings.PromisedMax(_connection, evsesAtLocation) > 0 =>
+            "promised" when SiteSettings.PromisedMax(Connection, evsesAtLocation) > 0 =>
                 ReservationGuarantee.Promised,
             _ => ReservationGuarantee.None,
         };

@@ -37,6 +37,9 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
 
     public void MarkAll(string? connection) => Mark(evses.Locations(connection), []);
 
+    /// <summary>Returns what a location would publish now, also in a dry run.</summary>
+    public SitePlan? FindPlan(LocationId id) => context.Database.Read(db => FindPlan(db, id));
+
     public Task RunAsync(CancellationToken ct)
     {
         bool isComplete = false;
@@ -160,24 +163,28 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
         }
     }
 
+    private SitePlan? FindPlan(SqliteConnection db, LocationId id) =>
+        rows.FindLocation(db, id) is { } row
+        && context.Partners.Find(row.Key.Connection)?.Connection is { } connection
+            ? new SitePlan(
+                row, rows.ListEvses(db, id), key => rows.FindTariff(db, key), connection,
+                Ledger.State(), context.Clock.GetUtcNow())
+            : null;
+
     private SiteChanges? Plan(SqliteConnection db, LocationId id)
     {
-        if (rows.FindLocation(db, id) is not { } row
-            || context.Partners.Find(row.Key.Connection)?.Connection is not { } connection)
+        if (FindPlan(db, id) is not { } plan)
         {
             return null;
         }
 
-        SitePlan plan = new(
-            row, rows.ListEvses(db, id), key => rows.FindTariff(db, key), connection,
-            Ledger.State(), context.Clock.GetUtcNow());
         foreach (BackendKey tariff in plan.Tariffs)
         {
             _usersOfTariff.TryAdd(tariff, []);
             _usersOfTariff[tariff].Add(id);
         }
 
-        return new SiteChanges(plan, connection, Faults);
+        return new SiteChanges(plan, plan.Connection, Faults);
     }
 
     private async Task PublishAsync(List<SiteChanges> batch, CancellationToken ct)
