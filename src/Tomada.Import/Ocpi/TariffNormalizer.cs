@@ -14,6 +14,12 @@ public static class TariffNormalizer
     /// <summary>The number of decimals that a price has on the ledger.</summary>
     private const int PriceDigits = 6;
 
+    /// <summary>The ledger's highest price or price limit.</summary>
+    private const int PriceMax = 1_000_000;
+
+    /// <summary>The ledger's largest step_size.</summary>
+    private const int StepSizeMax = 86_400;
+
     /// <summary>The rounding error that binary floating point adds to a price.</summary>
     private const decimal Noise = 0.000_000_001m;
 
@@ -56,6 +62,13 @@ public static class TariffNormalizer
             }
 
             JsonArray elements = List(tariff, "elements");
+            if (elements.Count is 0 or > LedgerLimits.TariffElementsMax)
+            {
+                throw new FormatException(
+                    $"elements: the tariff has {elements.Count}, but the ledger takes 1 to "
+                    + $"{LedgerLimits.TariffElementsMax}; use fewer and longer price periods");
+            }
+
             for (int i = 0; i < elements.Count; i++)
             {
                 Element(elements[i], $"elements[{i + 1}]", log);
@@ -64,8 +77,15 @@ public static class TariffNormalizer
             Limits(tariff, log);
             OcpiShape.Tariff.CountIgnored(tariff, log);
             using JsonDocument document = JsonDocument.Parse(tariff.ToJsonString());
-            return OcpiTariffJson.TryRead(
-                document.RootElement, out OcpiTariff? read, out refusal) ? read : null;
+            if (OcpiTariffJson.TryRead(document.RootElement, out OcpiTariff? read, out refusal))
+            {
+                return read;
+            }
+
+            refusal = refusal.Replace(
+                "Invariant broken", "a value exceeds the ledger's limits", StringComparison.Ordinal)
+                .TrimEnd('.');
+            return null;
         }
         catch (Exception odd) when (odd is FormatException or InvalidOperationException)
         {
@@ -103,14 +123,23 @@ public static class TariffNormalizer
         }
 
         Tidy(OcpiShape.Element, element, where, log);
-        foreach (JsonNode? each in List(element, "price_components"))
+        JsonArray components = List(element, "price_components");
+        if (components.Count == 0 || components.Count > Enum.GetValues<PriceDimension>().Length)
+        {
+            throw new FormatException(
+                $"{where}.price_components: it has {components.Count}; give one for each type");
+        }
+
+        foreach (JsonNode? each in components)
         {
             JsonObject component = Object(each, $"{where}.price_components");
             Tidy(OcpiShape.Component, component, $"{where}.price_components", log);
             Upper(component, "type");
-            Number(component, "price", PriceDigits, log);
+            Price(component, "price", log);
             Number(component, "vat", 4, log);
+            RequireRange(component, "vat", 100);
             Number(component, "step_size", 0, log);
+            RequireRange(component, "step_size", StepSizeMax);
         }
 
         if (element["restrictions"] is { } given)
@@ -188,13 +217,13 @@ public static class TariffNormalizer
                 {
                     if (part != "taxes")
                     {
-                        Number(both, part, PriceDigits, log);
+                        Price(both, part, log);
                     }
                 }
             }
             else if (tariff[name] is not null)
             {
-                Number(tariff, name, PriceDigits, log);
+                Price(tariff, name, log);
                 if (HasTaxes(tariff))
                 {
                     throw Wrong(
@@ -220,6 +249,26 @@ public static class TariffNormalizer
             throw new FormatException(
                 $"{where}.{unknown}: unknown field that could affect the price; correct its name "
                 + "or remove it");
+        }
+    }
+
+    /// <summary>Rounds an amount, because a net price such as 0.59 / 1.19 never ends.</summary>
+    private static void Price(JsonObject part, string name, RecordLog log)
+    {
+        Number(part, name, PriceDigits, log);
+        RequireRange(part, name, PriceMax);
+        if (part.Number(name) is { } price && Math.Round(price, PriceDigits) != price)
+        {
+            part[name] = Math.Round(price, PriceDigits);
+            log.Correct("tariff: price rounded to six decimals", $"{name} {part[name]}");
+        }
+    }
+
+    private static void RequireRange(JsonObject part, string name, int max)
+    {
+        if (part.Number(name) is { } number && (number < 0 || number > max))
+        {
+            throw Wrong(part, name, $"a number from 0 to {max}; correct it");
         }
     }
 

@@ -86,6 +86,25 @@ public class TariffNormalizerTests
     }
 
     [Fact]
+    public void A_price_is_rounded_to_six_decimals() => Assert.Equal(
+        495_798,
+        Read(Of("""{"type":"ENERGY","price":0.4957983193277311}"""))!
+            .Elements[0].Components[0].PriceMicros);
+
+    [Theory]
+    [InlineData("""{"type":"ENERGY","price":1}""", 96, "elements: the tariff has 96")]
+    [InlineData("""{"type":"ENERGY","price":1,"vat":119}""", 1, "vat: 119")]
+    [InlineData("""{"type":"TIME","price":1,"step_size":90000}""", 1, "step_size: 90000")]
+    [InlineData("", 1, "price_components: it has 0")]
+    public void A_value_past_the_ledgers_limits_is_named(string component, int count, string text)
+    {
+        string elements = string.Join(
+            ',', Enumerable.Repeat($$"""{"price_components":[{{component}}]}""", count));
+        TryRead($$"""{"currency":"EUR","elements":[{{elements}}]}""", out string? why, out _);
+        Assert.Contains(text, why, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_limit_in_one_number_counts_where_no_tax_is_known()
     {
         OcpiTariff read = Read(Of(Component)[..^1] + ",\"max_price\":50}")!;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
+using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Node.Ocpi.Sites;
 using static Tomada.Node.Ocpi.Tests.Sites.SiteRig;
 
@@ -66,11 +67,11 @@ public sealed class TariffTests
         Assert.Equal((2, Availability.OutOfOrder), Offer(rig));
         Assert.Contains(
             field, Assert.Single(rig.Problems(SiteProblems.Tariff)).Text, StringComparison.Ordinal);
-        Assert.Null(rig.Module.PricesOf(Name, null, "T1"));
+        Assert.Null(rig.Module.PricesOf(rig.Partner.Connection, null, "T1"));
 
         await rig.PullAsync();
         Assert.Equal((2, Availability.Available), Offer(rig));
-        Assert.NotNull(rig.Module.PricesOf(Name, null, "T1"));
+        Assert.NotNull(rig.Module.PricesOf(rig.Partner.Connection, null, "T1"));
         Assert.Empty(rig.Problems());
     }
 
@@ -126,6 +127,81 @@ public sealed class TariffTests
 
         Assert.Equal((2, Availability.Available), Offer(rig));
     }
+
+    [Fact]
+    public async Task Settings_give_a_connector_a_default_tariff_of_another_type()
+    {
+        using SiteRig rig = await StartAsync();
+        rig.Tariffs.Add(rig.Tariff("CASH", 9));
+        rig.Tariffs[1]["type"] = "AD_HOC_PAYMENT";
+        JsonObject location = rig.Location("L1", "E1", "E2", "E3");
+        location["evses"]![0]!["connectors"] = new JsonArray(Connector("1"));
+        location["evses"]![1]!["connectors"] = new JsonArray(Connector("1", "CASH", "T1"));
+        location["evses"]![2]!["connectors"] = new JsonArray(Connector("1", "MISSING"));
+        await rig.AddAsync(location);
+        Assert.Contains("--default-tariff", rig.Problems()[0].Text, StringComparison.Ordinal);
+
+        await rig.SetAsync(SiteSettings.DefaultTariff, "cash");
+        Assert.Contains(
+            "--tariff-types AD_HOC_PAYMENT", rig.Problems()[0].Text, StringComparison.Ordinal);
+        Assert.Null(rig.Published("e1"));
+
+        await rig.SetAsync(SiteSettings.TariffTypes, "AD_HOC_PAYMENT");
+        Assert.Equal((9, 2), (rig.PriceAt("e1"), rig.PriceAt("e2")));
+        Assert.Null(rig.Published("e3"));
+    }
+
+    [Theory]
+    [InlineData("NO", null, 190_000)]
+    [InlineData("YES", null, 190_000)]
+    [InlineData("NO", 7, 70_000)]
+    [InlineData("N/A", null, null)]
+    [InlineData(null, null, null)]
+    public async Task The_connections_tax_applies_to_a_taxed_tariff_without_a_rate(
+        string? included, int? vat, int? expected)
+    {
+        using SiteRig rig = await StartAsync();
+        rig.Tariffs[0]["tax_included"] = included;
+        rig.Tariffs[0]["elements"]![0]!["price_components"]![0]!["vat"] = vat;
+        await rig.AddAsync(rig.Location("L1", "E1"));
+
+        await rig.SetAsync(Tariffs211.Vat, "19");
+
+        Assert.Equal(expected, Prices(rig).Elements[0].Components[0].VatMicros);
+    }
+
+    [Fact]
+    public async Task A_negative_price_is_published_as_zero_and_listed()
+    {
+        using SiteRig rig = await StartAsync();
+        JsonObject noon = rig.Tariff("T1", -1)["elements"]![0]!.DeepClone().AsObject();
+        noon["restrictions"] = Json("""{ "start_time": "12:00", "end_time": "13:00" }""");
+        rig.Tariffs[0]["elements"]!.AsArray().Insert(0, noon);
+
+        await rig.AddAsync(rig.Location("L1", "E1"));
+
+        Assert.Equal([0, 2_000_000], Prices(rig).Elements.Select(x => x.Components[0].PriceMicros));
+        Assert.Contains("negative", Assert.Single(rig.Problems()).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("max_price")]
+    [InlineData("max_kwh")]
+    public async Task A_zero_that_would_make_every_session_free_is_not_published(string field)
+    {
+        using SiteRig rig = await StartAsync();
+        rig.Tariffs[0]["max_price"] = field == "max_price" ? Json("""{ "excl_vat": 0 }""") : null;
+        rig.Tariffs[0]["elements"]![0]!["restrictions"] =
+            field == "max_kwh" ? Json("""{ "max_kwh": 0 }""") : null;
+
+        await rig.AddAsync(rig.Location("L1", "E1"));
+
+        Assert.Null(rig.Published("e1"));
+        Assert.Contains(field, rig.Problems(SiteProblems.Tariff)[0].Text, StringComparison.Ordinal);
+    }
+
+    private static OcpiTariff Prices(SiteRig rig) =>
+        rig.Ledger.State.OcpiTariffs[rig.Ledger.State.TariffHashes.Single().Value];
 
     private static (long Price, Availability Availability) Offer(SiteRig rig) =>
         (rig.PriceAt("e1"), rig.Published("e1")!.Availability);

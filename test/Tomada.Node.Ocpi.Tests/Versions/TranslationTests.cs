@@ -122,7 +122,7 @@ public class TranslationTests
             "{'currency':'BRL','elements':[{'price_components':["
             + "{'type':'ENERGY','price':2,'step_size':1}]}]}");
 
-        OcpiTariff prices = SiteJson.PricesOf(tariff, out _)!;
+        OcpiTariff prices = BackendTariff.Of(s_211, tariff).Prices!;
         Assert.Equal(TaxIncluded.No, prices.TaxIncluded);
         Assert.Equal(175_000, prices.Elements[0].Components[0].VatMicros);
         Assert.All(["-1", "101", "1,5", "1.23456", ""],

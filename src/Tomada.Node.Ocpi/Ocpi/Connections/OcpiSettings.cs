@@ -61,6 +61,7 @@ public static class OcpiSettings
 
         // Locations, tariffs and statuses of a CPO backend.
         Sites.SiteSettings.Publish, Sites.SiteSettings.Keeps, Sites.SiteSettings.PromisePercent,
+        Sites.SiteSettings.DefaultTariff, Sites.SiteSettings.TariffTypes,
 
         // Locations and tariffs for an eMSP backend.
 
@@ -71,7 +72,7 @@ public static class OcpiSettings
         // Bookings of an eMSP backend.
         Trips,
 
-        // What OCPI 2.1.1 cannot express.
+        // The tax rate that a tariff does not state.
         Protocol.Versions.Tariffs211.Vat,
     ];
 }

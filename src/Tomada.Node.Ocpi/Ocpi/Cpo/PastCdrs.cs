@@ -110,7 +110,7 @@ internal sealed class PastCdrs(OcpiContext context, SitesModule sites, OcpiPartn
             }
         }
 
-        return cdr.Tariff is { } id && sites.PricesOf(partner.Name, party, id) is { } prices
+        return cdr.Tariff is { } id && sites.PricesOf(partner.Connection, party, id) is { } prices
             ? new TariffContent(null, prices)
             : null;
     }

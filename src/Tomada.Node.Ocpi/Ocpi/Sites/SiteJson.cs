@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
-using Tomada.Import;
 using Tomada.Import.Ocpi;
-using Tomada.Ledger;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
 
@@ -144,25 +142,6 @@ internal static class SiteJson
 
         string? id = connector.OptionalText("tariff_ids") ?? connector.OptionalText("tariff_id");
         return id is null ? [] : [id];
-    }
-
-    /// <summary>Returns whether a tariff can apply to other companies' drivers.</summary>
-    public static bool IsForRoaming(JsonObject tariff) =>
-        tariff.Text("type")?.Trim().ToUpperInvariant()
-            is not ("AD_HOC_PAYMENT" or "PROFILE_CHEAP" or "PROFILE_FAST" or "PROFILE_GREEN");
-
-    /// <summary>Returns the prices of a tariff, or null and why the ledger rejects them.</summary>
-    public static OcpiTariff? PricesOf(JsonObject tariff, out string? why)
-    {
-        OcpiTariff? prices = TariffNormalizer.Normalize(
-            tariff.DeepClone().AsObject(), new RecordLog(new ImportReport("tariffs"), ""), out why);
-        if (prices?.Elements.Any(each => each.Restrictions is { NeedsCurrent: true }) == true)
-        {
-            why = "min_current and max_current are not supported; use min_power and max_power";
-            return null;
-        }
-
-        return prices;
     }
 
     private static void RequireDistinct(List<OcpiFields> items, string field)

@@ -25,7 +25,8 @@ internal sealed class SitePlan
     private readonly LedgerState _state;
     private readonly DateTimeOffset _now;
     private readonly Func<BackendKey, TariffRow?> _findTariff;
-    private readonly Dictionary<BackendKey, (JsonObject? Json, bool IsPriced)> _tariffs = [];
+    private readonly Dictionary<BackendKey, BackendTariff?> _tariffs = [];
+    private readonly HashSet<JsonObject> _chosen = [];
     private readonly Dictionary<EvseId, Digest> _meterKeys = [];
     private readonly SortedSet<string> _reasons = new(StringComparer.Ordinal);
 
@@ -99,9 +100,7 @@ internal sealed class SitePlan
         Rename(json);
         CompanyId company = Location.Id.Company;
         OcpiImport import = new(company) { LocationIdMax = IdRules.NameMax };
-        import.Add(new OcpiFeed(
-            [.. _tariffs.Values.Where(each => each.IsPriced).Select(each => each.Json), json],
-            null));
+        import.Add(new OcpiFeed([.. _chosen, json], null));
         (JsonArray locations, JsonArray tariffs) = import.Finish();
         FolderStations stations = FolderStations.Of(
             StationList.Of(import, (locations, tariffs), company, adopts: true), company, null,
@@ -179,35 +178,48 @@ internal sealed class SitePlan
     }
 
     /// <summary>Returns the ledger names of a connector's roaming tariffs that apply now.</summary>
-    private JsonArray ChooseTariffs(List<string> ids)
+    private JsonArray ChooseTariffs(List<string> named)
     {
-        (string Id, (JsonObject? Json, bool IsPriced) Tariff)[] valid =
+        List<string> ids = named.Count > 0 ? named : SiteSettings.DefaultTariffs(Connection);
+        List<(string Id, BackendTariff Tariff)> current =
         [
-            .. ids.Distinct(StringComparer.OrdinalIgnoreCase)
-                .Select(id => (id, tariff: Load(Location.Key with { Id = id })))
-                .Where(each => each.tariff.Json is not null),
+            .. from id in ids.Distinct(StringComparer.OrdinalIgnoreCase)
+               let tariff = Load(Location.Key with { Id = id })
+               where tariff is not null
+               select (id, tariff),
         ];
+        bool hasRegular = current.Exists(each => !SiteSettings.IsSecondChoice(each.Tariff.Type));
+        List<(string Id, BackendTariff Tariff)> valid = current.FindAll(each => hasRegular
+            ? !SiteSettings.IsSecondChoice(each.Tariff.Type)
+            : SiteSettings.Accepts(Connection, each.Tariff.Type));
 
         // If one cannot be priced, another one would be the wrong price.
-        if (Array.Find(valid, each => !each.Tariff.IsPriced).Id is { } unpriced)
+        if (valid.Find(each => each.Tariff.Prices is null) is ({ } unpriced, var rejected))
         {
-            _reasons.Add($"Tariff {unpriced} cannot be priced");
+            _reasons.Add($"Tariff {unpriced} cannot be priced: {rejected.Why}");
             return [];
         }
 
-        if (valid.Length == 0)
+        if (valid.Count == 0)
         {
-            _reasons.Add(ids.Count == 0
-                ? "A connector has no tariff_ids"
-                : $"The backend has sent no valid roaming tariff {string.Join(" or ", ids)}");
+            string set = $"'tomada ocpi set {Connection.Name}";
+            _reasons.Add((ids, current) switch
+            {
+                ([], _) => "A connector has no tariff_ids; name a tariff with "
+                    + $"{set} --default-tariff ID'",
+                (_, [var (id, other), ..]) => $"Tariff {id} has the type {other.Type}; if it is "
+                    + $"your roaming price, run {set} --tariff-types {other.Type}'",
+                _ => $"The backend has sent no valid roaming tariff {string.Join(" or ", ids)}",
+            });
         }
 
-        return [.. valid.Select(each => each.Tariff.Json!["id"]!.DeepClone())];
+        _chosen.UnionWith(valid.Select(each => each.Tariff.Json));
+        return [.. valid.Select(each => each.Tariff.Json["id"]!.DeepClone())];
     }
 
-    private (JsonObject? Json, bool IsPriced) Load(BackendKey key)
+    private BackendTariff? Load(BackendKey key)
     {
-        if (_tariffs.TryGetValue(key, out (JsonObject? Json, bool IsPriced) loaded))
+        if (_tariffs.TryGetValue(key, out BackendTariff? loaded))
         {
             return loaded;
         }
@@ -217,13 +229,13 @@ internal sealed class SitePlan
             .SelectMany(each => (DateTimeOffset?[])
                 [each.TimeOf("start_date_time"), each.TimeOf("end_date_time")])
             .OfType<DateTimeOffset>().Where(time => time > _now).Append(ValidUntil).Min();
-        if (row?.At(_now) is not { } json || !SiteJson.IsForRoaming(json))
+        if (row?.At(_now) is not { } json)
         {
-            return _tariffs[key] = (null, false);
+            return _tariffs[key] = null;
         }
 
         json["id"] = row.Id.Name;
-        return _tariffs[key] = (json, SiteJson.PricesOf(json, out _) is not null);
+        return _tariffs[key] = BackendTariff.Of(Connection, json);
     }
 
     private PutEvse ToBody(FolderEvse evse, int evsesAtLocation)

@@ -51,14 +51,12 @@ internal sealed class SitesModule : OcpiModule, IDisposable
     public SitePublisher Publisher { get; }
 
     /// <summary>Returns a tariff's prices; null if it is unknown or cannot be priced.</summary>
-    public OcpiTariff? PricesOf(string connection, OcpiParty? party, string tariffId) =>
-        (party is { } given
-            ? [given]
-            : _context.Partners.Find(connection)?.Connection.PartiesAs(OcpiRole.Cpo) ?? [])
+    public OcpiTariff? PricesOf(OcpiConnection connection, OcpiParty? party, string tariffId) =>
+        (party is { } given ? [given] : connection.PartiesAs(OcpiRole.Cpo))
         .Select(each => _context.Database.Read(
-            db => _rows.FindTariff(db, new BackendKey(connection, each, tariffId))))
+            db => _rows.FindTariff(db, new BackendKey(connection.Name, each, tariffId))))
         .Select(row => row?.At(_context.Clock.GetUtcNow()) ?? row?.Versions.FirstOrDefault())
-        .Select(json => json is null ? null : SiteJson.PricesOf(json, out _))
+        .Select(json => json is null ? null : BackendTariff.Of(connection, json).Prices)
         .FirstOrDefault(each => each is not null);
 
     public override Task RunAsync(CancellationToken ct) => Publisher.RunAsync(ct);

@@ -78,6 +78,26 @@ internal sealed class TariffStore(
         }
     }
 
+    private string? FindProblem(TariffRow row)
+    {
+        if (row.Versions.FirstOrDefault() is not { } json
+            || context.Partners.Find(row.Key.Connection)?.Connection is not { } connection)
+        {
+            return null;
+        }
+
+        return BackendTariff.Of(connection, json) switch
+        {
+            var tariff when !SiteSettings.Accepts(connection, tariff.Type) => null,
+            { Why: { } why } => $"Tariff {row.Key.Id} cannot be priced exactly: {why}. Its "
+                + "connectors are not offered while it applies. Correct it in the backend.",
+            { HadNegativePrice: true } => $"Tariff {row.Key.Id} has a negative price, which is "
+                + "published as 0. A session whose total is lower for that reason waits for "
+                + "review. To avoid that, use 0 in the backend.",
+            _ => null,
+        };
+    }
+
     private void Save(SqliteConnection db, TariffRow before, TariffRow row)
     {
         if (row == before)
@@ -87,13 +107,10 @@ internal sealed class TariffStore(
 
         SiteRows.Put(db, row);
         BackendKey key = row.Key;
-        if (row.Versions.FirstOrDefault() is { } tariff && SiteJson.IsForRoaming(tariff)
-            && SiteJson.PricesOf(tariff, out string? why) is null)
+        if (FindProblem(row) is { } text)
         {
-            context.Problems.Raise(db, new OcpiProblem(
-                key.Connection, SiteProblems.Tariff, key.ToString(),
-                $"Tariff {key.Id} cannot be priced exactly: {why}. Its connectors are not offered "
-                + "while it applies. Correct it in the backend."));
+            context.Problems.Raise(
+                db, new OcpiProblem(key.Connection, SiteProblems.Tariff, key.ToString(), text));
         }
         else
         {

@@ -139,12 +139,15 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
         await sites.Publisher.PublishAsync(ct);
         int evses = sites.Evses.Locations(partner.Name).Sum(each => sites.Evses.At(each).Count);
-        Add("locations", evses > 0 ? Ok : Failed, evses > 0
+        bool canOffer = sites.Evses.Locations(partner.Name)
+            .Any(each => sites.Publisher.FindPlan(each) is { Evses.Count: > 0 });
+        Add("locations", canOffer ? Ok : Failed, canOffer
             ? $"The backend has {evses} EVSE(s)."
                 + (partner.Connection.IsOn(SiteSettings.Publish)
                     ? ""
                     : $" Publish them with 'tomada ocpi set {partner.Name} --publish true'.")
-            : "The backend has no EVSE that the node can publish.");
+            : $"The backend has {evses} EVSE(s), and none can be offered. An EVSE needs a public "
+                + "location and a roaming tariff.");
         foreach (string kind in new[]
         {
             SiteProblems.InvalidTariff, SiteProblems.Tariff, SiteProblems.InvalidLocation,

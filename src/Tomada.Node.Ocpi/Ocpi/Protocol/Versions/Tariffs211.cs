@@ -15,8 +15,8 @@ internal static class Tariffs211
 
     public static OcpiSetting Vat { get; } = new(
         "vat",
-        "The tax in percent that is added to the prices of a CPO backend with OCPI 2.1.1, or none. "
-        + "That version has no field for it.",
+        "The tax in percent of a CPO backend's prices, or none. It applies to every tariff of OCPI "
+        + "2.1.1, and to a later tariff that has tax_included YES or NO, but no vat.",
         Unknown,
         value => value is Unknown or NoTax || PercentOf(value) is not null
             ? null
@@ -24,13 +24,18 @@ internal static class Tariffs211
 
     public static bool HasVatSetting(OcpiConnection connection) => connection.Get(Vat) != Unknown;
 
-    public static JsonObject Read(OcpiConnection connection, JsonObject tariff)
+    /// <summary>Adds the connection's tax to each price that has none.</summary>
+    public static void AddVat(OcpiConnection connection, JsonObject tariff)
     {
         if (PercentOf(connection.Get(Vat)) is { } percent)
         {
             ComponentsOf(tariff).ForEach(component => component["vat"] ??= percent);
         }
+    }
 
+    public static JsonObject Read(OcpiConnection connection, JsonObject tariff)
+    {
+        AddVat(connection, tariff);
         Locations211.RenameImpacts(tariff, "source", "category");
         return tariff;
     }
