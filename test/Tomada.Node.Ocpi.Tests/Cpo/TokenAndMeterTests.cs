@@ -3,6 +3,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
@@ -39,6 +42,32 @@ public class TokenAndMeterTests
 
         static bool Is(JsonNode? token, string type, bool isValid) =>
             token.Text("type") == type && (bool?)token!["valid"] == isValid;
+    }
+
+    [Fact]
+    public async Task An_Autocharge_token_keeps_its_colon_and_a_rejection_has_a_reference()
+    {
+        const string Uid = "VID:0A1B2C3D4E5F";
+        await using ChargingWorld world = await ChargingWorld.StartAsync();
+        await world.B.Control.AddCardAsync(new AddCardRequest(Uid), OcpiWorld.Stop);
+        await world.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == Uid);
+        SimulatedSession session = await world.StartOfflineAsync(Uid);
+        await session.ChargeAsync(5, TimeSpan.FromHours(1));
+        await session.StopAsync();
+        await world.WaitForAsync(5_000);
+
+        world.B.Services.GetRequiredService<CardService>().Own.Block(CardFilter.All);
+        await Eventually.UntilAsync(() => world.Backend.Requests.Any(
+            each => each.Module == "tokens" && $"{each.Method}" == "PATCH"));
+        string[] path = ["0A1B2C3D4E5F", "authorize"];
+        OcpiPartner partner = world.A.Partner();
+        (OcpiRoute route, OcpiHandler handler) = world.A.Context.Routes
+            .Match(partner.Connection, ModuleIds.Tokens, OcpiSide.Sender, path).Single();
+        JsonNode? info = (await handler(
+            new(partner, OcpiParty.Of(world.A.Company)) { Path = OcpiRoutes.ValuesOf(route, path) },
+            OcpiWorld.Stop)).Data;
+        Assert.Equal("BLOCKED", info.Text("allowed"));
+        Assert.NotNull(info!["authorization_reference"]);
     }
 
     [Fact]

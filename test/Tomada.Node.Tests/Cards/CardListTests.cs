@@ -51,6 +51,26 @@ public sealed class CardListTests : IAsyncDisposable
             == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
     }
 
+    [Theory]
+    [InlineData("VID:0A1B2C3D4E5F", "0a:1b:2c:3d:4e:5f")]
+    [InlineData("0A1B2C3D4E5F", "VID:0a1b2c3d4e5f")]
+    public async Task An_Autocharge_ID_has_two_forms_unless_each_is_a_card(string id, string other)
+    {
+        A.Add(new(id));
+        A.Add(new(Ana));
+        await SendAsync(A, B);
+        Assert.Equal(A.Self, A.Cards.Find(other)!.Home);
+        Assert.Equal(B.Cards.Find(id), B.Cards.Find(other));
+        Assert.Equal(CardId.Normalize(id), B.Accepted.Find(other)!.Id);
+        Assert.Null(B.Cards.Find("VID:" + Ana));
+
+        C.Own.Block(CardFilter.OfNumber(C.Add(new(other)).Number));
+        await SendAsync(C, B);
+        Assert.True(B.Cards.Find(id)!.IsValid);
+        Assert.False(B.Cards.Find(other)!.IsValid);
+        Assert.Equal(C.Self, B.Accepted.Find(other)!.Home);
+    }
+
     [Fact]
     public async Task The_eMSP_is_liable_until_the_CPO_acknowledges_a_block_or_for_a_day()
     {

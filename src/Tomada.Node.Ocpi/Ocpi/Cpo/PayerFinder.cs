@@ -33,7 +33,7 @@ internal sealed class PayerFinder(
 
         // A backend that did not store the token knows only the uid that it asked about.
         if (used.Party is null && evses.FindLocation(connection.Name, null, location) is { } at
-            && tickets.Of(used.Uid, new(long.MaxValue))
+            && tickets.Of(CardOf(used), new(long.MaxValue))
                 .Exists(each => each.Location == at && MayBelongTo(each, start)))
         {
             return true;
@@ -69,7 +69,7 @@ internal sealed class PayerFinder(
     public string IdOf(UsedToken used) => tickets.Find(used.Reference)?.Token is { } named
         && (named == used.Uid || CardId.Normalize(used.Contract) == used.Uid)
             ? named
-            : tokens.FindByContract(used.Contract)?.Card.Id ?? used.Uid;
+            : tokens.FindByContract(used.Contract)?.Card.Id ?? CardOf(used);
 
     /// <summary>
     /// Uses an authorization that the backend was given, or requests one afterwards. If the
@@ -126,6 +126,8 @@ internal sealed class PayerFinder(
         LegKey = ticket.LegKey,
         Shift = charge.Shift + offset,
     };
+
+    private string CardOf(UsedToken used) => cards.Accepted.Find(used.Uid)?.Id ?? used.Uid;
 
     private Timestamp ToLedger(DateTimeOffset wall) =>
         ChargePeriods.ToLedger(context.Ledger.State(), wall);

@@ -30,7 +30,7 @@ internal static class TokenJson
         {
             ["country_code"] = party.CountryCode,
             ["party_id"] = party.PartyId,
-            ["uid"] = card.Id,
+            ["uid"] = CardId.Spell(card.Id),
             ["type"] = NameOf(card.Type),
             ["contract_id"] = card.Alias,
             ["issuer"] = string.Concat(issuer.EnumerateRunes().Take(IssuerMax)),

@@ -171,16 +171,30 @@ internal sealed class TokenSender
         return response;
     }
 
-    private Task<OcpiResponse> PutAsync(
+    private async Task<OcpiResponse> PutAsync(
         OcpiPartner partner, StoredToken token, CancellationToken ct)
     {
         OcpiParty party = partner.Connection.PartyOf(token.Card.Home);
-        return partner.SendAsync(
+        string uid = CardId.Spell(token.Card.Id);
+        OcpiResponse response =
+            await SendAsync(HttpMethod.Put, uid, Write(token, partner.Connection));
+        if (!response.IsSuccess || !token.Card.IsBlocked || uid == token.Card.Id)
+        {
+            return response;
+        }
+
+        // Earlier releases sent the uid without its colon. A backend may not know that token.
+        OcpiResponse earlier = await SendAsync(
+            HttpMethod.Patch, token.Card.Id,
+            new() { ["valid"] = false, ["last_updated"] = OcpiJson.Time(token.ChangedAt) });
+        return earlier.Outcome == OcpiOutcome.Unavailable ? earlier : response;
+
+        Task<OcpiResponse> SendAsync(
+            HttpMethod method, string id, JsonObject body) => partner.SendAsync(
             new OcpiCall(
-                HttpMethod.Put, ModuleIds.Tokens, OcpiSide.Receiver, party.CountryCode,
-                party.PartyId, token.Card.Id)
+                method, ModuleIds.Tokens, OcpiSide.Receiver, party.CountryCode, party.PartyId, id)
             {
-                Body = Write(token, partner.Connection),
+                Body = body,
                 BodyKind = ObjectKind.Token,
                 Query = [("type", TokenJson.NameOf(token.Card.Type))],
                 From = party,

@@ -31,35 +31,25 @@ internal sealed class AcceptedCards(
     /// <summary>The number of the latest change to the company's own cards.</summary>
     public long LastOwnChange => database.Read(db => db.Number("SELECT last_change FROM settings"));
 
-    public AcceptedCard? Find(string cardId) =>
-        CardId.Normalize(cardId) is { } id ? Read(id, id).FirstOrDefault() : null;
+    public AcceptedCard? Find(string cardId)
+    {
+        if (CardId.Normalize(cardId) is not { } id)
+        {
+            return null;
+        }
+
+        List<(AcceptedCard Card, bool IsOfBackend)> found = ReadAll(id, id);
+        if (found.Count == 0 && CardId.OtherForm(id) is { } other)
+        {
+            found = ReadAll(other, other);
+        }
+
+        return found is [(var card, false)] ? card : null;
+    }
 
     /// <summary>Reads the cards in a range of IDs, both ends included.</summary>
-    public List<AcceptedCard> Read(string first, string last) => database.Read(db =>
-    {
-        CompanyId[] members = others();
-        List<(AcceptedCard Card, bool IsOfBackend)> own = db.Select(
-            """
-            SELECT id, type, whitelist, blocked_at IS NOT NULL, expires_at, number, added_at,
-              token IS NOT NULL
-            FROM cards WHERE id BETWEEN ?1 AND ?2 AND is_removed = 0
-            """,
-            row => (Describe(row, self, aliases.Create(self, row.GetInt64(5), row.GetInt64(6))),
-                row.GetBoolean(7)),
-            first, last);
-        List<(AcceptedCard Card, bool IsOfBackend)> listed = db.Select(
-            """
-            SELECT id, type, whitelist, is_blocked, expires_at, emsp, alias
-            FROM listed WHERE id BETWEEN ?1 AND ?2 ORDER BY id, claim
-            """,
-            row => (Describe(row, CompanyId.Parse(row.GetString(5)), row.Blob(6)), false),
-            first, last);
-        return own.Concat(listed.Where(each => members.Contains(each.Card.Home)))
-            .DistinctBy(each => each.Card.Id)
-            .Where(each => !each.IsOfBackend)
-            .Select(each => each.Card)
-            .ToList();
-    });
+    public List<AcceptedCard> Read(string first, string last) =>
+        [.. ReadAll(first, last).Where(each => !each.IsOfBackend).Select(each => each.Card)];
 
     /// <summary>Returns the ID at which a range after another ID ends; null for the rest.</summary>
     /// <param name="after">The end of the previous range.</param>
@@ -81,4 +71,29 @@ internal sealed class AcceptedCards(
     private static AcceptedCard Describe(SqliteDataReader row, CompanyId home, byte[] alias) => new(
         row.GetString(0), home, Convert.ToHexString(alias), (CardType)row.GetInt32(1),
         (Whitelist)row.GetInt32(2), row.GetBoolean(3), row.NumberOrNull(4));
+
+    private List<(AcceptedCard Card, bool IsOfBackend)> ReadAll(
+        string first, string last) => database.Read(db =>
+    {
+        CompanyId[] members = others();
+        List<(AcceptedCard Card, bool IsOfBackend)> own = db.Select(
+            """
+            SELECT id, type, whitelist, blocked_at IS NOT NULL, expires_at, number, added_at,
+              token IS NOT NULL
+            FROM cards WHERE id BETWEEN ?1 AND ?2 AND is_removed = 0
+            """,
+            row => (Describe(row, self, aliases.Create(self, row.GetInt64(5), row.GetInt64(6))),
+                row.GetBoolean(7)),
+            first, last);
+        List<(AcceptedCard Card, bool IsOfBackend)> listed = db.Select(
+            """
+            SELECT id, type, whitelist, is_blocked, expires_at, emsp, alias
+            FROM listed WHERE id BETWEEN ?1 AND ?2 ORDER BY id, claim
+            """,
+            row => (Describe(row, CompanyId.Parse(row.GetString(5)), row.Blob(6)), false),
+            first, last);
+        return own.Concat(listed.Where(each => members.Contains(each.Card.Home)))
+            .DistinctBy(each => each.Card.Id)
+            .ToList();
+    });
 }

@@ -6,6 +6,8 @@ namespace Tomada.Node.Roaming.Cards;
 /// <summary>Gives a card's ID one form, however a reader or a person wrote it.</summary>
 internal static partial class CardId
 {
+    private const string VehiclePrefix = "VID";
+
     public static string Allowed { get; } =
         $"1 to {DeviceLimits.CardMax} ASCII characters, not counting spaces, ':' and '-'";
 
@@ -36,11 +38,30 @@ internal static partial class CardId
         return id.IsEmpty ? null : new string(HexPrefix().IsMatch(id) ? id[2..] : id);
     }
 
+    /// <summary>
+    /// Returns the other form of a normalized Autocharge ID, or null. OCPP 1.6 sends a car's MAC
+    /// address after "VID:", and OCPP 2.0.1 sends it alone. Use it only if no card has the ID.
+    /// </summary>
+    public static string? OtherForm(string id) => id switch
+    {
+        _ when !Autocharge().IsMatch(id) => null,
+        ['V', ..] => id[VehiclePrefix.Length..],
+        _ => VehiclePrefix + id,
+    };
+
+    /// <summary>Returns a normalized ID as charging stations send it.</summary>
+    public static string Spell(string id) => id is ['V', ..] && OtherForm(id) is { } address
+        ? $"{VehiclePrefix}:{address}"
+        : id;
+
     /// <summary>Matches 1.23E+10, 1234.0 and 1,234,567, in which digits may be lost.</summary>
     public static bool IsSpreadsheetNumber(string text) => SpreadsheetNumber().IsMatch(text);
 
     /// <summary>Hides all but the last quarter of an ID, and shows at most 4 characters.</summary>
     public static string Mask(string id) => "****" + id[^Math.Min(4, id.Length / 4)..];
+
+    [GeneratedRegex("^(VID)?[0-9A-F]{12}$")]
+    private static partial Regex Autocharge();
 
     [GeneratedRegex("^0X[0-9A-F]+$")]
     private static partial Regex HexPrefix();

@@ -16,7 +16,8 @@ internal sealed class CardLookup(
     }
 
     public ListedCard? Find(string cardId) => CardId.Normalize(cardId) is { } id
-        ? database.Read(db => FindOwn(db, id) ?? FindListed(db, id))
+        ? database.Read(db => Find(db, id)
+            ?? (CardId.OtherForm(id) is { } other ? Find(db, other) : null))
         : null;
 
     public OwnCard? Resolve(CompanyId owner, string alias)
@@ -59,6 +60,9 @@ internal sealed class CardLookup(
     }
 
     private static DateTimeOffset? Earliest(params DateTimeOffset?[] times) => times.Min();
+
+    private ListedCard? Find(SqliteConnection db, string id) =>
+        FindOwn(db, id) ?? FindListed(db, id);
 
     private ListedCard? FindOwn(SqliteConnection db, string id) => db.Select(
         """
