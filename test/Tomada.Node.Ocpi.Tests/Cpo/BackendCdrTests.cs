@@ -36,7 +36,7 @@ public class BackendCdrTests
             await world.A.Control.CheckOcpiAsync(OcpiWorld.Connection, 30, OcpiWorld.Stop);
         Assert.False(check.IsReady);
         Assert.Equal(
-            ["connection", "modules", "locations"],
+            ["public URL", "connection", "modules", "locations"],
             check.Findings.Where(each => each.Result == "OK").Select(each => each.Subject));
         OcpiFindingAnswer failed = Assert.Single(check.Findings, each => each.Result == "FAILED");
         Assert.Equal("tariff STANDARD", failed.Subject);

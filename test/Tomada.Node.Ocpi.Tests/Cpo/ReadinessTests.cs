@@ -34,6 +34,12 @@ public sealed class ReadinessTests
         Assert.Contains(
             await CheckAsync(), each => each is { Subject: "locations", Result: "FAILED" });
 
+        // The public port responds, but is not the listener.
+        await world.A.Control.ListenOcpiAsync(
+            new(PublicUrl: $"http://{world.A.Endpoints.Http}/ocpi"), OcpiWorld.Stop);
+        Assert.Contains(
+            await CheckAsync(), each => each is { Subject: "public URL", Result: "FAILED" });
+
         async Task<OcpiFindingAnswer[]> CheckAsync() =>
             (await world.A.Control.CheckOcpiAsync(OcpiWorld.Connection, 1, OcpiWorld.Stop))
             .Findings;

@@ -81,6 +81,39 @@ internal sealed class OcpiListener : IAsyncDisposable
         }
     }
 
+    /// <summary>Requests the public URL without a token. Returns why that did not reach this
+    /// listener, or null.</summary>
+    public async Task<string?> WhyUnreachableAsync(CancellationToken ct)
+    {
+        string id = Guid.NewGuid().ToString();
+        using HttpRequestMessage request = new(HttpMethod.Get, $"{_partners.PublicUrl}/versions");
+        request.Headers.Add("X-Request-ID", id);
+        using CancellationTokenSource timeout = new(OcpiLimits.RequestTimeout, _partners.Clock);
+        using CancellationTokenSource both =
+            CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
+        _requests.Probes[id] = false;
+        try
+        {
+            using HttpResponseMessage response = await _partners.Http.SendAsync(
+                request, HttpCompletionOption.ResponseHeadersRead, both.Token);
+            return _requests.Probes[id]
+                ? null
+                : $"the response, HTTP {(int)response.StatusCode}, is not from that endpoint";
+        }
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+        {
+            return "there was no response in time";
+        }
+        catch (HttpRequestException failure)
+        {
+            return failure.GetBaseException().Message.TrimEnd('.');
+        }
+        finally
+        {
+            _requests.Probes.TryRemove(id, out _);
+        }
+    }
+
     /// <summary>Keeps trying to listen on the stored address until that succeeds.</summary>
     public Task RunAsync(CancellationToken ct)
     {

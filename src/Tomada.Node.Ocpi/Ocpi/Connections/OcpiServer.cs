@@ -21,6 +21,9 @@ internal sealed class OcpiServer(
     /// <summary>Whether no response is being sent, and no work that followed one runs.</summary>
     public bool IsIdle => Volatile.Read(ref _responding) == 0 && _background.IsEmpty;
 
+    /// <summary>The IDs of the node's requests to itself, and whether each has arrived.</summary>
+    public ConcurrentDictionary<string, bool> Probes { get; } = [];
+
     /// <summary>Completes when the work that followed responses has ended.</summary>
     public Task DrainAsync() => Task.WhenAll(_background.Keys);
 
@@ -30,6 +33,12 @@ internal sealed class OcpiServer(
         if (PartnerTokens.Recognize(partners.All, http.Request.Headers.Authorization)
             is not { } caller)
         {
+            string id = http.Request.Headers["X-Request-ID"].ToString();
+            if (Probes.ContainsKey(id))
+            {
+                Probes.TryUpdate(id, PathOf(http) is ["versions"], false);
+            }
+
             WarnAboutToken(http);
             await WriteAsync(http, OcpiDispatcher.Unauthorized(
                 "The token is missing or unknown. Send 'Authorization: Token' with the token."));

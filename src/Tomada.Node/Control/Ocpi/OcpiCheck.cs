@@ -54,6 +54,7 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
     public async Task<OcpiCheckAnswer> RunAsync(int days, CancellationToken ct)
     {
+        await CheckPublicUrlAsync(ct);
         if (await CheckConnectionAsync(ct))
         {
             CheckModules();
@@ -78,6 +79,17 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
     private void Add(string subject, string result, string text) =>
         _findings.Add(new OcpiFindingAnswer(Printable(subject), result, Printable(text)));
+
+    private async Task CheckPublicUrlAsync(CancellationToken ct)
+    {
+        string url = $"{Context.Partners.PublicUrl}/versions";
+        string? why = await bridge.Listener.WhyUnreachableAsync(ct);
+        Add("public URL", why is null ? Ok : Failed, why is null
+            ? $"{url} reaches this node."
+            : $"{url} does not reach this node's OCPI listener: {why}. Let your reverse proxy "
+                + $"forward it to {bridge.Listener.Listen}, or correct it with 'tomada ocpi listen "
+                + "--public-url'.");
+    }
 
     private async Task<bool> CheckConnectionAsync(CancellationToken ct)
     {
