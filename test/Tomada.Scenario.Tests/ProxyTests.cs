@@ -27,16 +27,31 @@ public sealed class ProxyTests
         company.RunInProcess();
         await company.StartAsync(stop);
         string secret = await company.EnrolAsync("car", "ana", stop);
+        string ocpi = $"{Ports.ReserveAddress()}";
+        await company.RunAsync(stop, "ocpi", "listen", "--address", ocpi);
 
         foreach ((int number, string server) in servers.Index())
         {
             await using ReverseProxy proxy =
-                await ReverseProxy.StartAsync(server, company, network.NewFolder(), stop);
+                await ReverseProxy.StartAsync(server, company, ocpi, network.NewFolder(), stop);
             using HttpClient greedy = proxy.Visitor($"127.0.{number + 1}.1");
             using HttpClient other = proxy.Visitor($"127.0.{number + 1}.2");
+            await CheckOcpiAsync(other, stop);
             await CheckStreamsAsync(greedy, other, stop);
             Assert.Equal(0, await LogInAsync(other, "car/ana", secret, stop));
             await StaffHost.CheckAsync(company, proxy, $"127.0.{number + 1}.3", stop);
+        }
+    }
+
+    /// <summary>The OCPI listener needs a token, and the public feed does not.</summary>
+    private static async Task CheckOcpiAsync(HttpClient visitor, CancellationToken stop)
+    {
+        foreach (string path in (string[])["versions", "2.3.0/sender/tariffs", "2.3.0/tariffs"])
+        {
+            using HttpResponseMessage response =
+                await visitor.GetAsync(new Uri($"/ocpi/{path}", UriKind.Relative), stop);
+            Assert.Equal(
+                path != "2.3.0/tariffs", response.StatusCode == HttpStatusCode.Unauthorized);
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed class ReverseProxy : IAsyncDisposable
         server == "nginx" ? "/usr/sbin/nginx" : "/usr/bin/caddy";
 
     public static async Task<ReverseProxy> StartAsync(
-        string server, Company company, string folder, CancellationToken stop)
+        string server, Company company, string ocpi, string folder, CancellationToken stop)
     {
         int port = Ports.Reserve();
         string shipped = (await File.ReadAllTextAsync(
@@ -25,6 +25,7 @@ internal sealed class ReverseProxy : IAsyncDisposable
                     AppContext.BaseDirectory, "proxy",
                     server == "nginx" ? "nginx.conf" : "Caddyfile"),
                 stop))
+            .Replace("127.0.0.1:8480", ocpi, StringComparison.Ordinal)
             .Replace(
                 "127.0.0.1:8080", (string)company.Endpoints!["http"]!, StringComparison.Ordinal)
             .Replace(
