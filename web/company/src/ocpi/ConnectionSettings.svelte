@@ -21,7 +21,9 @@
   const members = $derived([...new Set([...$facts?.network.members ?? [], ...leftOut])]
     .filter((each) => each !== $facts?.network.self));
 
-  const ofRoaming = ['publish', 'keeps', 'promise-percent', 'trips'];
+  const ofRoaming = [
+    'publish', 'keeps', 'promise-percent', 'default-tariff', 'tariff-types', 'trips',
+  ];
   const isPromised = $derived(form.settings.some(({ value }) => value === 'promised'));
   const roaming = $derived(ofRoaming.filter((name) => name !== 'promise-percent' || isPromised)
     .flatMap((name) => form.settings.filter((each) => each.name === name)));

@@ -42,6 +42,21 @@
     />
     <small>{$t('vat.hint')}</small>
   </label>
+{:else if name === 'default-tariff'}
+  <label class="field">
+    <span>{$t('defaultTariff')}</span>
+    <input
+      spellcheck="false"
+      bind:value={() => (value === 'none' ? '' : value), (text) => (value = text.trim() || 'none')}
+    />
+    <small>{$t('defaultTariff.hint')}</small>
+  </label>
+{:else if name === 'tariff-types'}
+  <label class="field">
+    <span>{$t('tariffTypes')}</span>
+    <input required spellcheck="false" bind:value />
+    <small>{$t('tariffTypes.hint')}</small>
+  </label>
 {:else}
   <label class="field">
     <span>--{visible(name)}</span>

@@ -60,10 +60,21 @@ export const t = texts({
     '2.1.1 needs a single role, and a CPO also needs its tax. It has no hub mode.',
     'A versão 2.1.1 exige um único papel e, para CPO, o imposto. Ela não tem modo hub.',
   ],
-  vat: ['Tax for OCPI 2.1.1 (%)', 'Imposto para OCPI 2.1.1 (%)'],
+  vat: ['Tax rate (%)', 'Alíquota de imposto (%)'],
   'vat.hint': [
-    'It is added to the backend’s prices. Enter 0 for no tax. Newer versions ignore it.',
-    'É somado aos preços do backend. Informe 0 se não houver. As versões mais novas o ignoram.',
+    'For OCPI 2.1.1, and for later tariffs that have tax_included but no rate. Enter 0 for no tax.',
+    'Para o OCPI 2.1.1 e para tarifas mais novas com tax_included, mas sem alíquota. Informe 0 se '
+      + 'não houver imposto.',
+  ],
+  defaultTariff: ['Default tariff', 'Tarifa padrão'],
+  'defaultTariff.hint': [
+    'The ID of the backend’s tariff for connectors that name none.',
+    'O ID da tarifa do backend para os conectores que não indicam nenhuma.',
+  ],
+  tariffTypes: ['Tariff types for roaming', 'Tipos de tarifa para roaming'],
+  'tariffTypes.hint': [
+    'For example REGULAR,AD_HOC_PAYMENT. A regular tariff always comes first.',
+    'Por exemplo, REGULAR,AD_HOC_PAYMENT. Uma tarifa regular sempre tem prioridade.',
   ],
   networkParty: ['Network’s party', 'Identificador da rede'],
   'networkParty.hint': [

@@ -74,7 +74,7 @@ export const t = texts({
     'Correct the named field in the backend. An earlier version may still be published.',
     'Corrija no backend o campo indicado. Uma versão anterior pode continuar publicada.',
   ],
-  'kind.tariff': ['Tariffs that cannot be priced', 'Tarifas que não podem ser calculadas'],
+  'kind.tariff': ['Tariffs that cannot be used as sent', 'Tarifas que não valem como enviadas'],
   'advice.tariff': [
     'Change the tariff in the backend, or give its connectors another one.',
     'Altere a tarifa no backend ou atribua outra aos conectores.',
@@ -115,6 +115,11 @@ export const t = texts({
   'advice.pull-failed': [
     'Find the failed request in the connection’s trace.',
     'Procure a falha na aba Requisições da conexão.',
+  ],
+  'kind.authorize-failed': ['Failed authorizations', 'Autorizações que falharam'],
+  'advice.authorize-failed': [
+    'The backend does not answer for its cards. Find the failed request in the connection’s trace.',
+    'O backend não responde pelos seus cartões. Procure a falha na aba Requisições da conexão.',
   ],
   'action.dismiss': ['Dismiss', 'Dispensar'],
   'meaning.dismiss': [
