@@ -12,7 +12,7 @@ mapfile -t default_projects < <(printf '%s\n' "${projects[@]}" | grep -vx Explor
 
 # These start no node and have no deadlines.
 computing_projects=(Replication Consensus Ledger DeviceApi Fuzz Import Oracle Primitives Routing Spec
-  Tidy Transparency Charging Settlement)
+  Tidy Transparency Charging Settlement Billing)
 
 # Scenarios run one at a time, so several processes divide their classes. The last one takes those
 # that share a network, so that it is created only once.

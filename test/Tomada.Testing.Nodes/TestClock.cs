@@ -3,10 +3,11 @@ using Microsoft.Extensions.Time.Testing;
 namespace Tomada.Testing.Nodes;
 
 /// <summary>
-/// A clock that stands still until a test advances it. It starts at the machine's time, because
-/// certificates and file times use that.
+/// A clock that stands still until a test advances it. By default it starts at the machine's
+/// time, because certificates and file times use that.
 /// </summary>
-internal sealed class TestClock() : FakeTimeProvider(System.GetUtcNow())
+internal sealed class TestClock(DateTimeOffset? start = null)
+    : FakeTimeProvider(start ?? System.GetUtcNow())
 {
     /// <summary>Like a real timer, a periodic one fires once for all periods that it missed.
     /// </summary>

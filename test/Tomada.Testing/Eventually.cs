@@ -43,6 +43,19 @@ public static class Eventually
         [CallerArgumentExpression(nameof(condition))] string what = "") =>
         WithinAsync(Timeout, read, condition, what, TestContext.Current.CancellationToken);
 
+    /// <summary>
+    /// Lets all queued tasks run. If the thread pool has only one thread, everything else then
+    /// waits for a timer or an input.
+    /// </summary>
+    public static async Task PoolIsEmptyAsync()
+    {
+        // The pool can hold one task outside its queues, so one empty reading is not enough.
+        for (int empty = 0; empty < 2; empty = ThreadPool.PendingWorkItemCount > 0 ? 0 : empty + 1)
+        {
+            await Task.Yield();
+        }
+    }
+
     /// <summary>The same with its own limit, for long runs and for work outside a test.</summary>
     /// <exception cref="TimeoutException">The condition did not hold in time.</exception>
     public static async Task<T> WithinAsync<T>(

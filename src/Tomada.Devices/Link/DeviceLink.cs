@@ -13,7 +13,7 @@ namespace Tomada.Devices;
 public sealed class DeviceLink : IAsyncDisposable
 {
     private readonly LinkOptions _options;
-    private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
+    private readonly IMqttClient _client;
     private readonly LinkInbox _inbox = new();
     private readonly PendingRequests _requests = new();
     private readonly NodeRestarts _restarts = new();
@@ -28,6 +28,7 @@ public sealed class DeviceLink : IAsyncDisposable
     public DeviceLink(LinkOptions options)
     {
         _options = options;
+        _client = options.CreateClient?.Invoke() ?? new MqttClientFactory().CreateMqttClient();
         _numbers = new MessageNumbers(options.Folder);
         Clock = new LedgerClock(options.Wall);
         _heartbeat = new Heartbeat(this, options.Wall);

@@ -38,6 +38,9 @@ public sealed record LinkOptions
     /// <summary>The wall clock.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;
 
+    /// <summary>Replaces the MQTT client, as a simulation without sockets does.</summary>
+    public Func<IMqttClient>? CreateClient { get; init; }
+
     /// <summary>What the MQTT library needs.</summary>
     /// <param name="willTopic">Where the will goes.</param>
     /// <param name="will">What it says.</param>

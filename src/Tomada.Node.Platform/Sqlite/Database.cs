@@ -40,6 +40,9 @@ public sealed class Database : IDisposable
     /// <summary>Fails when the node must stop (<see cref="FailurePolicy.Stop"/>).</summary>
     public Task Failed => _failed.Task;
 
+    /// <summary>How slow work is started. A simulation keeps it on the thread pool.</summary>
+    internal static TaskCreationOptions LongWork { get; set; } = TaskCreationOptions.LongRunning;
+
     /// <summary>The durations of the writes to this file and of those beside it.</summary>
     internal SyncTimer Syncs { get; } = new(TimeProvider.System);
 
@@ -67,7 +70,7 @@ public sealed class Database : IDisposable
 
     /// <summary>Runs slow work on its own thread, so that it delays no request.</summary>
     public static Task<T> RunLongAsync<T>(Func<T> work) => Task.Factory.StartNew(
-        work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        work, CancellationToken.None, LongWork, TaskScheduler.Default);
 
     /// <summary>Runs statements as one write on this thread, with a sync of their own.</summary>
     /// <param name="work">The statements. It must not keep the connection or wait for another

@@ -10,7 +10,11 @@ namespace Tomada.Ocpp;
 /// <param name="Company">Whose they are.</param>
 /// <param name="Broker">Where its broker listens.</param>
 /// <param name="AuthorityPem">Who signed the broker's certificate; null: no TLS there.</param>
-internal sealed record CompanyLine(CompanyId Company, IPEndPoint Broker, string? AuthorityPem);
+internal sealed record CompanyLine(CompanyId Company, IPEndPoint Broker, string? AuthorityPem)
+{
+    /// <inheritdoc cref="LinkOptions.CreateClient"/>
+    public Func<MQTTnet.IMqttClient>? CreateClient { get; init; }
+}
 
 /// <summary>
 /// One charger: on one side its connection, on the other an ordinary station of the company. It
@@ -153,6 +157,7 @@ internal sealed class Charger
                     Secret = Config.Secret,
                     Broker = _company.Broker,
                     AuthorityPem = _company.AuthorityPem,
+                    CreateClient = _company.CreateClient,
                     Folder = _parts.Folder,
                     Model = Seen.Model is { Length: > 0 } model ? model : "OCPP",
                     Firmware = Seen.Firmware is { Length: > 0 } firmware ? firmware : "?",

@@ -1,0 +1,118 @@
+using System.Collections.Immutable;
+using Tomada.Ocpp;
+using Tomada.Testing.Driver;
+
+namespace Tomada.Billing.Tests.Stories;
+
+internal enum Protocol
+{
+    Mqtt,
+    Ocpp16,
+    Ocpp201,
+    Ocpi211,
+    Ocpi221,
+    Ocpi230,
+}
+
+/// <summary>What the car and the charging station do.</summary>
+internal enum Use
+{
+    Charging,
+
+    /// <summary>The car takes none of the power that is on offer.</summary>
+    Declining,
+
+    /// <summary>The charging station offers no power.</summary>
+    Withheld,
+}
+
+/// <summary>The time between two meter readings.</summary>
+internal sealed record Phase(Use Use, int Seconds, int Wh = 0)
+{
+    public override string ToString() => $"{Use} {Seconds} s" + (Wh > 0 ? $" {Wh} Wh" : "");
+}
+
+/// <summary>A tariff, in cents.</summary>
+internal sealed record Prices(int PerKwh, int PerChargingHour, int PerParkingHour, int PerSession);
+
+/// <summary>One car at one EVSE.</summary>
+/// <param name="Evse">The EVSE's number, from 1.</param>
+/// <param name="Driver">The number of the card's holder, from 1.</param>
+/// <param name="Offset">The start, in seconds after the episode's.</param>
+/// <param name="Phases">What happens until the transaction stops.</param>
+/// <param name="Lingers">The seconds for which the car stays after that.</param>
+internal sealed record Visit(
+    int Evse, int Driver, int Offset, ImmutableArray<Phase> Phases, int Lingers)
+{
+    public int Wh => WhAfter(Phases.Length);
+
+    public int Seconds => SecondsAfter(Phases.Length) + Lingers;
+
+    public int WhAfter(int phases) => Phases.Take(phases).Sum(each => each.Wh);
+
+    public int SecondsAfter(int phases) => Phases.Take(phases).Sum(each => each.Seconds);
+
+    public override string ToString() =>
+        $"driver {Driver} at EVSE {Evse} after {Offset} s: {string.Join(", ", Phases)}"
+        + (Lingers > 0 ? $", stays {Lingers} s" : "");
+}
+
+/// <summary>One or two visits at the same time, and what goes wrong in reporting them.</summary>
+/// <param name="Seed">Determines the details of the distortions.</param>
+/// <param name="Visits">They use different EVSEs and cards.</param>
+/// <param name="Distortions">What goes wrong.</param>
+internal sealed record Episode(
+    long Seed, ImmutableArray<Visit> Visits, ImmutableSortedSet<Distortion> Distortions)
+{
+    public int Seconds => Visits.Max(each => each.Offset + each.Seconds);
+
+    /// <summary>The time without a car before the episode, in seconds.</summary>
+    public int Gap => DiceFor("gap").Of(10, 20, 60, 200);
+
+    /// <summary>How long after the end the delayed messages arrive, in seconds.</summary>
+    public int Delay => DiceFor("delay").Of(10, 30, 120, 900, 7_200, 30 * 3_600);
+
+    /// <summary>How far the clock is ahead if it is wrong, in seconds.</summary>
+    public int ClockError =>
+        DiceFor("clock").Of(-10_800, -3_600, -600, -150, -40, 40, 150, 600, 3_600, 7_200);
+
+    /// <summary>How far the clock jumps ahead if it does, in seconds.</summary>
+    public int ClockJump => DiceFor("jump").Of(-3_600, -600, -90, 90, 600, 3_600);
+
+    public bool Has(params ReadOnlySpan<Distortion> any) =>
+        any.ToArray().Any(Distortions.Contains);
+
+    /// <summary>Returns choices that stay the same while the story is shrunk.</summary>
+    public Dice DiceFor(string purpose) => new((long)(Dice.Hash(Seed, purpose) >> 1));
+
+    /// <summary>Returns the second at which something happens. No reading has that time.</summary>
+    public int TimeOf(Distortion what) =>
+        (DiceFor($"{what}").Int(0, 99) * Seconds / 1_000 * 10) + 5;
+
+    public override string ToString() =>
+        $"After {Gap} s: " + string.Join(", ", Distortions.Select(Describe))
+        + string.Concat(Visits.Select(each => $"\n    {each}"));
+
+    private string Describe(Distortion what) => what switch
+    {
+        Distortion.ClockWrong => $"{what} by {ClockError} s",
+        Distortion.ClockJumps => $"{what} by {ClockJump} s at {TimeOf(what)} s",
+        Distortion.Offline => $"{what} until {Delay} s after the end",
+        Distortion.LosesLink => $"{what} at {TimeOf(what)} s until {Delay} s after the end",
+        Distortion.RegainsLink or Distortion.PriceChangesDuring or Distortion.CpoRestarts
+            or Distortion.EmspRestarts or Distortion.GatewayRestarts =>
+            $"{what} at {TimeOf(what)} s",
+        _ => $"{what}",
+    };
+}
+
+/// <summary>What really happens at one location.</summary>
+internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Episode> Episodes)
+{
+    public const int Evses = 2;
+
+    public const int Drivers = 3;
+
+    public override string ToString() =>
+        $"{Protocol}, {Prices}" + string.Concat(Episodes.Select(each => $"\n  {each}"));
+}

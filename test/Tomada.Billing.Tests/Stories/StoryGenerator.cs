@@ -1,0 +1,117 @@
+using Tomada.Testing.Driver;
+using static Tomada.Billing.Tests.Stories.Distortion;
+
+namespace Tomada.Billing.Tests.Stories;
+
+/// <summary>Makes the story of a seed.</summary>
+internal static class StoryGenerator
+{
+    private const int Episodes = 12;
+
+    private static readonly Distortion[] s_everywhere =
+    [
+        CachedCard, Offline, LosesLink, RegainsLink, Repeats, LosesReadings, PriceChangesBefore,
+        PriceChangesDuring, PriceChangesAfter, CardBlockedAfter, EvseRemovedAfter, CpoRestarts,
+        EmspRestarts, EmspUnreachable, LosesReplies,
+    ];
+
+    private static readonly Distortion[] s_ocpp =
+    [
+        ClockWrong, ClockJumps, ClockResets, PowerCut, LeavesSilently, GatewayRestarts,
+    ];
+
+    private static readonly Distortion[] s_ocpi =
+    [
+        Overtaken, Reorders, ClockWrong, LacksIds, ReusesIds, ChangesIds, OnlyCdr, LosesCdr,
+    ];
+
+    /// <summary>Pairs that no single fault produces. The second one is dropped.</summary>
+    private static readonly (Distortion, Distortion)[] s_contradictions =
+    [
+        (Offline, LosesLink), (Offline, RegainsLink), (ClockResets, ClockWrong),
+        (OnlyCdr, LosesCdr), (LosesCdr, CorrectsCdr), (LosesCdr, CreditsPart),
+        (CorrectsCdr, CreditsPart), (ChangesIds, CorrectsCdr), (ChangesIds, CreditsPart),
+        (PowerCut, LeavesSilently),
+    ];
+
+    public static Distortion[] DistortionsOf(Protocol protocol) => protocol switch
+    {
+        Protocol.Mqtt => [.. s_everywhere, Overtaken, Reorders, PowerCut, ChangesIds],
+        Protocol.Ocpp16 => [.. s_everywhere, .. s_ocpp, LacksIds],
+        Protocol.Ocpp201 => [.. s_everywhere, .. s_ocpp, ReusesIds],
+        Protocol.Ocpi211 => [.. s_everywhere, .. s_ocpi],
+        _ => [.. s_everywhere, .. s_ocpi, CorrectsCdr, CreditsPart],
+    };
+
+    /// <summary>Consecutive seeds take the protocols in turn.</summary>
+    public static Story Create(long seed)
+    {
+        Dice dice = new(seed);
+        Protocol protocol = (Protocol)(seed % Enum.GetValues<Protocol>().Length);
+        return new Story(
+            protocol,
+            CreatePrices(dice),
+            [.. Dice.List(Episodes, () => CreateEpisode(dice, protocol))]);
+    }
+
+    public static Prices CreatePrices(Dice dice) => new(
+        dice.Int(30, 300),
+        dice.OneIn(3) ? 0 : dice.Int(600, 3_600),
+        dice.OneIn(4) ? 0 : dice.Int(600, 3_600),
+        dice.OneIn(2) ? 0 : dice.Int(50, 300));
+
+    private static Episode CreateEpisode(Dice dice, Protocol protocol)
+    {
+        Distortion[] possible = DistortionsOf(protocol);
+        HashSet<Distortion> chosen =
+            [.. Dice.List(dice.Of(0, 1, 2, 3, 4, 6), () => dice.Of<Distortion>(possible))];
+
+        // Most distortions matter only for messages that are late.
+        if (chosen.Count > 0 && dice.OneIn(3))
+        {
+            chosen.Add(dice.Of(Offline, Offline, LosesLink));
+        }
+
+        foreach ((Distortion kept, Distortion dropped) in s_contradictions)
+        {
+            chosen.RemoveWhere(each => each == dropped && chosen.Contains(kept));
+        }
+
+        bool isCut = chosen.Contains(PowerCut);
+        bool mayLinger = protocol is Protocol.Ocpp16 or Protocol.Ocpp201 && !isCut;
+        Visit first = CreateVisit(dice, mayLinger);
+        Visit second = CreateVisit(dice, mayLinger) with
+        {
+            Evse = (first.Evse % Story.Evses) + 1,
+            Driver = (first.Driver % Story.Drivers) + 1,
+            Offset = 10 * dice.Int(0, 20),
+        };
+        return new Episode(
+            dice.Seed(), isCut || dice.OneIn(2) ? [first] : [first, second], [.. chosen]);
+    }
+
+    private static Visit CreateVisit(Dice dice, bool mayLinger)
+    {
+        (int evse, int driver) = (dice.Int(1, Story.Evses), dice.Int(1, Story.Drivers));
+        if (dice.OneIn(12))
+        {
+            return new Visit(evse, driver, 0, [new(Use.Declining, dice.Of(60, 240, 360, 600))], 0);
+        }
+
+        List<Phase> phases =
+        [
+            .. Dice.List(dice.Int(0, 3), () => CreatePhase(dice, dice.Any<Use>())),
+        ];
+        phases.Insert(dice.OneIn(4) ? phases.Count : 0, CreatePhase(dice, Use.Charging));
+        return new Visit(
+            evse, driver, 0, [.. phases], mayLinger && dice.OneIn(2) ? 10 * dice.Int(1, 30) : 0);
+    }
+
+    /// <summary>A car charges with 14 to 43 kW.</summary>
+    private static Phase CreatePhase(Dice dice, Use use)
+    {
+        int seconds = 10 * dice.Int(3, 24);
+        return new Phase(
+            use, seconds, use == Use.Charging ? dice.Int(4 * seconds, 12 * seconds) : 0);
+    }
+}

@@ -1,0 +1,52 @@
+using Tomada.Billing.Tests.Stories;
+using Tomada.Billing.Tests.Tellers;
+using Tomada.Billing.Tests.Truth;
+using Tomada.Billing.Tests.World;
+
+namespace Tomada.Billing.Tests;
+
+/// <summary>The outcome of one story.</summary>
+/// <param name="Sessions">Its true sessions.</param>
+/// <param name="Held">Those that waited for staff.</param>
+/// <param name="Violation">The first broken check.</param>
+internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
+{
+    public TimeSpan Cpu { get; init; }
+
+    /// <summary>Plays a story on a new network, and checks the bills.</summary>
+    public static async Task<StoryResult> RunAsync(Story story)
+    {
+        try
+        {
+            await using SimulatedNetwork network = new();
+            await using Teller teller = Teller.Create(story.Protocol, network);
+            StoryPlayer player = new(story, network, teller);
+            await player.PlayAsync();
+            return await CheckAsync(player.Sessions, network, teller);
+        }
+        catch (Exception failure) when (failure is not OutOfMemoryException)
+        {
+            return new StoryResult(0, 0, new(failure.Message.Split('\n')[0], $"{failure}"));
+        }
+    }
+
+    private static async Task<StoryResult> CheckAsync(
+        List<TrueSession> sessions, SimulatedNetwork network, Teller teller)
+    {
+        ILookup<TrueSession, Bill> bills = BillChecks.Assign(sessions, network.ReadBills());
+        int held = sessions.Count(each => BillChecks.IsHeld(each, bills[each]));
+        Violation? violation = Check(sessions, isReviewed: false);
+        await Task.CompletedTask;
+        string problems = string.Join('\n', network.Log.Errors.Concat(teller.ListProblems()));
+        return new StoryResult(
+            sessions.Count,
+            held,
+            violation is null
+                ? problems.Length == 0 ? null : new("a problem remains", problems)
+                : violation with { Details = $"{violation.Details}\n{problems}" });
+
+        Violation? Check(IEnumerable<TrueSession> some, bool isReviewed) => some
+            .Select(each => BillChecks.Check(each, [.. bills[each]], isReviewed))
+            .FirstOrDefault(each => each is not null);
+    }
+}

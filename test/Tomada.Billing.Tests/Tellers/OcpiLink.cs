@@ -1,0 +1,115 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Http;
+using Tomada.Billing.Tests.World;
+using Tomada.Node.Ocpi;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Cpo;
+using Tomada.Node.Ocpi.Protocol;
+using Tomada.Node.Ocpi.Sites;
+
+namespace Tomada.Billing.Tests.Tellers;
+
+/// <summary>The real OCPI bridge of the CPO's node, with a backend's end in memory.</summary>
+internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
+    : HttpMessageHandler
+{
+    private const string Name = "backend";
+    private const string Url = "https://backend.example/";
+    private const string Token = "token";
+
+    private CancellationTokenSource _stop = null!;
+    private OcpiBridge _bridge = null!;
+    private Task _running = null!;
+
+    /// <summary>What a pull of a module returns.</summary>
+    public Dictionary<string, JsonNode> Lists { get; } = [];
+
+    /// <summary>The tokens that the node has sent, by their card.</summary>
+    public Dictionary<string, JsonNode> Tokens { get; } = [];
+
+    public List<OcpiProblem> Problems => _bridge.Context.Problems.List(Name, null);
+
+    public async Task StartAsync()
+    {
+        SimulatedNode node = network.CpoNode;
+        OcpiContext context = new(
+            OcpiDatabase.Open(node.Folder, OcpiModules.Tables), node.Ledger, node.Tasks,
+            network.Log, this);
+        SitesModule sites = new(context, _ => { });
+        ChargingModule charging = new(context, sites.Evses, node.Cpo, node.Cards, _ => true);
+        (_bridge, _stop) = (new OcpiBridge(context, [sites, charging], () => false), new());
+        if (context.Partners.Find(Name) is null)
+        {
+            await network.Time.RunAsync(context.Partners.AddAsync(CreateConnection()));
+        }
+
+        _running = _bridge.RunAsync(_stop.Token);
+        await Eventually.PoolIsEmptyAsync();
+    }
+
+    public async Task StopAsync()
+    {
+        await _stop.CancelAsync();
+        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _bridge.DisposeAsync();
+        _stop.Dispose();
+    }
+
+    /// <summary>Sends a request to a path such as receiver/cdrs.</summary>
+    public async Task<OcpiReply> CallAsync(string method, string path, JsonObject body)
+    {
+        OcpiContext context = _bridge.Context;
+        OcpiDispatcher dispatcher = new(context.Handshake, context.Routes, network.Log)
+        {
+            AreCardsHeld = () => false,
+        };
+        OcpiExchange exchange = new(
+            new DefaultHttpContext { Request = { Method = method } }.Request,
+            new OcpiCaller(context.Partners.Find(Name)!, TokenUse.Incoming, Token),
+            [version.Number(), .. path.Split('/')])
+        {
+            Body = JsonNode.Parse(body.ToJsonString())!.AsObject(),
+        };
+        return await dispatcher.DispatchAsync(exchange, _stop.Token);
+    }
+
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        string[] path = request.RequestUri!.AbsolutePath.Split('/');
+        if (path is [_, ModuleIds.Tokens, .., var card] && request.Method == HttpMethod.Put)
+        {
+            Tokens[card] =
+                JsonNode.Parse(await request.Content!.ReadAsStringAsync(cancellationToken))!;
+        }
+
+        string data = path[1] == ModuleIds.Commands
+            ? """{ "result": "REJECTED", "timeout": 30 }"""
+            : $"[{Lists.GetValueOrDefault(path[1])?.ToJsonString()}]";
+        return new HttpResponseMessage(HttpStatusCode.OK)
+        {
+            Content = new StringContent($$"""{ "status_code": 1000, "data": {{data}} }"""),
+        };
+    }
+
+    private OcpiConnection CreateConnection()
+    {
+        OcpiParty party = OcpiParty.Parse("BR-CPO");
+        return new OcpiConnection(Name, OcpiParty.Parse("BR-TMD"), [party])
+        {
+            State = ConnectionState.Registered,
+            Version = version,
+            VersionsUrl = Url + "versions",
+            Tokens = new ConnectionTokens { Incoming = Token, Outgoing = "other" },
+            Roles = [new BackendRole(party, OcpiRole.Cpo)],
+            Endpoints =
+            [
+                new(ModuleIds.Locations, OcpiSide.Sender, Url + ModuleIds.Locations),
+                new(ModuleIds.Tariffs, OcpiSide.Sender, Url + ModuleIds.Tariffs),
+                new(ModuleIds.Tokens, OcpiSide.Receiver, Url + ModuleIds.Tokens),
+                new(ModuleIds.Commands, OcpiSide.Receiver, Url + ModuleIds.Commands),
+            ],
+        };
+    }
+}

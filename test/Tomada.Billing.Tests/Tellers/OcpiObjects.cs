@@ -1,0 +1,160 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Tomada.Billing.Tests.Stories;
+using Tomada.Node.Ocpi.Protocol;
+
+namespace Tomada.Billing.Tests.Tellers;
+
+/// <summary>Writes a CPO backend's objects as the OCPI specifications describe them.</summary>
+internal sealed class OcpiObjects(OcpiVersion version)
+{
+    private bool IsOld => version == OcpiVersion.V211;
+
+    public static JsonObject Tariff(Prices prices, DateTimeOffset now)
+    {
+        (string Type, int Cents)[] components =
+        [
+            ("ENERGY", prices.PerKwh), ("TIME", prices.PerChargingHour),
+            ("PARKING_TIME", prices.PerParkingHour), ("FLAT", prices.PerSession),
+        ];
+        JsonObject tariff = Create("T1", now);
+        tariff["currency"] = "BRL";
+        tariff["elements"] = new JsonArray(new JsonObject
+        {
+            ["price_components"] = ListOf(components.Where(x => x.Cents > 0).Select(
+                x => new JsonObject { ["type"] = x.Type, ["price"] = x.Cents / 100m, ["step_size"] = 1 })),
+        });
+        return tariff;
+    }
+
+    public static string Time(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    public JsonObject Location(IEnumerable<int> evses, DateTimeOffset now)
+    {
+        JsonObject location = Create("L1", now);
+        location["publish"] = true;
+        (location["address"], location["city"], location["country"]) = ("BR-101", "Salvador", "BRA");
+        location["time_zone"] = "America/Bahia";
+        location["coordinates"] =
+            new JsonObject { ["latitude"] = "-12.970000", ["longitude"] = "-38.500000" };
+        location["evses"] = ListOf(evses.Select(each => Evse(each, "AVAILABLE", now)));
+        return location;
+    }
+
+    public JsonObject Evse(int number, string status, DateTimeOffset now) => new()
+    {
+        ["uid"] = $"E{number}",
+        ["status"] = status,
+        ["connectors"] = new JsonArray(new JsonObject
+        {
+            ["id"] = "1",
+            ["standard"] = "IEC_62196_T2_COMBO",
+            ["format"] = "CABLE",
+            ["power_type"] = "DC",
+            [IsOld ? "voltage" : "max_voltage"] = 500,
+            [IsOld ? "amperage" : "max_amperage"] = 100,
+            [IsOld ? "tariff_id" : "tariff_ids"] = IsOld ? (JsonNode)"T1" : new JsonArray("T1"),
+            ["last_updated"] = Time(now),
+        }),
+        ["last_updated"] = Time(now),
+    };
+
+    public JsonObject Session(BackendSession given, int phases, DateTimeOffset now)
+    {
+        bool isEnded = phases == given.Visit.Phases.Length;
+        JsonObject session = Describe(given, given.Id, phases, now);
+        session["status"] = isEnded ? "COMPLETED" : "ACTIVE";
+        session["kwh"] = given.Visit.WhAfter(phases) / 1_000m;
+        session[IsOld ? "start_datetime" : "start_date_time"] = Time(given.Start);
+        session[IsOld ? "end_datetime" : "end_date_time"] = isEnded ? Time(given.End) : null;
+        if (!IsOld)
+        {
+            (session["location_id"], session["connector_id"]) = ("L1", "1");
+            session["evse_uid"] = $"E{given.Visit.Evse}";
+        }
+
+        return session;
+    }
+
+    public JsonObject Cdr(BackendSession given, string id, long cents, DateTimeOffset now)
+    {
+        Visit visit = given.Visit;
+        JsonObject cdr = Describe(given, id, visit.Phases.Length, now);
+        cdr["start_date_time"] = Time(given.Start);
+        cdr[IsOld ? "stop_date_time" : "end_date_time"] = Time(given.End);
+        cdr["total_energy"] = visit.Wh / 1_000m;
+        cdr["total_time"] = Hours(visit.Seconds);
+        cdr["total_parking_time"] =
+            Hours(visit.Phases.Where(each => each.Use == Use.Declining).Sum(each => each.Seconds));
+        string amount = version == OcpiVersion.V230 ? "before_taxes" : "excl_vat";
+        cdr["total_cost"] = IsOld ? cents / 100m : new JsonObject { [amount] = cents / 100m };
+        if (!IsOld)
+        {
+            cdr["session_id"] = given.LacksIds ? null : given.Id;
+            cdr["cdr_location"] = new JsonObject
+            {
+                ["id"] = "L1",
+                ["evse_uid"] = $"E{visit.Evse}",
+                ["connector_id"] = "1",
+            };
+        }
+
+        return cdr;
+    }
+
+    private static JsonObject Create(string id, DateTimeOffset now) => new()
+    {
+        ["country_code"] = "BR",
+        ["party_id"] = "CPO",
+        ["id"] = id,
+        ["last_updated"] = Time(now),
+    };
+
+    private static JsonArray ListOf(IEnumerable<JsonObject> items) => [.. items];
+
+    private static decimal Hours(int seconds) => Math.Round(seconds / 3_600m, 4);
+
+    private static JsonObject Period(Phase phase, DateTimeOffset start)
+    {
+        (string Type, decimal Volume)[] dimensions = phase.Use switch
+        {
+            Use.Charging => [("ENERGY", phase.Wh / 1_000m), ("TIME", Hours(phase.Seconds))],
+            Use.Declining => [("PARKING_TIME", Hours(phase.Seconds))],
+            _ => [("ENERGY", 0), ("TIME", 0), ("PARKING_TIME", 0)],
+        };
+        return new JsonObject
+        {
+            ["start_date_time"] = Time(start),
+            ["dimensions"] = ListOf(
+                dimensions.Select(x => new JsonObject { ["type"] = x.Type, ["volume"] = x.Volume })),
+        };
+    }
+
+    /// <summary>Writes the fields that a session and a CDR share.</summary>
+    private JsonObject Describe(BackendSession given, string id, int phases, DateTimeOffset now)
+    {
+        JsonObject json = Create(id, now);
+        json["currency"] = "BRL";
+        json["auth_method"] = given.Reference is null ? "WHITELIST" : "AUTH_REQUEST";
+        json["charging_periods"] = ListOf(given.Visit.Phases.Take(phases).Select(
+            (each, i) => Period(each, given.Start.AddSeconds(given.Visit.SecondsAfter(i)))));
+        if (IsOld)
+        {
+            json["auth_id"] = given.Token["auth_id"]!.DeepClone();
+            json["location"] = Location([given.Visit.Evse], now);
+            return json;
+        }
+
+        json["cdr_token"] = given.Token.DeepClone();
+        json["authorization_reference"] = given.LacksIds ? null : given.Reference;
+        return json;
+    }
+}
+
+/// <summary>A session as the backend has recorded it, by its charging station's clock.</summary>
+internal sealed record BackendSession(
+    string Id, Visit Visit, DateTimeOffset Start, JsonNode Token, string? Reference, bool LacksIds)
+{
+    public DateTimeOffset End => Start.AddSeconds(Visit.Seconds);
+}

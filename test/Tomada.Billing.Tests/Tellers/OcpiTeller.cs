@@ -1,0 +1,176 @@
+using System.Text.Json.Nodes;
+using Tomada.Billing.Tests.Stories;
+using Tomada.Billing.Tests.Truth;
+using Tomada.Billing.Tests.World;
+using Tomada.Node.Ocpi.Protocol;
+
+namespace Tomada.Billing.Tests.Tellers;
+
+/// <summary>
+/// A CPO backend that prices correctly. Its own clock is right, but the times of a session come
+/// from the charging station. It publishes changes at once, even while sessions are delayed.
+/// </summary>
+internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) : Teller(network)
+{
+    private readonly OcpiLink _link = new(network, version);
+    private readonly OcpiObjects _objects = new(version);
+    private readonly Dictionary<int, BackendSession> _sessions = [];
+    private readonly SortedSet<int> _offered = [.. Enumerable.Range(1, Story.Evses)];
+
+    private DateTimeOffset BackendNow => Network.Time.Now;
+
+    public override async Task OpenAsync(Prices prices)
+    {
+        _link.Lists[ModuleIds.Tariffs] = OcpiObjects.Tariff(prices, BackendNow);
+        _link.Lists[ModuleIds.Locations] = _objects.Location(_offered, BackendNow);
+        await _link.StartAsync();
+    }
+
+    public override Task PublishAsync(Prices prices)
+    {
+        JsonObject tariff = OcpiObjects.Tariff(prices, BackendNow);
+        _link.Lists[ModuleIds.Tariffs] = tariff;
+        return Network.Time.RunAsync(PushAsync("PUT", "tariffs/BR/CPO/T1", tariff));
+    }
+
+    public override Task OfferAsync(int evse, bool isOffered)
+    {
+        _ = isOffered ? _offered.Add(evse) : _offered.Remove(evse);
+        _link.Lists[ModuleIds.Locations] = _objects.Location(_offered, BackendNow);
+        JsonObject json = _objects.Evse(evse, isOffered ? "AVAILABLE" : "REMOVED", BackendNow);
+        return Network.Time.RunAsync(PushAsync("PUT", $"locations/BR/CPO/L1/E{evse}", json));
+    }
+
+    public override async Task ReportAsync(TrueSession session, int phases)
+    {
+        if (phases == 0)
+        {
+            _sessions[session.Number] = await StartAsync(session);
+        }
+
+        BackendSession known = _sessions[session.Number];
+        await SendSessionAsync(known, phases);
+        if (phases < session.Visit.Phases.Length)
+        {
+            return;
+        }
+
+        await SendCdrsAsync(session, known);
+        if (Episode.Has(Distortion.ChangesIds))
+        {
+            BackendSession again = known with { Id = $"AGAIN{session.Number}" };
+            await SendSessionAsync(again, phases);
+            await SendCdrAsync(again, $"C{session.Number}-AGAIN", session.Price);
+        }
+    }
+
+    public override async Task RestartCpoAsync()
+    {
+        await Network.Time.RunAsync(_link.StopAsync());
+        await base.RestartCpoAsync();
+        await _link.StartAsync();
+    }
+
+    public override IEnumerable<string> ListProblems() =>
+        _link.Problems.Where(x => x.IsAboutMoney).Select(x => $"{x.Kind} {x.Key}: {x.Text}");
+
+    public override async ValueTask DisposeAsync()
+    {
+        await Network.Time.RunAsync(_link.StopAsync());
+        _link.Dispose();
+        await base.DisposeAsync();
+    }
+
+    private async Task<BackendSession> StartAsync(TrueSession session)
+    {
+        Visit visit = session.Visit;
+        string card = SimulatedNetwork.CardOf(visit.Driver);
+        string? reference = null;
+        if (Asks())
+        {
+            JsonObject place = new()
+            {
+                ["location_id"] = "L1",
+                ["evse_uids"] = new JsonArray($"E{visit.Evse}"),
+            };
+            OcpiReply reply = await Network.Time.RunAsync(
+                _link.CallAsync("POST", $"sender/tokens/{card}/authorize", place));
+            Assert.True($"{reply.Data?["allowed"]}" == "ALLOWED", $"Not allowed: {reply}");
+            reference = reply.Data!["authorization_reference"]?.ToString();
+        }
+
+        return new BackendSession(
+            Episode.Has(Distortion.ReusesIds) ? "1" : $"S{session.Number}",
+            visit,
+            session.Start + ClockError,
+            _link.Tokens[card],
+            reference,
+            Episode.Has(Distortion.LacksIds));
+    }
+
+    private async Task SendSessionAsync(BackendSession known, int phases)
+    {
+        if (!Episode.Has(Distortion.OnlyCdr))
+        {
+            JsonObject json = _objects.Session(known, phases, BackendNow);
+            await SendAsync(
+                () => PushAsync("PUT", $"sessions/BR/CPO/{known.Id}", json),
+                mayBeLost: phases < known.Visit.Phases.Length);
+        }
+    }
+
+    private async Task SendCdrsAsync(TrueSession session, BackendSession known)
+    {
+        string id = $"C{session.Number}";
+        if (Episode.Has(Distortion.CorrectsCdr))
+        {
+            (BackendSession wrong, long cents) = Falsify(session, known);
+            await SendCdrAsync(wrong, $"{id}-WRONG", cents);
+            await SendCdrAsync(wrong, $"{id}-CREDIT", -cents, $"{id}-WRONG");
+        }
+
+        if (!Episode.Has(Distortion.LosesCdr))
+        {
+            await SendCdrAsync(known, id, session.Price);
+        }
+
+        if (session.Credit > 0)
+        {
+            await SendCdrAsync(known, $"{id}-CREDIT", -session.Credit, id);
+        }
+    }
+
+    /// <summary>Returns a CDR with the wrong energy, start or amount.</summary>
+    private (BackendSession Wrong, long Cents) Falsify(TrueSession session, BackendSession known)
+    {
+        (Visit visit, Phase first) = (known.Visit, known.Visit.Phases[0]);
+        (Phase changed, int late, int extra) = Episode.DiceFor("mistake").Of(
+            (first with { Wh = first.Wh / 2 }, 0, 0),
+            (first with { Seconds = first.Seconds - 10, Wh = first.Wh / 2 }, 10, 0),
+            (first, 0, 500));
+        visit = visit with { Phases = visit.Phases.SetItem(0, changed) };
+        return (
+            known with { Visit = visit, Start = known.Start.AddSeconds(late) },
+            (session with { Visit = visit }).Price + extra);
+    }
+
+    private Task SendCdrAsync(BackendSession known, string id, long cents, string? credited = null)
+    {
+        JsonObject cdr = _objects.Cdr(known, id, cents, BackendNow);
+        if (credited is not null)
+        {
+            (cdr["credit"], cdr["credit_reference_id"]) = (true, credited);
+        }
+
+        return SendAsync(() => PushAsync("POST", "cdrs", cdr));
+    }
+
+    /// <summary>A session may be rejected, because its CDR decides.</summary>
+    private async Task PushAsync(string method, string path, JsonObject body)
+    {
+        OcpiReply reply = await _link.CallAsync(method, $"receiver/{path}", body);
+        Assert.True(
+            reply.StatusCode == 1000 || path.StartsWith("sessions", StringComparison.Ordinal),
+            $"{method} {path} was rejected: {reply.Message}");
+    }
+}

@@ -1,0 +1,72 @@
+using Tomada.Billing.Tests.Stories;
+
+namespace Tomada.Billing.Tests.Truth;
+
+/// <summary>What the nodes made of a session: a CDR, a task for staff, or both.</summary>
+/// <param name="Evse">The EVSE's number.</param>
+/// <param name="Driver">The driver whom the eMSP bills, if it knows one.</param>
+/// <param name="Start">The start.</param>
+/// <param name="Wh">The energy.</param>
+/// <param name="Cents">The amount of a CDR that stands.</param>
+/// <param name="Review">The cause that staff see.</param>
+/// <param name="Id">The session's ID at the CPO.</param>
+internal sealed record Bill(
+    int Evse, int? Driver, DateTimeOffset Start, long Wh, long? Cents, string? Review, string? Id)
+{
+    public override string ToString() =>
+        $"driver {Driver}, EVSE {Evse}, {Start:dd HH:mm:ss}, {Wh} Wh: "
+        + (Cents is null ? "no CDR" : $"billed {Cents}") + (Review is null ? "" : $", {Review}");
+}
+
+/// <summary>A broken check.</summary>
+/// <param name="Check">Its name. A shrunk story must break the same check.</param>
+/// <param name="Details">The session and its bills.</param>
+internal sealed record Violation(string Check, string Details);
+
+/// <summary>Compares the bills with the truth.</summary>
+internal static class BillChecks
+{
+    /// <summary>Assigns each bill to the most similar session. A mistake can only fail a check.
+    /// </summary>
+    public static ILookup<TrueSession, Bill> Assign(
+        IReadOnlyList<TrueSession> sessions, IEnumerable<Bill> bills) =>
+        bills.ToLookup(bill => sessions.MinBy(each => (
+            each.Visit.Evse != bill.Evse,
+            bill.Wh > 0 && each.Visit.Wh != bill.Wh,
+            (each.Start - bill.Start).Duration()))!);
+
+    /// <summary>Returns whether a session is not billed in full until staff decide.</summary>
+    public static bool IsHeld(TrueSession session, IEnumerable<Bill> bills) =>
+        bills.Any(each => each.Review is not null)
+        && bills.Sum(each => each.Cents ?? 0) < session.Due - session.Tolerance;
+
+    /// <summary>Returns the first check that a session's bills break, or null.</summary>
+    /// <param name="session">The truth.</param>
+    /// <param name="bills">Its bills.</param>
+    /// <param name="isReviewed">Whether staff have entered the truth.</param>
+    public static Violation? Check(TrueSession session, Bill[] bills, bool isReviewed)
+    {
+        Bill[] cdrs = Array.FindAll(bills, each => each.Cents > 0);
+        long billed = cdrs.Sum(each => each.Cents!.Value);
+        bool hasReview = bills.Any(each => each.Review is not null);
+        bool isHeld = IsHeld(session, bills);
+        bool isInDoubt = session.MayBeHeld || session.Episode.Has(Distortion.ChangesIds);
+        (bool IsBroken, string Check)[] checks =
+        [
+            (cdrs.Length > 1, "billed twice"),
+            (cdrs.Any(each => each.Driver != session.Visit.Driver), "wrong payer"),
+            (billed > session.Due + session.Tolerance, "billed too much"),
+            (isReviewed && billed < session.Due - session.Tolerance, "billed too little"),
+            (!isHeld && billed < session.Proven - session.Tolerance,
+                billed == 0 ? "neither billed nor held" : "billed too little"),
+            (isReviewed && hasReview, "still in review"),
+            (isHeld && !session.MayBeHeld, "held although the messages determine the price"),
+            (hasReview && !isInDoubt, "in review without a doubt"),
+        ];
+        return checks.FirstOrDefault(each => each.IsBroken).Check is { } broken
+            ? new Violation(
+                isReviewed ? $"after the review: {broken}" : broken,
+                $"{session}" + string.Concat(bills.Select(each => $"\n  {each}")))
+            : null;
+    }
+}

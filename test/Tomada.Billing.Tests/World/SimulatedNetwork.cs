@@ -1,0 +1,108 @@
+using Tomada.Api.Control;
+using Tomada.Billing.Tests.Stories;
+using Tomada.Billing.Tests.Truth;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Sqlite;
+using Tomada.Primitives;
+
+namespace Tomada.Billing.Tests.World;
+
+/// <summary>A CPO and an eMSP on the real ledger rules, without consensus and sockets.</summary>
+internal sealed class SimulatedNetwork : IAsyncDisposable
+{
+    private const string MemoryFolder = "/dev/shm";
+
+    public SimulatedNetwork()
+    {
+        Database.LongWork = TaskCreationOptions.None;
+        Ledger = new LocalLedger(EmspId, Rules.Default, Time.Clock, CpoId);
+        Calls = new MemoryCalls(Time.Clock);
+        (CpoNode, EmspNode) = (new(this, CpoId), new(this, EmspId));
+        for (int driver = 1; driver <= Story.Drivers; driver++)
+        {
+            EmspNode.Cards.Add(new AddCardRequest(CardOf(driver), Driver: $"{driver}"));
+        }
+    }
+
+    public static CompanyId EmspId { get; } = CompanyId.Parse("br-aaa");
+
+    public static CompanyId CpoId { get; } = CompanyId.Parse("br-bbb");
+
+    /// <summary>In memory if the system has such a folder, because a sync is free there.</summary>
+    public string Folder { get; } = Path.Combine(
+        Directory.Exists(MemoryFolder) ? MemoryFolder : Path.GetTempPath(),
+        $"tomada-billing-{Guid.NewGuid():N}");
+
+    public VirtualTime Time { get; } = new();
+
+    public ErrorLog Log { get; } = new();
+
+    public LocalLedger Ledger { get; }
+
+    public MemoryCalls Calls { get; }
+
+    public SimulatedNode CpoNode { get; private set; }
+
+    public SimulatedNode EmspNode { get; private set; }
+
+    public CpoService Cpo => CpoNode.Cpo;
+
+    public static string CardOf(int driver) => $"04C0FFEE00000{driver}";
+
+    public static EvseId EvseOf(int number) => new(CpoId, $"e{number}");
+
+    public static Timestamp ToLedger(DateTimeOffset time) => new(time.ToUnixTimeMilliseconds());
+
+    public async Task RestartAsync(CompanyId company)
+    {
+        await Time.RunAsync((company == CpoId ? CpoNode : EmspNode).DisposeAsync().AsTask());
+        SimulatedNode node = new(this, company);
+        (CpoNode, EmspNode) = company == CpoId ? (node, EmspNode) : (CpoNode, node);
+    }
+
+    /// <summary>Reads the CDRs that stand, and the CPO's other sessions.</summary>
+    public List<Bill> ReadBills()
+    {
+        LedgerState state = Ledger.State;
+        List<CpoSession> sessions =
+            Cpo.Store.List(new(), long.MaxValue, CpoLimits.PageMax).ConvertAll(x => x.Session);
+        List<Bill> bills = [];
+        foreach (Cdr cdr in state.Cdrs.Values.Where(x => !LegReports.IsRevoked(state, x.Session)))
+        {
+            CpoSession? own = sessions.Find(each => each.Voucher?.Leg == cdr.Session.Leg);
+            sessions.Remove(own!);
+            Add(cdr.Evse, cdr.Period.From, cdr.EnergyWh, cdr, own);
+        }
+
+        sessions.ForEach(x => Add(x.Report.Evse, x.Start, x.Total.EnergyWh, null, x));
+        return bills;
+
+        void Add(EvseId evse, Timestamp start, long wh, Cdr? cdr, CpoSession? session) =>
+            bills.Add(new Bill(
+                $"{evse}"[^1] - '0',
+                (cdr?.Session.Leg ?? session!.Voucher?.Leg) is { } leg
+                    ? EmspNode.Emsp.Find(leg)?.Driver?[0] - '0'
+                    : null,
+                DateTimeOffset.FromUnixTimeMilliseconds(start.UnixMs),
+                wh,
+                cdr?.DriverTotal.Amount,
+                session?.Review,
+                session?.Id.ToString()));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            await Time.RunAsync(
+                Task.WhenAll(CpoNode.DisposeAsync().AsTask(), EmspNode.DisposeAsync().AsTask()));
+        }
+        finally
+        {
+            Ledger.Dispose();
+            Directory.Delete(Folder, recursive: true);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Peers.Calls;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Billing.Tests.World;
+
+/// <summary>The services of one company that take part in billing, with real databases.</summary>
+internal sealed class SimulatedNode : IAsyncDisposable
+{
+    private readonly CancellationTokenSource _stop = new();
+    private readonly NodeStore? _store;
+    private readonly Task _running;
+
+    public SimulatedNode(SimulatedNetwork network, CompanyId self)
+    {
+        (LocalLedger shared, TimeProvider clock) = (network.Ledger, network.Time.Clock);
+        (IPeerCalls calls, ErrorLog log) = (network.Calls.Join(self), network.Log);
+        Folder = Directory.CreateDirectory(Path.Combine(network.Folder, self.Value)).FullName;
+        Ledger = shared.Desk with
+        {
+            Self = self,
+            Submit = (body, _) => Task.FromResult(shared.Submit(self, body)),
+        };
+        Tasks = new Supervisor(clock, log, _stop.Token);
+        Cards = new CardService(
+            self, Folder, calls, () => new([.. shared.State.Members.Keys], true), clock, log);
+        Emsp = new EmspService(
+            Folder, Ledger, calls, Cards.Cards, shared.Sign, _ => null, new(), () => false, clock,
+            log);
+        Tasks.Add(Worker.Loop("eMSP", Emsp.RunAsync));
+        if (self == SimulatedNetwork.EmspId)
+        {
+            Cards.OnOfflineList = Emsp.Standing.SendAsync;
+            Emsp.Standing.Changed += () => Cards.Own.Announce([]);
+            Cards.AddWorkers(Tasks);
+        }
+        else
+        {
+            _store = NodeStore.Open(Folder, CpoStore.Extension);
+            Cpo = new CpoService(
+                _store, Ledger, calls, Cards.Cards, clock, log,
+                findEarlier: Emsp.Tariffs.FindEarlier);
+            Cpo.AddWorkers(Tasks);
+        }
+
+        _running = Tasks.RunAsync(CancellationToken.None);
+    }
+
+    public string Folder { get; }
+
+    public HandlerLedger Ledger { get; }
+
+    public Supervisor Tasks { get; }
+
+    public CardService Cards { get; }
+
+    public EmspService Emsp { get; }
+
+    /// <summary>Only the CPO's node has it.</summary>
+    public CpoService Cpo { get; } = null!;
+
+    /// <summary>Stops the node, and throws what has made it fail.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _running;
+        await Emsp.DisposeAsync();
+        await Cards.DisposeAsync();
+        _store?.Dispose();
+        Tasks.Dispose();
+        _stop.Dispose();
+    }
+}

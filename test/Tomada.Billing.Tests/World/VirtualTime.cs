@@ -1,0 +1,49 @@
+namespace Tomada.Billing.Tests.World;
+
+/// <summary>Runs the product's tasks and timers. It needs a thread pool with one thread.</summary>
+internal sealed class VirtualTime
+{
+    private const int WaitStepsMax = 2_000;
+
+    private static readonly TimeSpan s_waitStep = TimeSpan.FromMilliseconds(250);
+
+    public TestClock Clock { get; } = new(new DateTimeOffset(2027, 3, 1, 12, 0, 0, TimeSpan.Zero));
+
+    public DateTimeOffset Now => Clock.GetUtcNow();
+
+    /// <summary>
+    /// Lets time pass in growing steps. Short timers fire almost on time, and a periodic one fires
+    /// once for each step, so that a day costs no more than ten seconds would.
+    /// </summary>
+    public async Task PassUntilAsync(DateTimeOffset time)
+    {
+        await Eventually.PoolIsEmptyAsync();
+        for (TimeSpan step = TimeSpan.FromSeconds(1); Now < time; step *= step.Days > 0 ? 1 : 8)
+        {
+            Clock.SetUtcNow(Now + step < time ? Now + step : time);
+            await Eventually.PoolIsEmptyAsync();
+        }
+    }
+
+    public Task PassAsync(int seconds) => PassUntilAsync(Now.AddSeconds(seconds));
+
+    /// <summary>Waits for a task and its consequences. Time passes only if it must.</summary>
+    public async Task RunAsync(Task task)
+    {
+        await Eventually.PoolIsEmptyAsync();
+        for (int steps = 0; !task.IsCompleted; steps++)
+        {
+            Assert.True(steps < WaitStepsMax, "A request got no response.");
+            await PassUntilAsync(Now + s_waitStep);
+        }
+
+        await task;
+    }
+
+    /// <inheritdoc cref="RunAsync(Task)"/>
+    public async Task<T> RunAsync<T>(Task<T> task)
+    {
+        await RunAsync((Task)task);
+        return await task;
+    }
+}
