@@ -33,7 +33,7 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
         await teller.ReconnectAsync();
         await WaitAsync(SettleSeconds);
         teller.Disconnect();
-        await WaitAsync(CdrWaitSeconds);
+        await WaitAsync(story.Episodes.Any(each => each.Has(LosesCdr)) ? CdrWaitSeconds : 3_600);
     }
 
     /// <summary>Waits until a whole second, because protocols have no finer times.</summary>

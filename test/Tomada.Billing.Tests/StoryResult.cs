@@ -35,17 +35,29 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     {
         ILookup<TrueSession, Bill> bills = BillChecks.Assign(sessions, network.ReadBills());
         int held = sessions.Count(each => BillChecks.IsHeld(each, bills[each]));
-        Violation? violation = Check(sessions, isReviewed: false);
-        await Task.CompletedTask;
-        string problems = string.Join('\n', network.Log.Errors.Concat(teller.ListProblems()));
+        Violation? violation = Check(isReviewed: false);
+        List<string> notes = [];
+        if (violation is null)
+        {
+            foreach (var each in bills.Where(all => all.Any(bill => bill.Review is not null)))
+            {
+                string? why = await new Staff(network).ReviewAsync(each.Key, [.. each]);
+                notes.AddRange(why is null ? [] : [$"Staff cannot bill {each.Key}: {why}"]);
+            }
+
+            bills = BillChecks.Assign(sessions, network.ReadBills());
+            violation = Check(isReviewed: true);
+        }
+
+        string problems =
+            string.Join('\n', [.. notes, .. network.Log.Errors, .. teller.ListProblems()]);
+        violation ??= problems.Length > 0 ? new("a problem remains", "") : null;
         return new StoryResult(
             sessions.Count,
             held,
-            violation is null
-                ? problems.Length == 0 ? null : new("a problem remains", problems)
-                : violation with { Details = $"{violation.Details}\n{problems}" });
+            violation is null ? null : violation with { Details = $"{violation.Details}\n{problems}" });
 
-        Violation? Check(IEnumerable<TrueSession> some, bool isReviewed) => some
+        Violation? Check(bool isReviewed) => sessions
             .Select(each => BillChecks.Check(each, [.. bills[each]], isReviewed))
             .FirstOrDefault(each => each is not null);
     }

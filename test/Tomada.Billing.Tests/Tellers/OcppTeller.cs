@@ -91,13 +91,15 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
 
     public override async Task WaitUntilAsync(DateTimeOffset time)
     {
+        int step = 1;
         while (IsOnline && _sentAt.AddSeconds(HeartbeatSeconds) is var due && due < time)
         {
-            await base.WaitUntilAsync(due);
+            await Network.Time.PassUntilAsync(due, step);
             await Network.Time.RunAsync(CallAsync("Heartbeat", []));
+            step = HeartbeatSeconds;
         }
 
-        await base.WaitUntilAsync(time);
+        await Network.Time.PassUntilAsync(time, step);
     }
 
     public override async Task RestartGatewayAsync()

@@ -4,6 +4,7 @@ namespace Tomada.Billing.Tests.World;
 internal sealed class VirtualTime
 {
     private const int WaitStepsMax = 2_000;
+    private const int StepSecondsMax = 2 * 24 * 3_600;
 
     private static readonly TimeSpan s_waitStep = TimeSpan.FromMilliseconds(250);
 
@@ -13,14 +14,14 @@ internal sealed class VirtualTime
 
     /// <summary>
     /// Lets time pass in growing steps. Short timers fire almost on time, and a periodic one fires
-    /// once for each step, so that a day costs no more than ten seconds would.
+    /// once for each step, so that a day costs little more than a minute.
     /// </summary>
-    public async Task PassUntilAsync(DateTimeOffset time)
+    public async Task PassUntilAsync(DateTimeOffset time, int firstStepSeconds = 1)
     {
         await Eventually.PoolIsEmptyAsync();
-        for (TimeSpan step = TimeSpan.FromSeconds(1); Now < time; step *= step.Days > 0 ? 1 : 8)
+        for (int step = firstStepSeconds; Now < time; step = Math.Min(30 * step, StepSecondsMax))
         {
-            Clock.SetUtcNow(Now + step < time ? Now + step : time);
+            Clock.SetUtcNow(Now.AddSeconds(step) < time ? Now.AddSeconds(step) : time);
             await Eventually.PoolIsEmptyAsync();
         }
     }
