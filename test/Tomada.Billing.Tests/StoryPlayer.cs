@@ -87,7 +87,7 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
             Task BeginAsync()
             {
                 DateTimeOffset at = start.AddSeconds(visit.Offset);
-                session = new(Sessions.Count + 1, story.Protocol, episode, visit, at, _prices);
+                session = new(Sessions.Count + 1, story, episode, visit, at, _prices);
                 Sessions.Add(session);
                 return teller.ReportAsync(session, 0);
             }
@@ -153,7 +153,7 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
     {
         if (episode.Has(when))
         {
-            _prices = StoryGenerator.CreatePrices(episode.DiceFor($"prices {when}"));
+            _prices = episode.PricesAfter(when);
             await teller.PublishAsync(_prices);
         }
     }

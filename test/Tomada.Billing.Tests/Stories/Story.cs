@@ -33,7 +33,17 @@ internal sealed record Phase(Use Use, int Seconds, int Wh = 0)
 }
 
 /// <summary>A tariff, in cents.</summary>
-internal sealed record Prices(int PerKwh, int PerChargingHour, int PerParkingHour, int PerSession);
+internal sealed record Prices(int PerKwh, int PerChargingHour, int PerParkingHour, int PerSession)
+{
+    public static Prices Draw(Dice dice) => new(
+        dice.Int(30, 300),
+        dice.OneIn(3) ? 0 : dice.Int(600, 3_600),
+        dice.OneIn(4) ? 0 : dice.Int(600, 3_600),
+        dice.OneIn(2) ? 0 : dice.Int(50, 300));
+
+    public override string ToString() =>
+        $"{PerKwh}/kWh + {PerChargingHour}/h charging + {PerParkingHour}/h parking + {PerSession}";
+}
 
 /// <summary>One car at one EVSE.</summary>
 /// <param name="Evse">The EVSE's number, from 1.</param>
@@ -79,6 +89,10 @@ internal sealed record Episode(
     /// <summary>How far the clock jumps ahead if it does, in seconds.</summary>
     public int ClockJump => DiceFor("jump").Of(-3_600, -600, -90, 90, 600, 3_600);
 
+    public bool IsDelayed => Has(Distortion.Offline, Distortion.LosesLink, Distortion.RegainsLink);
+
+    public Prices PricesAfter(Distortion change) => Prices.Draw(DiceFor($"prices {change}"));
+
     public bool Has(params ReadOnlySpan<Distortion> any) =>
         any.ToArray().Any(Distortions.Contains);
 
@@ -112,6 +126,17 @@ internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Ep
     public const int Evses = 2;
 
     public const int Drivers = 3;
+
+    public static Distortion[] PriceChanges { get; } =
+    [
+        Distortion.PriceChangesBefore, Distortion.PriceChangesDuring, Distortion.PriceChangesAfter,
+    ];
+
+    public bool IsOcpp => Protocol is Protocol.Ocpp16 or Protocol.Ocpp201;
+
+    public IEnumerable<Prices> AllPrices => Episodes
+        .SelectMany(each => each.Distortions.Intersect(PriceChanges).Select(each.PricesAfter))
+        .Prepend(Prices);
 
     public override string ToString() =>
         $"{Protocol}, {Prices}" + string.Concat(Episodes.Select(each => $"\n  {each}"));

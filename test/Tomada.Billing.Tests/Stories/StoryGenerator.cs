@@ -48,17 +48,26 @@ internal static class StoryGenerator
     {
         Dice dice = new(seed);
         Protocol protocol = (Protocol)(seed % Enum.GetValues<Protocol>().Length);
-        return new Story(
+        Story story = new(
             protocol,
-            CreatePrices(dice),
+            Prices.Draw(dice),
             [.. Dice.List(Episodes, () => CreateEpisode(dice, protocol))]);
-    }
+        if (!story.IsOcpp)
+        {
+            return story;
+        }
 
-    public static Prices CreatePrices(Dice dice) => new(
-        dice.Int(30, 300),
-        dice.OneIn(3) ? 0 : dice.Int(600, 3_600),
-        dice.OneIn(4) ? 0 : dice.Int(600, 3_600),
-        dice.OneIn(2) ? 0 : dice.Int(50, 300));
+        // A queued start with a wrong but plausible time looks like a true one, and OCPP has no
+        // total to compare with. No node can find its tariff if that changes.
+        bool pricesChange = dice.OneIn(2);
+        return story with { Episodes = [.. story.Episodes.Select(Separate)] };
+
+        Episode Separate(Episode each) => each with
+        {
+            Distortions = each.Distortions.Except(
+                !pricesChange ? Story.PriceChanges : each.IsDelayed ? [ClockWrong, ClockJumps] : []),
+        };
+    }
 
     private static Episode CreateEpisode(Dice dice, Protocol protocol)
     {

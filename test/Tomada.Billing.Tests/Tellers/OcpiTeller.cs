@@ -15,6 +15,7 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
     private readonly OcpiLink _link = new(network, version);
     private readonly OcpiObjects _objects = new(version);
     private readonly Dictionary<int, BackendSession> _sessions = [];
+    private readonly HashSet<string> _doubled = [];
     private readonly SortedSet<int> _offered = [.. Enumerable.Range(1, Story.Evses)];
 
     private DateTimeOffset BackendNow => Network.Time.Now;
@@ -59,6 +60,7 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         if (Episode.Has(Distortion.ChangesIds))
         {
             BackendSession again = known with { Id = $"AGAIN{session.Number}" };
+            _doubled.UnionWith([$"CDR C{session.Number}", $"CDR C{session.Number}-AGAIN"]);
             await SendSessionAsync(again, phases);
             await SendCdrAsync(again, $"C{session.Number}-AGAIN", session.Price);
         }
@@ -71,8 +73,11 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         await _link.StartAsync();
     }
 
+    /// <summary>A CDR that was really sent twice is rightly listed.</summary>
     public override IEnumerable<string> ListProblems() =>
-        _link.Problems.Where(x => x.IsAboutMoney).Select(x => $"{x.Kind} {x.Key}: {x.Text}");
+        from each in _link.Problems
+        where each.IsAboutMoney && !(each.Kind == "second-cdr" && _doubled.Contains(each.Key))
+        select $"{each.Kind} {each.Key}: {each.Text}";
 
     public override async ValueTask DisposeAsync()
     {

@@ -45,7 +45,10 @@ internal sealed class Ocpp16Teller(SimulatedNetwork network) : OcppTeller(networ
                 ["sampledValue"] = new JsonArray(new JsonObject { ["value"] = $"{registerWh}" }),
             }),
         };
-        return SendAsync(Prepare("MeterValues", session, values), mayBeLost: true);
+
+        // Without a reading or a status, no message would show that charging paused.
+        return SendAsync(
+            Prepare("MeterValues", session, values), mayBeLost: status is null || IsOnline);
     }
 
     protected override Task SendStopAsync(TrueSession session, long registerWh, string reason)

@@ -9,18 +9,13 @@ namespace Tomada.Billing.Tests.Truth;
 /// Amounts are in cents.
 /// </summary>
 /// <param name="Number">Counts the sessions of a story, from 1.</param>
-/// <param name="Protocol">How it is reported.</param>
+/// <param name="Story">The whole story.</param>
 /// <param name="Episode">Its distortions.</param>
 /// <param name="Visit">What happened.</param>
 /// <param name="Start">The true start.</param>
 /// <param name="Prices">The tariff at that time.</param>
 internal sealed record TrueSession(
-    int Number,
-    Protocol Protocol,
-    Episode Episode,
-    Visit Visit,
-    DateTimeOffset Start,
-    Prices Prices)
+    int Number, Story Story, Episode Episode, Visit Visit, DateTimeOffset Start, Prices Prices)
 {
     private const int FailedAttemptSeconds = 300;
 
@@ -34,50 +29,39 @@ internal sealed record TrueSession(
     /// <summary>What the driver owes.</summary>
     public long Due => Price - Credit;
 
-    /// <summary>One cent of rounding, and one second at the higher hourly price.</summary>
-    public long Tolerance =>
-        1 + ((Math.Max(Prices.PerChargingHour, Prices.PerParkingHour) + 3_599) / 3_600);
+    /// <summary>One cent of rounding, and the seconds by which clocks may differ.</summary>
+    public long Tolerance => 1 + (long)Math.Ceiling(
+        (Story.IsOcpp ? 5 : 1) * Math.Max(Prices.PerChargingHour, Prices.PerParkingHour) / 3_600m);
 
     /// <summary>The price of the part that the messages prove.</summary>
-    public long Proven
-    {
-        get
-        {
-            if (Visit.Wh == 0 && (HidesTime || HidesPauses))
-            {
-                return 0;
-            }
-
-            Prices proven = Prices with
-            {
-                PerChargingHour = HidesTime ? 0 : Prices.PerChargingHour,
-                PerParkingHour = HidesTime || HidesPauses ? 0 : Prices.PerParkingHour,
-            };
-            return IsFailedAttempt ? 0 : PriceOf(proven, Visit.Phases, ProvenLinger) - Credit;
-        }
-    }
+    public long Proven => IsFailedAttempt || (Visit.Wh == 0 && (HidesTime || HidesPauses))
+        ? 0
+        : (HidesStart ? Story.AllPrices : [Prices]).Min(ProvenAt) - Credit;
 
     /// <summary>Whether the messages leave a doubt that a person may have to resolve.</summary>
-    public bool MayBeHeld => HidesTime;
+    public bool MayBeHeld => HidesTime || HidesStart;
 
     private bool IsFailedAttempt =>
         Visit.Wh == 0 && (Visit.Seconds < FailedAttemptSeconds || Episode.Has(PowerCut));
 
-    private bool IsOcpp => Protocol is Protocol.Ocpp16 or Protocol.Ocpp201;
+    /// <summary>Whether only a wrong clock shows the start, and so which tariff applies.</summary>
+    private bool HidesStart => Episode.Has(ClockWrong, ClockJumps, ClockResets)
+        && (Episode.IsDelayed || (!Story.IsOcpp && Episode.Has(CachedCard)));
 
-    private bool IsDelayed => Episode.Has(Offline, LosesLink, RegainsLink);
+    /// <summary>
+    /// Whether the messages do not show how long the phases were. A clock that is set back looks
+    /// like a message that was delayed.
+    /// </summary>
+    private bool HidesTime => Story.IsOcpp && (Episode.Has(PowerCut)
+        || (Episode.Has(ClockJumps) && (Episode.IsDelayed || Episode.ClockJump < 0)));
 
-    /// <summary>Whether the messages do not show how long the session or its phases were.</summary>
-    private bool HidesTime => IsOcpp
-        && (Episode.Has(PowerCut) || (IsDelayed && Episode.Has(ClockJumps, ClockResets)));
-
-    /// <summary>OCPP 1.6 tells why no energy flows only in statuses, which are not queued.
+    /// <summary>OCPP 1.6 shows why no energy flows only in statuses, which are not queued.
     /// </summary>
     private bool HidesPauses =>
-        Protocol == Protocol.Ocpp16 && (IsDelayed || Episode.Has(GatewayRestarts));
+        Story.Protocol == Protocol.Ocpp16 && (Episode.IsDelayed || Episode.Has(GatewayRestarts));
 
     /// <summary>Only a connected station shows that a car is still there, once a minute.</summary>
-    private int ProvenLinger => IsDelayed || Episode.Has(GatewayRestarts)
+    private int ProvenLinger => Episode.IsDelayed || Episode.Has(GatewayRestarts)
         ? 0
         : Math.Max(0, Visit.Lingers - (Episode.Has(LeavesSilently) ? 120 : 0));
 
@@ -100,5 +84,16 @@ internal sealed record TrueSession(
 
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
-        + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven})";
+        + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven}, {Prices})";
+
+    private long ProvenAt(Prices prices)
+    {
+        bool hidesResumption = HidesPauses && Visit.Phases.Any(each => each.Use == Use.Withheld);
+        Prices proven = prices with
+        {
+            PerChargingHour = HidesTime || hidesResumption ? 0 : prices.PerChargingHour,
+            PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
+        };
+        return PriceOf(proven, Visit.Phases, ProvenLinger);
+    }
 }
