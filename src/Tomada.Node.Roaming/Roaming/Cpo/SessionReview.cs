@@ -26,7 +26,7 @@ internal sealed class SessionReview(
     HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
     VoucherChecks checks)
 {
-    private const string Closed = "the operator ended the session";
+    public const string Closed = "the operator ended the session";
 
     private readonly RequestWriter _requests = new(ledger, pricing, cards, checks);
 
@@ -101,7 +101,7 @@ internal sealed class SessionReview(
     public Task<ReviewResult> StopAsync(Digest id, string? note) =>
         DecideAsync(id, note, session =>
             session is { State: CpoState.Charging, Report.Reason: null }
-                ? new(session with { Stop = session.Stop ?? Closed }, null)
+                ? new(session with { Stop = Closed }, null)
                 : new(session, "it has already ended", "A sessão já terminou."));
 
     private static CpoSession Close(CpoSession session, CpoState state) => session with
