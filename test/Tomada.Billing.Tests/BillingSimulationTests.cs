@@ -35,6 +35,7 @@ public sealed class BillingSimulationTests
             if (result.Violation is { } violation && ReadSetting("MAX") != 99)
             {
                 failures.Add(await Task.Run(() => DescribeAsync(seed, story, violation)));
+                File.AppendAllText(Environment.GetEnvironmentVariable("OUT")!, failures[^1] + "\n"); //TEMP
             }
         }
 
@@ -60,7 +61,7 @@ public sealed class BillingSimulationTests
 
     private static async Task<string> DescribeAsync(long seed, Story story, Violation violation)
     {
-        Story small = await Shrinker.ShrinkAsync(story, async each =>
+        Story small = await Shrinker.ShrinkAsync(story, violation.Episode, async each =>
         {
             Violation? found = (await StoryResult.RunAsync(each)).Violation;
             violation = found?.Check == violation.Check ? found : violation;

@@ -17,6 +17,8 @@ public static class Eventually
     private const int FirstPauseMs = 1;
     private const int PauseMsMax = 50;
 
+    private const int PoolRoundsMax = 10_000;
+
     /// <summary>Waits until a condition holds.</summary>
     public static Task UntilAsync(
         Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
@@ -50,9 +52,15 @@ public static class Eventually
     public static async Task PoolIsEmptyAsync()
     {
         // The pool can hold one task outside its queues, so one empty reading is not enough.
-        for (int empty = 0; empty < 2; empty = ThreadPool.PendingWorkItemCount > 0 ? 0 : empty + 1)
+        for (int round = 0, empty = 0; empty < 2; round++)
         {
+            if (round == PoolRoundsMax)
+            {
+                throw new TimeoutException("A task keeps running although no time passes.");
+            }
+
             await Task.Yield();
+            empty = ThreadPool.PendingWorkItemCount > 0 ? 0 : empty + 1;
         }
     }
 

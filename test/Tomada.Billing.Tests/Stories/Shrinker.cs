@@ -5,8 +5,24 @@ namespace Tomada.Billing.Tests.Stories;
 /// <summary>Removes everything from a story that its failure does not need.</summary>
 internal static class Shrinker
 {
-    public static async Task<Story> ShrinkAsync(Story story, Func<Story, Task<bool>> stillFails)
+    /// <summary>Shrinks a story. It first tries the failed episode with few of its neighbors.
+    /// </summary>
+    public static async Task<Story> ShrinkAsync(
+        Story story, Episode? failed, Func<Story, Task<bool>> stillFails)
     {
+        int at = failed is null ? -1 : story.Episodes.IndexOf(failed);
+        Range[] ranges = at < 0
+            ? [.. story.Episodes.Select((_, i) => i..(i + 1))]
+            : [at..(at + 1), Math.Max(0, at - 2)..(at + 1), at..^0, 0..(at + 1)];
+        foreach (Range range in ranges)
+        {
+            if (await stillFails(story with { Episodes = story.Episodes[range] }))
+            {
+                story = story with { Episodes = story.Episodes[range] };
+                break;
+            }
+        }
+
         // After a removal, the same index names the next candidate.
         for (bool hasShrunk = true; hasShrunk;)
         {
@@ -22,9 +38,7 @@ internal static class Shrinker
     }
 
     private static IEnumerable<Story> ListSmaller(Story story) =>
-        (story.Episodes.Length > 2 ? story.Episodes.Select(ImmutableArray.Create) : [])
-            .Concat(Reduce(story.Episodes, ListSmaller))
-            .Select(each => story with { Episodes = each });
+        Reduce(story.Episodes, ListSmaller).Select(each => story with { Episodes = each });
 
     private static IEnumerable<Episode> ListSmaller(Episode episode) => episode.Distortions
         .Select(each => episode with { Distortions = episode.Distortions.Remove(each) })

@@ -21,7 +21,8 @@ internal sealed record Bill(
 /// <summary>A broken check.</summary>
 /// <param name="Check">Its name. A shrunk story must break the same check.</param>
 /// <param name="Details">The session and its bills.</param>
-internal sealed record Violation(string Check, string Details);
+/// <param name="Episode">The session's episode.</param>
+internal sealed record Violation(string Check, string Details, Episode? Episode = null);
 
 /// <summary>Compares the bills with the truth.</summary>
 internal static class BillChecks
@@ -32,7 +33,9 @@ internal static class BillChecks
         IReadOnlyList<TrueSession> sessions, IEnumerable<Bill> bills) =>
         bills.ToLookup(bill => sessions.MinBy(each => (
             each.Visit.Evse != bill.Evse,
-            bill.Wh > 0 && each.Visit.Wh != bill.Wh,
+            (bill.Wh > 0 && each.Visit.Wh != bill.Wh ? 1 : 0)
+                + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
+            each.Visit.Wh != bill.Wh,
             (each.Start - bill.Start).Duration()))!);
 
     /// <summary>Returns whether a session is not billed in full until staff decide.</summary>
@@ -65,7 +68,8 @@ internal static class BillChecks
         return checks.FirstOrDefault(each => each.IsBroken).Check is { } broken
             ? new Violation(
                 isReviewed ? $"after the review: {broken}" : broken,
-                $"{session}" + string.Concat(bills.Select(each => $"\n  {each}")))
+                $"{session}" + string.Concat(bills.Select(each => $"\n  {each}")),
+                session.Episode)
             : null;
     }
 }

@@ -44,16 +44,21 @@ internal sealed record TrueSession(
     private bool IsFailedAttempt =>
         Visit.Wh == 0 && (Visit.Seconds < FailedAttemptSeconds || Episode.Has(PowerCut));
 
-    /// <summary>Whether only a wrong clock shows the start, and so which tariff applies.</summary>
+    /// <summary>
+    /// Whether only a wrong clock shows the start, and so which tariff applies. A backend may also
+    /// ask about a card after an offline start, which looks like a clock that is behind.
+    /// </summary>
     private bool HidesStart => Episode.Has(ClockWrong, ClockJumps, ClockResets)
-        && (Episode.IsDelayed || (!Story.IsOcpp && Episode.Has(CachedCard)));
+        && (Episode.IsDelayed
+            || (!Story.IsOcpp && (Episode.Has(CachedCard) || Episode.ClockError < 0)));
 
     /// <summary>
     /// Whether the messages do not show how long the phases were. A clock that is set back looks
-    /// like a message that was delayed.
+    /// like a message that was delayed, and one that is behind contradicts the earlier statuses.
     /// </summary>
     private bool HidesTime => Story.IsOcpp && (Episode.Has(PowerCut)
-        || (Episode.Has(ClockJumps) && (Episode.IsDelayed || Episode.ClockJump < 0)));
+        || (Episode.Has(ClockJumps) && (Episode.IsDelayed || Episode.ClockJump < 0))
+        || (Episode.Has(ClockWrong) && Episode.IsDelayed && Episode.ClockError < 0));
 
     /// <summary>OCPP 1.6 shows why no energy flows only in statuses, which are not queued.
     /// </summary>
