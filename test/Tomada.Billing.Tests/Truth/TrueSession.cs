@@ -60,10 +60,17 @@ internal sealed record TrueSession(
         || (Episode.Has(ClockJumps) && (Episode.IsDelayed || Episode.ClockJump < 0))
         || (Episode.Has(ClockWrong) && Episode.IsDelayed && Episode.ClockError < 0));
 
-    /// <summary>OCPP 1.6 shows why no energy flows only in statuses, which are not queued.
+    /// <summary>
+    /// Whether a change of state may be missing. OCPP 1.6 does not queue its statuses, and in 2.0.1
+    /// any lost event may have been such a change.
     /// </summary>
-    private bool HidesPauses =>
-        Story.Protocol == Protocol.Ocpp16 && (Episode.IsDelayed || Episode.Has(GatewayRestarts));
+    private bool HidesPauses => Story.Protocol == Protocol.Ocpp16
+        ? Episode.IsDelayed || Episode.Has(GatewayRestarts)
+        : Story.IsOcpp && Episode.Has(LosesReadings);
+
+    /// <summary>Whether power may have been withheld between two readings with energy.</summary>
+    private bool HidesCharging => HidesPauses
+        && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld));
 
     /// <summary>Only a connected station shows that a car is still there, once a minute.</summary>
     private int ProvenLinger => Episode.IsDelayed || Episode.Has(GatewayRestarts)
@@ -93,10 +100,9 @@ internal sealed record TrueSession(
 
     private long ProvenAt(Prices prices)
     {
-        bool hidesResumption = HidesPauses && Visit.Phases.Any(each => each.Use == Use.Withheld);
         Prices proven = prices with
         {
-            PerChargingHour = HidesTime || hidesResumption ? 0 : prices.PerChargingHour,
+            PerChargingHour = HidesTime || HidesCharging ? 0 : prices.PerChargingHour,
             PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
         };
         return PriceOf(proven, Visit.Phases, ProvenLinger);
