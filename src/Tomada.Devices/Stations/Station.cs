@@ -90,7 +90,15 @@ public sealed class Station : IAsyncDisposable
     /// <param name="card">The id that the reader reported.</param>
     /// <param name="evse">The EVSE, if it is known.</param>
     /// <param name="ct">Cancels the request.</param>
-    public async Task<CardAnswer> AuthorizeAsync(string card, EvseId? evse, CancellationToken ct)
+    public Task<CardAnswer> AuthorizeAsync(string card, EvseId? evse, CancellationToken ct) =>
+        AuthorizeAsync(card, evse, isTap: true, ct);
+
+    /// <summary>
+    /// Does the same. Without a tap, it only checks the card of a past session, and keeps no
+    /// authorization, whose prices would apply to the card's next session.
+    /// </summary>
+    public async Task<CardAnswer> AuthorizeAsync(
+        string card, EvseId? evse, bool isTap, CancellationToken ct)
     {
         Timestamp deadline = Clock.WallNow.Plus(ClientLimits.AuthorizeTimeout);
         CardDecision decision =
@@ -106,7 +114,7 @@ public sealed class Station : IAsyncDisposable
             ? await socket.CheckAsync(reply, deadline.Since(Clock.WallNow), ct)
                 .ConfigureAwait(false)
             : new CardAnswer(at is null ? null : $"this station has no EVSE {at}");
-        if (answer.Why is null)
+        if (answer.Why is null && (isTap || reply.Secret is not null))
         {
             _cards.Add(accepted);
         }

@@ -27,6 +27,7 @@ internal enum OfferSource
     Station = 2,
     PowerLimit = 3,
     Staff = 4,
+    Clock = 5,
 }
 
 /// <summary>What one source shows from a time on, by the gateway's clock.</summary>

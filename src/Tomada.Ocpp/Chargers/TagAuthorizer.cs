@@ -43,7 +43,8 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
         }
 
         using CancellationTokenSource timeout = new(OcppLimits.TagAnswerMax, parts.Wall);
-        CardAnswer card = await AskAsync(tag, evses, timeout.Token).ConfigureAwait(false);
+        CardAnswer card =
+            await AskAsync(tag, evses, isTap: true, timeout.Token).ConfigureAwait(false);
         if (card.Why is not null && parts.Config.FreeCharging == true)
         {
             card = await AskForFreeAsync(evses, timeout.Token).ConfigureAwait(false);
@@ -61,7 +62,7 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
 
     /// <summary>Returns true if a card that started a transaction offline is valid.</summary>
     public async Task<bool> CheckAsync(string card, ChargerEvse evse, CancellationToken ct) =>
-        (await AskAsync(card, [evse], ct).ConfigureAwait(false)).Why is null;
+        (await AskAsync(card, [evse], isTap: false, ct).ConfigureAwait(false)).Why is null;
 
     /// <summary>Returns when a tag was accepted, if that was recently, and forgets it.</summary>
     public DateTimeOffset? Take(string tag)
@@ -99,7 +100,8 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
             ?? store.Active.LastOrDefault(each => each.Secret == text)?.Group;
     }
 
-    private async Task<CardAnswer> AskAsync(string tag, ChargerEvse[] evses, CancellationToken ct)
+    private async Task<CardAnswer> AskAsync(
+        string tag, ChargerEvse[] evses, bool isTap, CancellationToken ct)
     {
         if (!IsCard(tag))
         {
@@ -109,7 +111,7 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
         try
         {
             return await parts.Station
-                .AuthorizeAsync(tag, evses is [{ } only] ? only.Id : null, parts.Stopping)
+                .AuthorizeAsync(tag, evses is [{ } only] ? only.Id : null, isTap, parts.Stopping)
                 .WaitAsync(ct).ConfigureAwait(false);
         }
         catch (OperationCanceledException)

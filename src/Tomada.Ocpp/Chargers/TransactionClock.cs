@@ -21,6 +21,9 @@ internal sealed record ClockStep(TransactionClock Clock, DateTimeOffset At)
 
     /// <summary>Whether it is unknown how much time has passed since the last message.</summary>
     public bool IsUncertain { get; init; }
+
+    /// <summary>How much too early the previous message was placed.</summary>
+    public TimeSpan Gap { get; init; }
 }
 
 /// <summary>
@@ -54,7 +57,8 @@ internal sealed record TransactionClock(
 
     /// <summary>Converts a timestamp without learning from it.</summary>
     public DateTimeOffset TimeOf(DateTimeOffset? said, DateTimeOffset now) =>
-        said + Behind is { } at && at < now - OcppLimits.ClockSlack ? at : now;
+        // A guessed start still moves back, so a later time can lie in the future until then.
+        said + Behind is { } at && (IsGuess || at < now - OcppLimits.ClockSlack) ? at : now;
 
     /// <summary>Converts the timestamp of the next message.</summary>
     /// <param name="input">The message.</param>
@@ -83,7 +87,11 @@ internal sealed record TransactionClock(
         {
             return mayShift
                 ? new(Start(now, said, now) with { HasJumped = HasJumped }, now) { Shift = lag }
-                : Live(said, now, lag) with { IsUncertain = !(LiveAt >= input.ConnectedAt) };
+                : Live(said, now, lag) with
+                {
+                    IsUncertain = !(LiveAt >= input.ConnectedAt),
+                    Gap = lag,
+                };
         }
 
         return clock.Explain(input, said, lag, mayShift);

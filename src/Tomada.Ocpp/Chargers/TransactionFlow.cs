@@ -65,7 +65,8 @@ internal sealed class TransactionFlow(
     }
 
     /// <summary>Counts a reading. The caller saves the result.</summary>
-    public OcppTransaction Read(OcppTransaction before, MeterSample reading, DateTimeOffset at)
+    public OcppTransaction Read(
+        OcppTransaction before, MeterSample reading, DateTimeOffset at, bool isFault)
     {
         (OcppTransaction after, MeterSample? accepted) = Energy.Read(before, reading, at);
         LateReading last = before.Latest ?? new(before.StartedAt, 0);
@@ -75,7 +76,7 @@ internal sealed class TransactionFlow(
         bool isSame = next.FlowedWh == last.FlowedWh && at - last.At <= MeterLimits.SameMoment;
         return accepted is null || isSame
             ? after
-            : Draw(after, time.Split(after, next, isFault: false), accepted);
+            : Draw(after, time.Split(after, next, isFault), accepted);
     }
 
     /// <summary>Ends a transaction at the stop that the charging station has reported.</summary>

@@ -119,7 +119,9 @@ internal sealed class TransactionHandler
             started = started with { IsRefused = true, Secret = null, Card = null, IsFree = false };
         }
 
-        started = _time.WithLimit(_time.WithStatuses(started, DateTimeOffset.MinValue));
+        // A clock that was never set shows the same times after every boot.
+        DateTimeOffset since = started.Clock!.IsGuess ? _clock.BootedAt : DateTimeOffset.MinValue;
+        started = _time.WithLimit(_time.WithStatuses(started, since));
         _flow.Open(started);
         _parts.Starts.Remove(expected);
         return started;
@@ -242,7 +244,7 @@ internal sealed class TransactionHandler
 
         (OcppTransaction counted, DateTimeOffset at) =
             Step(transaction, stop.At, stop.Register, stop.IsOffline);
-        counted = Count(counted, stop.Readings, stop.At, at);
+        counted = Count(counted, stop.Readings, stop.At, at, stop.IsFault);
         TransactionEnd end = _flow.Energy.Finish(counted, stop, at) with { Key = stop.Key };
         if (transaction.Evse.Length == 0)
         {
@@ -326,10 +328,14 @@ internal sealed class TransactionHandler
         other.IsOpen && other.Evse == started.Evse && other.Connector != started.Connector
         && _connectors.StatusOf(other.Connector) is { IsCharging: true };
 
-    /// <summary>A failed attempt does not park, so that the driver can try again at once.</summary>
+    /// <summary>
+    /// A failed attempt does not park, so that the driver can try again at once. Neither does a
+    /// stop that got its earliest possible time, because the car may have charged until now.
+    /// </summary>
     private bool MayBeParked(OcppTransaction transaction, StopReport stop, TransactionEnd end) =>
         stop is { IsFault: false, HasLeft: false }
         && transaction is { IsRefused: false, IsLate: false }
+        && transaction.Clock is not { HasJumped: true, LiveAt: null }
         && end.FlowedWh >= OcppLimits.ParkingEnergyMinWh
         && !_clock.IsLate(end.At)
         && !_connectors.IsFree(transaction.Connector, transaction.ConnectorId);
@@ -340,12 +346,14 @@ internal sealed class TransactionHandler
 
     private OcppTransaction Count(
         OcppTransaction open, ImmutableArray<MeterSample> readings, DateTimeOffset? said,
-        DateTimeOffset at)
+        DateTimeOffset at,
+        bool isFault = false)
     {
         foreach ((MeterSample sample, DateTimeOffset time) in
             readings.Select(each => TransactionTime.Place(open, each, said, at)).ToArray())
         {
-            open = _flow.Read(open, sample, time);
+            // After a power cut, the final reading can be taken long after charging ended.
+            open = _flow.Read(open, sample, time, isFault && at - time <= MeterLimits.SameMoment);
         }
 
         return open with { HeardAt = Now };

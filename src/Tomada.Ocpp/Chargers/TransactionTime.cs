@@ -30,6 +30,13 @@ internal sealed class TransactionTime(
             after = after with { UncertainUntil = step.At };
         }
 
+        if (step.Gap > TimeSpan.Zero)
+        {
+            // The gap belongs to an earlier interval, which may have had another price.
+            after = after.With(old.LastAt, OfferSource.Clock, PowerOffer.Withheld)
+                .With(old.LastAt + step.Gap, OfferSource.Clock, PowerOffer.Offered);
+        }
+
         if (step.Clock.LiveAt == now && !isQueued)
         {
             clock.Compare(said);
@@ -37,7 +44,7 @@ internal sealed class TransactionTime(
 
         // A status that came after the clock's jump was put at the wrong time.
         bool hasJumped = step.Clock.Behind != old.Behind && step.Shift == TimeSpan.Zero;
-        return (hasJumped ? WithStatuses(after, before.HeardAt) : after, step.At);
+        return (hasJumped ? WithStatuses(after, before.HeardAt, old) : after, step.At);
     }
 
     /// <summary>Returns a sample of a message, as the meter needs it, and its time.</summary>
@@ -63,9 +70,15 @@ internal sealed class TransactionTime(
             : (sample with { At = null }, at - age);
     }
 
-    /// <summary>Applies the statuses that have arrived since a time.</summary>
-    public OcppTransaction WithStatuses(OcppTransaction open, DateTimeOffset since) => connectors
-        .Recent.Where(each => each.HeardAt >= since)
+    /// <summary>
+    /// Applies the statuses that have arrived since a time, except those that were on time by the
+    /// clock before a jump.
+    /// </summary>
+    public OcppTransaction WithStatuses(
+        OcppTransaction open, DateTimeOffset since, TransactionClock? before = null) => connectors
+        .Recent.Where(each => each.HeardAt >= since
+            && !(each.HeardAt - (each.Report.At + before?.Behind) is { } lag
+                && TransactionClock.IsSame(lag)))
         .Aggregate(open, (after, each) => WithStatus(after, each.Report, each.HeardAt));
 
     public static OcppTransaction WithStatus(
