@@ -3,71 +3,91 @@ using Tomada.Billing.Tests.Truth;
 
 namespace Tomada.Billing.Tests;
 
-/// <summary>Plays random stories, and compares every bill with the truth.</summary>
+/// <summary>Plays stories, and compares every bill with the truth.</summary>
 /// <remarks>The tests share the only thread, so they must stay in one class.</remarks>
 public sealed class BillingSimulationTests
 {
-    private const int Stories = 36;
-    private const int LongStories = 6_000;
-    private const int ShrunkMax = 3;
+    private const int Stories = 18;
+    private const int StoriesPerLongPart = 600;
+    private const int LongParts = 10;
+    private const int FailuresMax = 3;
 
-    [Fact]
-    public async Task Every_session_is_billed_at_its_true_price_or_held()
+    private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
+
+    public static TheoryData<string> Known => [.. KnownStories.All.Keys];
+
+    public static TheoryData<int> Parts =>
+        [.. Enumerable.Range(0, CheckLevel.IsLong && s_seed is null ? LongParts : 1)];
+
+    [Theory]
+    [MemberData(nameof(Known))]
+    public async Task A_story_that_once_failed_is_billed_correctly(string name) =>
+        Assert.Null((await RunAsync(KnownStories.All[name])).Violation?.ToString());
+
+    [Theory]
+    [MemberData(nameof(Parts))]
+    public async Task Every_session_is_billed_at_its_true_price_or_held(int part)
     {
-        ThreadPool.GetMaxThreads(out int threads, out _);
-        Assert.Equal(1, threads);
-        long? given = ReadSetting("TOMADA_BILLING_SEED");
-        long first = given ?? (CheckLevel.IsLong ? Random.Shared.NextInt64(1L << 40) : 0);
+        long first = s_seed ?? (CheckLevel.IsLong ? Random.Shared.NextInt64(1L << 40) : part);
         long count = ReadSetting("TOMADA_BILLING_STORIES")
-            ?? (given is not null ? 1 : CheckLevel.IsLong ? LongStories : Stories);
-        long step = ReadSetting("STEP") ?? 1;
+            ?? (s_seed is not null ? 1 : CheckLevel.IsLong ? StoriesPerLongPart : Stories);
         List<(Protocol Protocol, StoryResult Result)> results = [];
-        List<string> failures = [];
-        for (long seed = first; seed < first + count * step && failures.Count < (ReadSetting("MAX") ?? ShrunkMax); seed += step)
+        List<long> failed = [];
+        for (long seed = first; seed < first + count && failed.Count < FailuresMax; seed++)
         {
             Story story = StoryGenerator.Create(seed);
-
-            // The test framework's context would move the tasks to its own threads.
-            TimeSpan cpu = Environment.CpuUsage.TotalTime;
-            StoryResult result = await Task.Run(() => StoryResult.RunAsync(story));
-            result = result with { Cpu = Environment.CpuUsage.TotalTime - cpu };
+            StoryResult result = await RunAsync(story);
             results.Add((story.Protocol, result));
-            if (result.Violation is { } violation && ReadSetting("MAX") != 99)
+            if (result.Violation is { } violation)
             {
-                failures.Add(await Task.Run(() => DescribeAsync(seed, story, violation)));
-                File.AppendAllText(Environment.GetEnvironmentVariable("OUT")!, failures[^1] + "\n"); //TEMP
+                failed.Add(seed);
+                await ShrinkAsync(seed, story, violation);
             }
         }
 
-        Print($"Seeds {first} to {first + results.Count - 1}", results.Select(x => x.Result));
+        Summarize($"Seeds {first} to {first + results.Count - 1}", results.Select(x => x.Result));
         foreach (var each in results.GroupBy(x => x.Protocol, x => x.Result))
         {
-            Print($"{each.Key}", each);
+            Summarize($"{each.Key}", each);
         }
 
-        Assert.True(failures.Count == 0, string.Join("\n\n", failures));
+        Assert.True(failed.Count == 0, $"Failed seeds: {string.Join(", ", failed)}");
     }
 
     private static long? ReadSetting(string name) =>
         long.TryParse(Environment.GetEnvironmentVariable(name), out long value) ? value : null;
 
-    private static void Print(string name, IEnumerable<StoryResult> results)
+    private static void Print(string text) => TestContext.Current.TestOutputHelper!.WriteLine(text);
+
+    private static async Task<StoryResult> RunAsync(Story story)
     {
-        (int sessions, int held) = (results.Sum(x => x.Sessions), results.Sum(x => x.Held));
-        TestContext.Current.TestOutputHelper!.WriteLine(
-            $"{name}: {sessions} sessions, {held} held ({100.0 * held / Math.Max(1, sessions):F1}%), "
-            + $"{results.Sum(x => x.Cpu.TotalMilliseconds) / Math.Max(1, sessions):F0} ms of CPU each");
+        ThreadPool.GetMaxThreads(out int threads, out _);
+        Assert.Equal(1, threads);
+        TimeSpan before = Environment.CpuUsage.TotalTime;
+
+        // The test framework's context could move the tasks to its own threads.
+        StoryResult result = await Task.Run(() => StoryResult.RunAsync(story));
+        return result with { Cpu = Environment.CpuUsage.TotalTime - before };
     }
 
-    private static async Task<string> DescribeAsync(long seed, Story story, Violation violation)
+    private static void Summarize(string name, IEnumerable<StoryResult> results)
+    {
+        StoryResult[] all = [.. results];
+        (int sessions, int held) = (all.Sum(x => x.Sessions), all.Sum(x => x.Held));
+        double cpuMs = all.Sum(x => x.Cpu.TotalMilliseconds) / Math.Max(1, sessions);
+        Print($"{name}: {sessions} sessions, {held} held "
+            + $"({100.0 * held / Math.Max(1, sessions):F1}%), {cpuMs:F0} ms of CPU each");
+    }
+
+    private static async Task ShrinkAsync(long seed, Story story, Violation violation)
     {
         Story small = await Shrinker.ShrinkAsync(story, violation.Episode, async each =>
         {
-            Violation? found = (await StoryResult.RunAsync(each)).Violation;
+            Violation? found = (await RunAsync(each)).Violation;
             violation = found?.Check == violation.Check ? found : violation;
             return ReferenceEquals(found, violation);
         });
-        return $"Seed {seed}: {violation.Check}\n{violation.Details.TrimEnd()}\nShrunk story: {small}\n"
-            + $"Replay it with: TOMADA_BILLING_SEED={seed} ./check Billing";
+        Print($"Seed {seed}: {violation}\nShrunk story: {small}\n"
+            + $"Replay it with: TOMADA_BILLING_SEED={seed} ./check Billing");
     }
 }

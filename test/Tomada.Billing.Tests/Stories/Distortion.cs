@@ -36,6 +36,9 @@ internal enum Distortion
     /// <summary>The session ends with a power cut, and is reported after the restart.</summary>
     PowerCut,
 
+    /// <summary>After a power cut, the stop is never sent.</summary>
+    LosesStop,
+
     /// <summary>The connector is reported free only on request.</summary>
     LeavesSilently,
 
@@ -47,6 +50,9 @@ internal enum Distortion
 
     /// <summary>The whole session is sent again under another ID.</summary>
     ChangesIds,
+
+    /// <summary>The backend sends one charging period with the sums.</summary>
+    SumsPeriods,
 
     /// <summary>The backend sends a CDR and no session.</summary>
     OnlyCdr,

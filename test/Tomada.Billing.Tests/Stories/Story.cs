@@ -77,17 +77,20 @@ internal sealed record Episode(
     public int Seconds => Visits.Max(each => each.Offset + each.Seconds);
 
     /// <summary>The time without a car before the episode, in seconds.</summary>
-    public int Gap => DiceFor("gap").Of(10, 20, 60, 200);
+    public int Gap { get; init; } = DiceFor(Seed, "gap").Of(10, 20, 60, 200);
 
     /// <summary>How long after the end the delayed messages arrive, in seconds.</summary>
-    public int Delay => DiceFor("delay").Of(10, 30, 120, 900, 7_200, 30 * 3_600);
+    public int Delay { get; init; } = DiceFor(Seed, "delay").Of(10, 30, 120, 900, 7_200, 30 * 3_600);
 
     /// <summary>How far the clock is ahead if it is wrong, in seconds.</summary>
     public int ClockError =>
         DiceFor("clock").Of(-10_800, -3_600, -600, -150, -40, 40, 150, 600, 3_600, 7_200);
 
     /// <summary>How far the clock jumps ahead if it does, in seconds.</summary>
-    public int ClockJump => DiceFor("jump").Of(-3_600, -600, -90, 90, 600, 3_600);
+    public int ClockJump { get; init; } = DiceFor(Seed, "jump").Of(-3_600, -600, -90, 90, 600, 3_600);
+
+    /// <summary>The seconds at which things happen, where the seed does not decide.</summary>
+    public Dictionary<Distortion, int> Times { get; init; } = [];
 
     public bool IsDelayed => Has(Distortion.Offline, Distortion.LosesLink, Distortion.RegainsLink);
 
@@ -97,15 +100,18 @@ internal sealed record Episode(
         any.ToArray().Any(Distortions.Contains);
 
     /// <summary>Returns choices that stay the same while the story is shrunk.</summary>
-    public Dice DiceFor(string purpose) => new((long)(Dice.Hash(Seed, purpose) >> 1));
+    public Dice DiceFor(string purpose) => DiceFor(Seed, purpose);
 
     /// <summary>Returns the second at which something happens. No reading has that time.</summary>
-    public int TimeOf(Distortion what) =>
-        (DiceFor($"{what}").Int(0, 99) * Seconds / 1_000 * 10) + 5;
+    public int TimeOf(Distortion what) => Times.GetValueOrDefault(
+        what, (DiceFor($"{what}").Int(0, 99) * Seconds / 1_000 * 10) + 5);
 
     public override string ToString() =>
         $"After {Gap} s: " + string.Join(", ", Distortions.Select(Describe))
         + string.Concat(Visits.Select(each => $"\n    {each}"));
+
+    private static Dice DiceFor(long seed, string purpose) =>
+        new((long)(Dice.Hash(seed, purpose) >> 1));
 
     private string Describe(Distortion what) => what switch
     {

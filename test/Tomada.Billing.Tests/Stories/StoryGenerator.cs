@@ -17,12 +17,13 @@ internal static class StoryGenerator
 
     private static readonly Distortion[] s_ocpp =
     [
-        ClockWrong, ClockJumps, ClockResets, PowerCut, LeavesSilently, GatewayRestarts,
+        ClockWrong, ClockJumps, ClockResets, PowerCut, LosesStop, LeavesSilently, GatewayRestarts,
     ];
 
     private static readonly Distortion[] s_ocpi =
     [
         Overtaken, Reorders, ClockWrong, LacksIds, ReusesIds, ChangesIds, OnlyCdr, LosesCdr,
+        SumsPeriods,
     ];
 
     /// <summary>Pairs that no single fault produces. The second one is dropped.</summary>
@@ -81,6 +82,7 @@ internal static class StoryGenerator
             chosen.Add(dice.Of(Offline, Offline, LosesLink));
         }
 
+        chosen.UnionWith(chosen.Contains(LosesStop) ? [PowerCut] : []);
         foreach ((Distortion kept, Distortion dropped) in s_contradictions)
         {
             chosen.RemoveWhere(each => each == dropped && chosen.Contains(kept));

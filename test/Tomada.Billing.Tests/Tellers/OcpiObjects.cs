@@ -85,8 +85,7 @@ internal sealed class OcpiObjects(OcpiVersion version)
         cdr[IsOld ? "stop_date_time" : "end_date_time"] = Time(given.End);
         cdr["total_energy"] = visit.Wh / 1_000m;
         cdr["total_time"] = Hours(visit.Seconds);
-        cdr["total_parking_time"] =
-            Hours(visit.Phases.Where(each => each.Use == Use.Declining).Sum(each => each.Seconds));
+        cdr["total_parking_time"] = HoursOf(visit.Phases, Use.Declining);
         string amount = version == OcpiVersion.V230 ? "before_taxes" : "excl_vat";
         cdr["total_cost"] = IsOld ? cents / 100m : new JsonObject { [amount] = cents / 100m };
         if (!IsOld)
@@ -115,14 +114,20 @@ internal sealed class OcpiObjects(OcpiVersion version)
 
     private static decimal Hours(int seconds) => Math.Round(seconds / 3_600m, 4);
 
-    private static JsonObject Period(Phase phase, DateTimeOffset start)
+    private static decimal HoursOf(IEnumerable<Phase> phases, Use use) =>
+        Hours(phases.Where(each => each.Use == use).Sum(each => each.Seconds));
+
+    private static JsonObject Period(Phase[] phases, DateTimeOffset start)
     {
-        (string Type, decimal Volume)[] dimensions = phase.Use switch
-        {
-            Use.Charging => [("ENERGY", phase.Wh / 1_000m), ("TIME", Hours(phase.Seconds))],
-            Use.Declining => [("PARKING_TIME", Hours(phase.Seconds))],
-            _ => [("ENERGY", 0), ("TIME", 0), ("PARKING_TIME", 0)],
-        };
+        (string Type, decimal Volume)[] all =
+        [
+            ("ENERGY", phases.Sum(each => each.Wh) / 1_000m),
+            ("TIME", HoursOf(phases, Use.Charging)),
+            ("PARKING_TIME", HoursOf(phases, Use.Declining)),
+        ];
+
+        // Zeros are stated only for time that is free.
+        var dimensions = all.Where(each => each.Volume > 0 || all.All(x => x.Volume == 0));
         return new JsonObject
         {
             ["start_date_time"] = Time(start),
@@ -137,8 +142,9 @@ internal sealed class OcpiObjects(OcpiVersion version)
         JsonObject json = Create(id, now);
         json["currency"] = "BRL";
         json["auth_method"] = given.Reference is null ? "WHITELIST" : "AUTH_REQUEST";
-        json["charging_periods"] = ListOf(given.Visit.Phases.Take(phases).Select(
-            (each, i) => Period(each, given.Start.AddSeconds(given.Visit.SecondsAfter(i)))));
+        json["charging_periods"] = ListOf(given.Visit.Phases.Take(phases)
+            .Chunk(given.Episode.Has(Distortion.SumsPeriods) ? Math.Max(1, phases) : 1)
+            .Select((each, i) => Period(each, given.Start.AddSeconds(given.Visit.SecondsAfter(i)))));
         if (IsOld)
         {
             json["auth_id"] = given.Token["auth_id"]!.DeepClone();
@@ -154,7 +160,9 @@ internal sealed class OcpiObjects(OcpiVersion version)
 
 /// <summary>A session as the backend has recorded it, by its charging station's clock.</summary>
 internal sealed record BackendSession(
-    string Id, Visit Visit, DateTimeOffset Start, JsonNode Token, string? Reference, bool LacksIds)
+    string Id, Visit Visit, DateTimeOffset Start, JsonNode Token, string? Reference, Episode Episode)
 {
+    public bool LacksIds => Episode.Has(Distortion.LacksIds);
+
     public DateTimeOffset End => Start.AddSeconds(Visit.Seconds);
 }

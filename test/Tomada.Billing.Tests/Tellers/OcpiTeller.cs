@@ -110,7 +110,7 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
             session.Start + ClockError,
             _link.Tokens[card],
             reference,
-            Episode.Has(Distortion.LacksIds));
+            Episode);
     }
 
     private async Task SendSessionAsync(BackendSession known, int phases)

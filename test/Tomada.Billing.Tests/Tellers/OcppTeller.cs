@@ -185,7 +185,11 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
         Disconnect();
         await Network.Time.PassAsync(Episode.DiceFor("power").Of(20, 120, 900));
         (_hasRebooted, _statuses[evse]) = (true, "Available");
-        await SendStopAsync(session, _registers[evse], "PowerLoss");
+        if (!Episode.Has(Distortion.LosesStop))
+        {
+            await SendStopAsync(session, _registers[evse], "PowerLoss");
+        }
+
         await (wasOnline ? ReconnectAsync() : Task.CompletedTask);
     }
 

@@ -22,7 +22,10 @@ internal sealed record Bill(
 /// <param name="Check">Its name. A shrunk story must break the same check.</param>
 /// <param name="Details">The session and its bills.</param>
 /// <param name="Episode">The session's episode.</param>
-internal sealed record Violation(string Check, string Details, Episode? Episode = null);
+internal sealed record Violation(string Check, string Details, Episode? Episode = null)
+{
+    public override string ToString() => $"{Check}\n{Details}".TrimEnd();
+}
 
 /// <summary>Compares the bills with the truth.</summary>
 internal static class BillChecks

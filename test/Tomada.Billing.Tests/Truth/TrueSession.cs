@@ -34,7 +34,7 @@ internal sealed record TrueSession(
         (Story.IsOcpp ? 5 : 1) * Math.Max(Prices.PerChargingHour, Prices.PerParkingHour) / 3_600m);
 
     /// <summary>The price of the part that the messages prove.</summary>
-    public long Proven => IsFailedAttempt || (Visit.Wh == 0 && (HidesTime || HidesPauses))
+    public long Proven => IsFailedAttempt || LooksLikeFailedAttempt
         ? 0
         : (HidesStart ? Story.AllPrices : [Prices]).Min(ProvenAt) - Credit;
 
@@ -43,6 +43,14 @@ internal sealed record TrueSession(
 
     private bool IsFailedAttempt =>
         Visit.Wh == 0 && (Visit.Seconds < FailedAttemptSeconds || Episode.Has(PowerCut));
+
+    /// <summary>The phases whose energy a message certainly shows.</summary>
+    private IEnumerable<Phase> Metered => Episode.Has(PowerCut) && Episode.Has(LosesStop)
+        ? Visit.Phases.SkipLast(Episode.Has(LosesReadings) ? Visit.Phases.Length : 1)
+        : Visit.Phases;
+
+    private bool LooksLikeFailedAttempt => Metered.All(each => each.Wh == 0)
+        && (HidesTime || HidesPauses || (HidesStart && Episode.Has(CardBlockedAfter)));
 
     /// <summary>
     /// Whether only a wrong clock shows the start, and so which tariff applies. A backend may also
@@ -105,6 +113,6 @@ internal sealed record TrueSession(
             PerChargingHour = HidesTime || HidesCharging ? 0 : prices.PerChargingHour,
             PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
         };
-        return PriceOf(proven, Visit.Phases, ProvenLinger);
+        return PriceOf(proven, Metered, ProvenLinger);
     }
 }

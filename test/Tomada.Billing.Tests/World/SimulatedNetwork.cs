@@ -77,7 +77,6 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
         }
 
         sessions.ForEach(x => Add(x.Report.Evse, x.Start, x.Total.EnergyWh, null, x));
-        if (Environment.GetEnvironmentVariable("DUMP") is not null) File.AppendAllLines(Environment.GetEnvironmentVariable("OUT")!, Cpo.Store.List(new(), long.MaxValue, 500).Select(x => $"{x.Session.State} {x.Session.Report.StartedAt} {x.Session.Report.Reason} {x.Session.Report.Readings.Select(r => $"{r.At}/{r.EnergyWh}/{r.Time} ").Aggregate("", string.Concat)}")); //TEMP
         return bills;
 
         void Add(EvseId evse, Timestamp start, long wh, Cdr? cdr, CpoSession? session) =>

@@ -1,0 +1,55 @@
+using System.Collections.Immutable;
+using static Tomada.Billing.Tests.Stories.Distortion;
+
+namespace Tomada.Billing.Tests.Stories;
+
+/// <summary>Shrunk stories that once ended with a wrong bill.</summary>
+internal static class KnownStories
+{
+    private static readonly Prices s_prices = new(100, 1_800, 3_600, 50);
+    private static readonly Phase s_charging = new(Use.Charging, 130, 1_300);
+    private static readonly Phase s_declining = new(Use.Declining, 240);
+
+    public static Dictionary<string, Story> All { get; } = new()
+    {
+        ["the check of an offline card does not fix the price of its next session"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging], Offline),
+            Create([s_charging with { Wh = 900 }], PriceChangesBefore, CachedCard)),
+        ["a power cut during an outage is not charging time"] =
+            Tell(Protocol.Ocpp201, Create([s_charging], Offline, PowerCut)),
+        ["a clock that is set back does not turn parking into charging"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_declining, s_charging], ClockJumps) with { ClockJump = -90 }) with
+        {
+            Prices = s_prices with { PerParkingHour = 0 },
+        },
+        ["a clock jump does not move an earlier status"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging, s_declining], ClockJumps, LosesReadings) with
+            {
+                Seed = 1,
+                ClockJump = 90,
+                Times = new() { [ClockJumps] = 205 },
+            }),
+        ["a stop at its earliest possible time starts no parking"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging], ClockJumps, GatewayRestarts) with
+            {
+                ClockJump = 3_600,
+                Times = new() { [ClockJumps] = 15, [GatewayRestarts] = 85 },
+            }),
+        ["a present status does not cut a session of 1970"] =
+            Tell(Protocol.Ocpp201, Create([s_charging], Offline, ClockResets) with { Delay = 120 }),
+        ["a status from before the boot does not cut a session of 1970"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging with { Seconds = 60, Wh = 600 }], ClockResets),
+            Create([s_charging], Offline, ClockResets)),
+    };
+
+    private static Story Tell(Protocol protocol, params ImmutableArray<Episode> episodes) =>
+        new(protocol, s_prices, episodes);
+
+    private static Episode Create(ImmutableArray<Phase> phases, params Distortion[] distortions) =>
+        new(0, [new Visit(1, 1, 0, phases, 0)], [.. distortions]) { Gap = 20, Delay = 30 };
+}
