@@ -21,8 +21,11 @@ public sealed class BillingSimulationTests
 
     [Theory]
     [MemberData(nameof(Known))]
-    public async Task A_story_that_once_failed_is_billed_correctly(string name) =>
-        Assert.Null((await RunAsync(KnownStories.All[name])).Violation?.ToString());
+    public async Task A_story_that_once_failed_is_billed_correctly(string name)
+    {
+        Violation? violation = (await RunAsync(KnownStories.All[name])).Violation;
+        Assert.True(violation is null, $"{violation}");
+    }
 
     [Theory]
     [MemberData(nameof(Parts))]

@@ -18,7 +18,7 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
     {
         try
         {
-            await using SimulatedNetwork network = new();
+            await using SimulatedNetwork network = new(story.Drivers);
             await using Teller teller = Teller.Create(story.Protocol, network);
             StoryPlayer player = new(story, network, teller);
             await player.PlayAsync();
@@ -52,13 +52,12 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
         string problems =
             string.Join('\n', [.. notes, .. network.Log.Errors, .. teller.ListProblems()]);
         violation ??= problems.Length > 0 ? new("a problem remains", "") : null;
+        string details = $"{violation?.Details}\n{problems}";
         return new StoryResult(
-            sessions.Count,
-            held,
-            violation is null ? null : violation with { Details = $"{violation.Details}\n{problems}" });
+            sessions.Count, held, violation is null ? null : violation with { Details = details });
 
         Violation? Check(bool isReviewed) => sessions
-            .Select(each => BillChecks.Check(each, [.. bills[each]], isReviewed))
+            .Select(x => BillChecks.Check(x, [.. bills[x]], x.MayBeHeld(sessions), isReviewed))
             .FirstOrDefault(each => each is not null);
     }
 }

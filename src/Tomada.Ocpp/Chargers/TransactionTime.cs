@@ -96,12 +96,14 @@ internal sealed class TransactionTime(
         bool isOwn = status.Connector == open.Connector
             && (status.ConnectorId ?? open.ConnectorId) == (open.ConnectorId ?? status.ConnectorId);
 
-        // Some stations report the charging state just before the start.
+        // Some stations report the charging state just before the start. Any other status
+        // before the start shows that such a state belonged to the previous session.
         bool isSuspended = status.State is ConnectorState.Charging or ConnectorState.SuspendedEV
             or ConnectorState.SuspendedEVSE;
-        bool applies =
-            at > open.StartedAt || (isSuspended && open.StartedAt - at < OcppLimits.LiveFor);
-        return isOwn && applies ? open.With(at, OfferSource.Connector, offer) : open;
+        offer = at > open.StartedAt || isSuspended ? offer : PowerOffer.Offered;
+        return isOwn && open.StartedAt - at < OcppLimits.LiveFor
+            ? open.With(at, OfferSource.Connector, offer)
+            : open;
     }
 
     /// <summary>Applies the gateway's own power limit, whatever status the station shows for it.

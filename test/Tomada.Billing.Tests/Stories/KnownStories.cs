@@ -39,6 +39,10 @@ internal static class KnownStories
                 ClockJump = 3_600,
                 Times = new() { [ClockJumps] = 15, [GatewayRestarts] = 85 },
             }),
+        ["the last state of a session does not apply to the next one"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging with { Wh = 900 }, new(Use.Withheld, 20)]),
+            Create([s_charging], Offline)),
         ["a present status does not cut a session of 1970"] =
             Tell(Protocol.Ocpp201, Create([s_charging], Offline, ClockResets) with { Delay = 120 }),
         ["a status from before the boot does not cut a session of 1970"] = Tell(

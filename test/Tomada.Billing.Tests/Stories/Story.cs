@@ -80,14 +80,16 @@ internal sealed record Episode(
     public int Gap { get; init; } = DiceFor(Seed, "gap").Of(10, 20, 60, 200);
 
     /// <summary>How long after the end the delayed messages arrive, in seconds.</summary>
-    public int Delay { get; init; } = DiceFor(Seed, "delay").Of(10, 30, 120, 900, 7_200, 30 * 3_600);
+    public int Delay { get; init; } =
+        DiceFor(Seed, "delay").Of(10, 30, 120, 900, 7_200, 30 * 3_600);
 
     /// <summary>How far the clock is ahead if it is wrong, in seconds.</summary>
     public int ClockError =>
         DiceFor("clock").Of(-10_800, -3_600, -600, -150, -40, 40, 150, 600, 3_600, 7_200);
 
     /// <summary>How far the clock jumps ahead if it does, in seconds.</summary>
-    public int ClockJump { get; init; } = DiceFor(Seed, "jump").Of(-3_600, -600, -90, 90, 600, 3_600);
+    public int ClockJump { get; init; } =
+        DiceFor(Seed, "jump").Of(-3_600, -600, -90, 90, 600, 3_600);
 
     /// <summary>The seconds at which things happen, where the seed does not decide.</summary>
     public Dictionary<Distortion, int> Times { get; init; } = [];
@@ -131,12 +133,13 @@ internal sealed record Story(Protocol Protocol, Prices Prices, ImmutableArray<Ep
 {
     public const int Evses = 2;
 
-    public const int Drivers = 3;
-
     public static Distortion[] PriceChanges { get; } =
     [
         Distortion.PriceChangesBefore, Distortion.PriceChangesDuring, Distortion.PriceChangesAfter,
     ];
+
+    public IEnumerable<int> Drivers =>
+        Episodes.SelectMany(each => each.Visits).Select(each => each.Driver).Distinct();
 
     public bool IsOcpp => Protocol is Protocol.Ocpp16 or Protocol.Ocpp201;
 

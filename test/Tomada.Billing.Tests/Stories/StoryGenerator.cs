@@ -7,6 +7,7 @@ namespace Tomada.Billing.Tests.Stories;
 internal static class StoryGenerator
 {
     private const int Episodes = 12;
+    private const int Drivers = 3;
 
     private static readonly Distortion[] s_everywhere =
     [
@@ -53,22 +54,41 @@ internal static class StoryGenerator
             protocol,
             Prices.Draw(dice),
             [.. Dice.List(Episodes, () => CreateEpisode(dice, protocol))]);
-        if (!story.IsOcpp)
+        if (story.IsOcpp)
         {
-            return story;
+            bool pricesChange = dice.OneIn(2);
+            return Map((each, _) => Limit(each, pricesChange));
         }
 
-        // A queued start with a wrong but plausible time looks like a true one, and OCPP has no
-        // total to compare with. No node can find its tariff if that changes.
-        bool pricesChange = dice.OneIn(2);
-        return story with { Episodes = [.. story.Episodes.Select(Separate)] };
+        return protocol == Protocol.Ocpi211 || story.Episodes.Any(each => each.Has(LacksIds))
+            ? Map(SeparateCards)
+            : story;
 
-        Episode Separate(Episode each) => each with
-        {
-            Distortions = each.Distortions.Except(
-                !pricesChange ? Story.PriceChanges : each.IsDelayed ? [ClockWrong, ClockJumps] : []),
-        };
+        Story Map(Func<Episode, int, Episode> change) =>
+            story with { Episodes = [.. story.Episodes.Select(change)] };
     }
+
+    /// <summary>
+    /// A queued start with a wrong but plausible time looks like a true one, and OCPP has no total
+    /// to compare with. No node can find its tariff if that changes.
+    /// </summary>
+    private static Episode Limit(Episode episode, bool pricesChange) => episode with
+    {
+        Distortions = episode.Distortions.Except(pricesChange
+            ? episode.IsDelayed ? [ClockWrong, ClockJumps] : []
+            : Story.PriceChanges),
+    };
+
+    /// <summary>
+    /// Without IDs, the node takes two CDRs of one card and EVSE for one session if a wrong clock
+    /// makes them overlap. It lists the second, but staff cannot bill it.
+    /// </summary>
+    private static Episode SeparateCards(Episode episode, int index) => episode with
+    {
+        Visits = episode.Has(ClockWrong)
+            ? [.. episode.Visits.Select(x => x with { Driver = x.Driver + (10 * (index + 1)) })]
+            : episode.Visits,
+    };
 
     private static Episode CreateEpisode(Dice dice, Protocol protocol)
     {
@@ -94,7 +114,7 @@ internal static class StoryGenerator
         Visit second = CreateVisit(dice, mayLinger) with
         {
             Evse = (first.Evse % Story.Evses) + 1,
-            Driver = (first.Driver % Story.Drivers) + 1,
+            Driver = (first.Driver % Drivers) + 1,
             Offset = 10 * dice.Int(0, 20),
         };
         return new Episode(
@@ -103,7 +123,7 @@ internal static class StoryGenerator
 
     private static Visit CreateVisit(Dice dice, bool mayLinger)
     {
-        (int evse, int driver) = (dice.Int(1, Story.Evses), dice.Int(1, Story.Drivers));
+        (int evse, int driver) = (dice.Int(1, Story.Evses), dice.Int(1, Drivers));
         if (dice.OneIn(12))
         {
             return new Visit(evse, driver, 0, [new(Use.Declining, dice.Of(60, 240, 360, 600))], 0);

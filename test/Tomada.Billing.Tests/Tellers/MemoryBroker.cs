@@ -15,7 +15,8 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
 {
     private long _sequence;
 
-    public event Func<MqttApplicationMessageReceivedEventArgs, Task>? ApplicationMessageReceivedAsync;
+    public event Func<MqttApplicationMessageReceivedEventArgs, Task>?
+        ApplicationMessageReceivedAsync;
 
     public event Func<MqttClientDisconnectedEventArgs, Task>? DisconnectedAsync;
 
@@ -61,9 +62,10 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
             throw new IOException("The connection is closed.");
         }
 
-        if (UpTopic.TryParse(applicationMessage.Topic[station.UpPrefix.Length..], out UpTopic? topic)
+        byte[] payload = applicationMessage.Payload.ToArray();
+        if (UpTopic.TryParse(applicationMessage.Topic[station.UpPrefix.Length..], out var topic)
             && topic is UpTopic.Request { Op: var op }
-            && Envelope.TryDecode(applicationMessage.Payload.ToArray(), out Envelope? request, out _))
+            && Envelope.TryDecode(payload, out Envelope? request, out _))
         {
             await SendAsync(new DownTopic.Reply(op), await RespondAsync(op, request));
         }
@@ -74,8 +76,8 @@ internal sealed class MemoryBroker(SimulatedNetwork network, DeviceAddress stati
     public Task PingAsync(CancellationToken cancellationToken = default) => Task.CompletedTask;
 
     public Task SendEnhancedAuthenticationExchangeDataAsync(
-        MqttEnhancedAuthenticationExchangeData data, CancellationToken cancellationToken = default) =>
-        throw new NotSupportedException();
+        MqttEnhancedAuthenticationExchangeData data,
+        CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
     public Task<MqttClientUnsubscribeResult> UnsubscribeAsync(
         MqttClientUnsubscribeOptions options, CancellationToken cancellationToken = default) =>

@@ -17,7 +17,8 @@ internal sealed class MqttTeller(SimulatedNetwork network) : Teller(network)
     {
         if (phases == 0 && Asks())
         {
-            Assert.NotNull(await Network.Time.RunAsync(AuthorizeAsync(session, session.Number, null)));
+            Assert.NotNull(
+                await Network.Time.RunAsync(AuthorizeAsync(session, session.Number, null)));
         }
 
         bool isLast = phases == session.Visit.Phases.Length;
@@ -45,15 +46,17 @@ internal sealed class MqttTeller(SimulatedNetwork network) : Teller(network)
         Digest? authorization = _authorizations.TryGetValue(id, out Digest? known)
             ? known
             : await AuthorizeAsync(session, id, start);
-        IEnumerable<EnergyReading> readings = visit.Phases.Take(phases).Select((each, i) => new EnergyReading(
-            start.Plus(TimeSpan.FromSeconds(visit.SecondsAfter(i + 1))),
-            visit.WhAfter(i + 1),
-            each.Use switch
-            {
-                Use.Withheld => TimeUse.Unbilled,
-                Use.Declining => TimeUse.Parking,
-                _ => null,
-            }));
+        IEnumerable<EnergyReading> readings =
+            from done in Enumerable.Range(1, phases)
+            select new EnergyReading(
+                start.Plus(TimeSpan.FromSeconds(visit.SecondsAfter(done))),
+                visit.WhAfter(done),
+                visit.Phases[done - 1].Use switch
+                {
+                    Use.Withheld => TimeUse.Unbilled,
+                    Use.Declining => TimeUse.Parking,
+                    _ => null,
+                });
         SessionEndReason reason = session.Episode.Has(Distortion.PowerCut)
             ? SessionEndReason.Fault
             : SessionEndReason.Driver;

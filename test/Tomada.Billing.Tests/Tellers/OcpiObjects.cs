@@ -17,12 +17,17 @@ internal sealed class OcpiObjects(OcpiVersion version)
             ("ENERGY", prices.PerKwh), ("TIME", prices.PerChargingHour),
             ("PARKING_TIME", prices.PerParkingHour), ("FLAT", prices.PerSession),
         ];
+        var priced = components.Where(each => each.Cents > 0);
         JsonObject tariff = Create("T1", now);
         tariff["currency"] = "BRL";
         tariff["elements"] = new JsonArray(new JsonObject
         {
-            ["price_components"] = ListOf(components.Where(x => x.Cents > 0).Select(
-                x => new JsonObject { ["type"] = x.Type, ["price"] = x.Cents / 100m, ["step_size"] = 1 })),
+            ["price_components"] = ListOf(priced.Select(x => new JsonObject
+            {
+                ["type"] = x.Type,
+                ["price"] = x.Cents / 100m,
+                ["step_size"] = 1,
+            })),
         });
         return tariff;
     }
@@ -34,7 +39,8 @@ internal sealed class OcpiObjects(OcpiVersion version)
     {
         JsonObject location = Create("L1", now);
         location["publish"] = true;
-        (location["address"], location["city"], location["country"]) = ("BR-101", "Salvador", "BRA");
+        (location["address"], location["city"]) = ("BR-101", "Salvador");
+        location["country"] = "BRA";
         location["time_zone"] = "America/Bahia";
         location["coordinates"] =
             new JsonObject { ["latitude"] = "-12.970000", ["longitude"] = "-38.500000" };
@@ -131,8 +137,8 @@ internal sealed class OcpiObjects(OcpiVersion version)
         return new JsonObject
         {
             ["start_date_time"] = Time(start),
-            ["dimensions"] = ListOf(
-                dimensions.Select(x => new JsonObject { ["type"] = x.Type, ["volume"] = x.Volume })),
+            ["dimensions"] = ListOf(dimensions.Select(
+                x => new JsonObject { ["type"] = x.Type, ["volume"] = x.Volume })),
         };
     }
 
@@ -144,7 +150,7 @@ internal sealed class OcpiObjects(OcpiVersion version)
         json["auth_method"] = given.Reference is null ? "WHITELIST" : "AUTH_REQUEST";
         json["charging_periods"] = ListOf(given.Visit.Phases.Take(phases)
             .Chunk(given.Episode.Has(Distortion.SumsPeriods) ? Math.Max(1, phases) : 1)
-            .Select((each, i) => Period(each, given.Start.AddSeconds(given.Visit.SecondsAfter(i)))));
+            .Select((x, i) => Period(x, given.Start.AddSeconds(given.Visit.SecondsAfter(i)))));
         if (IsOld)
         {
             json["auth_id"] = given.Token["auth_id"]!.DeepClone();
@@ -160,7 +166,12 @@ internal sealed class OcpiObjects(OcpiVersion version)
 
 /// <summary>A session as the backend has recorded it, by its charging station's clock.</summary>
 internal sealed record BackendSession(
-    string Id, Visit Visit, DateTimeOffset Start, JsonNode Token, string? Reference, Episode Episode)
+    string Id,
+    Visit Visit,
+    DateTimeOffset Start,
+    JsonNode Token,
+    string? Reference,
+    Episode Episode)
 {
     public bool LacksIds => Episode.Has(Distortion.LacksIds);
 

@@ -30,8 +30,8 @@ internal sealed class Ocpp16Teller(SimulatedNetwork network) : OcppTeller(networ
         start["meterStart"] = registerWh;
         start["timestamp"] = OcpiObjects.Time(Now);
 
-        return SendAsync(async () =>
-            _ids[session.Number] = (int)(await CallAsync("StartTransaction", start))!["transactionId"]!);
+        return SendAsync(async () => _ids[session.Number] =
+            (int)(await CallAsync("StartTransaction", start))!["transactionId"]!);
     }
 
     protected override Task SendReadingAsync(TrueSession session, long registerWh, string? status)
@@ -60,7 +60,7 @@ internal sealed class Ocpp16Teller(SimulatedNetwork network) : OcppTeller(networ
         return SendAsync(Prepare("StopTransaction", session, stop));
     }
 
-    /// <summary>Some stations send -1 in messages that they queued before they had the ID.</summary>
+    /// <summary>Some stations send -1 in messages that they queued without the ID.</summary>
     private Func<Task> Prepare(string action, TrueSession session, JsonObject payload)
     {
         bool lacksId = Episode.Has(Distortion.LacksIds) && !_ids.ContainsKey(session.Number);

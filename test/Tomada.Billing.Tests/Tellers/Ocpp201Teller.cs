@@ -31,7 +31,8 @@ internal sealed class Ocpp201Teller(SimulatedNetwork network) : OcppTeller(netwo
         SendEventAsync(
             session, registerWh, ("Started", "Authorized"), new() { ["chargingState"] = status });
 
-    protected override Task SendReadingAsync(TrueSession session, long registerWh, string? status) =>
+    protected override Task SendReadingAsync(
+        TrueSession session, long registerWh, string? status) =>
         SendEventAsync(
             session,
             registerWh,
@@ -55,7 +56,8 @@ internal sealed class Ocpp201Teller(SimulatedNetwork network) : OcppTeller(netwo
             Episode.Has(Distortion.ReusesIds) ? $"{visit.Evse}-1" : $"T{session.Number}";
         (json["eventType"], json["triggerReason"]) = kind;
         json["timestamp"] = OcpiObjects.Time(Now);
-        json["seqNo"] = _sequences[session.Number] = _sequences.GetValueOrDefault(session.Number, -1) + 1;
+        json["seqNo"] = _sequences[session.Number] =
+            _sequences.GetValueOrDefault(session.Number, -1) + 1;
         json["offline"] = !IsOnline;
         json["transactionInfo"] = info;
         json["evse"] = new JsonObject { ["id"] = visit.Evse, ["connectorId"] = 1 };
@@ -65,6 +67,7 @@ internal sealed class Ocpp201Teller(SimulatedNetwork network) : OcppTeller(netwo
             ["sampledValue"] = new JsonArray(new JsonObject { ["value"] = registerWh }),
         });
         return SendAsync(
-            () => CallAsync("TransactionEvent", json), mayBeLost: kind.Trigger == "MeterValuePeriodic");
+            () => CallAsync("TransactionEvent", json),
+            mayBeLost: kind.Trigger == "MeterValuePeriodic");
     }
 }

@@ -165,8 +165,10 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
     {
         if (Asks())
         {
-            JsonNode? result = await Network.Time.RunAsync(CallAsync("Authorize", DescribeCard(card)));
-            Assert.Equal("Accepted", $"{(result?["idTagInfo"] ?? result?["idTokenInfo"])?["status"]}");
+            JsonNode? result =
+                await Network.Time.RunAsync(CallAsync("Authorize", DescribeCard(card)));
+            JsonNode? info = result?["idTagInfo"] ?? result?["idTokenInfo"];
+            Assert.Equal("Accepted", $"{info?["status"]}");
         }
     }
 

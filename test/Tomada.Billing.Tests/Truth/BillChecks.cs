@@ -38,6 +38,7 @@ internal static class BillChecks
             each.Visit.Evse != bill.Evse,
             (bill.Wh > 0 && each.Visit.Wh != bill.Wh ? 1 : 0)
                 + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
+            bill.Wh == 0 && each.Start != bill.Start && each.Start + each.ClockError != bill.Start,
             each.Visit.Wh != bill.Wh,
             (each.Start - bill.Start).Duration()))!);
 
@@ -49,14 +50,16 @@ internal static class BillChecks
     /// <summary>Returns the first check that a session's bills break, or null.</summary>
     /// <param name="session">The truth.</param>
     /// <param name="bills">Its bills.</param>
+    /// <param name="mayBeHeld">Whether its messages leave a doubt.</param>
     /// <param name="isReviewed">Whether staff have entered the truth.</param>
-    public static Violation? Check(TrueSession session, Bill[] bills, bool isReviewed)
+    public static Violation? Check(
+        TrueSession session, Bill[] bills, bool mayBeHeld, bool isReviewed)
     {
         Bill[] cdrs = Array.FindAll(bills, each => each.Cents > 0);
         long billed = cdrs.Sum(each => each.Cents!.Value);
         bool hasReview = bills.Any(each => each.Review is not null);
         bool isHeld = IsHeld(session, bills);
-        bool isInDoubt = session.MayBeHeld || session.Episode.Has(Distortion.ChangesIds);
+        bool isInDoubt = mayBeHeld || session.Episode.Has(Distortion.ChangesIds);
         (bool IsBroken, string Check)[] checks =
         [
             (cdrs.Length > 1, "billed twice"),
@@ -65,7 +68,7 @@ internal static class BillChecks
             ((isReviewed || !isHeld) && billed < session.Proven - session.Tolerance,
                 billed == 0 ? "neither billed nor held" : "billed too little"),
             (isReviewed && hasReview, "still in review"),
-            (isHeld && !session.MayBeHeld, "held although the messages determine the price"),
+            (isHeld && !mayBeHeld, "held although the messages determine the price"),
             (hasReview && !isInDoubt, "in review without a doubt"),
         ];
         return checks.FirstOrDefault(each => each.IsBroken).Check is { } broken

@@ -18,8 +18,13 @@ internal sealed record TrueSession(
     int Number, Story Story, Episode Episode, Visit Visit, DateTimeOffset Start, Prices Prices)
 {
     private const int FailedAttemptSeconds = 300;
+    private const int GainSecondsMax = 120;
 
     public DateTimeOffset End => Start.AddSeconds(Visit.Seconds);
+
+    /// <summary>How far its charging station's clock is ahead at the start.</summary>
+    public TimeSpan ClockError =>
+        TimeSpan.FromSeconds(Episode.Has(ClockWrong) ? Episode.ClockError : 0);
 
     /// <summary>The price by the tariff.</summary>
     public long Price => IsFailedAttempt ? 0 : PriceOf(Prices, Visit.Phases, Visit.Lingers);
@@ -38,8 +43,13 @@ internal sealed record TrueSession(
         ? 0
         : (HidesStart ? Story.AllPrices : [Prices]).Min(ProvenAt) - Credit;
 
-    /// <summary>Whether the messages leave a doubt that a person may have to resolve.</summary>
-    public bool MayBeHeld => HidesTime || HidesStart;
+    /// <summary>The time that it may seem to take up. A wrong clock can make sessions overlap.
+    /// </summary>
+    private (DateTimeOffset From, DateTimeOffset Until) Reach => Story.IsOcpp && !HidesStart
+        ? (Start, End)
+        : (new[] { Start, Start + ClockError }.Min(), new[] { End, End + ClockError }.Max());
+
+    private bool HasOutage => Episode.IsDelayed || Episode.Has(GatewayRestarts);
 
     private bool IsFailedAttempt =>
         Visit.Wh == 0 && (Visit.Seconds < FailedAttemptSeconds || Episode.Has(PowerCut));
@@ -65,7 +75,7 @@ internal sealed record TrueSession(
     /// like a message that was delayed, and one that is behind contradicts the earlier statuses.
     /// </summary>
     private bool HidesTime => Story.IsOcpp && (Episode.Has(PowerCut)
-        || (Episode.Has(ClockJumps) && (Episode.IsDelayed || Episode.ClockJump < 0))
+        || (Episode.Has(ClockJumps) && (HasOutage || Episode.ClockJump < 0))
         || (Episode.Has(ClockWrong) && Episode.IsDelayed && Episode.ClockError < 0));
 
     /// <summary>
@@ -73,7 +83,7 @@ internal sealed record TrueSession(
     /// any lost event may have been such a change.
     /// </summary>
     private bool HidesPauses => Story.Protocol == Protocol.Ocpp16
-        ? Episode.IsDelayed || Episode.Has(GatewayRestarts)
+        ? HasOutage
         : Story.IsOcpp && Episode.Has(LosesReadings);
 
     /// <summary>Whether power may have been withheld between two readings with energy.</summary>
@@ -81,7 +91,7 @@ internal sealed record TrueSession(
         && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld));
 
     /// <summary>Only a connected station shows that a car is still there, once a minute.</summary>
-    private int ProvenLinger => Episode.IsDelayed || Episode.Has(GatewayRestarts)
+    private int ProvenLinger => HasOutage
         ? 0
         : Math.Max(0, Visit.Lingers - (Episode.Has(LeavesSilently) ? 120 : 0));
 
@@ -102,6 +112,12 @@ internal sealed record TrueSession(
         return (long)Math.Round(cents, MidpointRounding.AwayFromZero);
     }
 
+    /// <summary>Returns whether the messages leave a doubt that a person may have to resolve.
+    /// </summary>
+    public bool MayBeHeld(IEnumerable<TrueSession> all) => HidesTime || HidesStart
+        || all.Any(other => other != this && other.Visit.Evse == Visit.Evse
+            && other.Reach.From < Reach.Until && Reach.From < other.Reach.Until);
+
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
         + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven}, {Prices})";
@@ -113,6 +129,10 @@ internal sealed record TrueSession(
             PerChargingHour = HidesTime || HidesCharging ? 0 : prices.PerChargingHour,
             PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
         };
-        return PriceOf(proven, Metered, ProvenLinger);
+
+        // A queued time slightly in the future looks like a clock that gained during the session.
+        int lost = Story.IsOcpp && HidesStart && Episode.Has(ClockWrong) ? GainSecondsMax : 0;
+        return PriceOf(proven, Metered, ProvenLinger)
+            - (lost * Math.Max(proven.PerChargingHour, proven.PerParkingHour) / 3_600);
     }
 }

@@ -1,5 +1,4 @@
 using Tomada.Api.Control;
-using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Charging;
 using Tomada.Ledger;
@@ -14,13 +13,13 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 {
     private const string MemoryFolder = "/dev/shm";
 
-    public SimulatedNetwork()
+    public SimulatedNetwork(IEnumerable<int> drivers)
     {
         Database.LongWork = TaskCreationOptions.None;
         Ledger = new LocalLedger(EmspId, Rules.Default, Time.Clock, CpoId);
         Calls = new MemoryCalls(Time.Clock);
         (CpoNode, EmspNode) = (new(this, CpoId), new(this, EmspId));
-        for (int driver = 1; driver <= Story.Drivers; driver++)
+        foreach (int driver in drivers)
         {
             EmspNode.Cards.Add(new AddCardRequest(CardOf(driver), Driver: $"{driver}"));
         }
@@ -49,7 +48,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     public CpoService Cpo => CpoNode.Cpo;
 
-    public static string CardOf(int driver) => $"04C0FFEE00000{driver}";
+    public static string CardOf(int driver) => $"04C0FFEE000{driver:D3}";
 
     public static EvseId EvseOf(int number) => new(CpoId, $"e{number}");
 
@@ -83,7 +82,8 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
             bills.Add(new Bill(
                 $"{evse}"[^1] - '0',
                 (cdr?.Session.Leg ?? session!.Voucher?.Leg) is { } leg
-                    ? EmspNode.Emsp.Find(leg)?.Driver?[0] - '0'
+                    && int.TryParse(EmspNode.Emsp.Find(leg)?.Driver, out int driver)
+                    ? driver
                     : null,
                 DateTimeOffset.FromUnixTimeMilliseconds(start.UnixMs),
                 wh,
