@@ -12,6 +12,7 @@ namespace Tomada.Billing.Tests;
 internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller teller)
 {
     private const int SettleSeconds = 200;
+    private const int SilenceSeconds = 13 * 3_600;
     private const int CdrWaitSeconds = 8 * 24 * 3_600;
 
     private Prices _prices = story.Prices;
@@ -33,7 +34,8 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
         await teller.ReconnectAsync();
         await WaitAsync(SettleSeconds);
         teller.Disconnect();
-        await WaitAsync(story.Episodes.Any(each => each.Has(LosesCdr)) ? CdrWaitSeconds : 3_600);
+        await WaitAsync(
+            story.Episodes.Any(each => each.Has(LosesCdr)) ? CdrWaitSeconds : SilenceSeconds);
     }
 
     /// <summary>Waits until a whole second, because protocols have no finer times.</summary>

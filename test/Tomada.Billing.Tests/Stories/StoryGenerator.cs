@@ -9,6 +9,8 @@ internal static class StoryGenerator
     private const int Episodes = 12;
     private const int Drivers = 3;
 
+    private static readonly Distortion[] s_none = [];
+
     private static readonly Distortion[] s_everywhere =
     [
         CachedCard, Offline, LosesLink, RegainsLink, Repeats, LosesReadings, PriceChangesBefore,
@@ -69,15 +71,21 @@ internal static class StoryGenerator
     }
 
     /// <summary>
-    /// A queued start with a wrong but plausible time looks like a true one, and OCPP has no total
-    /// to compare with. No node can find its tariff if that changes.
+    /// A queued time that is wrong but plausible looks like a true one, and OCPP has no total to
+    /// compare with. No node can then find the tariff of the start, or notice a jump ahead.
     /// </summary>
-    private static Episode Limit(Episode episode, bool pricesChange) => episode with
+    private static Episode Limit(Episode episode, bool pricesChange)
     {
-        Distortions = episode.Distortions.Except(pricesChange
-            ? episode.IsDelayed ? [ClockWrong, ClockJumps] : []
-            : Story.PriceChanges),
-    };
+        bool mayLookTrue = episode.Has(ClockWrong, ClockResets, PowerCut)
+            || episode.ClockJump < episode.Delay + episode.Seconds + 300;
+        Distortion[] dropped =
+        [
+            .. pricesChange ? [] : Story.PriceChanges,
+            .. episode.IsDelayed && pricesChange ? [ClockWrong, ClockJumps] : s_none,
+            .. episode.IsDelayed && episode.ClockJump > 0 && mayLookTrue ? [ClockJumps] : s_none,
+        ];
+        return episode with { Distortions = episode.Distortions.Except(dropped) };
+    }
 
     /// <summary>
     /// Without IDs, the node takes two CDRs of one card and EVSE for one session if a wrong clock

@@ -48,7 +48,8 @@ internal sealed class Ocpp16Teller(SimulatedNetwork network) : OcppTeller(networ
 
         // Without a reading or a status, no message would show that charging paused.
         return SendAsync(
-            Prepare("MeterValues", session, values), mayBeLost: status is null || IsOnline);
+            Prepare("MeterValues", session, values),
+            mayBeLost: status is null || !Episode.IsDelayed);
     }
 
     protected override Task SendStopAsync(TrueSession session, long registerWh, string reason)

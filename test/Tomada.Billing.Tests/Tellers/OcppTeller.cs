@@ -130,6 +130,9 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
             _hasRebooted ? CallAsync("BootNotification", Boot) : CallAsync("Heartbeat", []));
         _hasRebooted = false;
         await base.ReconnectAsync();
+
+        // The gateway orders messages by their arrival, and real ones never arrive at one instant.
+        await Network.Time.PassUntilAsync(Network.Time.Now.AddMilliseconds(1));
         for (int evse = 1; evse <= Story.Evses; evse++)
         {
             await Network.Time.RunAsync(SendStatusAsync(evse));

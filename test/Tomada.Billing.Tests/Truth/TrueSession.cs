@@ -90,10 +90,13 @@ internal sealed record TrueSession(
     private bool HidesCharging => HidesPauses
         && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld));
 
-    /// <summary>Only a connected station shows that a car is still there, once a minute.</summary>
+    /// <summary>
+    /// Only a connected station shows that a car is still there, once a minute. A status just after
+    /// a request looks like its response, which does not show when the car left.
+    /// </summary>
     private int ProvenLinger => HasOutage
         ? 0
-        : Math.Max(0, Visit.Lingers - (Episode.Has(LeavesSilently) ? 120 : 0));
+        : Math.Max(0, Visit.Lingers - (Episode.Has(LeavesSilently) ? 120 : 10));
 
     public static long PriceOf(Prices prices, IEnumerable<Phase> phases, int lingers = 0)
     {
