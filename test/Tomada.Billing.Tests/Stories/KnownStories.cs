@@ -20,7 +20,11 @@ internal static class KnownStories
             Tell(Protocol.Ocpp201, Create([s_charging], Offline, PowerCut)),
         ["a clock that is set back does not turn parking into charging"] = Tell(
             Protocol.Ocpp16,
-            Create([s_declining, s_charging], ClockJumps) with { ClockJump = -90 }) with
+            Create([s_declining, s_charging], ClockJumps) with
+            {
+                ClockJump = -90,
+                Times = new() { [ClockJumps] = 95 },
+            }) with
         {
             Prices = s_prices with { PerParkingHour = 0 },
         },

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Tomada.Ocpp;
 using Tomada.Testing.Driver;
 
 namespace Tomada.Billing.Tests.Stories;

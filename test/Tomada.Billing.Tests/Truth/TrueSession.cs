@@ -1,5 +1,4 @@
 using Tomada.Billing.Tests.Stories;
-using Tomada.Node.Common.Work;
 using static Tomada.Billing.Tests.Stories.Distortion;
 
 namespace Tomada.Billing.Tests.Truth;
