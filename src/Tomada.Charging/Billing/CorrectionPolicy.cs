@@ -11,6 +11,8 @@ public sealed record Objection(string Why, string Portuguese);
 /// <summary>Checks the values with which staff bill a session.</summary>
 public static class CorrectionPolicy
 {
+    public const string NotAccepted = "did not accept it";
+
     /// <summary>Checks that a session's times and energy can be priced.</summary>
     public static Objection? CheckRange(CpoSession session, Timestamp now)
     {
@@ -47,7 +49,9 @@ public static class CorrectionPolicy
     /// <param name="state">The ledger.</param>
     /// <param name="session">The priced session.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy, which may then be 0.</param>
-    public static Objection? CheckPrice(LedgerState state, CpoSession session, bool isEnergyGiven)
+    /// <param name="amount">The amount that staff named now.</param>
+    public static Objection? CheckPrice(
+        LedgerState state, CpoSession session, bool isEnergyGiven, Money? amount)
     {
         bool isTimeBilled = isEnergyGiven || EndPolicy.HasBillableTime(session);
         if (session.Total.EnergyWh == 0 && !(isTimeBilled && session.Cost?.Amount > 0))
@@ -57,7 +61,7 @@ public static class CorrectionPolicy
                 "A sessão ficaria sem energia. Informe a energia ou dê baixa nela.");
         }
 
-        return session.Corrected?.Amount is { } amount ? CheckAmount(state, session, amount) : null;
+        return amount is { } given ? CheckAmount(state, session, given) : null;
     }
 
     /// <summary>Checks that the session's own authorization covers it.</summary>
@@ -119,7 +123,7 @@ public static class CorrectionPolicy
     {
         Decided = null,
         Correction = null,
-        Review = $"{session.Request!.Home} did not accept it: {why}",
+        Review = $"{session.Request!.Home} {NotAccepted}: {why}",
     };
 
     private static Objection? CheckAmount(LedgerState state, CpoSession session, Money amount)

@@ -193,6 +193,14 @@ public sealed record CpoSession(
     /// <summary>Returns whether it is an ad hoc session of the CPO's own driver.</summary>
     public bool IsOffLedger(CompanyId self) => Home == self && Leg is null;
 
+    /// <summary>Lists it for review because of news that staff lacked. A request that waits for
+    /// the eMSP is withdrawn, because its values may be wrong.</summary>
+    public CpoSession Revisit(string why) => this with
+    {
+        Review = why,
+        Correction = Corrected is { } known ? known with { Request = null } : null,
+    };
+
     /// <summary>Returns the name that staff see.</summary>
     public static string NameOf(CpoState state) =>
         state == CpoState.WrittenOff ? "written-off" : state.ToString().ToLowerInvariant();
@@ -222,8 +230,16 @@ public sealed record CpoSession(
                 .Select(each => each with { At = new(each.At.UnixMs + shiftMs) }),
         ];
         EnergyReading[] all = [.. moved.Where(each => each.At <= end.At)];
-        end = end with { Time = moved.FirstOrDefault(each => each.At >= end.At)?.Time ?? end.Time };
+        EnergyReading? next = moved.FirstOrDefault(each => each.At >= end.At);
+        end = end with { Time = next?.Time ?? end.Time };
         long reportedWh = all.Length == 0 ? 0 : all.Max(each => each.EnergyWh);
+        if (all is [.., var last] && next?.At > end.At && next.EnergyWh > reportedWh)
+        {
+            // Staff cut the session while energy flowed, which must not look like parking.
+            reportedWh += Math.Max(1, (long)((Int128)(next.EnergyWh - reportedWh)
+                * (end.At.UnixMs - last.At.UnixMs) / (next.At.UnixMs - last.At.UnixMs)));
+        }
+
         List<EnergyReading> kept = [];
         foreach (EnergyReading each in reportedWh == 0 && end.EnergyWh > 0 ? [] : all)
         {

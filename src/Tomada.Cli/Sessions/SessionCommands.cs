@@ -1,8 +1,10 @@
 using System.CommandLine;
+using System.Globalization;
 using Tomada.Api.Control;
 using Tomada.Cli.Clearing;
 using Tomada.Cli.Publish;
 using Tomada.Common;
+using Tomada.Demo.Cars;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Sessions;
@@ -33,7 +35,8 @@ internal static class SessionCommands
 
         The node prices the session under its tariff. If the session has a charge detail record
         (CDR), the node replaces it. If no voucher covers the session, add --card or --payer: the
-        eMSP's staff are then asked to accept it.
+        eMSP's staff are then asked to accept it. If you give any value, the others keep your
+        earlier corrections.
 
         Example: tomada session bill 3f9c21ab --data aratu --energy-wh 18400
         """;
@@ -87,13 +90,17 @@ internal static class SessionCommands
     {
         HelpName = "Wh",
         Description = "The energy to bill, in Wh. Default: the energy that the station reported.",
+        CustomParser = result => OptionValue.Parse<long?>(result, text =>
+            long.TryParse(text, CultureInfo.InvariantCulture, out long wh)
+                ? wh
+                : throw new FormatException($"'{text}' is not a whole number of Wh, such as 600.")),
     };
 
     private static readonly Option<Timestamp?> s_end = CdrsCommand.Day(
         "--end", "The end, as an ISO 8601 time. Default: the time of the last reading.");
 
     private static readonly Option<Timestamp?> s_start = CdrsCommand.Day(
-        "--start", "The start, as an ISO 8601 time. Default: the session's present start.");
+        "--start", "The start, as an ISO 8601 time. Default: the reported start.");
 
     private static readonly Option<string?> s_amount = new("--amount")
     {
