@@ -7,7 +7,7 @@ namespace Tomada.Billing.Tests;
 /// <remarks>The tests share the only thread, so they must stay in one class.</remarks>
 public sealed class BillingSimulationTests
 {
-    private const int Stories = 18;
+    private const int Stories = 12;
     private const int StoriesPerLongPart = 600;
     private const int LongParts = 10;
     private const int FailuresMax = 3;

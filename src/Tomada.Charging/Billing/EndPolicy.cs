@@ -14,6 +14,9 @@ public sealed record EndChecks(
     Func<EvseId, long, ImmutableArray<SignedValue>, string?> CheckSigned,
     Func<Offer, TariffContent>? FindTariff = null)
 {
+    /// <summary>Returns whether an earlier start could have given it another tariff.</summary>
+    public Func<bool> HadOtherTariff { get; init; } = () => false;
+
     /// <summary>Returns whether other times could give the session another price.</summary>
     public bool DependsOnTime(CpoSession session) => FindTariff?.Invoke(session.Offer!) switch
     {
@@ -168,7 +171,8 @@ public static class EndPolicy
             return $"the energy is in doubt: the readings fall to {energyWh} Wh";
         }
 
-        if (session.Report.TimeDoubt is { } time && checks.DependsOnTime(session))
+        if (session.Report.TimeDoubt is { } time
+            && (checks.DependsOnTime(session) || checks.HadOtherTariff()))
         {
             return $"the time is in doubt: {time}";
         }

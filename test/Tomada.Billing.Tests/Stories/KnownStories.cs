@@ -47,6 +47,13 @@ internal static class KnownStories
             Protocol.Ocpp16,
             Create([s_charging with { Wh = 900 }, new(Use.Withheld, 20)]),
             Create([s_charging], Offline)),
+        ["a session of 1970 does not get a tariff that is newer than it"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging], Offline, ClockResets, PriceChangesAfter) with
+            {
+                Delay = 900,
+                NewPrices = new(900, 0, 0, 0),
+            }),
         ["a present status does not cut a session of 1970"] =
             Tell(Protocol.Ocpp201, Create([s_charging], Offline, ClockResets) with { Delay = 120 }),
         ["a status from before the boot does not cut a session of 1970"] = Tell(

@@ -83,8 +83,8 @@ internal sealed record Episode(
         DiceFor(Seed, "delay").Of(10, 30, 120, 900, 7_200, 30 * 3_600);
 
     /// <summary>How far the clock is ahead if it is wrong, in seconds.</summary>
-    public int ClockError =>
-        DiceFor("clock").Of(-10_800, -3_600, -600, -150, -40, 40, 150, 600, 3_600, 7_200);
+    public int ClockError { get; init; } =
+        DiceFor(Seed, "clock").Of(-10_800, -3_600, -600, -150, -40, 40, 150, 600, 3_600, 7_200);
 
     /// <summary>How far the clock jumps ahead if it does, in seconds.</summary>
     public int ClockJump { get; init; } =
@@ -93,9 +93,13 @@ internal sealed record Episode(
     /// <summary>The seconds at which things happen, where the seed does not decide.</summary>
     public Dictionary<Distortion, int> Times { get; init; } = [];
 
+    /// <summary>The tariff after a change, if the seed does not decide it.</summary>
+    public Prices? NewPrices { get; init; }
+
     public bool IsDelayed => Has(Distortion.Offline, Distortion.LosesLink, Distortion.RegainsLink);
 
-    public Prices PricesAfter(Distortion change) => Prices.Draw(DiceFor($"prices {change}"));
+    public Prices PricesAfter(Distortion change) =>
+        NewPrices ?? Prices.Draw(DiceFor($"prices {change}"));
 
     public bool Has(params ReadOnlySpan<Distortion> any) =>
         any.ToArray().Any(Distortions.Contains);

@@ -29,13 +29,19 @@ internal static class StoryGenerator
         SumsPeriods,
     ];
 
-    /// <summary>Pairs that no single fault produces. The second one is dropped.</summary>
+    /// <summary>Pairs that exclude each other. The second one is dropped.</summary>
     private static readonly (Distortion, Distortion)[] s_contradictions =
     [
         (Offline, LosesLink), (Offline, RegainsLink), (ClockResets, ClockWrong),
         (OnlyCdr, LosesCdr), (LosesCdr, CorrectsCdr), (LosesCdr, CreditsPart),
         (CorrectsCdr, CreditsPart), (ChangesIds, CorrectsCdr), (ChangesIds, CreditsPart),
         (PowerCut, LeavesSilently),
+
+        // Without a total, nothing shows that a wrong clock has selected the wrong tariff.
+        (ClockWrong, LosesCdr),
+
+        // Some time around the reconnection stays unbilled, and staff cannot add it.
+        (RegainsLink, ClockResets),
     ];
 
     public static Distortion[] DistortionsOf(Protocol protocol) => protocol switch

@@ -2,7 +2,6 @@ using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
 using Tomada.DeviceApi;
-using Tomada.Ledger;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
 

@@ -13,9 +13,13 @@ namespace Tomada.Billing.Tests.Truth;
 internal sealed record Bill(
     int Evse, int? Driver, DateTimeOffset Start, long Wh, long? Cents, string? Review, string? Id)
 {
+    /// <summary>The session's state at the CPO. It only explains a failure.</summary>
+    public string State { get; init; } = "";
+
     public override string ToString() =>
         $"driver {Driver}, EVSE {Evse}, {Start:dd HH:mm:ss}, {Wh} Wh: "
-        + (Cents is null ? "no CDR" : $"billed {Cents}") + (Review is null ? "" : $", {Review}");
+        + (Cents is null ? $"no CDR, {State}" : $"billed {Cents}")
+        + (Review is null ? "" : $", {Review}");
 }
 
 /// <summary>A broken check.</summary>
@@ -38,8 +42,9 @@ internal static class BillChecks
             each.Visit.Evse != bill.Evse,
             (bill.Wh > 0 && each.Visit.Wh != bill.Wh ? 1 : 0)
                 + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
-            bill.Wh == 0 && each.Start != bill.Start && each.Start + each.ClockError != bill.Start,
-            each.Visit.Wh != bill.Wh,
+            each.Start != bill.Start && each.Start + each.ClockError != bill.Start,
+            !each.MayBeHeld(sessions),
+            each.Visit.Wh != bill.Wh && bill is not { Wh: 0, Review: not null },
             (each.Start - bill.Start).Duration()))!);
 
     /// <summary>Returns whether a session is not billed in full until staff decide.</summary>

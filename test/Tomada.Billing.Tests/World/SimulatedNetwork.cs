@@ -89,7 +89,10 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
                 wh,
                 cdr?.DriverTotal.Amount,
                 session?.Review,
-                session?.Id.ToString()));
+                session?.Id.ToString())
+            {
+                State = $"{session?.State} {session?.Stop}",
+            });
     }
 
     public async ValueTask DisposeAsync()

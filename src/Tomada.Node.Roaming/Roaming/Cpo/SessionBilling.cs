@@ -30,8 +30,14 @@ internal sealed class SessionBilling(
     public CpoSession End(CpoSession session)
     {
         LedgerState state = ledger.State();
+        Timestamp oldest = new(ledger.Now().UnixMs - state.Rules.ReportTimeMs);
         EndChecks checks =
-            new(() => _earlier.Find(state, session), checkSigned.Invoke, pricing.TariffOf);
+            new(() => _earlier.Find(state, session), checkSigned.Invoke, pricing.TariffOf)
+            {
+                HadOtherTariff = () => pricing.Pin(state, session.Report.Evse, oldest).Any(each =>
+                    each.Connector == session.Offer!.Connector
+                    && each.Tariff != session.Offer.Tariff),
+            };
         CpoSession ended =
             EndPolicy.Decide(state, ledger.Self, session, checks, ledger.Now());
         if (ended.State != CpoState.Reporting && ended.Report.SignedValues is { } values)
