@@ -36,6 +36,9 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
         teller.Disconnect();
         await WaitAsync(
             story.Episodes.Any(each => each.Has(LosesCdr)) ? CdrWaitSeconds : SilenceSeconds);
+
+        // A wait that ended in the last long step may need a retry.
+        await WaitAsync(SettleSeconds);
     }
 
     /// <summary>Waits until a whole second, because protocols have no finer times.</summary>
