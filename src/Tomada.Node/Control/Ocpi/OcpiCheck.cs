@@ -54,6 +54,7 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
     public async Task<OcpiCheckAnswer> RunAsync(int days, CancellationToken ct)
     {
+        await CheckPublicUrlAsync(ct);
         if (await CheckConnectionAsync(ct))
         {
             CheckModules();
@@ -78,6 +79,17 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
     private void Add(string subject, string result, string text) =>
         _findings.Add(new OcpiFindingAnswer(Printable(subject), result, Printable(text)));
+
+    private async Task CheckPublicUrlAsync(CancellationToken ct)
+    {
+        string url = $"{Context.Partners.PublicUrl}/versions";
+        string? why = await bridge.Listener.WhyUnreachableAsync(ct);
+        Add("public URL", why is null ? Ok : Failed, why is null
+            ? $"{url} reaches this node."
+            : $"{url} does not reach this node's OCPI listener: {why}. Let your reverse proxy "
+                + $"forward it to {bridge.Listener.Listen}, or correct it with 'tomada ocpi listen "
+                + "--public-url'.");
+    }
 
     private async Task<bool> CheckConnectionAsync(CancellationToken ct)
     {
@@ -139,12 +151,15 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
 
         await sites.Publisher.PublishAsync(ct);
         int evses = sites.Evses.Locations(partner.Name).Sum(each => sites.Evses.At(each).Count);
-        Add("locations", evses > 0 ? Ok : Failed, evses > 0
+        bool canOffer = sites.Evses.Locations(partner.Name)
+            .Any(each => sites.Publisher.FindPlan(each) is { Evses.Count: > 0 });
+        Add("locations", canOffer ? Ok : Failed, canOffer
             ? $"The backend has {evses} EVSE(s)."
                 + (partner.Connection.IsOn(SiteSettings.Publish)
                     ? ""
                     : $" Publish them with 'tomada ocpi set {partner.Name} --publish true'.")
-            : "The backend has no EVSE that the node can publish.");
+            : $"The backend has {evses} EVSE(s), and none can be offered. An EVSE needs a public "
+                + "location and a roaming tariff.");
         foreach (string kind in new[]
         {
             SiteProblems.InvalidTariff, SiteProblems.Tariff, SiteProblems.InvalidLocation,
