@@ -42,6 +42,9 @@ internal static class StoryGenerator
 
         // Some time around the reconnection stays unbilled, and staff cannot add it.
         (RegainsLink, ClockResets),
+
+        // The card's next offline session takes an authorization that still seems unused.
+        (Overtaken, OnlyCdr), (Overtaken, LosesReadings),
     ];
 
     public static Distortion[] DistortionsOf(Protocol protocol) => protocol switch
@@ -131,9 +134,19 @@ internal static class StoryGenerator
             Driver = (first.Driver % Drivers) + 1,
             Offset = 10 * dice.Int(0, 20),
         };
+
+        // The gateway takes the last status of OCPP 1.6, SuspendedEV, to last through an outage.
+        if (protocol == Protocol.Ocpp16 && (IsWithheldLater(first) || IsWithheldLater(second)))
+        {
+            chosen.Remove(LosesLink);
+        }
+
         return new Episode(
             dice.Seed(), isCut || dice.OneIn(2) ? [first] : [first, second], [.. chosen]);
     }
+
+    private static bool IsWithheldLater(Visit visit) =>
+        visit.Phases.SkipWhile(x => x.Use != Use.Declining).Any(x => x.Use == Use.Withheld);
 
     private static Visit CreateVisit(Dice dice, bool mayLinger)
     {

@@ -43,7 +43,7 @@ internal static class BillChecks
             (bill.Wh > 0 && each.Visit.Wh != bill.Wh ? 1 : 0)
                 + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
             each.Start != bill.Start && each.Start + each.ClockError != bill.Start,
-            !each.MayBeHeld(sessions),
+            bill is not { Wh: 0, Review: null } && !each.MayBeHeld(sessions),
             each.Visit.Wh != bill.Wh && bill is not { Wh: 0, Review: not null },
             (each.Start - bill.Start).Duration()))!);
 
