@@ -17,6 +17,8 @@ public static class Eventually
     private const int FirstPauseMs = 1;
     private const int PauseMsMax = 50;
 
+    private const int PoolRoundsMax = 10_000;
+
     /// <summary>Waits until a condition holds.</summary>
     public static Task UntilAsync(
         Func<bool> condition, [CallerArgumentExpression(nameof(condition))] string what = "") =>
@@ -42,6 +44,25 @@ public static class Eventually
         Func<T, bool> condition,
         [CallerArgumentExpression(nameof(condition))] string what = "") =>
         WithinAsync(Timeout, read, condition, what, TestContext.Current.CancellationToken);
+
+    /// <summary>
+    /// Lets all queued tasks run. If the thread pool has only one thread, everything else then
+    /// waits for a timer or an input.
+    /// </summary>
+    public static async Task PoolIsEmptyAsync()
+    {
+        // The pool can hold one task outside its queues, so one empty reading is not enough.
+        for (int round = 0, empty = 0; empty < 2; round++)
+        {
+            if (round == PoolRoundsMax)
+            {
+                throw new TimeoutException("A task keeps running although no time passes.");
+            }
+
+            await Task.Yield();
+            empty = ThreadPool.PendingWorkItemCount > 0 ? 0 : empty + 1;
+        }
+    }
 
     /// <summary>The same with its own limit, for long runs and for work outside a test.</summary>
     /// <exception cref="TimeoutException">The condition did not hold in time.</exception>

@@ -1,0 +1,96 @@
+using Tomada.Billing.Tests.Stories;
+using Tomada.Billing.Tests.Truth;
+
+namespace Tomada.Billing.Tests;
+
+/// <summary>Plays stories, and compares every bill with the truth.</summary>
+/// <remarks>The tests share the only thread, so they must stay in one class.</remarks>
+public sealed class BillingSimulationTests
+{
+    private const int Stories = 12;
+    private const int StoriesPerLongPart = 600;
+    private const int LongParts = 10;
+    private const int FailuresMax = 3;
+
+    private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
+
+    public static TheoryData<string> Known => [.. KnownStories.All.Keys];
+
+    public static TheoryData<int> Parts =>
+        [.. Enumerable.Range(0, CheckLevel.IsLong && s_seed is null ? LongParts : 1)];
+
+    [Theory]
+    [MemberData(nameof(Known))]
+    public async Task A_story_that_once_failed_is_billed_correctly(string name)
+    {
+        Violation? violation = (await RunAsync(KnownStories.All[name])).Violation;
+        Assert.True(violation is null, $"{violation}");
+    }
+
+    [Theory]
+    [MemberData(nameof(Parts))]
+    public async Task Every_session_is_billed_at_its_true_price_or_held(int part)
+    {
+        long first = s_seed ?? (CheckLevel.IsLong ? Random.Shared.NextInt64(1L << 40) : part);
+        long count = ReadSetting("TOMADA_BILLING_STORIES")
+            ?? (s_seed is not null ? 1 : CheckLevel.IsLong ? StoriesPerLongPart : Stories);
+        List<(Protocol Protocol, StoryResult Result)> results = [];
+        List<long> failed = [];
+        for (long seed = first; seed < first + count && failed.Count < FailuresMax; seed++)
+        {
+            Story story = StoryGenerator.Create(seed);
+            StoryResult result = await RunAsync(story);
+            results.Add((story.Protocol, result));
+            if (result.Violation is { } violation)
+            {
+                failed.Add(seed);
+                await ShrinkAsync(seed, story, violation);
+            }
+        }
+
+        Summarize($"Seeds {first} to {first + results.Count - 1}", results.Select(x => x.Result));
+        foreach (var each in results.GroupBy(x => x.Protocol, x => x.Result))
+        {
+            Summarize($"{each.Key}", each);
+        }
+
+        Assert.True(failed.Count == 0, $"Failed seeds: {string.Join(", ", failed)}");
+    }
+
+    private static long? ReadSetting(string name) =>
+        long.TryParse(Environment.GetEnvironmentVariable(name), out long value) ? value : null;
+
+    private static void Print(string text) => TestContext.Current.TestOutputHelper!.WriteLine(text);
+
+    private static async Task<StoryResult> RunAsync(Story story)
+    {
+        ThreadPool.GetMaxThreads(out int threads, out _);
+        Assert.Equal(1, threads);
+        TimeSpan before = Environment.CpuUsage.TotalTime;
+
+        // The test framework's context could move the tasks to its own threads.
+        StoryResult result = await Task.Run(() => StoryResult.RunAsync(story));
+        return result with { Cpu = Environment.CpuUsage.TotalTime - before };
+    }
+
+    private static void Summarize(string name, IEnumerable<StoryResult> results)
+    {
+        StoryResult[] all = [.. results];
+        (int sessions, int held) = (all.Sum(x => x.Sessions), all.Sum(x => x.Held));
+        double cpuMs = all.Sum(x => x.Cpu.TotalMilliseconds) / Math.Max(1, sessions);
+        Print($"{name}: {sessions} sessions, {held} held "
+            + $"({100.0 * held / Math.Max(1, sessions):F1}%), {cpuMs:F0} ms of CPU each");
+    }
+
+    private static async Task ShrinkAsync(long seed, Story story, Violation violation)
+    {
+        Story small = await Shrinker.ShrinkAsync(story, violation.Episode, async each =>
+        {
+            Violation? found = (await RunAsync(each)).Violation;
+            violation = found?.Check == violation.Check ? found : violation;
+            return ReferenceEquals(found, violation);
+        });
+        Print($"Seed {seed}: {violation}\nShrunk story: {small}\n"
+            + $"Replay it with: TOMADA_BILLING_SEED={seed} ./check Billing");
+    }
+}

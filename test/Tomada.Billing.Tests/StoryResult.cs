@@ -1,0 +1,63 @@
+using Tomada.Billing.Tests.Stories;
+using Tomada.Billing.Tests.Tellers;
+using Tomada.Billing.Tests.Truth;
+using Tomada.Billing.Tests.World;
+
+namespace Tomada.Billing.Tests;
+
+/// <summary>The outcome of one story.</summary>
+/// <param name="Sessions">Its true sessions.</param>
+/// <param name="Held">Those that waited for staff.</param>
+/// <param name="Violation">The first broken check.</param>
+internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
+{
+    public TimeSpan Cpu { get; init; }
+
+    /// <summary>Plays a story on a new network, and checks the bills.</summary>
+    public static async Task<StoryResult> RunAsync(Story story)
+    {
+        try
+        {
+            await using SimulatedNetwork network = new(story.Drivers);
+            await using Teller teller = Teller.Create(story.Protocol, network);
+            StoryPlayer player = new(story, network, teller);
+            await player.PlayAsync();
+            return await CheckAsync(player.Sessions, network, teller);
+        }
+        catch (Exception failure) when (failure is not OutOfMemoryException)
+        {
+            return new StoryResult(0, 0, new(failure.Message.Split('\n')[0], $"{failure}"));
+        }
+    }
+
+    private static async Task<StoryResult> CheckAsync(
+        List<TrueSession> sessions, SimulatedNetwork network, Teller teller)
+    {
+        ILookup<TrueSession, Bill> bills = BillChecks.Assign(sessions, network.ReadBills());
+        int held = sessions.Count(each => BillChecks.IsHeld(each, bills[each]));
+        Violation? violation = Check(isReviewed: false);
+        List<string> notes = [];
+        if (violation is null)
+        {
+            foreach (var each in bills.Where(all => all.Any(bill => bill.Review is not null)))
+            {
+                string? why = await new Staff(network).ReviewAsync(each.Key, [.. each]);
+                notes.AddRange(why is null ? [] : [$"Staff cannot bill {each.Key}: {why}"]);
+            }
+
+            bills = BillChecks.Assign(sessions, network.ReadBills());
+            violation = Check(isReviewed: true);
+        }
+
+        string problems =
+            string.Join('\n', [.. notes, .. network.Log.Errors, .. teller.ListProblems()]);
+        violation ??= problems.Length > 0 ? new("a problem remains", "") : null;
+        string details = $"{violation?.Details}\n{problems}";
+        return new StoryResult(
+            sessions.Count, held, violation is null ? null : violation with { Details = details });
+
+        Violation? Check(bool isReviewed) => sessions
+            .Select(x => BillChecks.Check(x, [.. bills[x]], x.MayBeHeld(sessions), isReviewed))
+            .FirstOrDefault(each => each is not null);
+    }
+}

@@ -1,0 +1,140 @@
+using Tomada.Billing.Tests.Stories;
+using static Tomada.Billing.Tests.Stories.Distortion;
+
+namespace Tomada.Billing.Tests.Truth;
+
+/// <summary>
+/// A session as it happened, and what may be billed for it. It uses no code of the product.
+/// Amounts are in cents.
+/// </summary>
+/// <param name="Number">Counts the sessions of a story, from 1.</param>
+/// <param name="Story">The whole story.</param>
+/// <param name="Episode">Its distortions.</param>
+/// <param name="Visit">What happened.</param>
+/// <param name="Start">The true start.</param>
+/// <param name="Prices">The tariff at that time.</param>
+internal sealed record TrueSession(
+    int Number, Story Story, Episode Episode, Visit Visit, DateTimeOffset Start, Prices Prices)
+{
+    private const int FailedAttemptSeconds = 300;
+    private const int GainSecondsMax = 120;
+
+    public DateTimeOffset End => Start.AddSeconds(Visit.Seconds);
+
+    /// <summary>How far its charging station's clock is ahead at the start.</summary>
+    public TimeSpan ClockError =>
+        TimeSpan.FromSeconds(Episode.Has(ClockWrong) ? Episode.ClockError : 0);
+
+    /// <summary>The price by the tariff.</summary>
+    public long Price => IsFailedAttempt ? 0 : PriceOf(Prices, Visit.Phases, Visit.Lingers);
+
+    public long Credit => Episode.Has(CreditsPart) ? Price / 4 : 0;
+
+    /// <summary>What the driver owes.</summary>
+    public long Due => Price - Credit;
+
+    /// <summary>One cent of rounding, and the seconds by which clocks may differ.</summary>
+    public long Tolerance => 1 + (long)Math.Ceiling(
+        (Story.IsOcpp ? 5 : 1) * Math.Max(Prices.PerChargingHour, Prices.PerParkingHour) / 3_600m);
+
+    /// <summary>The price of the part that the messages prove.</summary>
+    public long Proven => IsFailedAttempt || LooksLikeFailedAttempt
+        ? 0
+        : (HidesStart ? Story.AllPrices : [Prices]).Min(ProvenAt) - Credit;
+
+    /// <summary>The time that it may seem to take up. A wrong clock can make sessions overlap.
+    /// </summary>
+    private (DateTimeOffset From, DateTimeOffset Until) Reach => Story.IsOcpp && !HidesStart
+        ? (Start, End)
+        : (new[] { Start, Start + ClockError }.Min(), new[] { End, End + ClockError }.Max());
+
+    private bool HasOutage => Episode.IsDelayed || Episode.Has(GatewayRestarts);
+
+    private bool IsFailedAttempt =>
+        Visit.Wh == 0 && (Visit.Seconds < FailedAttemptSeconds || Episode.Has(PowerCut));
+
+    /// <summary>The phases whose energy a message certainly shows.</summary>
+    private IEnumerable<Phase> Metered => Episode.Has(PowerCut) && Episode.Has(LosesStop)
+        ? Visit.Phases.SkipLast(Episode.Has(LosesReadings) ? Visit.Phases.Length : 1)
+        : Visit.Phases;
+
+    private bool LooksLikeFailedAttempt => Metered.All(each => each.Wh == 0)
+        && (HidesTime || HidesPauses || (HidesStart && Episode.Has(CardBlockedAfter)));
+
+    /// <summary>
+    /// Whether only a wrong clock shows the start, and so which tariff applies. A backend may also
+    /// ask about a card after an offline start, which looks like a clock that is behind.
+    /// </summary>
+    private bool HidesStart => Episode.Has(ClockWrong, ClockJumps, ClockResets)
+        && (Episode.IsDelayed
+            || (!Story.IsOcpp && (Episode.Has(CachedCard) || Episode.ClockError < 0)));
+
+    /// <summary>
+    /// Whether the messages do not show how long the phases were. A clock that is set back looks
+    /// like a message that was delayed, and one that is behind contradicts the earlier statuses.
+    /// </summary>
+    private bool HidesTime => Story.IsOcpp && (Episode.Has(PowerCut)
+        || (Episode.Has(ClockJumps) && (HasOutage || Episode.ClockJump < 0))
+        || (Episode.Has(ClockWrong) && Episode.IsDelayed && Episode.ClockError < 0));
+
+    /// <summary>
+    /// Whether a change of state may be missing. OCPP 1.6 does not queue its statuses, and in 2.0.1
+    /// any lost event may have been such a change.
+    /// </summary>
+    private bool HidesPauses => Story.Protocol == Protocol.Ocpp16
+        ? HasOutage
+        : Story.IsOcpp && Episode.Has(LosesReadings);
+
+    /// <summary>Whether power may have been withheld between two readings with energy.</summary>
+    private bool HidesCharging => HidesPauses
+        && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld));
+
+    /// <summary>
+    /// Only a connected station shows that a car is still there, once a minute. A status just after
+    /// a request looks like its response, which does not show when the car left.
+    /// </summary>
+    private int ProvenLinger => HasOutage
+        ? 0
+        : Math.Max(0, Visit.Lingers - (Episode.Has(LeavesSilently) ? 120 : 10));
+
+    public static long PriceOf(Prices prices, IEnumerable<Phase> phases, int lingers = 0)
+    {
+        decimal cents = prices.PerSession + (lingers * prices.PerParkingHour / 3_600m);
+        foreach (Phase phase in phases)
+        {
+            int perHour = phase.Use switch
+            {
+                Use.Charging => prices.PerChargingHour,
+                Use.Declining => prices.PerParkingHour,
+                _ => 0,
+            };
+            cents += (phase.Wh * prices.PerKwh / 1_000m) + (phase.Seconds * perHour / 3_600m);
+        }
+
+        return (long)Math.Round(cents, MidpointRounding.AwayFromZero);
+    }
+
+    /// <summary>Returns whether the messages leave a doubt that a person may have to resolve.
+    /// </summary>
+    public bool MayBeHeld(IEnumerable<TrueSession> all) => HidesTime || HidesStart
+        || all.Any(other => other != this && other.Visit.Evse == Visit.Evse
+            && other.Reach.From < Reach.Until && Reach.From < other.Reach.Until);
+
+    public override string ToString() =>
+        $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
+        + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven}, {Prices})";
+
+    private long ProvenAt(Prices prices)
+    {
+        Prices proven = prices with
+        {
+            PerChargingHour = HidesTime || HidesCharging ? 0 : prices.PerChargingHour,
+            PerParkingHour = HidesTime || HidesPauses ? 0 : prices.PerParkingHour,
+        };
+
+        // A queued time slightly in the future looks like a clock that gained during the session.
+        int lost = Story.IsOcpp && HidesStart && Episode.Has(ClockWrong) ? GainSecondsMax : 0;
+        return PriceOf(proven, Metered, ProvenLinger)
+            - (lost * Math.Max(proven.PerChargingHour, proven.PerParkingHour) / 3_600);
+    }
+}
