@@ -84,6 +84,12 @@ internal static class StoredResponses
                 .Where(field => !live.Contains(field.Key)
                     && !(s_text.Contains(field.Key) && now[field.Key] is not null))
                 .SelectMany(x => Compare(x.Value, now[x.Key], $"{path}.{x.Key}", live)),
+            // A later release may add settings, which programs find by name.
+            (JsonArray was, JsonArray now)
+                when path.EndsWith(".settings", StringComparison.Ordinal) =>
+                was.SelectMany((item, i) => Compare(
+                    item, now.SingleOrDefault(x => JsonNode.DeepEquals(x!["name"], item!["name"])),
+                    $"{path}[{i}]", live)),
             (JsonArray was, JsonArray now) when was.Count == now.Count =>
                 was.SelectMany((item, i) => Compare(item, now[i], $"{path}[{i}]", live)),
             _ when JsonNode.DeepEquals(released, today) => [],
