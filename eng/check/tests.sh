@@ -56,7 +56,10 @@ limited() {
 
 # The log names each test that has been running for five minutes.
 run_tests() { # project, start of the report's file name, xUnit options...
-  measured "$2" dotnet "$(assembly_of "$1")" -noLogo -noColor -longRunning 300 \
+  local watch=(-longRunning 300)
+  # xUnit's watcher blocks a thread of the pool, and the billing simulation has only one.
+  [ "$1" != Billing ] || watch=()
+  measured "$2" dotnet "$(assembly_of "$1")" -noLogo -noColor "${watch[@]}" \
     -result-ctrf "$2.xunit.json" "${@:3}"
 }
 

@@ -145,6 +145,9 @@ sessions() {
   ok 'Note test' tomada session write-off "$session" --note test "${a[@]}"
   rejected 'ession' tomada session dismiss "$session" "${a[@]}"
   rejected 'ession' tomada session stop "$session" "${a[@]}"
+  ok '0 requests' tomada session requests "${b[@]}"
+  rejected 'equest' tomada session accept "$session" "${b[@]}"
+  rejected 'equest' tomada session reject "$session" "${b[@]}"
   rejected 'signed' tomada meter show "$trip/1/1" "${a[@]}"
   rejected 'signed' tomada meter export "$trip/1/1" "${a[@]}"
   openssl ecparam -name prime256v1 -genkey | openssl ec -pubout > meter.pem 2> /dev/null
