@@ -136,10 +136,7 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
         network.Calls.LosesReply = (_, _, _) => false;
         await WaitAsync(episode.Has(EmspUnreachable, CardBlockedAfter, EvseRemovedAfter) ? 20 : 1);
         await OfferAsync(episode, true);
-
-        // In OCPP 2.0.1, a car that plugs in before the next request for a status looks like the
-        // one that left silently.
-        await WaitAsync(episode.Has(LeavesSilently) && story.Protocol == Protocol.Ocpp201 ? 70 : 1);
+        await WaitAsync(1);
     }
 
     private async Task OfferAsync(Episode episode, bool isOffered)

@@ -148,10 +148,12 @@ public static class BillingPolicy
         };
     }
 
-    /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
-    public static string? WhyHeld(CpoSession session, SessionCosts costs)
+    /// <inheritdoc cref="TotalPolicy.WhyHeld"/>
+    public static string? WhyHeld(
+        CpoSession session, SessionCosts costs, Func<Timestamp, Offer?>? findOffer = null)
     {
-        if (session.State == CpoState.Reporting && TotalPolicy.WhyHeld(session, costs) is { } why)
+        if (session.State == CpoState.Reporting
+            && TotalPolicy.WhyHeld(session, costs, findOffer) is { } why)
         {
             return why;
         }

@@ -8,7 +8,11 @@ namespace Tomada.Charging;
 public static class TotalPolicy
 {
     /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
-    public static string? WhyHeld(CpoSession session, SessionCosts costs)
+    /// <param name="session">The session.</param>
+    /// <param name="costs">Its prices.</param>
+    /// <param name="findOffer">Returns the offer that applied at another start.</param>
+    public static string? WhyHeld(
+        CpoSession session, SessionCosts costs, Func<Timestamp, Offer?>? findOffer = null)
     {
         if (session is not { Backend.Terms: { } terms, Decided: null, CappedCost: { } billed })
         {
@@ -26,11 +30,21 @@ public static class TotalPolicy
                 + (asked == terms.Total ? "" : $" before taxes, which is {asked}");
         }
 
-        return terms.ClockDoubtMs != 0 && PriceAt(session, costs, terms.ClockDoubtMs) is var other
-            && Exceeds(billed, other)
-                ? $"it costs {billed} by the charging station's clock, but {other} if it started "
-                    + "when it was authorized"
-                : null;
+        if (terms.ClockDoubtMs == 0)
+        {
+            return null;
+        }
+
+        // Only the backend's total confirms which tariff applied.
+        Offer? offer = terms.Total is null
+            ? findOffer?.Invoke(new(session.Start.UnixMs + terms.ClockDoubtMs))
+            : null;
+        Money other =
+            PriceAt(session with { Offer = offer ?? session.Offer }, costs, terms.ClockDoubtMs);
+        return Exceeds(billed, other)
+            ? $"it costs {billed} by the charging station's clock, but {other} if it started "
+                + "when it was authorized"
+            : null;
     }
 
     /// <summary>Returns the session with its cost, which a binding total limits.</summary>

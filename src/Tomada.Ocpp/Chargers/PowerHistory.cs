@@ -87,8 +87,11 @@ internal sealed record PowerHistory(ImmutableArray<OfferChange> Changes)
     /// <param name="to">The new reading.</param>
     /// <param name="least">What applies to all of this time, whatever was reported.</param>
     /// <param name="powerMaxW">The most that the EVSE can deliver.</param>
+    /// <param name="declinedAt">The time of the first SuspendedEV that arrived after an outage.
+    /// </param>
     public ImmutableArray<LateReading> Split(
-        LateReading from, LateReading to, PowerOffer least, long powerMaxW)
+        LateReading from, LateReading to, PowerOffer least, long powerMaxW,
+        DateTimeOffset? declinedAt = null)
     {
         // A status and the reading for the same event arrive a moment apart.
         List<(DateTimeOffset From, PowerOffer Offer)> parts = [];
@@ -115,10 +118,14 @@ internal sealed record PowerHistory(ImmutableArray<OfferChange> Changes)
                 (Int128)(to.FlowedWh - from.FlowedWh) * ticks.Take(i + 1).Sum() / ticks.Sum());
             LateReading before = i == 0 ? from : readings[^1];
             bool mayPark = !isWithheld && ends[i] - before.At > MeterLimits.SameMoment;
-            TimeUse? time = UseOf(parts[i].Offer, wh > before.FlowedWh, mayPark);
-            LateReading next = new(ends[i], wh, time);
+
+            // A state from before an outage may have ended at any time during it.
+            bool isOutdated = (parts[i].Offer, least) is (PowerOffer.Declined, PowerOffer.Unsure)
+                && !(parts[i].From >= declinedAt);
+            PowerOffer offer = isOutdated ? PowerOffer.Unsure : parts[i].Offer;
+            LateReading next = new(ends[i], wh, UseOf(offer, wh > before.FlowedWh, mayPark));
             readings.AddRange(
-                parts[i].Offer == PowerOffer.Unsure ? Certain(before, next, powerMaxW) : [next]);
+                offer == PowerOffer.Unsure ? Certain(before, next, powerMaxW) : [next]);
         }
 
         return [.. readings];

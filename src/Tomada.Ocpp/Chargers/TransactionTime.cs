@@ -131,7 +131,12 @@ internal sealed class TransactionTime(
         return (open.Power ?? PowerHistory.Empty).Split(
             from, to,
             isFault || isCut || open.UncertainUntil > from.At ? PowerOffer.Withheld : least,
-            (long)meter.PowerMaxW * meter.ClockFactor);
+            (long)meter.PowerMaxW * meter.ClockFactor,
+            connectors.Recent
+                .Where(each => each.HeardAt >= parts.Contact.ConnectedAt
+                    && each.Report.Connector == open.Connector
+                    && each.Report.State == ConnectorState.SuspendedEV)
+                .Min(each => (DateTimeOffset?)ClockOf(open).TimeOf(each.Report.At, each.HeardAt)));
     }
 
     private static TransactionClock ClockOf(OcppTransaction transaction) => transaction.Clock

@@ -185,7 +185,7 @@ internal sealed class TransactionWatch(
     }
 
     /// <summary>Returns null if a status may be left over from before the stop.</summary>
-    private static bool? IsCarThere(OcppTransaction ended, ConnectorStatusAt status)
+    private bool? IsCarThere(OcppTransaction ended, ConnectorStatusAt status)
     {
         if (!status.IsOccupied)
         {
@@ -202,8 +202,13 @@ internal sealed class TransactionWatch(
             return null;
         }
 
-        // In OCPP 1.6, Preparing begins the next attempt. In 2.0.1, it stands for Occupied.
-        return ended.Name is not null || status.State != ConnectorState.Preparing;
+        // In OCPP 1.6, Preparing begins the next attempt. In 2.0.1, it stands for Occupied, which
+        // a connected station reports by itself only for the next car.
+        bool isUnasked = ended.ParkedUntil >= Contact.ConnectedAt
+            && status.HeardAt > ended.ParkedUntil
+            && status.HeardAt - ended.HeardAt > OcppLimits.QuietCallMax
+            && !flow.Orders.WasAsked(status);
+        return status.State != ConnectorState.Preparing || (ended.Name is not null && !isUnasked);
     }
 
     private ConnectorStatusAt? StatusOf(OcppTransaction transaction) =>

@@ -10,7 +10,9 @@ internal static class KnownStories
     private static readonly Phase s_charging = new(Use.Charging, 130, 1_300);
     private static readonly Phase s_declining = new(Use.Declining, 240);
 
-    public static Dictionary<string, Story> All { get; } = new()
+    public static Dictionary<string, Story> All { get; } = new([.. Ocpp, .. Parking, .. Ocpi]);
+
+    private static Dictionary<string, Story> Ocpp => new()
     {
         ["the check of an offline card does not fix the price of its next session"] = Tell(
             Protocol.Ocpp16,
@@ -60,6 +62,45 @@ internal static class KnownStories
             Protocol.Ocpp201,
             Create([s_charging with { Seconds = 60, Wh = 600 }], ClockResets),
             Create([s_charging], Offline, ClockResets)),
+    };
+
+    private static Dictionary<string, Story> Parking => new()
+    {
+        ["a car does not pay parking for power that is withheld during an outage"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging, s_declining, new(Use.Withheld, 240)], LosesLink) with
+            {
+                Times = new() { [LosesLink] = 205 },
+            }),
+        ["the next car does not continue the parking of one that left silently"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging], LeavesSilently),
+            Create([s_charging with { Wh = 900 }]) with { Gap = 40 }),
+    };
+
+    private static Dictionary<string, Story> Ocpi => new()
+    {
+        ["a wrong clock does not select an old tariff for a session without a CDR"] = Tell(
+            Protocol.Ocpi221,
+            Create([s_charging], ClockWrong, PriceChangesBefore, LosesCdr) with
+            {
+                ClockError = -600,
+                NewPrices = new(30, 0, 0, 0),
+            }),
+        ["two CDRs of one card that overlap by a wrong clock can both be billed"] = Tell(
+            Protocol.Ocpi211,
+            Create([s_charging, s_declining, s_declining], OnlyCdr, CachedCard),
+            Create([s_charging with { Wh = 900 }], OnlyCdr, CachedCard, ClockWrong) with
+            {
+                ClockError = -300,
+            }),
+        ["an offline start does not take the tariff of an unused authorization"] = Tell(
+            Protocol.Ocpi230,
+            Create([s_charging], ClockWrong, PriceChangesBefore) with { ClockError = -10_800 },
+            Create([s_charging with { Wh = 900 }], Offline, PriceChangesBefore) with
+            {
+                NewPrices = new(30, 0, 0, 0),
+            }),
     };
 
     private static Story Tell(Protocol protocol, params ImmutableArray<Episode> episodes) =>

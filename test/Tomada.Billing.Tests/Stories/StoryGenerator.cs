@@ -37,14 +37,8 @@ internal static class StoryGenerator
         (CorrectsCdr, CreditsPart), (ChangesIds, CorrectsCdr), (ChangesIds, CreditsPart),
         (PowerCut, LeavesSilently),
 
-        // Without a total, nothing shows that a wrong clock has selected the wrong tariff.
-        (ClockWrong, LosesCdr),
-
         // Some time around the reconnection stays unbilled, and staff cannot add it.
         (RegainsLink, ClockResets),
-
-        // The card's next offline session takes an authorization that still seems unused.
-        (Overtaken, OnlyCdr), (Overtaken, LosesReadings),
     ];
 
     public static Distortion[] DistortionsOf(Protocol protocol) => protocol switch
@@ -65,18 +59,10 @@ internal static class StoryGenerator
             protocol,
             Prices.Draw(dice),
             [.. Dice.List(Episodes, () => CreateEpisode(dice, protocol))]);
-        if (story.IsOcpp)
-        {
-            bool pricesChange = dice.OneIn(2);
-            return Map((each, _) => Limit(each, pricesChange));
-        }
-
-        return protocol == Protocol.Ocpi211 || story.Episodes.Any(each => each.Has(LacksIds))
-            ? Map(SeparateCards)
+        bool pricesChange = dice.OneIn(2);
+        return story.IsOcpp
+            ? story with { Episodes = [.. story.Episodes.Select(x => Limit(x, pricesChange))] }
             : story;
-
-        Story Map(Func<Episode, int, Episode> change) =>
-            story with { Episodes = [.. story.Episodes.Select(change)] };
     }
 
     /// <summary>
@@ -96,17 +82,6 @@ internal static class StoryGenerator
         return episode with { Distortions = episode.Distortions.Except(dropped) };
     }
 
-    /// <summary>
-    /// Without IDs, the node takes two CDRs of one card and EVSE for one session if a wrong clock
-    /// makes them overlap. It lists the second, but staff cannot bill it.
-    /// </summary>
-    private static Episode SeparateCards(Episode episode, int index) => episode with
-    {
-        Visits = episode.Has(ClockWrong)
-            ? [.. episode.Visits.Select(x => x with { Driver = x.Driver + (10 * (index + 1)) })]
-            : episode.Visits,
-    };
-
     private static Episode CreateEpisode(Dice dice, Protocol protocol)
     {
         Distortion[] possible = DistortionsOf(protocol);
@@ -125,6 +100,13 @@ internal static class StoryGenerator
             chosen.RemoveWhere(each => each == dropped && chosen.Contains(kept));
         }
 
+        // Without an authorization or a total, nothing shows that the clock is wrong.
+        if (chosen.Contains(ClockWrong)
+            && chosen.Overlaps([CachedCard, Offline, LosesLink, RegainsLink]))
+        {
+            chosen.Remove(LosesCdr);
+        }
+
         bool isCut = chosen.Contains(PowerCut);
         bool mayLinger = protocol is Protocol.Ocpp16 or Protocol.Ocpp201 && !isCut;
         Visit first = CreateVisit(dice, mayLinger);
@@ -135,18 +117,9 @@ internal static class StoryGenerator
             Offset = 10 * dice.Int(0, 20),
         };
 
-        // The gateway takes the last status of OCPP 1.6, SuspendedEV, to last through an outage.
-        if (protocol == Protocol.Ocpp16 && (IsWithheldLater(first) || IsWithheldLater(second)))
-        {
-            chosen.Remove(LosesLink);
-        }
-
         return new Episode(
             dice.Seed(), isCut || dice.OneIn(2) ? [first] : [first, second], [.. chosen]);
     }
-
-    private static bool IsWithheldLater(Visit visit) =>
-        visit.Phases.SkipWhile(x => x.Use != Use.Declining).Any(x => x.Use == Use.Withheld);
 
     private static Visit CreateVisit(Dice dice, bool mayLinger)
     {

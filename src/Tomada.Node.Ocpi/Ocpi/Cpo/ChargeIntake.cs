@@ -113,7 +113,8 @@ internal sealed class ChargeIntake(
     {
         string token = payers.IdOf(given.Token);
         Charge? known = stored.Charge is { } key && charges.Find(key) is { } linked
-            && (given.IsCdr || linked.IsNamedBy(given, evse.Id, token, FindEnergyWh))
+            && (given.IsCdr || (linked.IsNamedBy(given, evse.Id, token, FindEnergyWh)
+                && !charges.HasOtherCdr(linked, given)))
                 ? linked
                 : charges.Match(stored.Party, given, evse.Id, token, FindEnergyWh);
         if (known is null && (given.Status == "INVALID" || (given.IsCdr

@@ -46,6 +46,9 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
             : null;
         long doubtMs = ChargePeriods.ToLedger(state, charge.Start + charge.Doubt).UnixMs
             - ChargePeriods.ToLedger(state, charge.Start).UnixMs;
+
+        // A session whose CDR never arrives has the same doubt.
+        terms ??= doubtMs == 0 ? null : new CdrTerms(null);
         return cpo.BackendReports.ReportAsync(
             new(report, stage, cdr, terms is null ? null : terms with { ClockDoubtMs = doubtMs }),
             new BackendPayer(

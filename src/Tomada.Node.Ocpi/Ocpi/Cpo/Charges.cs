@@ -120,7 +120,7 @@ internal sealed record Charge(
 
     public override string ToString() => Key.ToString();
 
-    private bool? HasReferenceOf(ChargeFields given) =>
+    public bool? HasReferenceOf(ChargeFields given) =>
         Reference is null || given.Token.Reference is null
             ? null
             : Reference.Equals(given.Token.Reference, StringComparison.OrdinalIgnoreCase);
@@ -160,7 +160,8 @@ internal sealed class Charges(OcpiContext context)
                 + "ORDER BY abs(started_at - ?4), changed_at DESC LIMIT ?5",
                 party.ToString(), given.Session ?? given.Id, evse.ToString(),
                 given.Start.ToUnixTimeMilliseconds(), NeighborsMax)
-            .Find(each => each.IsNamedBy(given, evse, token, findEnergyWh));
+            .Find(each =>
+                each.IsNamedBy(given, evse, token, findEnergyWh) && !HasOtherCdr(each, given));
         if (named is not null && (given.Session is not null || named.Token == token))
         {
             return named;
@@ -171,9 +172,21 @@ internal sealed class Charges(OcpiContext context)
         return Read(
                 "evse = ?1 AND started_at <= ?2 ORDER BY started_at DESC LIMIT ?3",
                 evse.ToString(), latest.ToUnixTimeMilliseconds(), NeighborsMax)
-            .Where(each => each.IsSameAs(given, token))
+            .Where(each => each.IsSameAs(given, token) && !HasOtherCdr(each, given))
             .MinBy(each => (each.StartedAt - given.Start).Duration());
     }
+
+    /// <summary>
+    /// A wrong clock can make two sessions with one card or ID overlap. They stay apart, so that
+    /// staff can bill both.
+    /// </summary>
+    public bool HasOtherCdr(Charge charge, ChargeFields given) =>
+        (given.Start - charge.StartedAt).Duration()
+            > (given.IsCdr ? TimeSpan.Zero : BackendChargingLimits.ClockSlack)
+        && charge.HasReferenceOf(given) is not true
+        && context.Database.Read(db => CdrStanding.ListOf(db, charge))
+            .Exists(each => !each.IsVoid && each.Fields.Kwh != given.Kwh
+                && each.Fields.Start != given.Start && (each.Fields.Kwh > 0 || !given.IsCdr));
 
     /// <summary>Lists the EVSEs that had a running session within a time.</summary>
     public List<EvseId> RunningSince(DateTimeOffset since) => context.Database.Read(db => db.Select(

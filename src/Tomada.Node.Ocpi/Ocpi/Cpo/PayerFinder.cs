@@ -98,6 +98,12 @@ internal sealed class PayerFinder(
             && !(ToLedger(past.Start) >= FindWindow(ticket)?.From);
         if (!isExpired && !isEarly)
         {
+            if (!isAhead && IsLeftOver(ticket, past)
+                && await AskAsync(past, ct) is ({ Payer: not null } renewed, _))
+            {
+                return (renewed with { Doubt = offset }, null);
+            }
+
             bool isMoved = isAhead && ticket.LegKey is null && offset < TimeSpan.Zero;
             return (Pay(past, ticket, isMoved ? offset : TimeSpan.Zero), null);
         }
@@ -228,6 +234,17 @@ internal sealed class PayerFinder(
             ? TokenAuthorizer.Coverable(state, all)
             : [charge.Evse];
     }
+
+    /// <summary>
+    /// Returns whether an offline start may have found the ticket of another visit, whose tariff
+    /// no longer applies.
+    /// </summary>
+    private bool IsLeftOver(Ticket ticket, Charge charge) =>
+        ticket is { IsCard: true, LegKey: null }
+        && tickets.Find(charge.Reference)?.Payer != ticket.Payer
+        && cards.Accepted.Find(charge.Token) is { Whitelist: not Whitelist.Never }
+        && cpo.Store.FindGrant(Digest.Parse(ticket.Payer)) is { } grant
+        && !cpo.Cards.HasTariffsOf(grant, charge.Evse, ToLedger(charge.Start));
 
     private bool Covers(Ticket ticket, Charge charge) =>
         ticket.Location == charge.Location && ticket.Token == charge.Token

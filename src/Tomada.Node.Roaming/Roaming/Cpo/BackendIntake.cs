@@ -165,7 +165,12 @@ internal sealed class BackendIntake(
     private CpoSession? Follow(CpoSession known, BackendReport given, BackendPayer payer) =>
         known is { Backend.Stage: BackendStage.Running, Next: null }
         && reports.Merge(known, Accumulate(known, given.Report)) is { } session
-            ? Pay(session with { Backend = known.Backend with { Stage = given.Stage } }, payer)
+            ? Pay(
+                session with
+                {
+                    Backend = known.Backend with { Stage = given.Stage, Terms = given.Terms },
+                },
+                payer)
             : null;
 
     private CpoSession? Replace(CpoSession known, BackendReport given, BackendPayer payer)

@@ -59,6 +59,12 @@ internal sealed class CardAuthorizer(
     public bool WasPublished(EvseId evse, Timestamp startedAt) =>
         pricing.FindEvse(ledger.State(), evse, startedAt) is not null;
 
+    /// <summary>Returns whether an authorization has the tariffs of a session's start.</summary>
+    public bool HasTariffsOf(Grant grant, EvseId evse, Timestamp startedAt) => pricing
+        .Pin(ledger.State(), evse, startedAt)
+        .All(then => grant.Offers.All(each =>
+            (each.Evse, each.Connector) != (evse, then.Connector) || each.Tariff == then.Tariff));
+
     private static async Task<CardVerdict> CountAsync(Task<CardVerdict> deciding)
     {
         CardVerdict decision = await deciding;

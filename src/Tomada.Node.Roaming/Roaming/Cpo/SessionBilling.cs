@@ -34,9 +34,8 @@ internal sealed class SessionBilling(
         EndChecks checks =
             new(() => _earlier.Find(state, session), checkSigned.Invoke, pricing.TariffOf)
             {
-                HadOtherTariff = () => pricing.Pin(state, session.Report.Evse, oldest).Any(each =>
-                    each.Connector == session.Offer!.Connector
-                    && each.Tariff != session.Offer.Tariff),
+                HadOtherTariff = () => FindOffer(state, session, oldest) is { } earlier
+                    && earlier.Tariff != session.Offer!.Tariff,
             };
         CpoSession ended =
             EndPolicy.Decide(state, ledger.Self, session, checks, ledger.Now());
@@ -75,6 +74,10 @@ internal sealed class SessionBilling(
         }
     }
 
+    private Offer? FindOffer(LedgerState state, CpoSession session, Timestamp start) => pricing
+        .Pin(state, session.Report.Evse, start)
+        .FirstOrDefault(each => each.Connector == session.Offer!.Connector);
+
     private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
     {
         LedgerState state = ledger.State();
@@ -83,7 +86,7 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, result);
         }
 
-        if ((BillingPolicy.WhyHeld(session, pricing)
+        if ((BillingPolicy.WhyHeld(session, pricing, start => FindOffer(state, session, start))
             ?? BillingPolicy.WhyEditionBillsMore(state, session, pricing)) is { } why)
         {
             return await FinishAsync(session, new BillingResult(CpoState.Held, why));
