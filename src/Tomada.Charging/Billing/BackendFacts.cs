@@ -69,7 +69,7 @@ public sealed record CdrTerms(
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
 /// <param name="Claim">Present if a reservation pays.</param>
 /// <param name="Most">What is left of its CDR after partial credits, taxes included.</param>
-/// <param name="Terms">Present if the report comes from a CDR.</param>
+/// <param name="Terms">Present if the report comes from a CDR, or its start is in doubt.</param>
 public sealed record BackendFacts(
     BackendStage Stage, Digest? Cdr = null, LegClaim? Claim = null, Money? Most = null,
     CdrTerms? Terms = null)
@@ -86,6 +86,6 @@ public sealed record BackendFacts(
 /// <param name="Report">The session's times and energy.</param>
 /// <param name="Stage">Any but <see cref="BackendStage.Overdue"/>.</param>
 /// <param name="Cdr">Identifies the backend's CDR, if the report comes from one.</param>
-/// <param name="Terms">Present if the report comes from a CDR.</param>
+/// <param name="Terms">Present if the report comes from a CDR, or its start is in doubt.</param>
 public sealed record BackendReport(
     ReportRequest Report, BackendStage Stage, Digest? Cdr = null, CdrTerms? Terms = null);

@@ -8,12 +8,18 @@ internal sealed class ChargerContact(TimeProvider wall)
 {
     private long _connectedAt = wall.GetUtcNow().UtcTicks;
     private long _heardAt;
+    private long _statusAskedAt;
 
     /// <summary>When the newest connection opened, or else when the gateway started.</summary>
     public DateTimeOffset ConnectedAt => new(Volatile.Read(ref _connectedAt), TimeSpan.Zero);
 
     /// <summary>When the newest message arrived.</summary>
     public DateTimeOffset HeardAt => new(Volatile.Read(ref _heardAt), TimeSpan.Zero);
+
+    /// <summary>When the greeting last requested the status of a connector.</summary>
+    public DateTimeOffset StatusAskedAt => new(Volatile.Read(ref _statusAskedAt), TimeSpan.Zero);
+
+    public void StatusAsked() => Volatile.Write(ref _statusAskedAt, wall.GetUtcNow().UtcTicks);
 
     public void Connected() => Volatile.Write(ref _connectedAt, wall.GetUtcNow().UtcTicks);
 

@@ -124,6 +124,7 @@ internal sealed class ChargerGreeting(
             foreach (int? connectorId in _known.Where(each => each.Connector == connector)
                 .Select(each => each.ConnectorId).DefaultIfEmpty())
             {
+                parts.Contact.StatusAsked();
                 CallEnd end = await AskAsync(
                     $"status of connector {connector}",
                     line.Version.Trigger("StatusNotification", connector, connectorId))

@@ -204,9 +204,10 @@ internal sealed class TransactionWatch(
 
         // In OCPP 1.6, Preparing begins the next attempt. In 2.0.1, it stands for Occupied, which
         // a connected station reports by itself only for the next car.
-        bool isUnasked = ended.ParkedUntil >= Contact.ConnectedAt
-            && status.HeardAt > ended.ParkedUntil
+        bool isUnasked = status.HeardAt > ended.ParkedUntil
             && status.HeardAt - ended.HeardAt > OcppLimits.QuietCallMax
+            && status.HeardAt - Contact.ConnectedAt > OcppLimits.QuietCallMax
+            && status.HeardAt - Contact.StatusAskedAt > OcppLimits.QuietCallMax
             && !flow.Orders.WasAsked(status);
         return status.State != ConnectorState.Preparing || (ended.Name is not null && !isUnasked);
     }

@@ -59,11 +59,26 @@ internal static class StoryGenerator
             protocol,
             Prices.Draw(dice),
             [.. Dice.List(Episodes, () => CreateEpisode(dice, protocol))]);
-        bool pricesChange = dice.OneIn(2);
-        return story.IsOcpp
-            ? story with { Episodes = [.. story.Episodes.Select(x => Limit(x, pricesChange))] }
-            : story;
+        if (story.IsOcpp)
+        {
+            bool pricesChange = dice.OneIn(2);
+            return Map((each, _) => Limit(each, pricesChange));
+        }
+
+        return story.Episodes.Any(each => each.Has(ReusesIds)) ? Map(SeparateCards) : story;
+
+        Story Map(Func<Episode, int, Episode> change) =>
+            story with { Episodes = [.. story.Episodes.Select(change)] };
     }
+
+    /// <summary>An overlapping CDR with the same card and session ID looks like a correction.
+    /// </summary>
+    private static Episode SeparateCards(Episode episode, int index) => episode with
+    {
+        Visits = episode.Has(ClockWrong)
+            ? [.. episode.Visits.Select(x => x with { Driver = x.Driver + (10 * (index + 1)) })]
+            : episode.Visits,
+    };
 
     /// <summary>
     /// A queued time that is wrong but plausible looks like a true one, and OCPP has no total to

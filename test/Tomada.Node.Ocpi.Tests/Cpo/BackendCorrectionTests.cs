@@ -39,6 +39,8 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await RepeatStartAsync();
         await UseWrongClocksAsync();
         await NameOnlyTheUidAsync();
+        await RepeatHeldCdrAsync();
+        await UseNegativePriceAsync();
     }
 
     private static JsonObject With(JsonObject json, params (string Name, JsonNode? Value)[] changes)
@@ -165,6 +167,28 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
 
         await TapAsync(Never, "LOC2-1");
         await BillAsync(With(Cdr(-3, 0.005m, "LOC2-1", seconds: 1), ("cdr_token", token)));
+    }
+
+    /// <summary>The overlap check ignores a held session, so it would not hold the second CDR.
+    /// </summary>
+    private async Task RepeatHeldCdrAsync()
+    {
+        await PostAsync(With(Cdr(-44, 15), ("total_cost", Cost(1)), ("session_id", null)));
+        await _world.WaitForAsync(15_000, CpoState.Held);
+        await PostAsync(With(Cdr(-43.9, 16), ("session_id", null)));
+        Assert.Contains(
+            "may repeat", (await _world.WaitForAsync(16_000, CpoState.Held)).Review,
+            StringComparison.Ordinal);
+    }
+
+    private async Task UseNegativePriceAsync()
+    {
+        await BillAsync(With(Cdr(-46, 17), ("total_cost", Cost(0))));
+        JsonObject tariff = With(_world.Cpo.Tariffs.Find("STANDARD")!, ("id", "SPOT"));
+        tariff["elements"]![0]!["price_components"]![0]!["price"] = -0.1m;
+        (await _world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
+        await PostAsync(With(Cdr(-48, 18), ("total_cost", Cost(0))));
+        await _world.WaitForAsync(18_000, CpoState.Held);
     }
 
     private JsonObject Cdr(

@@ -113,10 +113,12 @@ internal sealed class ChargeIntake(
     {
         string token = payers.IdOf(given.Token);
         Charge? known = stored.Charge is { } key && charges.Find(key) is { } linked
-            && (given.IsCdr || (linked.IsNamedBy(given, evse.Id, token, FindEnergyWh)
-                && !charges.HasOtherCdr(linked, given)))
+            && (given.IsCdr || linked.IsNamedBy(given, evse.Id, token, FindEnergyWh))
                 ? linked
                 : charges.Match(stored.Party, given, evse.Id, token, FindEnergyWh);
+        bool mayRepeat = known is not null && given.IsCdr && stored.Charge is null
+            && charges.MayBeAnother(known, given, token);
+        known = mayRepeat ? null : known;
         if (known is null && (given.Status == "INVALID" || (given.IsCdr
             && context.Database.Read(db => CdrStanding.Of(db, stored, given)).IsVoid)))
         {
@@ -124,8 +126,8 @@ internal sealed class ChargeIntake(
         }
 
         bool isSpare = known is not null && IsSpare(known, stored, given);
-        Charge charge =
-            isSpare ? known! : Update(known ?? Create(stored, given, evse), given, evse);
+        Charge charge = known ?? Create(stored, given, evse) with { MayRepeat = mayRepeat };
+        charge = isSpare ? charge : Update(charge, given, evse);
         string? whyNobody = null;
         if (charge.Payer is null && !IsSettled(charge))
         {
@@ -236,10 +238,13 @@ internal sealed class ChargeIntake(
             return await ReplaceAsync(charge, billed, evse, ct);
         }
 
-        // Some backends never name a price, but a correction to 0 may be a refund.
+        // Some backends never name a price. A total of 0 can also be a refund, or the result of a
+        // negative price that the ledger lacks.
         BackendTotal left = billed.Left!;
+        bool isUnpriced = left.Amount == 0 && !isCorrection
+            && !context.Database.Read(db => SiteRows.HasNegativePrice(db, stored.Connection));
         CdrTerms terms = new(
-            left.Amount == 0 && !isCorrection ? null : left.ToMoney(), left.AfterTaxes is null,
+            isUnpriced ? null : left.ToMoney(), left.AfterTaxes is null,
             IsBinding: isCorrection || left != given.Total,
             Doubt: isOtherCard ? "the backend's CDR names another card than its session" : doubt);
         CpoSession? session =

@@ -27,15 +27,12 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
 
         ReportedPeriods periods =
             ChargePeriods.Of(given, time => ChargePeriods.ToLedger(state, time + shift));
-        long claimedWh = ChargePeriods.EnergyWhOf(given);
         ReportRequest report = new(
             charge.Key, charge.Evse, periods.Window.From, ChargePeriods.ToReadings(given, periods),
             charge.LegKey is null && Digest.TryParse(charge.Payer, out Digest id) ? id : null,
             Connector: charge.Connector,
             Reason: stage == BackendStage.Running ? null : SessionEndReason.Driver,
-            Doubt: claimedWh > periods.EnergyWh
-                ? new EnergyDoubt($"the backend reports {claimedWh} Wh", claimedWh)
-                : null,
+            Doubt: FindEnergyDoubt(charge, ChargePeriods.EnergyWhOf(given), periods.EnergyWh),
             SignedValues: given.Signed,
             TimeDoubt: FindTimeDoubt(charge, given, now));
         Grant? fallback = charge.LegKey is null
@@ -54,6 +51,16 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
             new BackendPayer(
                 charge.LegKey, fallback, whyNobody,
                 whyNobody is null ? null : payers.FindHome(charge)));
+    }
+
+    private static EnergyDoubt? FindEnergyDoubt(Charge charge, long claimedWh, long energyWh)
+    {
+        if (charge.MayRepeat)
+        {
+            return new("its CDR may repeat an earlier one with the same card or session ID");
+        }
+
+        return claimedWh > energyWh ? new($"the backend reports {claimedWh} Wh", claimedWh) : null;
     }
 
     /// <summary>Only the start is too early if the clock was set during the session.</summary>

@@ -30,11 +30,13 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// <param name="LegKey">Present if a reservation pays.</param>
 /// <param name="Shift">Corrects the charging station's clock. It is added to all times.</param>
 /// <param name="Doubt">The times are taken as they are, but may be this much too early.</param>
+/// <param name="MayRepeat">Whether its CDR may be a second one for another session.</param>
 internal sealed record Charge(
     MessageId Key, OcpiParty Party, string? Session, EvseId Evse, LocationId Location,
     int? Connector, string Token, string? Reference, DateTimeOffset StartedAt,
     DateTimeOffset LastAt, bool IsEnded, CompanyId? Home = null, string? Payer = null,
-    LegSecret? LegKey = null, TimeSpan Shift = default, TimeSpan Doubt = default)
+    LegSecret? LegKey = null, TimeSpan Shift = default, TimeSpan Doubt = default,
+    bool MayRepeat = false)
 {
     /// <summary>The start by the node's clock.</summary>
     public DateTimeOffset Start => StartedAt + Shift;
@@ -134,7 +136,8 @@ internal sealed class Charges(OcpiContext context)
 
     private const string Select =
         "SELECT key, party, session, evse, location, connector, token, reference, started_at, "
-        + "last_at, is_ended, home, payer, leg_key, shift_ms, doubt_ms FROM cpo_charges WHERE ";
+        + "last_at, is_ended, home, payer, leg_key, shift_ms, doubt_ms, may_repeat "
+        + "FROM cpo_charges WHERE ";
 
     public static Charge? Find(SqliteConnection db, MessageId key) =>
         db.Select(Select + "key = ?1", Read, key.ToString()).FirstOrDefault();
@@ -160,8 +163,7 @@ internal sealed class Charges(OcpiContext context)
                 + "ORDER BY abs(started_at - ?4), changed_at DESC LIMIT ?5",
                 party.ToString(), given.Session ?? given.Id, evse.ToString(),
                 given.Start.ToUnixTimeMilliseconds(), NeighborsMax)
-            .Find(each =>
-                each.IsNamedBy(given, evse, token, findEnergyWh) && !HasOtherCdr(each, given));
+            .Find(each => each.IsNamedBy(given, evse, token, findEnergyWh));
         if (named is not null && (given.Session is not null || named.Token == token))
         {
             return named;
@@ -172,21 +174,26 @@ internal sealed class Charges(OcpiContext context)
         return Read(
                 "evse = ?1 AND started_at <= ?2 ORDER BY started_at DESC LIMIT ?3",
                 evse.ToString(), latest.ToUnixTimeMilliseconds(), NeighborsMax)
-            .Where(each => each.IsSameAs(given, token) && !HasOtherCdr(each, given))
+            .Where(each => each.IsSameAs(given, token))
             .MinBy(each => (each.StartedAt - given.Start).Duration());
     }
 
     /// <summary>
-    /// A wrong clock can make two sessions with one card or ID overlap. They stay apart, so that
-    /// staff can bill both.
+    /// Returns whether a CDR may be another session than the one that it matches. A wrong clock can
+    /// make two sessions with one card or one ID overlap.
     /// </summary>
-    public bool HasOtherCdr(Charge charge, ChargeFields given) =>
-        (given.Start - charge.StartedAt).Duration()
-            > (given.IsCdr ? TimeSpan.Zero : BackendChargingLimits.ClockSlack)
-        && charge.HasReferenceOf(given) is not true
-        && context.Database.Read(db => CdrStanding.ListOf(db, charge))
-            .Exists(each => !each.IsVoid && each.Fields.Kwh != given.Kwh
-                && each.Fields.Start != given.Start && (each.Fields.Kwh > 0 || !given.IsCdr));
+    public bool MayBeAnother(Charge charge, ChargeFields cdr, string token)
+    {
+        bool hasItsId = cdr.Session is not null
+            && cdr.Session.Equals(charge.Session, StringComparison.OrdinalIgnoreCase);
+        if ((hasItsId && token == charge.Token) || charge.HasReferenceOf(cdr) == true)
+        {
+            return false;
+        }
+
+        return context.Database.Read(db => CdrStanding.ListOf(db, charge)).Exists(each =>
+            !each.IsVoid && each.Fields.Kwh != cdr.Kwh && each.Fields.Start != cdr.Start);
+    }
 
     /// <summary>Lists the EVSEs that had a running session within a time.</summary>
     public List<EvseId> RunningSince(DateTimeOffset since) => context.Database.Read(db => db.Select(
@@ -196,7 +203,7 @@ internal sealed class Charges(OcpiContext context)
     public void Save(SqliteConnection db, Charge charge) => db.Execute(
         """
         INSERT INTO cpo_charges
-        VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17)
+        VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18)
         ON CONFLICT DO UPDATE SET session = ?3, connector = ?6, started_at = ?9, last_at = ?10,
             is_ended = ?11, home = ?12, payer = ?13, leg_key = ?14, changed_at = ?15,
             shift_ms = ?16, doubt_ms = ?17
@@ -207,7 +214,8 @@ internal sealed class Charges(OcpiContext context)
         charge.StartedAt.ToUnixTimeMilliseconds(), charge.LastAt.ToUnixTimeMilliseconds(),
         charge.IsEnded, CardTables.OrNull(charge.Home?.Value), CardTables.OrNull(charge.Payer),
         Tickets.WriteKey(charge.LegKey), context.Clock.NowMs(),
-        (long)charge.Shift.TotalMilliseconds, (long)charge.Doubt.TotalMilliseconds);
+        (long)charge.Shift.TotalMilliseconds, (long)charge.Doubt.TotalMilliseconds,
+        charge.MayRepeat);
 
     private static Charge Read(SqliteDataReader row) => new(
         MessageId.Parse(row.GetString(0)), OcpiParty.Parse(row.GetString(1)), row.TextOrNull(2),
@@ -216,7 +224,7 @@ internal sealed class Charges(OcpiContext context)
         row.TimeOrNull(9)!.Value, row.GetBoolean(10),
         row.TextOrNull(11) is { } home ? CompanyId.Parse(home) : null, row.TextOrNull(12),
         Tickets.ReadKey(row, 13), TimeSpan.FromMilliseconds(row.GetInt64(14)),
-        TimeSpan.FromMilliseconds(row.GetInt64(15)));
+        TimeSpan.FromMilliseconds(row.GetInt64(15)), row.GetBoolean(16));
 
     private List<Charge> Read(string where, params object[] values) =>
         context.Database.Read(db => db.Select(Select + where, Read, values));

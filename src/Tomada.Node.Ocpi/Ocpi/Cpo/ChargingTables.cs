@@ -68,6 +68,7 @@ internal static class ChargingTables
         -- The correction of a charging station's clock, and a further one that may apply.
         ALTER TABLE cpo_charges ADD COLUMN shift_ms INTEGER NOT NULL DEFAULT 0;
         ALTER TABLE cpo_charges ADD COLUMN doubt_ms INTEGER NOT NULL DEFAULT 0;
+        ALTER TABLE cpo_charges ADD COLUMN may_repeat INTEGER NOT NULL DEFAULT 0;
         CREATE INDEX cpo_objects_ignored ON cpo_objects (connection)
         WHERE is_cdr = 1 AND is_applied = 1 AND charge IS NULL AND credits IS NULL;
         """,

@@ -92,7 +92,7 @@ internal sealed class TariffStore(
             { Why: { } why } => $"Tariff {row.Key.Id} cannot be priced exactly: {why}. Its "
                 + "connectors are not offered while it applies. Correct it in the backend.",
             { HadNegativePrice: true } => $"Tariff {row.Key.Id} has a negative price, which is "
-                + "published as 0. A session whose total is lower for that reason waits for "
+                + "published as 0. A session whose CDR asks for less for that reason waits for "
                 + "review. To avoid that, use 0 in the backend.",
             _ => null,
         };
