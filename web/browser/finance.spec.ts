@@ -289,7 +289,7 @@ test('staff issue an invoice once the company details are complete', async ({ pa
   await open(page, node, `finance/invoices?period=${period}`);
   const row = page.getByRole('listitem', { name: number });
   await expect(row).toContainText(/Cannot be issued|Draft/);
-  await expect(row.getByRole('link', { name: 'UBL' })).toHaveCount(0);
+  await expect(row.getByRole('link', { name: 'UBL' })).toHaveText(['UBL for validation']);
   await writeFile(file, JSON.stringify({ ...known, accounts: [...known.accounts, ...details] }));
   await page.reload();
   await expect(row).toContainText('Draft');
