@@ -17,6 +17,10 @@ namespace Tomada.Node.Tests.Storage;
 
 /// <summary>The contract of <see cref="Database"/>, for every file that cannot be rebuilt.
 /// </summary>
+/// <remarks>It runs alone, because opening any database moves the process's temporary files.
+/// </remarks>
+[Collection(nameof(DatabaseTests))]
+[CollectionDefinition(nameof(DatabaseTests), DisableParallelization = true)]
 public sealed class DatabaseTests : IDisposable
 {
     private const string Probe =
@@ -290,7 +294,7 @@ public sealed class DatabaseTests : IDisposable
         Assert.Null(store.Read(rows => rows.Find(leg)));
     }
 
-    [Fact(DisableParallelization = true)]
+    [Fact]
     public void Temporary_files_are_in_the_data_directory()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux lists deleted open files.");
