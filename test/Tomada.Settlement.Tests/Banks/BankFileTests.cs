@@ -87,6 +87,18 @@ public class BankFileTests
             (entry.Amount.Amount, entry.IsReversal, entry.Doubt is not null));
     }
 
+    [Theory]
+    [InlineData("<FITID></FITID><MEMO>Saldo Anterior", 0)]
+    [InlineData("<NAME>S A L D O", 0)]
+    [InlineData("<FITID>7<MEMO>Saldo do dia", 1)]
+    [InlineData("<NAME>Aratu<MEMO>Saldo final", 1)]
+    [InlineData("", 1)]
+    public void A_balance_in_an_ofx_statement_is_not_a_transfer(string content, int entries)
+    {
+        BankFile file = Read(Ofx($"<STMTTRN><TRNAMT>100.00{content}</STMTTRN>"));
+        Assert.Equal((null, entries), (file.Rejection, file.Entries.Length));
+    }
+
     [Fact]
     public void A_bad_file_in_an_archive_does_not_block_the_others()
     {

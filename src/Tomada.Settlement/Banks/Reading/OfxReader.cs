@@ -111,8 +111,7 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
 
     private void EndTransfer()
     {
-        // Some banks list the balance as a transfer whose amount is empty or a lone point.
-        if (_isInTransfer && Field("TRNAMT") is not (null or "."))
+        if (_isInTransfer && !IsBalance())
         {
             _entries.Add(Transfer());
             BankFile.RequireRoom(_entries.Count, entriesMax);
@@ -121,6 +120,10 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
         _transfer.Clear();
         (_isInTransfer, _isConverted, _repeated) = (false, false, null);
     }
+
+    /// <summary>Some banks list balances as transfers without an amount or without an ID.</summary>
+    private bool IsBalance() => Field("TRNAMT") is null or "."
+        || (Field("FITID") is null && Texts() is [_, ..] texts && texts.All(Balance().IsMatch));
 
     private BankEntry Transfer()
     {
@@ -202,6 +205,9 @@ internal sealed partial class OfxReader(BankText text, int entriesMax)
         + @"|(?<whole>[0-9]{1,3}(,[0-9]{3})+)\.(?<cents>[0-9]+))$",
         RegexOptions.ExplicitCapture)]
     private static partial Regex Amount();
+
+    [GeneratedRegex(@"^S ?A ?L ?D ?O( ANTERIOR| DO DIA| FINAL)?$", RegexOptions.IgnoreCase)]
+    private static partial Regex Balance();
 
     // OFX has no mark for a reversal, so banks write it in the text.
     [GeneratedRegex(
