@@ -10,7 +10,7 @@ public sealed class BillingSimulationTests
     private const int Stories = 12;
     private const int StoriesPerLongPart = 600;
     private const int LongParts = 10;
-    private const int FailuresMax = 3;
+    private const int FailuresMax = 5;
 
     private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
 
@@ -24,7 +24,7 @@ public sealed class BillingSimulationTests
     public async Task A_story_that_once_failed_is_billed_correctly(string name)
     {
         Violation? violation = (await RunAsync(KnownStories.All[name])).Violation;
-        Assert.True(violation is null, $"{violation}");
+        Assert.True(violation is null, $"{violation}\n{string.Join('\n', violation?.Trace ?? [])}");
     }
 
     [Theory]
@@ -91,6 +91,7 @@ public sealed class BillingSimulationTests
             return ReferenceEquals(found, violation);
         });
         Print($"Seed {seed}: {violation}\nShrunk story: {small}\n"
-            + $"Replay it with: TOMADA_BILLING_SEED={seed} ./check Billing");
+            + $"Replay it with: TOMADA_BILLING_SEED={seed} ./check Billing"
+            + string.Concat(violation.Trace.Select(each => $"\n> {each}")));
     }
 }

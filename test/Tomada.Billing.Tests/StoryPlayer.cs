@@ -36,6 +36,7 @@ internal sealed class StoryPlayer(Story story, SimulatedNetwork network, Teller 
         teller.Disconnect();
         await WaitAsync(
             story.Episodes.Any(each => each.Has(LosesCdr)) ? CdrWaitSeconds : SilenceSeconds);
+        await teller.SortProblemsAsync();
 
         // A wait that ended in the last long step may need a retry.
         await WaitAsync(SettleSeconds);

@@ -52,9 +52,16 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
         string problems =
             string.Join('\n', [.. notes, .. network.Log.Errors, .. teller.ListProblems()]);
         violation ??= problems.Length > 0 ? new("a problem remains", "") : null;
-        string details = $"{violation?.Details}\n{problems}";
-        return new StoryResult(
-            sessions.Count, held, violation is null ? null : violation with { Details = details });
+        return new StoryResult(sessions.Count, held, violation is null ? null : violation with
+        {
+            Details = $"{violation.Details}\n{problems}",
+            Trace =
+            [
+                .. network.Messages.Where(each => each.Name != "Heartbeat")
+                    .Select(x => $"{x.At:dd HH:mm:ss} {x.Name} {x.Body.ToJsonString()}"),
+                .. bills.SelectMany(all => all.Select(x => $"session {all.Key.Number}: {x}")),
+            ],
+        });
 
         Violation? Check(bool isReviewed) => sessions
             .Select(x => BillChecks.Check(x, [.. bills[x]], x.MayBeHeld(sessions), isReviewed))

@@ -22,15 +22,35 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
     [Fact]
-    public async Task An_amount_can_only_lower_the_price()
+    public async Task An_amount_cannot_exceed_the_price()
     {
         CpoSession billed = await _world.SendAsync(await _world.ChargeAsync());
 
-        Assert.Contains("gives 20.00 BRL", await BillAsync(billed, new(Amount: Brl(2_001))));
+        Assert.Contains("at most 20.00 BRL", await BillAsync(billed, new(Amount: Brl(2_001))));
         Assert.Contains("negative", await BillAsync(billed, new(Amount: Brl(-1))));
-        Assert.Contains("be lower", await BillAsync(billed, new(Amount: new(1, Currency.Eur))));
+        Assert.Contains("0.01 EUR", await BillAsync(billed, new(Amount: new(1, Currency.Eur))));
         Assert.Null(await BillAsync(billed, new(Amount: Brl(750))));
         Assert.Equal([750], _world.Billed);
+    }
+
+    [Fact]
+    public async Task Only_a_higher_amount_bills_time_that_was_not_certain()
+    {
+        _world.Publish(new OcpiPrice(PriceDimension.Time, 6_000_000, null, 1));
+        ReportRequest report = await _world.ChargeAsync();
+        EnergyReading first = new(report.StartedAt.Plus(s_hour / 6), 3_000);
+        CpoSession billed = await _world.SendAsync(report with
+        {
+            Readings = [first, report.Readings[0] with { Time = TimeUse.Unbilled }],
+        });
+        Assert.Equal([100], _world.Billed);
+
+        Assert.Contains("at most 3.00 BRL", await BillAsync(billed, new(Amount: Brl(301))));
+        Assert.Null(await BillAsync(billed, new(Amount: Brl(250))));
+        Assert.Equal([250], _world.Billed);
+
+        Assert.Null(await BillAsync(billed, new(), energyWh: 9_000));
+        Assert.Equal([100], _world.Billed);
     }
 
     [Fact]

@@ -140,7 +140,7 @@ async function askToAccept(page: Page, charger: Charger, company: Company, partn
   await open(page, '#/sessions');
   await follow(page, 'Review');
   await button(page, 'Bill session').click();
-  await page.getByLabel(/^Lower amount/).fill('1,25');
+  await page.getByLabel(/^Amount \(/).fill('1,25');
   await page.getByLabel('Card ID').fill('04B1B2B3');
   await glance(page, 'billing a session');
   await confirm(page, 'Bill session');

@@ -57,7 +57,7 @@ public sealed record CpoSessionPageAnswer(CpoSessionAnswer[] Items, long? Before
 /// <param name="End">The end, in ledger time. Default: the time of the last reading.</param>
 /// <param name="Note">The reason, for this company's records. At most 500 characters.</param>
 /// <param name="Start">The start, in ledger time. Default: the reported start.</param>
-/// <param name="Amount">The amount with taxes, if it is lower than the tariff gives.</param>
+/// <param name="Amount">The amount with taxes. It cannot exceed what the tariff gives.</param>
 /// <param name="Payer">An eMSP. The session is billed once its staff accept it.</param>
 /// <param name="Card">The ID of the card that was used. Its eMSP becomes the payer.</param>
 public sealed record BillSessionRequest(

@@ -9,13 +9,16 @@ namespace Tomada.Charging;
 /// <param name="Start">The start.</param>
 /// <param name="Amount">The most that is billed, taxes included.</param>
 /// <param name="Request">Present while the eMSP's staff have not decided about it.</param>
+/// <param name="BillsAllTime">Whether the amount needs time that the station left unbilled.</param>
 public sealed record Correction(
-    Timestamp? Start = null, Money? Amount = null, PaymentRequest? Request = null)
+    Timestamp? Start = null, Money? Amount = null, PaymentRequest? Request = null,
+    bool? BillsAllTime = null)
 {
     public static Codec<Correction> Codec { get; } = RecordCodec<Correction>.Part()
         .OptionalValue(1, "start", x => x.Start, Timestamp.Codec)
         .OptionalValue(2, "amount", x => x.Amount, Money.Codec)
-        .Optional(3, "request", x => x.Request, PaymentRequest.Codec);
+        .Optional(3, "request", x => x.Request, PaymentRequest.Codec)
+        .OptionalValue(4, "billsAllTime", x => x.BillsAllTime, Codecs.Bool);
 }
 
 /// <summary>A CPO asks an eMSP's staff to pay for a session that no voucher covers.</summary>

@@ -45,6 +45,22 @@ public static class CorrectionPolicy
             : null;
     }
 
+    /// <summary>
+    /// Prices a session for the amount that staff name. The node bills only certain time, but
+    /// staff may know more, so a higher amount also counts the time that was left unbilled.
+    /// </summary>
+    public static CpoSession Price(CpoSession session, Money? amount, SessionCosts costs)
+    {
+        CpoSession certain = costs.Priced(session);
+        if (!(certain.Cost?.Amount < amount?.Amount))
+        {
+            return certain;
+        }
+
+        return costs.Priced(
+            session with { Correction = session.Correction! with { BillsAllTime = true } });
+    }
+
     /// <summary>Checks the price of a session with the values of staff.</summary>
     /// <param name="state">The ledger.</param>
     /// <param name="session">The priced session.</param>
@@ -136,11 +152,11 @@ public static class CorrectionPolicy
                 "Um valor menor exige a edição 4 das regras. Informe menos energia.");
         }
 
-        // The published tariff binds the CPO, so an amount can only lower the price.
+        // The published tariff binds the CPO, so an amount cannot exceed its price.
         return amount != session.Cost
             ? new(
-                $"its tariff gives {session.Cost}, and the amount can only be lower, not {amount}",
-                $"A tarifa dá {session.Cost}, e o valor só pode ser menor, não {amount}.")
+                $"its tariff gives at most {session.Cost}, so the amount cannot be {amount}",
+                $"A tarifa dá no máximo {session.Cost}, e o valor não pode ser {amount}.")
             : null;
     }
 }

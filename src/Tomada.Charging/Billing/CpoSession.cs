@@ -252,7 +252,13 @@ public sealed record CpoSession(
             }
         }
 
-        return [.. kept.Take(DeviceLimits.ReadingsMax - 1), end];
+        return
+        [
+            .. kept.Take(DeviceLimits.ReadingsMax - 1).Append(end).Select(each =>
+                each.Time == TimeUse.Unbilled && Corrected?.BillsAllTime == true
+                    ? each with { Time = null }
+                    : each),
+        ];
     }
 
     private static ReportRequest ReadReport(byte[] json)

@@ -105,7 +105,7 @@ internal static class SessionCommands
     private static readonly Option<string?> s_amount = new("--amount")
     {
         HelpName = "amount",
-        Description = "A lower amount with taxes, such as 12.50. Default: the tariff's price.",
+        Description = "The amount with taxes, such as 12.50, up to the tariff's price.",
     };
 
     private static readonly Option<string?> s_payer = new("--payer")

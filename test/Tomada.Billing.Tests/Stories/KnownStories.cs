@@ -94,6 +94,17 @@ internal static class KnownStories
             {
                 ClockError = -300,
             }),
+        ["staff can separate two sessions with one card and one ID that overlap"] = Tell(
+            Protocol.Ocpi221,
+            Create([s_charging, s_declining, s_declining], CachedCard, ReusesIds),
+            Create([s_charging with { Wh = 900 }], CachedCard, ReusesIds, ClockWrong) with
+            {
+                ClockError = -300,
+            }),
+        ["a delayed session is not an old version of the next one with its ID"] = Tell(
+            Protocol.Ocpi230,
+            Create([s_charging], Offline, Overtaken, ReusesIds, LosesCdr),
+            Create([s_charging with { Wh = 900 }], ReusesIds)),
         ["an offline start does not take the tariff of an unused authorization"] = Tell(
             Protocol.Ocpi230,
             Create([s_charging], ClockWrong, PriceChangesBefore) with { ClockError = -10_800 },

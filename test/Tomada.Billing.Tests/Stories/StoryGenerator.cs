@@ -36,9 +36,6 @@ internal static class StoryGenerator
         (OnlyCdr, LosesCdr), (LosesCdr, CorrectsCdr), (LosesCdr, CreditsPart),
         (CorrectsCdr, CreditsPart), (ChangesIds, CorrectsCdr), (ChangesIds, CreditsPart),
         (PowerCut, LeavesSilently),
-
-        // Some time around the reconnection stays unbilled, and staff cannot add it.
-        (RegainsLink, ClockResets),
     ];
 
     public static Distortion[] DistortionsOf(Protocol protocol) => protocol switch

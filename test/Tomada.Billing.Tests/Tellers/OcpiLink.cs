@@ -30,6 +30,9 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
 
     public List<OcpiProblem> Problems => _bridge.Context.Problems.List(Name, null);
 
+    public Task<string?> ResolveAsync(OcpiProblem problem, string action) =>
+        _bridge.Context.Problems.ResolveAsync(problem, action, _stop.Token);
+
     public async Task StartAsync()
     {
         SimulatedNode node = network.CpoNode;
@@ -59,6 +62,7 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
     /// <summary>Sends a request to a path such as receiver/cdrs.</summary>
     public async Task<OcpiReply> CallAsync(string method, string path, JsonObject body)
     {
+        network.Messages.Add((network.Time.Now, $"{method} {path}", body));
         OcpiContext context = _bridge.Context;
         OcpiDispatcher dispatcher = new(context.Handshake, context.Routes, network.Log)
         {

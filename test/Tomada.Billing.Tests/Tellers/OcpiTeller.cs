@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
+using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 
 namespace Tomada.Billing.Tests.Tellers;
@@ -17,6 +18,7 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
     private readonly Dictionary<int, BackendSession> _sessions = [];
     private readonly HashSet<string> _doubled = [];
     private readonly SortedSet<int> _offered = [.. Enumerable.Range(1, Story.Evses)];
+    private bool _hasWrongClock;
 
     private DateTimeOffset BackendNow => Network.Time.Now;
 
@@ -79,6 +81,16 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         where each.IsAboutMoney && !(each.Kind == "second-cdr" && _doubled.Contains(each.Key))
         select $"{each.Kind} {each.Key}: {each.Text}";
 
+    /// <summary>A wrong clock can make the CDRs of two sessions look like those of one.</summary>
+    public override async Task SortProblemsAsync()
+    {
+        foreach (OcpiProblem each in _link.Problems.FindAll(each =>
+            each.Kind == "second-cdr" && _hasWrongClock && !_doubled.Contains(each.Key)))
+        {
+            Assert.Null(await Network.Time.RunAsync(_link.ResolveAsync(each, "separate")));
+        }
+    }
+
     public override async ValueTask DisposeAsync()
     {
         await Network.Time.RunAsync(_link.StopAsync());
@@ -91,6 +103,7 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         Visit visit = session.Visit;
         string card = SimulatedNetwork.CardOf(visit.Driver);
         string? reference = null;
+        _hasWrongClock |= ClockError != TimeSpan.Zero;
         if (Asks())
         {
             JsonObject place = new()

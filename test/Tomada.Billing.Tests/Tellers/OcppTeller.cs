@@ -149,6 +149,7 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
     protected Task<JsonNode?> CallAsync(string action, JsonObject payload)
     {
         _sentAt = Network.Time.Now;
+        Network.Messages.Add((_sentAt, action, payload));
         return _socket.CallAsync(action, payload);
     }
 

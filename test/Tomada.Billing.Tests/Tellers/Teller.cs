@@ -106,6 +106,9 @@ internal abstract class Teller(SimulatedNetwork network) : IAsyncDisposable
     /// <summary>Lists what waits for staff outside the list of sessions.</summary>
     public virtual IEnumerable<string> ListProblems() => [];
 
+    /// <summary>Lets staff turn such problems into sessions that wait for review.</summary>
+    public virtual Task SortProblemsAsync() => Task.CompletedTask;
+
     public virtual void Disconnect() => IsOnline = false;
 
     /// <summary>Restores the link, and sends the queue.</summary>

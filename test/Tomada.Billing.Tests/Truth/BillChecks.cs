@@ -28,6 +28,9 @@ internal sealed record Bill(
 /// <param name="Episode">The session's episode.</param>
 internal sealed record Violation(string Check, string Details, Episode? Episode = null)
 {
+    /// <summary>The story's OCPP or OCPI messages, and all of its bills.</summary>
+    public IReadOnlyList<string> Trace { get; init; } = [];
+
     public override string ToString() => $"{Check}\n{Details}".TrimEnd();
 }
 

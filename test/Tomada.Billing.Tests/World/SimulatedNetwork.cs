@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Tomada.Api.Control;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Charging;
@@ -46,6 +47,9 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     public SimulatedNode EmspNode { get; private set; }
 
+    /// <summary>The messages of the charging station or backend, for explaining a failure.</summary>
+    public List<(DateTimeOffset At, string Name, JsonNode Body)> Messages { get; } = [];
+
     public CpoService Cpo => CpoNode.Cpo;
 
     public static string CardOf(int driver) => $"04C0FFEE000{driver:D3}";
@@ -75,7 +79,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
             Add(cdr.Evse, cdr.Period.From, cdr.EnergyWh, cdr, own);
         }
 
-        sessions.ForEach(x => Add(x.Report.Evse, x.Start, x.Total.EnergyWh, null, x));
+        sessions.ForEach(x => Add(x.Report.Evse, x.Start, ShownWh(x), null, x));
         return bills;
 
         void Add(EvseId evse, Timestamp start, long wh, Cdr? cdr, CpoSession? session) =>
@@ -108,4 +112,10 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
             Directory.Delete(Folder, recursive: true);
         }
     }
+
+    /// <summary>Staff recognize a session without certain energy by the claimed one.</summary>
+    private static long ShownWh(CpoSession session) =>
+        session is { Total.EnergyWh: 0, Report.Doubt.ClaimedWh: { } claimed }
+            ? claimed
+            : session.Total.EnergyWh;
 }

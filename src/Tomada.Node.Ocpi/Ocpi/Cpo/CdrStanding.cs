@@ -35,6 +35,10 @@ internal sealed record CdrStanding(ReceivedObject Stored, ChargeFields Fields, B
         ];
     }
 
+    /// <summary>Returns the first CDR that was not credited, and prefers one with energy.</summary>
+    public static CdrStanding? FindBilled(IEnumerable<CdrStanding> all) =>
+        all.Where(each => !each.IsVoid).MinBy(each => each.Fields.Kwh == 0);
+
     public static CdrStanding Of(SqliteConnection db, ReceivedObject stored, ChargeFields cdr) =>
         new(stored, cdr, ReceivedObjects.CreditsOf(db, stored).Select(each => each.ParseCredit())
             .Where(each => WhyIgnored(each, cdr.Total!) is null)

@@ -24,6 +24,9 @@ internal sealed class ChargeIntake(
     /// <summary>The problem of a further CDR for a session whose CDR was not credited.</summary>
     public const string SecondCdrProblem = "second-cdr";
 
+    /// <summary>The action that makes a second CDR a session of its own.</summary>
+    public const string Separate = "separate";
+
     /// <summary>The problem of a CDR whose total is not the ledger's price.</summary>
     public const string DifferenceProblem = "cdr-difference";
 
@@ -67,6 +70,27 @@ internal sealed class ChargeIntake(
                 IsAboutMoney = true,
             });
         });
+    }
+
+    /// <summary>Makes a second CDR a session of its own, which waits for review.</summary>
+    /// <returns>Why that is not possible, or null.</returns>
+    public async Task<string?> SeparateAsync(ReceivedObject cdr, CancellationToken ct)
+    {
+        ChargeFields given = cdr.ParseFields();
+        if (evses.Find(cdr.Connection, cdr.Party, given.Location, given.Evse) is not { } evse)
+        {
+            return $"The backend no longer lists EVSE {given.Evse} of location {given.Location}.";
+        }
+
+        Charge own = Update(Create(cdr, given, evse), given, evse) with { MayRepeat = true };
+        string? why = await RunAloneAsync(
+            evse.Location, () => context.Database.WriteAsync(db => charges.Move(db, cdr, own)), ct);
+        if (why is null)
+        {
+            await ApplyAsync(cdr with { Charge = own.Key }, ct);
+        }
+
+        return why;
     }
 
     private async Task<string?> ApplyCreditAsync(
@@ -220,7 +244,7 @@ internal sealed class ChargeIntake(
             return "its session has just been replaced";
         }
 
-        if (all.Where(each => !each.IsVoid).MinBy(each => each.Fields.Kwh == 0) is not { } billed)
+        if (CdrStanding.FindBilled(all) is not { } billed)
         {
             await _reports.SendAsync(charge, all[0].Fields, BackendStage.Void, whyNobody);
             await context.Database.WriteAsync(db => all.ForEach(x => ListProblems(db, x, null)));
@@ -318,8 +342,10 @@ internal sealed class ChargeIntake(
         context.Problems.Raise(db, new OcpiProblem(
             cdr.Connection, SecondCdrProblem, cdr.Name,
             $"Its session already has {billed.Name}, so it is not billed. To replace that CDR, "
-            + "credit it in the backend or correct it with 'tomada session bill'.")
+            + "credit it in the backend or correct it with 'tomada session bill'. If this is "
+            + $"another session, choose '{Separate}'.")
         {
+            Actions = [Separate, OcpiProblems.Dismiss],
             IsAboutMoney = true,
         });
     }

@@ -55,6 +55,17 @@ internal sealed class ChargeReceiver
             : string.Equals(stored.Credits, given.Credits, StringComparison.OrdinalIgnoreCase)
                 && stored.ParseCredit() == given.ParseCredit();
 
+    /// <summary>
+    /// Returns the start of a delayed session whose ID a later session has taken, or null. It is
+    /// not an old version of the stored one, because it had ended before that one began.
+    /// </summary>
+    private static DateTimeOffset? FindEarlierUse(ReceivedObject stored, JsonObject json) =>
+        OcpiPatch.IsOlder(json, stored.ParseJson())
+        && ChargeFields.ReadSession(new OcpiFields(json)) is { IsEnded: true } given
+        && given.End <= stored.ParseFields().Start
+            ? given.Start
+            : null;
+
     private OcpiReply Get(OcpiRequest request, bool isCdr) =>
         Find(request.From, isCdr, request.Path["id"]) is { } stored
             ? OcpiReply.Ok(stored.ParseJson())
@@ -116,6 +127,12 @@ internal sealed class ChargeReceiver
         {
             string key = isPatch ? id : ReceivedObjects.IdOf(db, party, false, id, json);
             ReceivedObject? known = ReceivedObjects.Find(db, party, false, key);
+            if (!isPatch && known is not null && FindEarlierUse(known, json) is { } start)
+            {
+                key += $" from {OcpiJson.Time(start)}";
+                known = ReceivedObjects.Find(db, party, false, key);
+            }
+
             JsonObject? before = known?.ParseJson();
             if (before is not null && OcpiPatch.IsOlder(json, before))
             {

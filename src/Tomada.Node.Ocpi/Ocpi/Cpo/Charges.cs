@@ -195,6 +195,29 @@ internal sealed class Charges(OcpiContext context)
             !each.IsVoid && each.Fields.Kwh != cdr.Kwh && each.Fields.Start != cdr.Start);
     }
 
+    /// <summary>Moves a second CDR to a new session. Returns why it cannot move, or null.</summary>
+    public string? Move(SqliteConnection db, ReceivedObject cdr, Charge to)
+    {
+        // The first CDR may have been credited since staff saw the problem.
+        List<CdrStanding> all = cdr.Charge is { } key && Find(db, key) is { } old
+            ? CdrStanding.ListOf(db, old)
+            : [];
+        if (!all.Exists(each => each.Stored.Number == cdr.Number && !each.IsVoid)
+            || CdrStanding.FindBilled(all)!.Stored.Number == cdr.Number)
+        {
+            return $"{cdr.Name} is no longer a second CDR. Dismiss the problem.";
+        }
+
+        if (Find(db, to.Key) is not null)
+        {
+            return $"{cdr.Name} already has its own session. Use 'tomada session bill'.";
+        }
+
+        Save(db, to);
+        ReceivedObjects.Link(db, ReceivedObjects.Save(db, cdr, context.Clock.NowMs()), to.Key);
+        return null;
+    }
+
     /// <summary>Lists the EVSEs that had a running session within a time.</summary>
     public List<EvseId> RunningSince(DateTimeOffset since) => context.Database.Read(db => db.Select(
         "SELECT evse FROM cpo_charges WHERE changed_at >= ?1 AND is_ended = 0",

@@ -23,6 +23,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     private readonly TokenSender _sender;
     private readonly Charges _charges;
     private readonly Tickets _tickets;
+    private readonly ChargeIntake _intake;
     private readonly ChargeReceiver _receiver;
     private long _retriedThrough;
 
@@ -36,12 +37,13 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         _sender = new TokenSender(context, _tokens);
         _charges = new Charges(context);
         PayerFinder payers = new(context, evses, _tokens, tickets, _charges, cpo, cards);
-        _receiver = new ChargeReceiver(
-            context, payers, new ChargeIntake(context, evses, _charges, payers, cpo, cards));
+        _intake = new ChargeIntake(context, evses, _charges, payers, cpo, cards);
+        _receiver = new ChargeReceiver(context, payers, _intake);
         new TokenAuthorizer(context, evses, tickets, cpo, cards, isConnected).Map();
         Commands = new BackendCommands(context);
         Stations = new BackendStations(context, evses, tickets, _charges, Commands, cpo.Store);
         context.Problems.Handle(ChargeIntake.WaitingProblem, WriteOffAsync);
+        context.Problems.Handle(ChargeIntake.SecondCdrProblem, SeparateAsync);
         cpo.Attach(Stations);
     }
 
@@ -168,6 +170,24 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     {
         await RunRoundAsync(ct);
         return Due.In(BackendChargingLimits.RoundInterval);
+    }
+
+    private async Task<string?> SeparateAsync(
+        OcpiProblem problem, string action, CancellationToken ct)
+    {
+        if (action != ChargeIntake.Separate)
+        {
+            return null;
+        }
+
+        string? why = $"The node no longer keeps {problem.Key}.";
+        foreach (ReceivedObject cdr in _context.Database.Read(db =>
+            ReceivedObjects.FindCdrs(db, problem.Connection, problem.Key.Split(' ', 2)[1])))
+        {
+            why = why is null ? null : await _intake.SeparateAsync(cdr, ct);
+        }
+
+        return why;
     }
 
     private async Task<string?> WriteOffAsync(

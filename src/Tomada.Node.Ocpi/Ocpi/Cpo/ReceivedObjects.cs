@@ -50,6 +50,11 @@ internal static class ReceivedObjects
         Select + "party = ?1 AND is_cdr = ?2 AND id = ?3", Read, party.ToString(), isCdr, id)
         .FirstOrDefault();
 
+    /// <summary>Finds the CDRs that a problem names. Two parties can use the same ID.</summary>
+    public static List<ReceivedObject> FindCdrs(
+        SqliteConnection db, string connection, string id) =>
+        db.Select(Select + "connection = ?1 AND is_cdr = 1 AND id = ?2", Read, connection, id);
+
     /// <summary>
     /// Returns the ID under which an object is stored. Some backends count their IDs for each
     /// charging station, so an ID that another EVSE has used gets the place as a suffix.

@@ -49,7 +49,8 @@ internal sealed class RequestWriter(
         }
 
         string zone = evse?.TimeZone ?? session.TimeZone;
-        CpoSession priced = pricing.Priced(session with { Offer = offer, TimeZone = zone });
+        CpoSession priced = CorrectionPolicy.Price(
+            session with { Offer = offer, TimeZone = zone }, changes.Amount, pricing);
         if (CorrectionPolicy.CheckPrice(state, priced, isEnergyGiven, changes.Amount) is { } wrong)
         {
             return (null, wrong);
@@ -67,7 +68,7 @@ internal sealed class RequestWriter(
         {
             State = CpoState.Held,
             Cost = request.Amount,
-            Correction = session.Correction! with { Start = session.Start, Request = request },
+            Correction = priced.Correction! with { Start = session.Start, Request = request },
             Review = $"it waits for the staff of {home} to accept {request.Amount}"
                 + (overlap is null ? "" : $"; {overlap}"),
         }, null);

@@ -14,7 +14,7 @@ internal sealed record ReviewResult(CpoSession Session, string? Why, string? Por
 
 /// <summary>What staff change in a session, apart from its end and energy.</summary>
 /// <param name="Start">The start.</param>
-/// <param name="Amount">A lower amount than the tariff gives.</param>
+/// <param name="Amount">The amount. It cannot exceed what the tariff gives.</param>
 /// <param name="Payer">The eMSP whose staff are asked to accept the session.</param>
 /// <param name="Card">The card that was used. Its eMSP is asked.</param>
 internal sealed record BillChanges(
@@ -187,7 +187,7 @@ internal sealed class SessionReview(
             return why is null ? new(asking!, null) : Rejected(session, why);
         }
 
-        billed = pricing.Priced(billed);
+        billed = CorrectionPolicy.Price(billed, changes.Amount, pricing);
         Objection? objection = CorrectionPolicy.CheckCovered(state, billed)
             ?? CorrectionPolicy.CheckPrice(state, billed, energyWh is not null, changes.Amount);
         return objection is null ? Report(state, session, billed) : Rejected(session, objection);

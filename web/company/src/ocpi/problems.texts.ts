@@ -152,6 +152,11 @@ export const t = texts({
     'The node stops trying to bill this session, and you are not paid for it.',
     'O nó para de tentar cobrar esta sessão, e você não recebe por ela.',
   ],
+  'action.separate': ['Review as its own session', 'Revisar como outra sessão'],
+  'meaning.separate': [
+    'This CDR becomes a session of its own. It waits under Sessions until you bill it.',
+    'Este CDR passa a ser outra sessão. Ela aguarda em Sessões até que você a fature.',
+  ],
   'action.withdraw': ['Withdraw charge points', 'Retirar pontos de recarga'],
   'meaning.withdraw': [
     'The missing charge points are withdrawn from the network.',

@@ -182,7 +182,7 @@ export const t = texts({
   ],
   'bill.start': ['Start ({zone})', 'Início ({zone})'],
   'bill.end': ['End ({zone})', 'Término ({zone})'],
-  'bill.amount': ['Lower amount ({currency}, optional)', 'Valor menor ({currency}, opcional)'],
+  'bill.amount': ['Amount ({currency}, optional)', 'Valor ({currency}, opcional)'],
   'bill.energy': ['Energy (kWh)', 'Energia (kWh)'],
   'bill.cap': [
     'The driver’s company authorized at most {amount}.',
