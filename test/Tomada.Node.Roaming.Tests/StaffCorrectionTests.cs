@@ -50,6 +50,8 @@ public sealed class StaffCorrectionTests : IAsyncDisposable
         Assert.Equal([250], _world.Billed);
 
         Assert.Null(await BillAsync(billed, new(), energyWh: 9_000));
+        Assert.Equal([250], _world.Billed);
+        Assert.Null(await BillAsync(billed, new()));
         Assert.Equal([100], _world.Billed);
     }
 

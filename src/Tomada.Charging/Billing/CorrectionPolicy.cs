@@ -147,9 +147,9 @@ public static class CorrectionPolicy
         if (!state.Edition.CorrectsCharges && session.State != CpoState.Recorded)
         {
             return new(
-                $"a lower amount needs edition 4, and the network uses {state.Edition}. Give less "
+                $"another amount needs edition 4, and the network uses {state.Edition}. Give less "
                 + "energy or an earlier end",
-                "Um valor menor exige a edição 4 das regras. Informe menos energia.");
+                "Outro valor exige a edição 4 das regras. Informe menos energia.");
         }
 
         // The published tariff binds the CPO, so an amount cannot exceed its price.

@@ -41,6 +41,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await NameOnlyTheUidAsync();
         await RepeatHeldCdrAsync();
         await UseNegativePriceAsync();
+        await InvalidateNextSessionAsync();
     }
 
     private static JsonObject With(JsonObject json, params (string Name, JsonNode? Value)[] changes)
@@ -175,10 +176,29 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
     {
         await PostAsync(With(Cdr(-44, 15), ("total_cost", Cost(1)), ("session_id", null)));
         await _world.WaitForAsync(15_000, CpoState.Held);
-        await PostAsync(With(Cdr(-43.9, 16), ("session_id", null)));
-        Assert.Contains(
-            "may repeat", (await _world.WaitForAsync(16_000, CpoState.Held)).Review,
-            StringComparison.Ordinal);
+        JsonObject second = With(Cdr(-43.9, 16), ("total_cost", Cost(5)));
+        await PostAsync(second);
+        CpoSession held = await _world.WaitForAsync(16_000, CpoState.Held);
+        Assert.Contains("may repeat", held.Review, StringComparison.Ordinal);
+        Assert.Equal(500, held.Cost?.Amount);
+
+        // The doubt stays if a correction needs a new voucher.
+        await CreditAsync(second, 5);
+        await PostAsync(With(Cdr(-44.2, 22), ("session_id", second.Text("session_id"))));
+        await _world.WaitForAsync(22_000, CpoState.Held);
+    }
+
+    /// <summary>The next driver's session has the same ID, and overlaps by a wrong clock.</summary>
+    private async Task InvalidateNextSessionAsync()
+    {
+        JsonObject first = await BillAsync(Cdr(-54, 20));
+        JsonObject next =
+            With(Cdr(-53.1, 21, card: Never), ("session_id", first.Text("session_id")));
+        await PutAsync(next, "ACTIVE");
+        await _world.WaitForAsync(21_000, CpoState.Charging);
+        await PutAsync(next, "INVALID");
+        await _world.WaitForAsync(21_000, CpoState.WrittenOff);
+        await _world.WaitForAsync(20_000);
     }
 
     private async Task UseNegativePriceAsync()
@@ -189,6 +209,11 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         (await _world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
         await PostAsync(With(Cdr(-48, 18), ("total_cost", Cost(0))));
         await _world.WaitForAsync(18_000, CpoState.Held);
+
+        tariff["elements"]![0]!["price_components"]![0]!["price"] = 0.1m;
+        (await _world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
+        await PostAsync(With(Cdr(-50, 19), ("total_cost", Cost(0))));
+        await _world.WaitForAsync(19_000, CpoState.Held);
     }
 
     private JsonObject Cdr(

@@ -180,6 +180,23 @@ public sealed class BackendSessionTests : ICpoBackend, IAsyncDisposable
     }
 
     [Fact]
+    public async Task Two_sessions_with_one_start_never_share_a_reservation()
+    {
+        BackendPayer payer = Reserve();
+        (ReportRequest first, ReportRequest second) = (_world.Begin(null), _world.Begin(null));
+        first = _world.Charge(first, 5, 2_000);
+        await SendAsync(first, BackendStage.Final, 1, payer);
+        await _world.UntilAsync(first, each => each.State == CpoState.Billed);
+
+        second = WithEnergy(first, 1_000) with { Session = second.Session };
+        await SendAsync(second, BackendStage.Final, 2, payer);
+        CpoSession held = await _world.UntilAsync(second, each => !each.IsOpen);
+        ReviewResult result = await _world.Cpo.Review.WriteOffAsync(held.Id, null);
+
+        Assert.Equal((CpoState.Held, CpoState.WrittenOff), (held.State, result.Session.State));
+    }
+
+    [Fact]
     public async Task A_driver_whose_start_failed_pays_no_no_show_fee()
     {
         BackendPayer payer = Reserve();

@@ -51,6 +51,7 @@ internal sealed class OcpiProblems(Database database, TimeProvider clock)
             key TEXT NOT NULL, text TEXT NOT NULL, grouping TEXT NOT NULL, actions TEXT NOT NULL,
             is_money INTEGER NOT NULL, since INTEGER NOT NULL, UNIQUE (connection, kind, key));
         """,
+        "UPDATE problems SET actions = 'separate dismiss' WHERE kind = 'second-cdr';",
     ]);
 
     /// <summary>Adds or updates a problem, inside the caller's write.</summary>

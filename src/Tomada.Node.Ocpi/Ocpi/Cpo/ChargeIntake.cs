@@ -266,10 +266,11 @@ internal sealed class ChargeIntake(
         // negative price that the ledger lacks.
         BackendTotal left = billed.Left!;
         bool isUnpriced = left.Amount == 0 && !isCorrection
-            && !context.Database.Read(db => SiteRows.HasNegativePrice(db, stored.Connection));
+            && !context.Database.Read(
+                db => NegativePrices.MayApply(db, stored.Connection, charge.Start));
         CdrTerms terms = new(
             isUnpriced ? null : left.ToMoney(), left.AfterTaxes is null,
-            IsBinding: isCorrection || left != given.Total,
+            IsBinding: isCorrection || charge.MayRepeat || left != given.Total,
             Doubt: isOtherCard ? "the backend's CDR names another card than its session" : doubt);
         CpoSession? session =
             await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
@@ -312,10 +313,11 @@ internal sealed class ChargeIntake(
             return "the CDR that the correction replaces is not revoked yet";
         }
 
-        Charge created =
-            Charge.Create(old.Party, given, evse, payers.IdOf(given.Token), isIdTaken: true);
+        Charge created = Update(
+            Charge.Create(old.Party, given, evse, payers.IdOf(given.Token), isIdTaken: true),
+            given, evse);
         (Charge charge, string? whyNobody) = await payers.FindAsync(
-            Update(created, given, evse) with { Shift = old.ShiftOf(given) }, ct);
+            created with { Shift = old.ShiftOf(given), MayRepeat = old.MayRepeat }, ct);
         await context.Database.WriteAsync(db =>
         {
             charges.Save(db, charge);

@@ -80,7 +80,9 @@ internal sealed record Charge(
             return token == Token && given.Start == StartedAt;
         }
 
-        if (given.Start == StartedAt || (given.Start < LastAt && given.End > StartedAt))
+        // By a wrong clock, the next driver's session can overlap one that has ended.
+        bool isNext = !given.IsCdr && IsEnded && token != Token;
+        if (given.Start == StartedAt || (!isNext && given.Start < LastAt && given.End > StartedAt))
         {
             return true;
         }

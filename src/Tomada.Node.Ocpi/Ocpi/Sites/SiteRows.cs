@@ -86,20 +86,15 @@ internal sealed class SiteRows(CompanyId company)
             missed INTEGER NOT NULL, UNIQUE (connection, party, id));
         CREATE INDEX site_tariffs_deleted ON site_tariffs (name) WHERE json = '';
         """,
+        """
+        -- When a connection last replaced a tariff with a price below zero.
+        CREATE TABLE site_negative_prices (connection TEXT PRIMARY KEY, until INTEGER NOT NULL);
+        """,
     ]);
 
     /// <summary>Returns whether a row of a table has a ledger name.</summary>
     public static bool Has(SqliteConnection db, string table, string name) =>
         db.Select($"SELECT 1 FROM {table} WHERE name = ?1", _ => true, name).Count > 0;
-
-    /// <summary>Returns whether a stored version of any tariff has a price below zero.</summary>
-    public static bool HasNegativePrice(SqliteConnection db, string connection) => db.Select(
-        """
-        SELECT 1 FROM site_tariffs t, json_tree(
-            json_array(json(nullif(t.json, '')), json(nullif(t.previous, '')))) part
-        WHERE t.connection = ?1 AND part.key = 'price' AND CAST(part.atom AS REAL) < 0 LIMIT 1
-        """,
-        _ => true, connection).Count > 0;
 
     public LocationRow? FindLocation(SqliteConnection db, BackendKey key) =>
         SelectLocation(db, ByKey, key.Connection, key.Party.ToString(), key.Id);

@@ -105,6 +105,7 @@ internal sealed class TariffStore(
             return;
         }
 
+        NegativePrices.Remember(db, row, context.Clock.GetUtcNow());
         SiteRows.Put(db, row);
         BackendKey key = row.Key;
         if (FindProblem(row) is { } text)

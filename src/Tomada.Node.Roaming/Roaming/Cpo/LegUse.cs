@@ -44,7 +44,8 @@ internal sealed class LegUse(
         // Attempts may have failed at a charging station before the leg came to the backend.
         SessionId newest = new(claim.Key.Leg, Math.Max(1, before?.Attempt ?? 0));
         if (state.Sessions.GetValueOrDefault(newest) is { Backend: not null } used
-            && used.Start.At == claim.At && used.Evse == session.Report.Evse)
+            && used.Start.At == claim.At && used.Evse == session.Report.Evse
+            && !IsUsedByAnother(session, newest))
         {
             await book.UpdateAsync(session.Id, now => now! with { Reservation = newest });
             return true;
@@ -75,6 +76,13 @@ internal sealed class LegUse(
         await book.UpdateAsync(session.Id, now => WithoutLeg(now!, claim.Fallback, why));
         return true;
     }
+
+    /// <summary>Two sessions with one start must not share a CDR, which either could revoke.
+    /// </summary>
+    private bool IsUsedByAnother(CpoSession session, SessionId attempt) =>
+        book.ListAt(session.Report.Evse, session.Period.Until).Any(each =>
+            each.Id != session.Id && each.Reservation == attempt
+            && each.State != CpoState.WrittenOff);
 
     /// <summary>Makes the session an ad hoc one, whose voucher is requested afterwards.</summary>
     private CpoSession WithoutLeg(CpoSession session, Grant? fallback, string why)

@@ -163,7 +163,9 @@ internal sealed class SessionReview(
         CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting) with
         {
             Decided = new(end ?? usualEnd, energyWh ?? usualWh),
-            Correction = new(changes.Start ?? kept?.Start, changes.Amount ?? kept?.Amount),
+            Correction = new(
+                changes.Start ?? kept?.Start, changes.Amount ?? kept?.Amount,
+                BillsAllTime: changes.Amount is null ? kept?.BillsAllTime : null),
             Attempt = (cdr?.Session.Attempt ?? 0) + 1,
         };
         if (CorrectionPolicy.CheckRange(billed, ledger.Now()) is { } range)
