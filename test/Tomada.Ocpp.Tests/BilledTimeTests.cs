@@ -46,6 +46,29 @@ public class BilledTimeTests
     }
 
     [Theory]
+    [InlineData(506_000, true)]
+    [InlineData(900_000, false)]
+    [InlineData(6_000, false)]
+    public async Task A_register_in_the_body_counts_if_it_continues_the_start(long wh, bool counts)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+        DateTimeOffset start = world.Wall.GetUtcNow().AddMinutes(-50);
+        Told told = new("ANYBODY", 500_000, QuirkCharger.Format(start));
+        await charger.StartAsync(told);
+        await charger.Line.CallAsync("MeterValues", $$"""
+            {"connectorId":1,"transactionId":{{told.Id}},"meterValue":[{
+              "timestamp":"{{QuirkCharger.Format(start.AddMinutes(20))}}",
+              "sampledValue":[{"value":"{{wh}}","location":"Body"}]}]}
+            """);
+        await charger.StopAsync(told, 511_000, QuirkCharger.Format(start.AddMinutes(40)));
+
+        CpoSession session = Assert.Single(await world.AdHocAsync(1));
+        Assert.Equal((11_000, null), (session.Last.EnergyWh, session.Report.Doubt));
+        Assert.Equal(counts, session.Report.Readings.Any(each => each.EnergyWh == 6_000));
+    }
+
+    [Theory]
     [InlineData("ocpp1.6", "SuspendedEVSE", TimeUse.Unbilled)]
     [InlineData("ocpp1.6", "SuspendedEV", TimeUse.Parking)]
     [InlineData("ocpp2.0.1", "SuspendedEVSE", TimeUse.Unbilled)]

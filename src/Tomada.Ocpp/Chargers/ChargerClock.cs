@@ -42,6 +42,8 @@ internal sealed class ChargerClock
     /// <summary>When the station last booted, since the gateway started.</summary>
     public DateTimeOffset BootedAt => new(Volatile.Read(ref _bootedAt), TimeSpan.Zero);
 
+    public static bool WasNeverSet(DateTimeOffset? said) => said <= s_neverSet;
+
     /// <summary>Forgets the offset, because a station sets its clock when it boots.</summary>
     public void Rebooted()
     {
@@ -109,7 +111,7 @@ internal sealed class ChargerClock
     /// <summary>Returns true if a timestamp is in the future, or from a clock that was never set.
     /// </summary>
     public bool IsImpossible(DateTimeOffset? said) =>
-        said <= s_neverSet || said + _behind > _wall.GetUtcNow() + OcppLimits.LiveFor;
+        WasNeverSet(said) || said + _behind > _wall.GetUtcNow() + OcppLimits.LiveFor;
 
     /// <summary>Returns true if a timestamp is the present in a time zone behind UTC.</summary>
     public bool IsZoneOffset(DateTimeOffset? said)

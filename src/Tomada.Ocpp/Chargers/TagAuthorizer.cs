@@ -75,6 +75,15 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
         }
     }
 
+    /// <summary>Returns when a tag was accepted that has not started a transaction yet.</summary>
+    public DateTimeOffset? AcceptedAt(string tag)
+    {
+        lock (_gate)
+        {
+            return _accepted.TryGetValue(tag, out DateTimeOffset at) ? at : null;
+        }
+    }
+
     private void Accept(string tag)
     {
         lock (_gate)

@@ -19,6 +19,7 @@ internal sealed class TransactionEnergy(ChargerParts parts)
     public (OcppTransaction After, MeterSample? Accepted) Read(
         OcppTransaction before, MeterSample sample, DateTimeOffset at)
     {
+        sample = WithBody(before, sample, at);
         MeterStep step = MeterOf(before).Add(sample, at - ShiftOf(before));
         Log(before, step.Notes);
 
@@ -65,6 +66,21 @@ internal sealed class TransactionEnergy(ChargerParts parts)
     /// <summary>Returns how far a transaction has been moved since its meter started.</summary>
     private static TimeSpan ShiftOf(OcppTransaction transaction) =>
         transaction.StartedAt - (transaction.Meter?.StartedAt ?? transaction.StartedAt);
+
+    /// <summary>The body's register counts if it can only be the one that meterStart came from.
+    /// </summary>
+    private MeterSample WithBody(OcppTransaction open, MeterSample sample, DateTimeOffset at)
+    {
+        if (sample is not { Register: null, Body: { } body } || parts.Config.Evses.Length > 1)
+        {
+            return sample;
+        }
+
+        TimeSpan least = LeastTime(open, body);
+        bool isContinued = open.Meter?.Origin is not null
+            && least >= TimeSpan.Zero && least <= at - open.StartedAt + OcppLimits.ClockSlack;
+        return isContinued ? sample with { Register = body, Unusable = null } : sample;
+    }
 
     private TransactionMeter MeterOf(OcppTransaction transaction)
     {

@@ -9,7 +9,7 @@ namespace Tomada.Ocpp;
 /// </summary>
 internal sealed class TransactionEvents(
     ChargerParts parts, ConnectorHandler connectors, TransactionStore store, TransactionFlow flow,
-    TransactionHandler transactions)
+    TransactionStarts starts, TransactionHandler transactions)
 {
     private const string FileName = "pending.json";
 
@@ -83,12 +83,23 @@ internal sealed class TransactionEvents(
     }
 
     /// <summary>Some charging stations count their IDs from the beginning after a reset.</summary>
-    private static bool IsReused(OcppTransaction known, TransactionEvent next) =>
-        next is { Type: "Started", At: { } at } && known.Events is { } events
-        && at != events.StartedAt
-        && (known.IsOpen
+    private bool IsReused(OcppTransaction known, TransactionEvent next)
+    {
+        if (next is not { Type: "Started", At: { } at } || known.Events is not { } events)
+        {
+            return false;
+        }
+
+        MeterSample? first = next.Readings.FirstOrDefault();
+        if (starts.IsNew(known, at, first?.Begin ?? first?.Register, next.Token))
+        {
+            return true;
+        }
+
+        return at != events.StartedAt && (known.IsOpen
             ? events.SeqNo > 0 && at > events.NewestAt
             : events.StartedAt is not null || at > events.NewestAt);
+    }
 
     private static bool IsAuthorizedAgain(OcppTransaction known, TransactionEvent next) =>
         known is { IsOpen: true } and ({ IsHalted: true } or { IsRefused: true })

@@ -31,7 +31,7 @@ internal sealed class TransactionHandler
         Tags = new TagAuthorizer(parts, store);
         _starts = new TransactionStarts(parts, clock, connectors, store, Tags);
         _watch = new TransactionWatch(parts, clock, connectors, store, _flow);
-        Events = new TransactionEvents(parts, connectors, store, _flow, this);
+        Events = new TransactionEvents(parts, connectors, store, _flow, _starts, this);
     }
 
     public TagAuthorizer Tags { get; }

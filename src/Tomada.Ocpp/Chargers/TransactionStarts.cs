@@ -16,9 +16,32 @@ internal sealed class TransactionStarts(
     public OcppTransaction? Known(StartReport start)
     {
         string key = KeyOf(start);
-        return store.All.LastOrDefault(each => each.Name is null && each.Key == key
-            && (each.IsDone || each.Tag == start.Tag)
+        OcppTransaction? known = store.All.LastOrDefault(each => each.Name is null
+            && each.Key == key && (each.IsDone || each.Tag == start.Tag)
             && (start.At is not null || each.IsOpen));
+        return known is null || IsNew(known, start.At, start.Register, start.Tag) ? null : known;
+    }
+
+    /// <summary>
+    /// Returns whether a start with the timestamp of a known transaction is another one. A clock
+    /// that was never set shows the same times after every boot, so the rest must decide.
+    /// </summary>
+    public bool IsNew(
+        OcppTransaction known, DateTimeOffset? said, RegisterValue? register, string? tag)
+    {
+        if (!ChargerClock.WasNeverSet(said))
+        {
+            return false;
+        }
+
+        if (long.TryParse(known.Key.Split(' ')[^1], CultureInfo.InvariantCulture, out long startWh)
+            && (long?)register?.Wh > startWh)
+        {
+            return true;
+        }
+
+        return known.End is { IsAssumed: false, FlowedWh: 0 }
+            || (known.End is not null && tag is not null && tags.AcceptedAt(tag) > known.HeardAt);
     }
 
     /// <summary>Creates a transaction at an EVSE, without storing it.</summary>

@@ -16,6 +16,10 @@ internal sealed record MeterSample(DateTimeOffset? At, RegisterValue? Register)
     /// <summary>The register with the context Transaction.Begin, whatever its timestamp.</summary>
     public RegisterValue? Begin { get; init; }
 
+    /// <summary>The register with the location Body, which some wallboxes use for their outlet.
+    /// </summary>
+    public RegisterValue? Body { get; init; }
+
     /// <summary>Whether <see cref="Register"/> has the context Transaction.End.</summary>
     public bool IsEnd { get; init; }
 

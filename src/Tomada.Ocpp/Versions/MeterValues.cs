@@ -46,6 +46,9 @@ internal static class MeterValues
         return new MeterSample(at, RegisterOf(present))
         {
             Begin = RegisterOf([.. usable.Where(each => each.Context == Begin)]),
+            Body = RegisterOf([.. registers.Where(each =>
+                each is { IsEnergy: true, Location: "Body", Number: not null }
+                && each.Context != Begin)]),
             IsEnd = present.Any(each => each.Context == End),
             PowerW = Small(Total([.. AtOutlet(values.Where(each => each.Measurand == Power))])),
             VoltageMv = Small(Average(AtOutlet(values.Where(IsLineVoltage))) * 1_000),

@@ -10,7 +10,8 @@ internal static class KnownStories
     private static readonly Phase s_charging = new(Use.Charging, 130, 1_300);
     private static readonly Phase s_declining = new(Use.Declining, 240);
 
-    public static Dictionary<string, Story> All { get; } = new([.. Ocpp, .. Parking, .. Ocpi]);
+    public static Dictionary<string, Story> All { get; } =
+        new([.. Ocpp, .. Parking, .. Ids, .. Ocpi]);
 
     private static Dictionary<string, Story> Ocpp => new()
     {
@@ -76,6 +77,18 @@ internal static class KnownStories
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),
             Create([s_charging with { Wh = 900 }]) with { Gap = 40 }),
+    };
+
+    private static Dictionary<string, Story> Ids => new()
+    {
+        ["a start of 1970 with the time and register of an empty session is new"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_declining], ClockResets, CachedCard),
+            Create([s_charging], ClockResets, CachedCard)),
+        ["a start of 1970 with the time and ID of an earlier session is new"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging], ClockResets, ReusesIds),
+            Create([s_charging with { Wh = 900 }], ClockResets, ReusesIds, CachedCard)),
     };
 
     private static Dictionary<string, Story> Ocpi => new()
