@@ -112,7 +112,7 @@ internal sealed record Episode(
         what, (DiceFor($"{what}").Int(0, 99) * Seconds / 1_000 * 10) + 5);
 
     public override string ToString() =>
-        $"After {Gap} s: " + string.Join(", ", Distortions.Select(Describe))
+        $"After {Gap} s, with seed {Seed}: " + string.Join(", ", Distortions.Select(Describe))
         + string.Concat(Visits.Select(each => $"\n    {each}"));
 
     private static Dice DiceFor(long seed, string purpose) =>

@@ -42,6 +42,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await RepeatHeldCdrAsync();
         await UseNegativePriceAsync();
         await InvalidateNextSessionAsync();
+        await DelayFirstUpdateAsync();
     }
 
     private static JsonObject With(JsonObject json, params (string Name, JsonNode? Value)[] changes)
@@ -199,6 +200,19 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await PutAsync(next, "INVALID");
         await _world.WaitForAsync(21_000, CpoState.WrittenOff);
         await _world.WaitForAsync(20_000);
+    }
+
+    private async Task DelayFirstUpdateAsync()
+    {
+        JsonObject cdr = await BillAsync(Cdr(-58, 23));
+        string start = Protocol.OcpiJson.Time(_now.AddHours(-58).AddSeconds(-10));
+        int sessions = _world.Sessions.Count;
+        await PutAsync(
+            With(
+                cdr, ("start_date_time", start), ("end_date_time", null), ("last_updated", start),
+                ("total_energy", 0)),
+            "ACTIVE");
+        Assert.Equal(sessions, _world.Sessions.Count);
     }
 
     private async Task UseNegativePriceAsync()

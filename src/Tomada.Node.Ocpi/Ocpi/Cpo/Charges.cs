@@ -87,8 +87,11 @@ internal sealed record Charge(
             return true;
         }
 
-        return token == Token && (HasReferenceOf(given)
-            ?? (given.Kwh > 0 && findEnergyWh(this) == ChargePeriods.EnergyWhOf(given)));
+        // A session's first update can arrive after a CDR that has a slightly later start.
+        bool isFirstUpdate = !given.IsEnded && IsEnded && given.Start < StartedAt
+            && StartedAt - given.Start <= BackendChargingLimits.ClockSlack;
+        return token == Token && (HasReferenceOf(given) ?? (isFirstUpdate
+            || (given.Kwh > 0 && findEnergyWh(this) == ChargePeriods.EnergyWhOf(given))));
     }
 
     /// <summary>Returns whether a session or CDR without a matching ID is this session.</summary>
