@@ -57,6 +57,8 @@ public class BackendCdrTests
         await world.WaitForAsync(10_000);
         OcpiReply again = (await world.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
         Assert.EndsWith($"/{cdr.Text("id")}", again.Headers["Location"], StringComparison.Ordinal);
+        (await world.Backend.SendAsync(HttpMethod.Get, "cdrs", cdr.Text("id")!, role: "RECEIVER"))
+            .EnsureSuccess();
 
         OcpiReply other = await world.Backend.SendAsync(
             HttpMethod.Post, "cdrs", "", Changed(cdr, cdr.Text("id")!, 11));

@@ -44,6 +44,12 @@ internal sealed class ChargeReceiver
                 (request, ct) => PutSessionAsync(request, method == HttpMethod.Patch, ct));
         }
 
+        // Some backends ignore the Location header, and append the CDR's ID to the endpoint.
+        context.Routes.Map(
+            new OcpiRoute(
+                HttpMethod.Get, ModuleIds.Cdrs, OcpiSide.Receiver, "{id}",
+                DataKind: ObjectKind.Cdr),
+            (request, _) => Task.FromResult(Get(request, isCdr: true)));
         context.Routes.Map(
             new OcpiRoute(HttpMethod.Post, ModuleIds.Cdrs, OcpiSide.Receiver, "", ObjectKind.Cdr),
             PostCdrAsync);
