@@ -19,7 +19,11 @@ internal static class ChargePeriods
     public static long EnergyWhOf(ChargeFields charge)
     {
         decimal sum = charge.Periods.Sum(each => each.Kwh ?? 0);
-        bool isInWh = sum > 0 && Math.Abs(charge.Kwh - (sum * WhPerKwh)) <= charge.Kwh / 100;
+
+        // Periods that begin late may be samples, whose sum can be a thousandth by chance.
+        bool isInWh = sum > 0
+            && charge.Periods[0].From <= charge.Start.AddSeconds(1)
+            && Math.Abs(charge.Kwh - (sum * WhPerKwh)) <= charge.Kwh / 100;
         return (long)Math.Round(
             isInWh ? charge.Kwh : charge.Kwh * WhPerKwh, MidpointRounding.AwayFromZero);
     }
