@@ -52,16 +52,18 @@ public sealed record LegClaim(LegSecret Key, Timestamp At, Grant? Fallback)
 /// <param name="ClockDoubtMs">The session may have happened this much later, in ledger time.
 /// </param>
 /// <param name="Doubt">If present, staff must decide. This is the reason.</param>
+/// <param name="Details">Its texts for the eMSP.</param>
 public sealed record CdrTerms(
     Money? Total, bool IsBeforeTaxes = false, bool IsBinding = false, long ClockDoubtMs = 0,
-    string? Doubt = null)
+    string? Doubt = null, CdrDetails? Details = null)
 {
     public static Codec<CdrTerms> Codec { get; } = RecordCodec<CdrTerms>.Part()
         .OptionalValue(1, "total", x => x.Total, Money.Codec)
         .Field(2, "isBeforeTaxes", x => x.IsBeforeTaxes, Codecs.Bool)
         .Field(3, "isBinding", x => x.IsBinding, Codecs.Bool)
         .Field(4, "clockDoubtMs", x => x.ClockDoubtMs, Codecs.Long(-long.MaxValue, long.MaxValue))
-        .Optional(5, "doubt", x => x.Doubt, Codecs.Text(1, 1_024));
+        .Optional(5, "doubt", x => x.Doubt, Codecs.Text(1, 1_024))
+        .Optional(6, "details", x => x.Details, CdrDetails.Codec);
 }
 
 /// <summary>What is stored only for a session that a backend reports.</summary>

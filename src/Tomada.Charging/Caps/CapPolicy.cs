@@ -20,9 +20,11 @@ namespace Tomada.Charging;
 /// <param name="SocPermille">The car's state of charge.</param>
 /// <param name="Needed">The cost that the CPO expects two meter readings later. The cap should
 /// cover it, or the session is stopped.</param>
+/// <param name="Details">From edition 4 on, because older versions cannot decode it.</param>
 public sealed record ProgressCall(
     Digest? Authorization, LegId? Leg, EvseId Evse, Timestamp StartedAt, Timestamp At,
-    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille, Money? Needed = null)
+    long EnergyWh, Money Cost, bool IsEnded, int? PowerW, int? SocPermille, Money? Needed = null,
+    CdrDetails? Details = null)
 {
     public static Codec<ProgressCall> Codec { get; } = RecordCodec<ProgressCall>.Versioned(1)
         .OptionalValue(1, "authorization", x => x.Authorization, Digest.Codec)
@@ -35,7 +37,8 @@ public sealed record ProgressCall(
         .Field(8, "isEnded", x => x.IsEnded, Codecs.Bool)
         .OptionalValue(9, "powerW", x => x.PowerW, Codecs.Int(0, DeviceLimits.PowerWMax))
         .OptionalValue(10, "socPermille", x => x.SocPermille, Codecs.Int(0, 1_000))
-        .OptionalValue(11, "needed", x => x.Needed, Money.Codec);
+        .OptionalValue(11, "needed", x => x.Needed, Money.Codec)
+        .Optional(12, "details", x => x.Details, CdrDetails.Codec);
 }
 
 /// <summary>A voucher's cap, and the limit that keeps it below what the session needs.</summary>

@@ -77,7 +77,10 @@ public class CardAcrossBackendsTests
 
             // One node stops during a session, and the other just after a CDR was acknowledged.
             await (at % 100 == 1 ? world.B.RestartAsync() : Task.CompletedTask);
-            totals.Add((await session.StopAsync()).TotalCost());
+            JsonObject cdr = await session.StopAsync(sendCdr: false);
+            (cdr["meter_id"], cdr["remark"]) = ("M-1", $"Cable\nof {Card}");
+            (await cpo.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+            totals.Add(cdr.TotalCost());
             await (at % 100 == 2 ? world.A.RestartAsync() : Task.CompletedTask);
         }
 
@@ -89,6 +92,8 @@ public class CardAcrossBackendsTests
         Assert.Equal(totals.Order(), cdrs.Select(x => (decimal?)x.Total.Amount / 100).Order());
         Assert.Equal(totals.Order(), emsp.Emsp.Cdrs.All().Select(x => x.TotalCost()).Order());
         Assert.All(emsp.Emsp.Cdrs.All(), each => Assert.Equal(Card, each["cdr_token"].Text("uid")));
+        Assert.All(emsp.Emsp.Cdrs.All(), each => Assert.Equal(
+            ("M-1", "CPO: Cable of ***"), (each.Text("meter_id"), each.Text("remark"))));
         Assert.All(
             world.B.State.Of(Tables.Reports).Values,
             each => Assert.Equal(ChargeWitness.Backend, each.Report.Witness));

@@ -211,6 +211,18 @@ public sealed class CdrTests
     }
 
     [Fact]
+    public async Task A_cards_CDR_names_the_connector_that_the_CPO_reported()
+    {
+        await using EmspNode node = await StartAsync();
+        SignedVoucher voucher = await AuthorizeAsync(node, TimeSpan.FromMinutes(9));
+        await node.ProgressAsync(voucher, 5_000, isEnded: true, new(Connector: 2));
+        await node.ReportAsync(voucher, 5_000);
+
+        JsonObject cdr = (await node.PullAsync("cdrs")).Single();
+        Assert.Equal("2", (string?)cdr["cdr_location"]!["connector_id"]);
+    }
+
+    [Fact]
     public async Task A_pull_includes_a_CDR_that_is_being_written()
     {
         await using EmspNode node = await StartAsync();

@@ -188,11 +188,12 @@ internal sealed class EmspNode : IAsyncDisposable
             [.. before, Evse], startedAt));
 
     public Task<ProgressResult> ProgressAsync(
-        SignedVoucher voucher, long energyWh, bool isEnded = false) => CallAsync(
+        SignedVoucher voucher, long energyWh, bool isEnded = false,
+        CdrDetails? details = null) => CallAsync(
         RoamingCalls.Progress,
         new ProgressCall(
             voucher.Voucher.Id, null, Evse, voucher.Voucher.IssuedAt, Ledger.Now(), energyWh,
-            new Money(energyWh * 22 / 100, Currency.Brl), isEnded, null, null));
+            new Money(energyWh * 22 / 100, Currency.Brl), isEnded, null, null, null, details));
 
     /// <summary>Lets the CPO report a session of ten minutes.</summary>
     public async Task<SessionId> ReportAsync(

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Roaming.Cards;
@@ -130,6 +131,10 @@ internal sealed record ChargeFields
 
     public ImmutableArray<SignedValue>? Signed { get; init; }
 
+    public string? MeterId { get; init; }
+
+    public string? Remark { get; init; }
+
     public bool IsCdr => Status is null;
 
     public bool IsEnded => Status is null or "COMPLETED" or "INVALID";
@@ -194,6 +199,11 @@ internal sealed record ChargeFields
             Signed = cdr.OptionalObject("signed_data") is { } signed
                 ? SignedDataReader.Read(signed)
                 : null,
+
+            // An odd text must not keep a CDR from being billed, or spread the card's ID.
+            MeterId = CdrDetails.Clean(OcpiJson.TextOf(cdr.Json, "meter_id")),
+            Remark = CdrDetails.Clean(OcpiJson.TextOf(cdr.Json, "remark")?.Replace(
+                cdr.Object("cdr_token").Text("uid"), "***", StringComparison.OrdinalIgnoreCase)),
         };
     }
 

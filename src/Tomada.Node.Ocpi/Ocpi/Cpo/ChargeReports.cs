@@ -46,8 +46,13 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
 
         // A session whose CDR never arrives has the same doubt.
         terms ??= doubtMs == 0 ? null : new CdrTerms(null);
+        terms = terms is null ? null : terms with
+        {
+            ClockDoubtMs = doubtMs,
+            Details = new(charge.Connector, given.MeterId, given.Remark),
+        };
         return cpo.BackendReports.ReportAsync(
-            new(report, stage, cdr, terms is null ? null : terms with { ClockDoubtMs = doubtMs }),
+            new(report, stage, cdr, terms),
             new BackendPayer(
                 charge.LegKey, fallback, whyNobody,
                 whyNobody is null ? null : payers.FindHome(charge)));

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
@@ -98,7 +99,8 @@ internal sealed class SessionJson(
             : null;
         json["total_reservation_cost"] = charge.IsNoShow ? Price(charge, owed) : null;
         json["signed_data"] = signed is null ? null : SignedData(signed);
-        json["remark"] = RemarkOf(charge, owed);
+        json["meter_id"] = CdrDetails.Clean(DetailsOf(charge)?.MeterId);
+        json["remark"] = RemarkOf(charge, owed, DetailsOf(charge)?.Remark);
         json["last_updated"] = OcpiJson.Time(now);
         return json;
     }
@@ -115,15 +117,16 @@ internal sealed class SessionJson(
     private static JsonObject Dimension(string type, decimal volume) =>
         new() { ["type"] = type, ["volume"] = volume };
 
-    private static string? RemarkOf(OwedCharge charge, Money owed)
+    private static string? RemarkOf(OwedCharge charge, Money owed, string? ofCpo)
     {
         string?[] remarks =
         [
             charge.IsNoShow ? "Fee for a reservation that was not used." : null,
             owed == charge.Cdr.Total ? null : "The amount was reduced after a dispute.",
             charge.Cdr.ReverseChargedTax is null ? null : "Reverse charge: no tax is included.",
+            ofCpo is null ? null : $"CPO: {ofCpo}",
         ];
-        return string.Join(' ', remarks.OfType<string>()) is { Length: > 0 } text ? text : null;
+        return CdrDetails.Clean(string.Join(' ', remarks.OfType<string>()));
     }
 
     private static JsonObject SignedData(SignedBundle signed) => new()
@@ -212,14 +215,20 @@ internal sealed class SessionJson(
         }
     }
 
-    /// <summary>The ledger records no connector, so the tariff may have to identify it.</summary>
+    private CdrDetails? DetailsOf(OwedCharge charge) =>
+        !charge.IsNoShow && session.Progress?.Evse == charge.Cdr.Evse
+            ? session.Progress.Details
+            : null;
+
+    /// <summary>If the CPO has named no connector, the tariff may have to identify it.</summary>
     private JsonObject LocationOf(OwedCharge charge)
     {
         EvseId evse = charge.Cdr.Evse;
         int? byTariff = state.Evses.GetValueOrDefault(evse)?.Published.Connectors
             .FirstOrDefault(x => Vouchers.TariffOf(state, evse, x.Number) == charge.Cdr.Tariff)
             ?.Number;
-        return directory.CdrLocation(evse, Use.Connector ?? charge.Connector ?? byTariff);
+        return directory.CdrLocation(
+            evse, DetailsOf(charge)?.Connector ?? Use.Connector ?? charge.Connector ?? byTariff);
     }
 
     /// <summary>Returns the published ID, unless that now stands for other prices.</summary>
