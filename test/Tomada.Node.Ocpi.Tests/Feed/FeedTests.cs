@@ -108,6 +108,29 @@ public sealed class FeedTests
     }
 
     [Fact]
+    public async Task A_module_without_pushes_loses_its_problems_and_catches_up_later()
+    {
+        await using FeedWorld world = new();
+        world.Publish(Baoba, "site", "e1");
+        world.Backend.Rejected = "BRBBB-day";
+        await world.StartAsync();
+        await world.UntilAsync(() => world.Context.Problems.List().Count > 0);
+        Assert.Contains("--no-push tariffs", world.Context.Problems.List()[0].Text);
+
+        await world.StartAsync(each => each with
+        {
+            Settings = each.Settings.Add(OcpiSettings.NoPush.Name, "tokens,tariffs"),
+        });
+        await world.UntilAsync(() => world.Context.Outbox.Count(world.Partner.Name) == 0);
+        Assert.Empty(world.Context.Problems.List());
+        Assert.Equal(["BRBBB-day"], await world.ListAsync("tariffs"));
+
+        world.Backend.Rejected = null;
+        await world.StartAsync(each => each with { Settings = each.Settings.Clear() });
+        await world.UntilAsync(() => world.Backend.Find("tariffs", "BRBBB-day") is not null);
+    }
+
+    [Fact]
     public async Task A_withdrawn_EVSE_is_removed_can_return_and_is_deleted_in_the_end()
     {
         await using FeedWorld world = new();

@@ -138,6 +138,10 @@ internal sealed record OcpiConnection(
     public bool LeavesOut(CompanyId member) =>
         Get(OcpiSettings.LeaveOut).Contains(member.Value, StringComparison.Ordinal);
 
+    /// <summary>Returns whether the operator has turned off the pushes to an interface.</summary>
+    public bool SkipsPush(string module, OcpiSide side) => side == OcpiSide.Receiver
+        && Get(OcpiSettings.NoPush).Contains(module, StringComparison.Ordinal);
+
     public string? UrlOf(string module, OcpiSide side) =>
         Endpoints.FirstOrDefault(each => each.Module == module && each.Side == side)?.Url;
 }

@@ -242,10 +242,15 @@ internal sealed class OcpiOutbox
         if (rejections >= OcpiLimits.RejectionsUntilListed
             || mark.Failures + 1 >= OcpiLimits.FailuresUntilListed)
         {
+            string module = $"{mark.Kind}s";
+            string instead = OcpiSettings.CanStopPushing(module)
+                ? $" If it only pulls {module}, run 'tomada ocpi set {connection} --no-push "
+                    + $"{module}'."
+                : "";
             _problems.Raise(db, new OcpiProblem(
                 connection, RejectedProblem, $"{mark.Kind} {mark.Key}",
                 $"The backend has not accepted this object. {response.Why} The node keeps "
-                + "retrying. Correct the cause at the backend.")
+                + $"retrying. Correct the cause at the backend.{instead}")
             {
                 Group = mark.Kind,
                 Actions = ["retry"],

@@ -87,9 +87,10 @@ internal sealed class OcpiPartner
     public TaskCompletionSource Removed { get; } =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Returns whether the backend has an interface, and the role for it.</summary>
+    /// <summary>Returns whether the backend has an interface to use, and its role.</summary>
     public bool Offers(string module, OcpiSide side) =>
         _connection.UrlOf(module, side) is not null
+        && !_connection.SkipsPush(module, side)
         && _connection.PartiesAs(ModuleIds.RoleOf(module, side)).Any();
 
     /// <summary>Returns the URL of one of the node's routes, such as a response URL.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Node.Ocpi.Protocol;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Connections;
@@ -40,6 +41,15 @@ public static class OcpiSettings
         "Send OCPI errors and rejected cards with an HTTP error status, for a backend that reads "
         + "only that status.");
 
+    public static OcpiSetting NoPush { get; } = new(
+        "no-push",
+        "Modules that the node does not push, such as tokens,tariffs. Use it for a backend that "
+        + "lists their endpoints but rejects the pushes. The backend must then pull them.",
+        "none",
+        value => value == "none" || value.Split(',').All(CanStopPushing)
+            ? null
+            : "Use tokens, locations or tariffs with commas between them, or none.");
+
     public static OcpiSetting LeaveOut { get; } = new(
         "leave-out",
         "Members whose locations and cards the backend does not get, such as br-aaa,br-bbb. Use it "
@@ -57,7 +67,7 @@ public static class OcpiSettings
     /// <summary>The settings of the connection itself, and those of its modules.</summary>
     public static ImmutableArray<OcpiSetting> All { get; } =
     [
-        AllowHttp, SendNulls, HttpErrors, LeaveOut,
+        AllowHttp, SendNulls, HttpErrors, NoPush, LeaveOut,
 
         // Locations, tariffs and statuses of a CPO backend.
         Sites.SiteSettings.Publish, Sites.SiteSettings.Keeps, Sites.SiteSettings.PromisePercent,
@@ -75,4 +85,7 @@ public static class OcpiSettings
         // The tax rate that a tariff does not state.
         Protocol.Versions.Tariffs211.Vat,
     ];
+
+    internal static bool CanStopPushing(string module) =>
+        module is ModuleIds.Tokens or ModuleIds.Locations or ModuleIds.Tariffs;
 }

@@ -60,14 +60,18 @@ internal sealed class FeedPusher
 
     /// <summary>
     /// Marks everything if the backend is new, has done a new handshake, or leaves out other
-    /// members than before.
+    /// members or modules than before.
     /// </summary>
     public async Task StartAsync(OcpiPartner partner, CancellationToken ct)
     {
         OcpiConnection connection = partner.Connection;
+
+        // The default adds nothing, so that an upgrade does not send everything again.
+        string skipped = connection.Get(OcpiSettings.NoPush).Replace(
+            OcpiSettings.NoPush.Default, "", StringComparison.Ordinal);
         string setup = Digest.Of(Encoding.UTF8.GetBytes(string.Join(
             ' ', connection.Tokens.Outgoing, connection.Version, connection.IsHub, connection.Party,
-            connection.Get(OcpiSettings.LeaveOut)))).ToString();
+            connection.Get(OcpiSettings.LeaveOut) + skipped))).ToString();
         string? before = _context.Database.Read(db => db.Select(
             "SELECT setup FROM feed_backends WHERE connection = ?1", row => row.GetString(0),
             partner.Name)).FirstOrDefault();

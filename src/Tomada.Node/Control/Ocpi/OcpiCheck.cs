@@ -121,8 +121,9 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
             if (partner.Connection.PartiesAs(ModuleIds.RoleOf(module, side)).Any()
                 && !partner.Offers(module, side))
             {
-                Add("modules", Warning, $"The backend has no {side} interface for {module}, so "
-                    + $"{loss}.");
+                Add("modules", Warning, partner.Connection.SkipsPush(module, side)
+                    ? $"The backend gets no pushes of {module} (--no-push), so {loss}."
+                    : $"The backend has no {side} interface for {module}, so {loss}.");
             }
         }
 

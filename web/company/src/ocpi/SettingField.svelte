@@ -51,6 +51,15 @@
     />
     <small>{$t('defaultTariff.hint')}</small>
   </label>
+{:else if name === 'no-push'}
+  <label class="field">
+    <span>{$t('noPush')}</span>
+    <input
+      spellcheck="false"
+      bind:value={() => (value === 'none' ? '' : value), (text) => (value = text.trim() || 'none')}
+    />
+    <small>{$t('noPush.hint')}</small>
+  </label>
 {:else if name === 'tariff-types'}
   <label class="field">
     <span>{$t('tariffTypes')}</span>

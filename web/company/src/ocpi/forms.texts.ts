@@ -126,6 +126,11 @@ export const t = texts({
     'For a backend that reads only the HTTP status. This includes rejected cards.',
     'Para um backend que só lê o status HTTP. Vale também para cartões recusados.',
   ],
+  noPush: ['Modules not to push', 'Módulos sem envio automático'],
+  'noPush.hint': [
+    'For example tokens,tariffs, if the backend rejects their pushes. It must then pull them.',
+    'Por exemplo, tokens,tariffs, se o backend recusar o envio. Ele passa a ter que buscá-los.',
+  ],
   keeps: ['Reservations at the backend’s charge points', 'Reservas nos pontos de recarga do backend'],
   'keeps.none': ['No reservations', 'Sem reservas'],
   'keeps.none.hint': ['Cards and apps still work.', 'Cartões e aplicativos continuam funcionando.'],
