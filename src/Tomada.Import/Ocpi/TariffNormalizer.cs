@@ -82,14 +82,16 @@ public static class TariffNormalizer
                 return read;
             }
 
-            refusal = refusal.Replace(
-                "Invariant broken", "a value exceeds the ledger's limits", StringComparison.Ordinal)
-                .TrimEnd('.');
+            refusal = refusal.StartsWith("Invariant broken", StringComparison.Ordinal)
+                ? "a value exceeds the ledger's limits; simplify the tariff"
+                : refusal.TrimEnd('.');
             return null;
         }
         catch (Exception odd) when (odd is FormatException or InvalidOperationException)
         {
-            refusal = odd.Message;
+            refusal = odd is FormatException
+                ? odd.Message
+                : "a field has the wrong JSON type; compare the tariff with OCPI's Tariff object";
             return null;
         }
     }
@@ -189,18 +191,19 @@ public static class TariffNormalizer
 
     private static JsonArray Days(JsonObject restrictions)
     {
-        JsonArray days = [];
+        List<string> days = [];
         foreach (JsonNode? each in restrictions["day_of_week"] is JsonArray all
             ? all : new JsonArray(restrictions["day_of_week"]!.DeepClone()))
         {
             string text = each is JsonValue ? each.ToString().Trim().ToUpperInvariant() : "";
-            days.Add((JsonNode)(Enum.GetNames<Weekday>().Contains(
-                text, StringComparer.OrdinalIgnoreCase)
-                    ? text
-                    : throw Wrong(restrictions, "day_of_week", "a list of days such as MONDAY")));
+            days.Add(Enum.GetNames<Weekday>().Contains(text, StringComparer.OrdinalIgnoreCase)
+                ? text
+                : throw Wrong(restrictions, "day_of_week", "a list of days such as MONDAY"));
         }
 
-        return days;
+        // The ledger stores at most seven. Shorter lists stay as they are, and keep their hash.
+        bool isLong = days.Count > Enum.GetValues<Weekday>().Length;
+        return [.. (isLong ? days.Distinct() : days).Select(each => (JsonNode)each)];
     }
 
     /// <summary>

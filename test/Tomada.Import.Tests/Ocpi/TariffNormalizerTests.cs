@@ -105,6 +105,17 @@ public class TariffNormalizerTests
     }
 
     [Fact]
+    public void Repeated_days_do_not_exceed_the_ledgers_limit()
+    {
+        string days = string.Join(',', Enumerable.Repeat("\"MONDAY\"", 8));
+        OcpiTariff? tariff = Read($$"""
+            {"currency":"EUR","elements":[{"restrictions":{"day_of_week":[{{days}}]},
+             "price_components":[{"type":"ENERGY","price":1}]}]}
+            """);
+        Assert.Equal(Weekday.Monday, Assert.Single(tariff!.Elements[0].Restrictions!.Days));
+    }
+
+    [Fact]
     public void A_limit_in_one_number_counts_where_no_tax_is_known()
     {
         OcpiTariff read = Read(Of(Component)[..^1] + ",\"max_price\":50}")!;

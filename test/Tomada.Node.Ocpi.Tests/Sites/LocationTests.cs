@@ -65,6 +65,20 @@ public sealed class LocationTests
     }
 
     [Fact]
+    public async Task The_problem_of_a_skipped_connector_has_its_value()
+    {
+        using SiteRig rig = await StartAsync();
+        JsonObject location = rig.Location("L1", "E1");
+        location["evses"]![0]!["connectors"]![0]!["standard"] = "WIRELESS";
+
+        await rig.AddAsync(location);
+
+        Assert.Contains(
+            "unknown standard (WIRELESS); correct it in the backend",
+            Assert.Single(rig.Problems()).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_imported_evse_is_taken_over_only_when_the_backend_goes_live()
     {
         using SiteRig rig = await StartAsync();
@@ -77,8 +91,9 @@ public sealed class LocationTests
 
         Assert.Equal(blocks, rig.Ledger.Blocks.Count);
         Assert.Equal(
-            "Location SITE has 1 EVSE(s) off the offer, such as E2. The backend has sent no valid "
-            + "roaming tariff GONE.",
+            "Location SITE has 1 EVSE(s) off the offer, such as E2. A connector's tariff_ids is "
+            + "GONE, but the backend has sent no such valid tariff; send it, or correct the "
+            + "connector.",
             Assert.Single(rig.Problems()).Text);
 
         await rig.SetAsync(SiteSettings.Publish, "true");

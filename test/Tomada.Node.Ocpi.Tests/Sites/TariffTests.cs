@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Primitives;
 using static Tomada.Node.Ocpi.Tests.Sites.SiteRig;
 
 namespace Tomada.Node.Ocpi.Tests.Sites;
@@ -149,6 +150,22 @@ public sealed class TariffTests
         await rig.SetAsync(SiteSettings.TariffTypes, "AD_HOC_PAYMENT");
         Assert.Equal((9, 2), (rig.PriceAt("e1"), rig.PriceAt("e2")));
         Assert.Null(rig.Published("e3"));
+    }
+
+    [Fact]
+    public async Task The_message_of_a_defect_is_not_shown_as_a_reason()
+    {
+        using SiteRig rig = await StartAsync();
+        await rig.AddAsync(rig.Location("L1", "E1"));
+        SitePlan sound = rig.Module.Publisher.FindPlan(new(Company, "l1"))!;
+
+        SitePlan plan = new(
+            sound.Location, sound.Rows, _ => throw new InvariantBrokenException("a rule"),
+            sound.Connection, rig.Ledger.State, rig.Clock.GetUtcNow());
+
+        Assert.Empty(plan.Evses);
+        Assert.NotNull(plan.Failure);
+        Assert.DoesNotContain("Invariant", Assert.Single(plan.Reasons), StringComparison.Ordinal);
     }
 
     [Theory]

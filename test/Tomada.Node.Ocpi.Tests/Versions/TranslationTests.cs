@@ -144,7 +144,8 @@ public class TranslationTests
     [InlineData("'stop_date_time'", "'x'", "stop_date_time is missing")]
     [InlineData("'auth_id'", "'x'", "auth_id is missing")]
     [InlineData("'K7'", "[]", "auth_id must be a string")]
-    [InlineData("20.5", "'much'", "total_cost must be a number")]
+    [InlineData("20.5", "'much'", "total_cost must be a number, not 'much'")]
+    [InlineData("20.5", "'04:A1:B2:C3'", "total_cost must be a number")]
     [InlineData("'location'", "'x'", "location is missing")]
     [InlineData("{'id':'L1',", "{", "location.id is missing")]
     [InlineData("'evses':[", "'evses':[{'uid':'E0'},",

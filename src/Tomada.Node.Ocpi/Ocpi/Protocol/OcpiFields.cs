@@ -17,13 +17,16 @@ internal sealed class OcpiFieldException(string path, string why) : Exception($"
 
 /// <summary>
 /// Reads the fields of an object. A required field that is missing, and any field that is invalid,
-/// throws an <see cref="OcpiFieldException"/> with the field's path and without its value.
+/// throws an <see cref="OcpiFieldException"/> with the field's path. It quotes a wrong number,
+/// time or choice, but nothing that could be a card ID.
 /// </summary>
 /// <param name="Json">The object.</param>
 /// <param name="Path">Its path in the body; empty for the body itself.</param>
 internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
 {
     private const int DefaultLengthMax = 255;
+    private const int QuotedCharsMax = 40;
+    private const int CardDigitsMin = 8;
 
     // Sums and products of such numbers cannot overflow a decimal.
     private const decimal NumberMax = 1e12m;
@@ -60,7 +63,7 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
         OptionalText(name) is not { } text
             ? null
             : allowed.FirstOrDefault(each => each.Equals(text, StringComparison.OrdinalIgnoreCase))
-                ?? throw Invalid(name, $"must be one of {string.Join(", ", allowed)}");
+                ?? throw Wrong(name, $"must be one of {string.Join(", ", allowed)}");
 
     public decimal Number(string name, decimal min = -NumberMax, decimal max = NumberMax) =>
         OptionalNumber(name, min, max) ?? throw Missing(name);
@@ -76,12 +79,12 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
         if (!decimal.TryParse(
             Scalar(node), NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number))
         {
-            throw Invalid(name, "must be a number");
+            throw Wrong(name, "must be a number");
         }
 
         return number >= min && number <= max
             ? number
-            : throw Invalid(name, FormattableString.Invariant($"must be from {min} to {max}"));
+            : throw Wrong(name, FormattableString.Invariant($"must be from {min} to {max}"));
     }
 
     public int Integer(string name, int min = 0, int max = int.MaxValue) =>
@@ -92,7 +95,7 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
         {
             null => null,
             { } number when decimal.IsInteger(number) => (int)number,
-            _ => throw Invalid(name, "must be a whole number"),
+            _ => throw Wrong(name, "must be a whole number"),
         };
 
     public bool Flag(string name) => OptionalFlag(name) ?? throw Missing(name);
@@ -104,7 +107,7 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
         JsonValueKind.False => false,
         _ => bool.TryParse(Scalar(Json[name]!), out bool flag)
             ? flag
-            : throw Invalid(name, "must be true or false"),
+            : throw Wrong(name, "must be true or false"),
     };
 
     public DateTimeOffset Time(string name) => OptionalTime(name) ?? throw Missing(name);
@@ -112,7 +115,7 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
     public DateTimeOffset? OptionalTime(string name) => OptionalText(name) is not { } text
         ? null
         : OcpiJson.ParseTime(text)
-            ?? throw Invalid(name, "must be a time such as 2027-01-31T18:30:00Z");
+            ?? throw Wrong(name, "must be a time such as 2027-01-31T18:30:00Z");
 
     /// <summary>Reads <c>country_code</c> and <c>party_id</c>.</summary>
     public OcpiParty Party() => OptionalParty() ?? throw Missing("country_code");
@@ -127,8 +130,8 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
         string country = Text("country_code");
         return OcpiParty.From(country, Text("party_id"))
             ?? throw (country.Length == 2 && country.All(char.IsAsciiLetter)
-                ? Invalid("party_id", "must be three letters or digits")
-                : Invalid("country_code", "must be two letters"));
+                ? Wrong("party_id", "must be three letters or digits")
+                : Wrong("country_code", "must be two letters"));
     }
 
     public OcpiFields Object(string name) => OptionalObject(name) ?? throw Missing(name);
@@ -171,7 +174,7 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
 
         return items.Count <= countMax
             ? items
-            : throw Invalid(name, $"must have at most {countMax} items");
+            : throw Invalid(name, $"must have at most {countMax} items, not {items.Count}");
     }
 
     private string? TextOf(JsonNode? node, string name, int lengthMax) =>
@@ -180,12 +183,23 @@ internal readonly record struct OcpiFields(JsonObject Json, string Path = "")
             null => throw Invalid(name, "must be a string"),
             "" => null,
             { } text when text.Length <= lengthMax => text,
-            _ => throw Invalid(name, $"must have at most {lengthMax} characters"),
+            { } text => throw Invalid(
+                name, $"must have at most {lengthMax} characters, not {text.Length}"),
         };
 
     private OcpiFields ObjectOf(JsonNode? node, string name) => node is JsonObject json
         ? new OcpiFields(json, PathOf(name))
         : throw Invalid(name, "must be an object");
+
+    private OcpiFieldException Wrong(string name, string why)
+    {
+        string text = Scalar(Json[name]!) ?? "";
+        bool mayBeCard = text.Count(char.IsAsciiHexDigit) >= CardDigitsMin
+            && text.All(each => char.IsAsciiLetterOrDigit(each) || each is ':' or '-');
+        bool isQuoted = text.Length is > 0 and <= QuotedCharsMax
+            && !text.AsSpan().ContainsAnyExceptInRange(' ', '~');
+        return Invalid(name, isQuoted && !mayBeCard ? $"{why}, not '{text}'" : why);
+    }
 
     private OcpiFieldException Missing(string name) => Invalid(name, "is missing");
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using Tomada.Import;
 using Tomada.Import.Ocpi;
 using Tomada.Import.Publishing;
 using Tomada.Ledger;
@@ -50,8 +51,8 @@ internal sealed class SitePlan
         catch (Exception failure) when (failure is not (SqliteException or OutOfMemoryException))
         {
             // One odd location must not stop the others.
-            (First, Evses, Details) = ([], [], null);
-            _reasons.Add($"The ledger cannot store it: {failure.Message.TrimEnd('.')}");
+            (First, Evses, Details, Failure) = ([], [], null, failure);
+            _reasons.Add("The node failed to convert it; report this with the error in its log");
         }
     }
 
@@ -72,6 +73,9 @@ internal sealed class SitePlan
 
     /// <summary>The normalized Location, with ledger names and numbers as its IDs.</summary>
     public JsonObject? Details { get; private set; }
+
+    /// <summary>The defect that stopped the conversion. It is only for the log.</summary>
+    public Exception? Failure { get; }
 
     /// <summary>The tariffs that its connectors name, also those that are unknown.</summary>
     public IEnumerable<BackendKey> Tariffs => _tariffs.Keys;
@@ -105,7 +109,8 @@ internal sealed class SitePlan
         FolderStations stations = FolderStations.Of(
             StationList.Of(import, (locations, tariffs), company, adopts: true), company, null,
             new Timestamp(_now.ToUnixTimeMilliseconds()), _state.Edition, int.MaxValue);
-        _reasons.UnionWith(stations.LeftOut.Keys.Where(IsReported));
+        _reasons.UnionWith(
+            stations.LeftOut.Keys.Where(IsReported).Select(each => Explain(each, import.Report)));
         Evses = stations.Evses.ToDictionary(
             each => each.Id, each => ToBody(each, stations.Evses.Count));
         if (Evses.Count > 0)
@@ -128,6 +133,13 @@ internal sealed class SitePlan
         or "location: no usable EVSE")
         && !reason.StartsWith("text:", StringComparison.Ordinal)
         && !reason.StartsWith("offer:", StringComparison.Ordinal);
+
+    /// <summary>Adds the first value that caused one of the importer's notes.</summary>
+    private static string Explain(string reason, ImportReport report) =>
+        report.LeftOut.FirstOrDefault(each => each.Rule == reason)?.First.Split(": ", 2)
+            is [_, var value]
+            ? $"{reason} ({value}); correct it in the backend"
+            : reason;
 
     private void Rename(JsonObject location)
     {
@@ -209,7 +221,10 @@ internal sealed class SitePlan
                     + $"{set} --default-tariff ID'",
                 (_, [var (id, other), ..]) => $"Tariff {id} has the type {other.Type}; if it is "
                     + $"your roaming price, run {set} --tariff-types {other.Type}'",
-                _ => $"The backend has sent no valid roaming tariff {string.Join(" or ", ids)}",
+                _ when named.Count == 0 => $"The backend has sent no valid tariff {ids[0]}; name "
+                    + $"another one with {set} --default-tariff ID'",
+                _ => $"A connector's tariff_ids is {string.Join(", ", ids)}, but the backend has "
+                    + "sent no such valid tariff; send it, or correct the connector",
             });
         }
 

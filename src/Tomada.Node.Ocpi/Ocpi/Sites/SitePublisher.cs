@@ -178,6 +178,11 @@ internal sealed class SitePublisher(OcpiContext context, SiteRows rows, BackendE
             return null;
         }
 
+        if (plan.Failure is { } failure)
+        {
+            context.Logger.WorkFailed($"Converting location {id}", failure);
+        }
+
         foreach (BackendKey tariff in plan.Tariffs)
         {
             _usersOfTariff.TryAdd(tariff, []);

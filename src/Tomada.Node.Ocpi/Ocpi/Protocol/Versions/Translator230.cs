@@ -26,7 +26,7 @@ internal sealed class Translator230 : OcpiTranslator
                 // One unreadable tax makes the sum invalid, so that it cannot count as zero.
                 decimal? total = taxes.Aggregate(
                     price.Amount("excl_vat"), (sum, tax) => sum + tax.Amount("amount"));
-                price["incl_vat"] = (JsonNode?)total ?? "invalid";
+                price["incl_vat"] = (JsonNode?)total ?? new JsonArray();
             }
         }
 
