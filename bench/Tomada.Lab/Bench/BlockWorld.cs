@@ -133,6 +133,7 @@ internal sealed class BlockWorld
         write(rows);
         RetiringIndex.Update(rows);
         Footprints.Update(rows);
+        OverviewIndexes.Update(rows);
         (StateRows all, Transparency.StateTree tree) = rows.Finish();
         State = State.With(all, tree);
     }

@@ -96,6 +96,7 @@ public static class BlockExecution
         entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
         RetiringIndex.Update(state);
         Footprints.Update(state);
+        OverviewIndexes.Update(state);
         Invariants.CheckChanged(state);
         (StateRows rows, StateTree tree) = state.Finish();
         LedgerState after = parent.With(rows, tree).With(cleanup(state));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Primitives;
 
 namespace Tomada.Ledger;
 
@@ -18,6 +19,21 @@ public sealed record OpenPeriod(
 {
     public static OpenPeriod Of(LedgerState state)
     {
+        ImmutableArray<Position> positions = PositionsOf(state);
+        return new OpenPeriod(
+            state.Periods[state.OpenPeriodNumber],
+            positions,
+            PaymentsOfClosing(state) ?? Netting.Payments(positions),
+            Netting.Positions(state.Of(Tables.UnacceptedDebts).Select(each => new Claim(
+                each.Key.Between.Debtor, each.Key.Between.Creditor,
+                new Money(each.Value, each.Key.Currency)))),
+            Netting.Positions(state.Of(Tables.DisputedCharges).Keys
+                .Select(id => DisputedClaim(state, id)).OfType<Claim>()));
+    }
+
+    /// <summary>Computes only <see cref="Positions"/>.</summary>
+    public static ImmutableArray<Position> PositionsOf(LedgerState state)
+    {
         // As the closing takes them: what has no room waits for the next period.
         int most = state.Edition.NetsInSteps ? int.MaxValue : LedgerLimits.PeriodCdrsMax;
         ImmutableArray<Position> due = Netting.Positions(
@@ -27,21 +43,21 @@ public sealed record OpenPeriod(
             state.Of(Tables.AcceptedCdrs).Keys.Select(id => state.Cdrs[id]),
             state.Of(Tables.OpenPenalties).Keys.Select(id => state.Of(Tables.BrokenLegs)[id]),
             state.Of(Tables.OpenCredits).Keys.Select(id => state.Of(Tables.Disputes)[id]));
-        ImmutableArray<Position> positions =
-            Netting.Positions(Netting.WithPosition(state.Edition, rest.Claims), due);
-        return new OpenPeriod(
-            state.Periods[state.OpenPeriodNumber],
-            positions,
-            PaymentsOfClosing(state) ?? Netting.Payments(positions),
-            Netting.Positions(ClaimsOf(CdrState.Issued, CdrState.Acknowledged)),
-            Netting.Positions(ClaimsOf(CdrState.Disputed).Concat(
-                state.Of(Tables.BrokenLegs).Values
-                    .Where(broken => broken.State == PenaltyState.Disputed)
-                    .Select(PeriodRules.ClaimOf))));
+        return Netting.Positions(Netting.WithPosition(state.Edition, rest.Claims), due);
+    }
 
-        IEnumerable<Claim> ClaimsOf(params CdrState[] states) => state.Cdrs.Values
-            .Where(cdr => states.Contains(cdr.State) && Books.Moves(cdr))
-            .Select(PeriodRules.ClaimOf);
+    /// <summary>Returns the claim of a charge that a dispute keeps out of netting.</summary>
+    private static Claim? DisputedClaim(LedgerState state, ChargeId id)
+    {
+        if (id.Session is { } session)
+        {
+            Cdr cdr = state.Cdrs[session];
+            bool isHeld = cdr.State == CdrState.Disputed && Books.Moves(cdr);
+            return isHeld ? PeriodRules.ClaimOf(cdr) : null;
+        }
+
+        BrokenLeg broken = state.Of(Tables.BrokenLegs)[id.Leg];
+        return broken.State == PenaltyState.Disputed ? broken.Claim : null;
     }
 
     /// <summary>

@@ -415,6 +415,19 @@ public static class Tables
     public static Table<CompanyId, Footprint> Footprints { get; } =
         Index("footprint", CompanyId.Codec, Footprint.Codec, Ledger.Footprints.Derive);
 
+    /// <summary>The sums of the CDRs that their eMSPs have not accepted or disputed.</summary>
+    public static Table<DebtId, long> UnacceptedDebts { get; } = Index(
+        "unaccepted-debt", DebtId.Codec, Codecs.Long(1, long.MaxValue),
+        OverviewIndexes.UnacceptedDebts);
+
+    /// <summary>The charges whose disputes have not ended.</summary>
+    public static Table<ChargeId, bool> DisputedCharges { get; } =
+        Index("disputed-charge", ChargeId.Codec, Codecs.Bool, OverviewIndexes.DisputedCharges);
+
+    /// <summary>The sessions of trips that have not ended.</summary>
+    public static Table<SessionId, bool> ActiveSessions { get; } =
+        Index("active-session", SessionId.Codec, Codecs.Bool, OverviewIndexes.ActiveSessions);
+
     /// <summary>All of the above.</summary>
     public static IReadOnlyList<Table> All => s_all;
 

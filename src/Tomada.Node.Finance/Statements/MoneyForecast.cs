@@ -21,8 +21,9 @@ internal static class MoneyForecast
 
     /// <summary>What the sessions that run now would add if they ended as they stand.</summary>
     public static ImmutableArray<Position> Running(LedgerState state) => Netting.Positions(
-        from session in state.Sessions.Values
-        where session.State == SessionState.Active && session.LastAt > session.Start.At
+        from id in state.Of(Tables.ActiveSessions).Keys
+        let session = state.Sessions[id]
+        where session.LastAt > session.Start.At
         select new Claim(session.Home, session.Evse.Company, CdrCheck.OwedFor(state, session)));
 
     /// <summary>Positions of several kinds together, ordered as each of them is.</summary>

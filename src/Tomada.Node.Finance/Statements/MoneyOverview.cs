@@ -43,8 +43,8 @@ internal static class MoneyOverview
             CreditRules.IsNear(owed, limit));
 
     private static IEnumerable<OpenDisputeAnswer> Disputes(LedgerState state) =>
-        from dispute in state.Of(Tables.Disputes).Values
-        where dispute.IsOpen
+        from charge in state.Of(Tables.DisputedCharges).Keys
+        let dispute = state.Of(Tables.Disputes)[charge]
         let until = Deadlines.Find(state, DeadlineKind.Dispute, dispute.Session.ToString())!.Value
         let cdr = dispute.Session.Session is { } id ? state.Cdrs.GetValueOrDefault(id) : null
         orderby until

@@ -42,7 +42,7 @@ internal sealed class StatementPages(
         return new StatementPageAnswer(
             party.Value,
             period,
-            period.Until is null ? [.. OpenPeriod.Of(history.State).Positions] : null,
+            period.Until is null ? [.. OpenPeriod.PositionsOf(history.State)] : null,
             proofs.HeadOf(history, period),
             [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
             DisputableCharges.List(

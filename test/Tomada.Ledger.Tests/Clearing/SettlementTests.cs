@@ -11,6 +11,21 @@ public class SettlementTests
     private readonly LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
+    public void The_open_periods_sums_need_no_CDR()
+    {
+        Accepted(LedgerWorld.A, LedgerWorld.B, 0, 20_000);
+        Plug waiting = Plug.Charged(_world, LedgerWorld.A, LedgerWorld.Evse(LedgerWorld.C), 1);
+        Working emptied = new(_world.State, _world.State.Time);
+        _world.State.Cdrs.Keys.ToList().ForEach(emptied.Cdrs.Remove);
+        (StateRows rows, var tree) = emptied.Finish();
+
+        OpenPeriod open = OpenPeriod.Of(_world.State.With(rows, tree));
+
+        Assert.Equal([-4_000, 4_000], open.Positions.Select(x => x.Net.Amount));
+        Assert.Equal([-waiting.Cdr.Total, waiting.Cdr.Total], open.Unaccepted.Select(x => x.Net));
+    }
+
+    [Fact]
     public void Closing_nets_what_is_accepted_and_opens_the_next_period()
     {
         // A owes B 40.00, B owes C 30.00: net A pays 40.00, of which B keeps 10.00.
