@@ -80,7 +80,7 @@ public sealed class CorrectedStatementTests(OneCompany company) : IDisposable
         Statement.OpenAsync(
             (before, _) => Task.FromResult(StatementPages.Page(
                 history, new MoneyProofs(company.Log, company.Store.Chain), party, period,
-                before ?? long.MaxValue)),
+                before ?? long.MaxValue, isExport: true)),
             Stop);
 
     private Task<InvoiceListAnswer> ListInvoicesAsync(

@@ -4,6 +4,9 @@ using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.PublicApi;
+using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -91,6 +94,53 @@ public sealed class PastTests : IAsyncLifetime
             "ask another member",
             refused.Body.GetProperty("detail").GetString(),
             StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_pruned_node_builds_the_charge_table_after_an_upgrade()
+    {
+        await _company.PassAsync(TimeSpan.FromDays(10));
+        await _company.Client.TextAsync(
+            $"/v1/log/{_company.Desk.State.Size - 1}/receipt?wait=10s");
+        OldBlocks old = new(
+            _company.Desk, _company.Store, _company.Log, TimeSpan.FromDays(7), _company.Wall,
+            NullLogger.Instance);
+        _company.Store.Chain.Keep(old.Before(_company.Desk.State.Height)!);
+        await old.RemoveAsync(TestContext.Current.CancellationToken);
+        HistoryView history = new(_company.Desk.State, _company.Store.History);
+        Assert.Empty(history.State.Cdrs);
+
+        history.Read(connection =>
+        {
+            connection.RunScript("DELETE FROM charges; DELETE FROM reach WHERE part = 6");
+            return true;
+        });
+
+        await Eventually.UntilAsync(() => history.Charges(_ => []) is not null);
+        ChargePage page = ChargePage.ReadOf(history, OneCompany.Company, 1, 1, long.MaxValue, 9);
+        Assert.Equal(_company.Session, Assert.Single(Assert.Single(page.Sources).Cdrs).Session);
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task A_filtered_list_of_CDRs_skips_its_empty_pages()
+    {
+        for (int sent = 0; sent < PublicApiLimits.CdrScanMax; sent += 50)
+        {
+            await Task.WhenAll(Enumerable.Range(0, 50)
+                .Select(_ => _company.SubmitAsync(_company.Trip(_company.OnGrid(-9)))));
+        }
+
+        string newest = ApiQuery.Cursor(CursorKind.Cdrs, _company.Desk.State.Size);
+        JsonElement all = await _company.Client.ReadAsync("/v1/cdrs");
+        JsonElement netted = await _company.Client.ReadAsync($"/v1/cdrs?period=1&before={newest}");
+        JsonElement disputed = await _company.Client.ReadAsync("/v1/cdrs?disputed=true");
+
+        Assert.Equal(
+            [(0, true), (1, false), (0, false)],
+            new[] { all, netted, disputed }.Select(each => (
+                each.GetProperty("items").GetArrayLength(),
+                each.GetProperty("next").GetString() is not null)));
     }
 
     [Fact]

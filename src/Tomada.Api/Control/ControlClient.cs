@@ -117,12 +117,12 @@ public sealed class ControlClient : IDisposable
             + $"&driver={Uri.EscapeDataString(driver ?? "")}&{Before(before)}",
         stop);
 
-    /// <summary>Gets a page of a period's claims, newest first.</summary>
+    /// <summary>Gets a page of a period's claims for an export, newest first.</summary>
     public Task<StatementPageAnswer> StatementAsync(
         int period, CompanyId? company, long? before, CancellationToken stop) =>
         GetAsync<StatementPageAnswer>(
             string.Create(CultureInfo.InvariantCulture, $"statements/{period}?{Before(before)}")
-                + (company is { } named ? $"&company={named}" : ""),
+                + "&export=true" + (company is { } named ? $"&company={named}" : ""),
             stop);
 
     /// <summary>Gets a page of the claims of a period and of those that ended since a time.
@@ -131,7 +131,8 @@ public sealed class ControlClient : IDisposable
         int period, Timestamp since, CompanyId? company, long? before, CancellationToken stop) =>
         GetAsync<StatementPageAnswer>(
             string.Create(CultureInfo.InvariantCulture, $"statements/{period}?{Before(before)}")
-                + $"&since={since}" + (company is { } named ? $"&company={named}" : ""),
+                + $"&export=true&since={since}"
+                + (company is { } named ? $"&company={named}" : ""),
             stop);
 
     /// <summary>Gets a settlement period of any age.</summary>

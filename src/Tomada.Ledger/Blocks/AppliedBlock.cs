@@ -33,6 +33,9 @@ public sealed record AppliedBlock(
     /// <summary>The work that it took, as <see cref="WorkMeter"/> counts it.</summary>
     public long Steps { get; init; }
 
+    /// <summary>The CDRs, fees and disputes that it may have added, changed or removed.</summary>
+    public ImmutableArray<ChargeId> Charges { get; init; } = [];
+
     /// <summary>Whether it has neither a transaction nor an effect of a deadline.</summary>
     public bool IsEmpty => Seal.Count == 0;
 }

@@ -113,6 +113,12 @@ public static class BlockExecution
             retired)
         {
             Steps = state.Work.Steps,
+            Charges =
+            [
+                .. state.Cdrs.Changes.Select(row => (ChargeId)row.Key),
+                .. state.Of(Tables.BrokenLegs).Changes.Select(row => (ChargeId)row.Key),
+                .. state.Of(Tables.Disputes).Changes.Select(row => row.Key),
+            ],
         };
     }
 

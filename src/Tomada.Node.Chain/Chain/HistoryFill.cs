@@ -44,7 +44,8 @@ internal sealed partial class HistoryFill(
     {
         // The order matters: everything queued before this height is then already written.
         LedgerState newest = desk.State;
-        if (Unread(newest) is null && Hole(HistoryPart.Retired, newest) is null)
+        if (Unread(newest) is null && Hole(HistoryPart.Retired, newest) is null
+            && _index.Hole(HistoryPart.Charges, newest.Height) is null)
         {
             return;
         }
@@ -70,6 +71,35 @@ internal sealed partial class HistoryFill(
         {
             await ExecuteAsync(newest, stop);
         }
+
+        if (_index.Hole(HistoryPart.Charges, newest.Height) is not null)
+        {
+            await FillChargesAsync(newest.Height, stop);
+        }
+    }
+
+    /// <summary>Adds the charges of all records that the state or the index has.</summary>
+    private async Task FillChargesAsync(long height, CancellationToken stop)
+    {
+        // The state must include every block that was indexed while its trips were still missing.
+        _index.WaitUntilWritten();
+        long indexed = _index.Newest;
+        HistoryView history = new(desk.State, _index);
+        if (history.State.Height < indexed)
+        {
+            return;
+        }
+
+        for (long? next = long.MaxValue; next is { } below;)
+        {
+            _began = wall.GetTimestamp();
+            ChargePage page = ChargePage.Read(history, below, HistoryLimits.FillChargesMax);
+            _index.Fill(page, history.State.OpenPeriodNumber);
+            next = page.Next;
+            await RestAsync(stop);
+        }
+
+        _index.CompleteCharges(height);
     }
 
     /// <summary>Returns the first gap in the data that can be read directly from blocks.</summary>

@@ -19,33 +19,53 @@ internal sealed class StatementPages(
     /// </summary>
     private const long ClockSlackMs = 60 * 60 * 1_000;
 
-    /// <summary>Reads a page of this company's claims.</summary>
-    public Task<StatementPageAnswer> ReadPageAsync(
-        int period, Timestamp? since, long? before, CancellationToken stop) =>
-        ReadPageAsync(ledger.Self, period, since, before, stop);
-
-    public Task<StatementPageAnswer> ReadPageAsync(
-        CompanyId party, int period, Timestamp? since, long? before, CancellationToken stop) =>
-        histories.ReadAsync(
-            history => Page(history, moneyProofs, party, period, before ?? long.MaxValue, since),
+    /// <summary>
+    /// Opens this company's statement. All pages read one state, so that the lines of the open
+    /// period add up although blocks keep coming.
+    /// </summary>
+    public async Task<Statement> OpenAsync(
+        int period, Timestamp? since, DateRange range, CancellationToken stop)
+    {
+        HistoryView history = await histories.ReadAsync(each => each, stop);
+        return await Statement.OpenAsync(
+            (before, stopped) => Task.Run(
+                () => Page(
+                    history, moneyProofs, ledger.Self, period, before ?? long.MaxValue, since,
+                    isExport: true),
+                stopped),
+            range,
             stop);
+    }
 
-    /// <summary>Reads the claims of the trips and ad hoc sessions before a log index.</summary>
+    public Task<StatementPageAnswer> ReadPageAsync(
+        CompanyId party, int period, Timestamp? since, long? before, bool isExport,
+        CancellationToken stop) => histories.ReadAsync(
+        history => Page(
+            history, moneyProofs, party, period, before ?? long.MaxValue, since, isExport),
+        stop);
+
+    /// <summary>
+    /// Reads the claims of the trips and ad hoc sessions before a log index. An export reads only
+    /// those with a claim of the party, and has the positions and the head only on its first page.
+    /// </summary>
     internal static StatementPageAnswer Page(
         HistoryView history, MoneyProofs proofs, CompanyId party, int number, long before,
-        Timestamp? since = null)
+        Timestamp? since = null, bool isExport = false)
     {
         Period period = PeriodOf(history, number);
         Period[]? earlier = since is { } time ? Earlier(history, period, time) : null;
         int first = number - (earlier?.Length ?? 0);
-        ChargePage page = ChargePage.Read(history, before, MoneyOverview.TripsPerPage);
+        ChargePage page = isExport
+            ? ChargePage.ReadOf(history, party, first, number, before, MoneyOverview.TripsPerPage)
+            : ChargePage.Read(history, before, MoneyOverview.TripsPerPage);
+        bool hasSums = !isExport || before == long.MaxValue;
         return new StatementPageAnswer(
             party.Value,
             period,
-            period.Until is null ? [.. OpenPeriod.PositionsOf(history.State)] : null,
-            proofs.HeadOf(history, period),
+            hasSums && period.Until is null ? [.. OpenPeriod.PositionsOf(history.State)] : null,
+            hasSums ? proofs.HeadOf(history, period) : null,
             [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
-            DisputableCharges.List(
+            isExport ? [] : DisputableCharges.List(
                 history.State, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
             history.Index.From(HistoryPart.Retired) <= 1,
             page.Next,

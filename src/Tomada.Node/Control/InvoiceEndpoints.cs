@@ -125,7 +125,7 @@ internal sealed class InvoiceEndpoints(
         return new(
             state.Network,
             period,
-            stop => Statement.OpenAsync(ReadPageAsync, stop),
+            OpenAsync,
             () => PaymentAccounts.LoadFrom(store.DataDirectory),
             evse => state.Evses.GetValueOrDefault(evse) is { } found
                 ? state.Locations.GetValueOrDefault(found.Published.Location)
@@ -133,11 +133,11 @@ internal sealed class InvoiceEndpoints(
             state.Rules.PeriodTimeZone ?? state.Locations.Values
                 .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone);
 
-        async Task<StatementPageAnswer> ReadPageAsync(long? before, CancellationToken stop)
+        async Task<Statement> OpenAsync(CancellationToken stop)
         {
             try
             {
-                return await statements.ReadPageAsync(period, since: null, before, stop);
+                return await statements.OpenAsync(period, since: null, range: default, stop);
             }
             catch (ControlProblemException problem)
                 when (problem.Status == StatusCodes.Status404NotFound)

@@ -20,13 +20,18 @@ internal sealed class StatementEndpoints(LedgerClient ledger, StatementPages pag
     private static readonly ControlParameter s_company =
         new("company", typeof(string), "The company's ID. Default: this company.");
 
+    private static readonly ControlParameter s_export = new(
+        "export", typeof(bool),
+        "If true, skip other companies and periods, which is much faster. `disputable` is then "
+            + "empty, and only the first page has `positions` and `head`.");
+
     public static ControlParameter PeriodNumber { get; } =
         new("period", typeof(int), "The number of a settlement period, closed or open.");
 
     public static void Map(ControlRoutes routes, Func<StatementEndpoints> self) => routes.Get(
         new("/statements/{period:int}", "getStatement", StaffRole.Look,
             "List a page of a company's claims in a settlement period.",
-            PeriodNumber, s_company, s_since, ControlParameter.Before),
+            PeriodNumber, s_company, s_since, ControlParameter.Before, s_export),
         context => self().ListAsync(context));
 
     private Task<StatementPageAnswer> ListAsync(HttpContext context)
@@ -40,6 +45,7 @@ internal sealed class StatementEndpoints(LedgerClient ledger, StatementPages pag
         return pages.ReadPageAsync(
             party, (int)PeriodNumber.Number(context)!,
             s_since.Parse(context, Timestamp.Parse, TimeForm),
-            ControlParameter.Before.Number(context), context.RequestAborted);
+            ControlParameter.Before.Number(context), s_export.Flag(context),
+            context.RequestAborted);
     }
 }

@@ -81,11 +81,8 @@ internal sealed class StatementFileEndpoint(
             $"{string.Join(", ", names[..^1])} or {names[^1]}");
     }
 
-    internal Task<Statement> OpenAsync(
-        int period, CancellationToken stop) => Statement.OpenAsync(
-        (before, stopped) =>
-            statements.ReadPageAsync(period, since: null, before, stopped),
-        stop);
+    internal Task<Statement> OpenAsync(int period, CancellationToken stop) =>
+        statements.OpenAsync(period, since: null, range: default, stop);
 
     internal static ControlProblemException Conflict(Exception failed) => new(
         StatusCodes.Status409Conflict, failed.Message,
@@ -126,10 +123,8 @@ internal sealed class StatementFileEndpoint(
         await using FileStream file = PrivateFiles.CreateTemporary(store.DataDirectory);
         try
         {
-            Statement statement = await Statement.OpenAsync(
-                (before, stop) => statements.ReadPageAsync(last, since, before, stop),
-                range,
-                context.RequestAborted);
+            Statement statement =
+                await statements.OpenAsync(last, since, range, context.RequestAborted);
             await StatementWriter.WriteAsync(statement, options, file, context.RequestAborted);
         }
         catch (Exception failed) when (failed is UserException or ControlProblemException)

@@ -9662,6 +9662,8 @@ export interface operations {
                 since?: string;
                 /** @description The `before` field of the previous page. Omit it for the first. */
                 before?: number;
+                /** @description If true, skip other companies and periods, which is much faster. `disputable` is then empty, and only the first page has `positions` and `head`. */
+                export?: boolean;
             };
             header?: never;
             path: {

@@ -1,4 +1,5 @@
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Storage.History;
 
@@ -28,7 +29,12 @@ internal sealed record ChargePage(ChargeSource[] Sources, long? Next)
     public IEnumerable<Cdr> Cdrs => Sources.SelectMany(each => each.Cdrs);
 
     /// <summary>Reads up to <paramref name="max"/> of them below a log index.</summary>
-    public static ChargePage Read(HistoryView history, long below, int max)
+    /// <param name="history">The ledger with its past.</param>
+    /// <param name="below">The log index.</param>
+    /// <param name="max">How many the page covers.</param>
+    /// <param name="only">If given, those at other log indexes are skipped without loading.</param>
+    public static ChargePage Read(
+        HistoryView history, long below, int max, IReadOnlySet<long>? only = null)
     {
         IEnumerable<(long Index, Func<ChargeSource> Read)> trips =
             from each in history.Trips(below, max)
@@ -38,11 +44,26 @@ internal sealed record ChargePage(ChargeSource[] Sources, long? Next)
             from each in history.Reports(below, max)
             select (each.Index, (Func<ChargeSource>)(
                 () => new(each.Index, null, history.Report(each))));
-        ChargeSource[] sources =
-        [
-            .. trips.Concat(reports).OrderByDescending(each => each.Index).Take(max)
-                .Select(each => each.Read()),
-        ];
-        return new ChargePage(sources, sources.Length == max ? sources[^1].Index : null);
+        (long Index, Func<ChargeSource> Read)[] all =
+            [.. trips.Concat(reports).OrderByDescending(each => each.Index).Take(max)];
+        return new ChargePage(
+            [.. all.Where(each => only?.Contains(each.Index) ?? true).Select(each => each.Read())],
+            all.Length == max ? all[^1].Index : null);
+    }
+
+    /// <summary>
+    /// Reads only those with a charge of a company in a range of periods. While the charge table
+    /// has a gap, it reads all of them.
+    /// </summary>
+    public static ChargePage ReadOf(
+        HistoryView history, CompanyId company, int first, int last, long below, int max)
+    {
+        below = Math.Min(below, history.State.Size);
+        return history.Charges(db => ChargeRows.OfCompany(db, company, first, last, below, max))
+            is { } found
+            ? new ChargePage(
+                [.. found.SelectMany(index => Read(history, index + 1, 1).Sources)],
+                found.Count == max ? found[^1] : null)
+            : Read(history, below, max);
     }
 }

@@ -47,7 +47,8 @@ public sealed class HistoryIndex : IDisposable
         dataDirectory,
         Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
-        + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables +
+        + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
+        + ChargeRows.Table +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
@@ -162,6 +163,22 @@ public sealed class HistoryIndex : IDisposable
         MoveTo(heights.To);
     }
 
+    /// <summary>Adds the charges of trips and ad hoc sessions that were read again.</summary>
+    internal void Fill(ChargePage page, int openPeriod) => _file.Write(connection =>
+        Array.ForEach(page.Sources, each => ChargeRows.Write(connection, each, openPeriod)));
+
+    /// <summary>Closes the charge table's gaps up to a height, after all pages were added.
+    /// </summary>
+    internal void CompleteCharges(long height) => _file.Write(connection =>
+    {
+        // If the file was damaged and replaced in the meantime, it has lost this block too.
+        while (HistoryReach.Hole(connection, HistoryPart.Entries, height, height) is null
+            && HistoryReach.Hole(connection, HistoryPart.Charges, 1, height) is { } hole)
+        {
+            HistoryReach.TryAdd(connection, HistoryPart.Charges, hole);
+        }
+    });
+
     private static bool IsOf(ChainStore chain, long height, Digest digest)
     {
         try
@@ -201,6 +218,11 @@ public sealed class HistoryIndex : IDisposable
             foreach (int at in Claim(connection, HistoryPart.Retired, blocks))
             {
                 HistoryRows.Write(connection, _gathered[at].Retired);
+            }
+
+            foreach (int at in Claim(connection, HistoryPart.Charges, blocks))
+            {
+                ChargeRows.Write(connection, _gathered[at]);
             }
         });
         _gathered.Clear();

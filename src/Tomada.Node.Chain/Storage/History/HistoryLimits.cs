@@ -39,6 +39,9 @@ public static class HistoryLimits
     /// <summary>Old blocks that are read at a time.</summary>
     public const int FillBlocksMax = 64;
 
+    /// <summary>Trips and ad hoc sessions that are added to the charge table at a time.</summary>
+    public const int FillChargesMax = 256;
+
     /// <summary>Interval between checks for blocks that are missing from the index.</summary>
     public static readonly TimeSpan FillPeriod = TimeSpan.FromSeconds(1);
 

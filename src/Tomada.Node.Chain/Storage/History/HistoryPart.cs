@@ -23,6 +23,12 @@ internal enum HistoryPart
 
     /// <summary>What its entries are, for who looks for some of them; likewise.</summary>
     Marks = 5,
+
+    /// <summary>
+    /// The charges that it changed. A gap is filled from the records in the state and in
+    /// <see cref="Retired"/>, so it needs no blocks.
+    /// </summary>
+    Charges = 6,
 }
 
 /// <summary>

@@ -34,6 +34,7 @@ internal static class HistoryRows
         """
         CREATE TABLE IF NOT EXISTS trips (
             log_index INTEGER PRIMARY KEY, id BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
+        CREATE INDEX IF NOT EXISTS trips_by_id ON trips (substr(id, 1, 8));
         CREATE TABLE IF NOT EXISTS answers (
             company TEXT PRIMARY KEY, accepted INTEGER NOT NULL, refused INTEGER NOT NULL,
             sha256 BLOB NOT NULL) WITHOUT ROWID, STRICT;
@@ -140,6 +141,13 @@ internal static class HistoryRows
                 RowHash.Check(Trips, Text(row.GetInt64(0)), row.Blob(1), row.Blob(2))))),
             below,
             max);
+
+    /// <summary>Returns the log index of a trip's ProposeTrip, or null.</summary>
+    public static long? FindTrip(SqliteConnection connection, TripId id) =>
+        connection.Select<long?>(
+            "SELECT log_index FROM trips WHERE substr(id, 1, 8) = substr(?1, 1, 8) AND id = ?1",
+            row => row.GetInt64(0),
+            id.Digest.ToArray()).FirstOrDefault();
 
     /// <summary>How often a company answered.</summary>
     public static AnswerCounts ReadAnswers(SqliteConnection connection, CompanyId company) =>

@@ -50,6 +50,12 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
     public IReadOnlyList<ReportPlace> Reports(long below, int max) => Read(
         connection => ReportRows.Read(connection, Math.Min(below, State.Size), max));
 
+    /// <summary>Queries the charge table. Returns null while the table has a gap.</summary>
+    public List<long>? Charges(Func<SqliteConnection, List<long>> query) => Read(connection =>
+        HistoryReach.Hole(connection, HistoryPart.Charges, 1, State.Height) is null
+            ? query(connection)
+            : null);
+
     /// <summary>A settlement period; null when it never was.</summary>
     public Period? Period(int number) => State.Periods.GetValueOrDefault(number)
         ?? Retired(HistoryRows.Period, HistoryRows.KeyOf(number));

@@ -24,14 +24,13 @@ internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
         below ??= ClosingIndex(history, period) ?? long.MaxValue;
 
         List<CdrAnswer> found = [];
-        for (int read = 0; below is { } start && read < PublicApiLimits.CdrScanMax; read += limit)
+        await ScanAsync();
+        if (found.Count == 0 && below is { } rest
+            && Listed(history, period, onlyDisputed, rest, 1) is { } listed)
         {
-            (below, bool isFull) =
-                await reads.RunAsync(() => Gather(start), context.RequestAborted);
-            if (isFull)
-            {
-                break;
-            }
+            // Skip the empty pages before the next match.
+            below = listed is [var index] ? index + 1 : null;
+            await ScanAsync();
         }
 
         if (below is null && found.Count == 0)
@@ -45,26 +44,61 @@ internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
             below is { } next ? ApiQuery.Cursor(CursorKind.Cdrs, next) : null,
             history.State.Size);
 
-        (long? Next, bool IsFull) Gather(long start)
+        async Task ScanAsync()
         {
-            TripAnswers answers = new(history, chronicle);
-            ChargePage page = ChargePage.Read(history, start, limit);
-            foreach (ChargeSource source in page.Sources)
+            bool isFull = false;
+            for (int read = 0;
+                !isFull && below is { } start && read < PublicApiLimits.CdrScanMax;
+                read += limit)
             {
-                Cdr[] cdrs = [.. source.Cdrs.Reverse().Where(each => Matches(source, each))];
-                // The cursor cannot point into a trip, so its CDRs stay on one page.
-                if (found.Count > 0 && found.Count + cdrs.Length > limit)
-                {
-                    return (source.Index + 1, true);
-                }
+                (below, isFull) = await reads.RunAsync(
+                    () => Gather(history, period, onlyDisputed, start, limit, found),
+                    context.RequestAborted);
+            }
+        }
+    }
 
-                found.AddRange(cdrs.Select(each => source.Report is { } report
-                    ? answers.Cdr(report)
-                    : answers.Cdr(source.Trip!, each)));
+    /// <summary>Returns the log indexes that can match, or null if all can.</summary>
+    private static List<long>? Listed(
+        HistoryView history, long? period, bool onlyDisputed, long below, int max)
+    {
+        if (period is null && !onlyDisputed)
+        {
+            return null;
+        }
+
+        // The open period has not netted its CDRs yet.
+        ChargeKind kind = onlyDisputed ? ChargeKind.DisputedCdr : ChargeKind.Cdr;
+        return period >= history.State.OpenPeriodNumber
+            ? []
+            : history.Charges(connection => ChargeRows.OfKind(
+                connection, kind, (int)(period ?? 0), Math.Min(below, history.State.Size), max));
+    }
+
+    /// <summary>Adds the matching CDRs of the next trips and ad hoc sessions.</summary>
+    private (long? Next, bool IsFull) Gather(
+        HistoryView history, long? period, bool onlyDisputed, long below, int limit,
+        List<CdrAnswer> found)
+    {
+        TripAnswers answers = new(history, chronicle);
+        ChargePage page = ChargePage.Read(
+            history, below, limit,
+            Listed(history, period, onlyDisputed, below, limit)?.ToHashSet());
+        foreach (ChargeSource source in page.Sources)
+        {
+            Cdr[] cdrs = [.. source.Cdrs.Reverse().Where(each => Matches(source, each))];
+            // The cursor cannot point into a trip, so its CDRs stay on one page.
+            if (found.Count > 0 && found.Count + cdrs.Length > limit)
+            {
+                return (source.Index + 1, true);
             }
 
-            return (page.Next, found.Count >= limit);
+            found.AddRange(cdrs.Select(each => source.Report is { } report
+                ? answers.Cdr(report)
+                : answers.Cdr(source.Trip!, each)));
         }
+
+        return (page.Next, found.Count >= limit);
 
         bool Matches(ChargeSource source, Cdr cdr) =>
             (period is null || cdr.SettledIn == period)
