@@ -20,6 +20,36 @@ public static class Files
         }
     }
 
+    /// <summary>Opens a file of at most <paramref name="bytesMax"/> bytes, to read it repeatedly.
+    /// </summary>
+    /// <exception cref="UserException">The file is too large or cannot be read.</exception>
+    public static Stream OpenSeekable(FileInfo file, long bytesMax)
+    {
+        try
+        {
+            FileStream stream = file.Length <= bytesMax
+                ? file.OpenRead()
+                : throw UserException.Configuration(
+                    $"{file}: {file.Length} bytes; the limit is {bytesMax}");
+            if (stream.CanSeek)
+            {
+                return stream;
+            }
+
+            // A pipe cannot be read twice.
+            using (stream)
+            {
+                MemoryStream copy = new();
+                stream.CopyTo(copy);
+                return copy;
+            }
+        }
+        catch (Exception failure) when (IsFailure(failure))
+        {
+            throw UserException.Configuration($"{file}: {failure.Message}");
+        }
+    }
+
     /// <summary>Returns whether an exception comes from the file system.</summary>
     public static bool IsFailure(Exception failure) =>
         failure is IOException or UnauthorizedAccessException;

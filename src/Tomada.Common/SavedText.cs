@@ -27,6 +27,37 @@ public static class SavedText
     public static string Decode(ReadOnlySpan<byte> saved) =>
         TrimMarks((Utf16Of(saved) ?? (HasUtf8(saved) ? Mixed : s_windows)).GetString(saved));
 
+    /// <summary>Chooses the encoding as <see cref="Decode"/> does, for a file of any size.
+    /// </summary>
+    public static Encoding EncodingOf(Stream saved)
+    {
+        byte[] buffer = new byte[16 * 1_024];
+        saved.Position = 0;
+        int length = saved.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
+        if (Utf16Of(buffer.AsSpan(0, length)) is { } utf16)
+        {
+            return utf16;
+        }
+
+        bool isValid = true;
+        while (length > 0)
+        {
+            // Cut after an ASCII character, so that no UTF-8 sequence is split.
+            int end = buffer.AsSpan(0, length).LastIndexOfAnyInRange((byte)0, (byte)0x7F) + 1;
+            Span<byte> text = buffer.AsSpan(0, end == 0 || length < buffer.Length ? length : end);
+            if (HasUtf8Signs(text))
+            {
+                return Mixed;
+            }
+
+            isValid &= Utf8.IsValid(text);
+            saved.Position -= length - text.Length;
+            length = saved.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
+        }
+
+        return isValid ? Mixed : s_windows;
+    }
+
     /// <summary>Drops a byte order mark, and the end-of-file mark of DOS.</summary>
     public static string TrimMarks(string text) => text.Trim('\uFEFF', '\u001A');
 
@@ -42,9 +73,12 @@ public static class SavedText
     /// Some pairs of Windows-1252, such as É and a no-break space, are valid UTF-8 by chance. So
     /// invalid text counts as partly UTF-8 only if it has the mark or a letter from á to ú.
     /// </summary>
-    private static bool HasUtf8(ReadOnlySpan<byte> text)
+    private static bool HasUtf8(ReadOnlySpan<byte> text) =>
+        Utf8.IsValid(text) || HasUtf8Signs(text);
+
+    private static bool HasUtf8Signs(ReadOnlySpan<byte> text)
     {
-        bool hasUtf8 = Utf8.IsValid(text) || text.StartsWith(Encoding.UTF8.Preamble);
+        bool hasUtf8 = text.StartsWith(Encoding.UTF8.Preamble);
         for (int i = 1; i < text.Length && !hasUtf8; i++)
         {
             hasUtf8 = text[i - 1] == 0xC3 && text[i] is >= 0xA1 and <= 0xBA;

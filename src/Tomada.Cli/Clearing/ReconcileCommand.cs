@@ -16,9 +16,6 @@ namespace Tomada.Cli.Clearing;
 /// </summary>
 internal static class ReconcileCommand
 {
-    /// <summary>How many skipped rows are shown, so that the reader can check them.</summary>
-    private const int SumsShown = 10;
-
     private const string Help =
         """
         Compare your own books with a settlement period.
@@ -75,19 +72,19 @@ internal static class ReconcileCommand
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         FileInfo file = parsed.GetRequiredValue(s_file);
-        byte[] saved = Files.ReadAll(file, StatementLimits.BooksBytesMax);
-        using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
+        await using Stream saved = Files.OpenSeekable(file, StatementLimits.BooksBytesMax);
+        string data = parsed.GetRequiredValue(s_data).FullName;
+        using ControlClient control = ControlClient.Open(data);
         Statement statement = await StatementCommand.OpenAsync(
             control, parsed.GetRequiredValue(s_period), null, stop);
-        List<StatementLine> ledger = await statement.ReadAllAsync(stop);
         try
         {
             BookColumns columns = new((parsed.GetValue(s_columns) ?? [])
                 .GroupBy(each => each.Key)
                 .ToDictionary(each => each.Key, each => each.Last().Value, StringComparer.Ordinal));
             BookedRows rows = BooksFile.Read(saved, columns);
-            Reconciliation found =
-                Reconciliation.Of(ledger, rows.Rows, statement.Company, parsed.GetValue(s_decimal));
+            Reconciliation found = await Reconciliation.OfAsync(
+                statement, rows, parsed.GetValue(s_decimal), data, int.MaxValue, stop);
             IEnumerable<string> lines = parsed.GetValue(s_json)
                 ? [JsonSerializer.Serialize(
                     found.ToAnswer(rows, int.MaxValue), ControlJson.Default.ReconciliationAnswer)]
@@ -103,15 +100,21 @@ internal static class ReconcileCommand
         {
             throw new UserException(ExitCodes.Usage, $"{file}: {wrong.Message}");
         }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw UserException.Configuration(
+                $"Cannot compare {file}: {failure.Message} Check that {data} is writable and has "
+                + "free space for a temporary file.");
+        }
     }
 
     internal static IEnumerable<string> Lines(Reconciliation found, string file, BookedRows rows)
     {
-        yield return $"Read {Display.Count(rows.Rows.Length, "row")} from {file}."
+        yield return $"Read {Display.Count(rows.Count, "row")} from {file}."
             + (rows.LeftOut.IsEmpty
                 ? ""
-                : $" Skipped {Display.Count(rows.LeftOut.Length, "total")}:");
-        foreach (string each in rows.LeftOut.Take(SumsShown))
+                : $" Skipped {Display.Count(rows.LeftOutCount, "total")}:");
+        foreach (string each in rows.LeftOut)
         {
             yield return $"  {each}";
         }
@@ -152,7 +155,7 @@ internal static class ReconcileCommand
 
     private static string Describe(MissingCharge missing)
     {
-        StatementLine line = missing.Line;
+        LedgerLine line = missing.Line;
         return $"{line.Id}\n    {Display.Time(line.Time)}: {line.Debtor} owes {line.Creditor} "
             + line.Total + (line.IsCreditNote ? " (credit note)" : "");
     }

@@ -80,9 +80,13 @@ internal sealed class InvoiceEndpoints(
 
     private async Task DownloadAsync(HttpContext context)
     {
-        IResult file = await UseAsync(
-            context, s_language.Text(context), each => FileAsync(context, ledger.Self, each));
-        await file.ExecuteAsync(context);
+        // The totals are checked after the last line, so nothing is sent before that.
+        await using FileStream file = PrivateFiles.CreateTemporary(store.DataDirectory);
+        string name = await UseAsync(
+            context, s_language.Text(context), each => WriteAsync(context, each, file));
+        file.Position = 0;
+        await TypedResults.Stream(file, s_types[Path.GetExtension(name)], name)
+            .ExecuteAsync(context);
     }
 
     private async Task<T> UseAsync<T>(
@@ -147,15 +151,13 @@ internal sealed class InvoiceEndpoints(
         }
     }
 
-    private static async Task<IResult> FileAsync(
-        HttpContext context, CompanyId company, PeriodInvoices invoices)
+    /// <summary>Writes the requested file, and returns its name.</summary>
+    private async Task<string> WriteAsync(HttpContext context, PeriodInvoices invoices, Stream file)
     {
-        // The totals are checked after the last line, so nothing is sent before that.
-        MemoryStream file = new();
         string? name = s_name.Text(context);
         if (name is null)
         {
-            name = $"{company}-invoices-{s_period.Number(context)}.zip";
+            name = $"{ledger.Self}-invoices-{s_period.Number(context)}.zip";
             await invoices.WriteZipAsync(file, context.RequestAborted);
         }
         else if (!await invoices.WriteFileAsync(name, file, context.RequestAborted))
@@ -167,7 +169,6 @@ internal sealed class InvoiceEndpoints(
                 + "lista, pois os nomes dos arquivos mudam quando a fatura é emitida.");
         }
 
-        file.Position = 0;
-        return TypedResults.Stream(file, s_types[Path.GetExtension(name)], name);
+        return name;
     }
 }

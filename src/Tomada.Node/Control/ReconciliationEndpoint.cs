@@ -13,7 +13,8 @@ namespace Tomada.Node.Control;
 /// <summary>Compares uploaded books with a period. The node does not store the file.</summary>
 internal static class ReconciliationEndpoint
 {
-    private const int MebibytesMax = StatementLimits.BooksBytesMax >> 20;
+    private const long MebibytesMax = StatementLimits.BooksBytesMax >> 20;
+    private const int ListedMax = StatementLimits.DifferencesListedMax;
 
     private static readonly ControlParameter s_decimal = new(
         "decimal", typeof(string),
@@ -31,7 +32,7 @@ internal static class ReconciliationEndpoint
 
     public static void Map(ControlRoutes routes, Func<StatementFileEndpoint> statements)
     {
-        // Large books need much memory, so the node compares one file at a time.
+        // Large books need much time and disk space, so the node compares one file at a time.
         int readers = 0;
         routes.Map(
             HttpMethods.Post,
@@ -74,14 +75,14 @@ internal static class ReconciliationEndpoint
             .ToDictionary(each => each.Name, each => each.Text(context)!));
         try
         {
-            using MemoryStream body = new();
+            await using FileStream body = PrivateFiles.CreateTemporary(statements.DataDirectory);
             await context.Request.Body.CopyToAsync(body, stop);
-            BookedRows rows = BooksFile.Read(body.ToArray(), columns);
+            BookedRows rows = BooksFile.Read(body, columns);
             Statement statement = await statements.OpenAsync(
                 (int)StatementEndpoints.PeriodNumber.Number(context)!, stop);
-            return Reconciliation
-                .Of(await statement.ReadAllAsync(stop), rows.Rows, statements.Company, mark)
-                .ToAnswer(rows, StatementLimits.DifferencesListedMax);
+            Reconciliation found = await Reconciliation.OfAsync(
+                statement, rows, mark, statements.DataDirectory, ListedMax, stop);
+            return found.ToAnswer(rows, ListedMax);
         }
         catch (BadHttpRequestException unreadable)
         {

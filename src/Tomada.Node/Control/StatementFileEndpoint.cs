@@ -43,7 +43,7 @@ internal sealed class StatementFileEndpoint(
             "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     };
 
-    public CompanyId Company => ledger.Self;
+    public string DataDirectory => store.DataDirectory;
 
     public static void Map(ControlRoutes routes, Func<StatementFileEndpoint> self)
     {

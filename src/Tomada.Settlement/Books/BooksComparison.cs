@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Tomada.Primitives;
-using Tomada.Settlement.Statements;
 
 namespace Tomada.Settlement.Books;
 
@@ -8,67 +7,110 @@ namespace Tomada.Settlement.Books;
 /// Compares books with the ledger. Both sides are added up by ID first, because books correct an
 /// entry with further entries.
 /// </summary>
-internal sealed class BooksComparison
+internal sealed class BooksComparison(
+    BooksParts parts, AmountReader amounts, CompanyId company, int listedMax,
+    CancellationToken stop)
 {
-    private readonly CompanyId _company;
-    private readonly Dictionary<string, StatementLine[]> _ledger;
-    private readonly ILookup<string, Entry> _books;
-    private readonly SignConvention _signs;
-    private readonly List<MissingCharge> _missing = [];
-    private readonly List<BookedClaim> _unknown = [];
-    private readonly List<OtherAmount> _other = [];
-    private readonly List<BookedClaim> _repeated = [];
-
-    public BooksComparison(
-        IEnumerable<StatementLine> ledger, ImmutableArray<BookedRow> rows, CompanyId company,
-        DecimalMark? mark)
-    {
-        _company = company;
-        _ledger = ledger.GroupBy(each => each.Id, StringComparer.Ordinal)
-            .ToDictionary(each => each.Key, each => each.ToArray(), StringComparer.Ordinal);
-        AmountReader amounts = mark is { } given ? new(given) : AmountReader.For(rows);
-        Currency[] currencies = [.. _ledger.Values.Select(x => x[0].Total.Currency).Distinct()];
-        Currency? only = currencies is [var one] ? one : null;
-        _books = (
-            from row in rows
-            let id = row.Id.ToLowerInvariant()
-            let line = _ledger.GetValueOrDefault(id)?[0]
-            where line is null || line.Debtor != line.Creditor
-            select new Entry(
-                new BookedClaim(row.Line, id, amounts.MoneyOf(row, line?.Total.Currency ?? only)),
-                AmountReader.HasMark(row), row.IsCreditNote))
-            .ToLookup(each => each.Claim.Id, StringComparer.Ordinal);
-
-        // Books use one convention throughout, so the one that fits most charges is theirs.
-        _signs = Candidates().MaxBy(signs => _books.Count(each => HasSignOf(each, signs)));
-    }
+    private readonly Differences<MissingCharge> _missing = new(listedMax);
+    private readonly Differences<BookedClaim> _unknown = new(listedMax);
+    private readonly Differences<OtherAmount> _other = new(listedMax);
+    private readonly Differences<BookedClaim> _repeated = new(listedMax);
+    private readonly Dictionary<Currency, long> _booked = [];
+    private SignConvention _signs;
 
     public Reconciliation Run()
     {
-        foreach (IGrouping<string, Entry> entries in _books)
+        _signs = FindSigns();
+        foreach (Part part in Read())
         {
-            Compare(entries, _ledger.GetValueOrDefault(entries.Key));
-        }
-
-        foreach ((string id, StatementLine[] lines) in _ledger)
-        {
-            Money owed = Owed(lines, _signs, booked: 0);
-            bool cancelsOut = owed.Amount == 0 && lines.Length > 1;
-            if (!_books.Contains(id) && lines[0].Debtor != lines[0].Creditor && !cancelsOut)
+            foreach (IGrouping<string, Entry> entries in part.Books)
             {
-                _missing.Add(new MissingCharge(lines[0], owed));
+                Compare(entries, part.Ledger.GetValueOrDefault(entries.Key));
+            }
+
+            foreach ((string id, LedgerLine[] lines) in part.Ledger)
+            {
+                Money owed = Owed(lines, _signs, booked: 0);
+                bool cancelsOut = owed.Amount == 0 && lines.Length > 1;
+                if (!part.Books.Contains(id) && lines[0].Debtor != lines[0].Creditor && !cancelsOut)
+                {
+                    LedgerLine line = lines[0];
+                    _missing.Add((line.Time.UnixMs, line.Number), new(line, owed), owed);
+                }
             }
         }
 
         return new Reconciliation(
-            [.. _missing.OrderBy(each => each.Line.Time)], [.. _unknown], [.. _other],
-            [.. _repeated.OrderBy(each => each.Line)], Totals(), _signs);
+            _missing.List(), _unknown.List(), _other.List(), _repeated.List(), Totals(), _signs,
+            _missing.Count + _unknown.Count + _other.Count + _repeated.Count);
+    }
+
+    private static void Add(Dictionary<Currency, long> sums, Money amount) =>
+        sums[amount.Currency] = sums.GetValueOrDefault(amount.Currency) + amount.Amount;
+
+    /// <summary>Reads all parts, and then reports the first unreadable row of the file.</summary>
+    private IEnumerable<Part> Read()
+    {
+        (int Line, BooksFormatException? Error) first = (int.MaxValue, null);
+        foreach ((IEnumerable<LedgerLine> lines, IEnumerable<BookedRow> rows) in parts.Read())
+        {
+            stop.ThrowIfCancellationRequested();
+            Dictionary<string, LedgerLine[]> ledger = lines
+                .GroupBy(each => each.Id, StringComparer.Ordinal)
+                .ToDictionary(each => each.Key, each => each.ToArray(), StringComparer.Ordinal);
+            List<Entry> entries = [];
+            foreach (BookedRow row in rows.TakeWhile(each => each.Line < first.Line))
+            {
+                string id = row.Id.ToLowerInvariant();
+                LedgerLine? line = ledger.GetValueOrDefault(id)?[0];
+                if (line is not null && line.Debtor == line.Creditor)
+                {
+                    continue;
+                }
+
+                try
+                {
+                    Money amount = amounts.MoneyOf(row, line?.Total.Currency ?? parts.OnlyCurrency);
+                    entries.Add(new Entry(
+                        new(row.Line, id, amount), AmountReader.HasMark(row), row.IsCreditNote));
+                }
+                catch (BooksFormatException unreadable)
+                {
+                    first = (row.Line, unreadable);
+                }
+            }
+
+            yield return new(ledger, entries.ToLookup(x => x.Claim.Id, StringComparer.Ordinal));
+        }
+
+        if (first.Error is { } error)
+        {
+            throw error;
+        }
+    }
+
+    /// <summary>Books use one convention throughout: the one that fits most charges.</summary>
+    private SignConvention FindSigns()
+    {
+        HashSet<(bool HasMark, bool IsNegative)> forms = [];
+        int[] fits = new int[Enum.GetValues<SignConvention>().Length];
+        foreach (Part part in Read())
+        {
+            forms.UnionWith(part.Books.SelectMany(each => each)
+                .Where(each => each.Claim.Amount.Amount != 0)
+                .Select(each => (each.HasMark, each.Claim.Amount.Amount < 0)));
+            for (int i = 0; i < fits.Length; i++)
+            {
+                fits[i] += part.Books.Count(each => HasSignOf(part, each, (SignConvention)i));
+            }
+        }
+
+        return Candidates(forms).MaxBy(signs => fits[(int)signs]);
     }
 
     /// <summary>Lists the conventions that the file can have. The first wins a tie.</summary>
-    private SignConvention[] Candidates()
+    private static SignConvention[] Candidates(HashSet<(bool HasMark, bool IsNegative)> all)
     {
-        Entry[] all = [.. _books.SelectMany(each => each).Where(x => x.Claim.Amount.Amount != 0)];
         SignConvention[] marked =
             [SignConvention.ReceivablesDebited, SignConvention.PayablesDebited];
         if (all.Any(each => each.HasMark))
@@ -77,39 +119,41 @@ internal sealed class BooksComparison
             return all.All(x => x.HasMark) ? marked : [SignConvention.ChargesPositive, .. marked];
         }
 
-        return all.Any(each => each.Claim.Amount.Amount < 0)
+        return all.Any(each => each.IsNegative)
             ? [SignConvention.PayablesNegative, SignConvention.ChargesPositive]
             : [SignConvention.ChargesPositive];
     }
 
-    private bool HasSignOf(IGrouping<string, Entry> entries, SignConvention signs)
+    private bool HasSignOf(Part part, IGrouping<string, Entry> entries, SignConvention signs)
     {
         long booked = entries.Sum(each => each.In(signs).Amount.Amount);
-        return _ledger.TryGetValue(entries.Key, out StatementLine[]? lines)
+        return part.Ledger.TryGetValue(entries.Key, out LedgerLine[]? lines)
             && Math.Sign(booked) == Math.Sign(Owed(lines, signs, booked).Amount);
     }
 
     /// <summary>Adds up the lines of one ID, with the sign that the books should have.</summary>
-    private Money Owed(StatementLine[] lines, SignConvention signs, long booked)
+    private Money Owed(LedgerLine[] lines, SignConvention signs, long booked)
     {
         Money position = lines[0].Total with
         {
-            Amount = lines.Sum(each => each.PositionOf(_company).Amount),
+            Amount = lines.Sum(each => each.PositionOf(company)),
         };
         bool isNegated = signs switch
         {
             // Such books may list a credit note for an earlier period as a positive amount.
             SignConvention.ChargesPositive when booked > 0 && lines.All(x => x.IsCreditNote) =>
                 position.Amount < 0,
-            SignConvention.ChargesPositive => lines[0].Buyer == _company,
+            SignConvention.ChargesPositive => lines[0].Buyer == company,
             SignConvention.PayablesDebited => true,
             _ => false,
         };
         return isNegated ? -position : position;
     }
 
-    private void Compare(IEnumerable<Entry> entries, StatementLine[]? lines)
+    private void Compare(IEnumerable<Entry> entries, LedgerLine[]? lines)
     {
+        (long, long) order = (entries.First().Claim.Line, 0);
+
         // Only one currency is compared with the ledger: its own, if the books have it.
         foreach (BookedClaim[] claims in entries.Select(each => each.In(_signs))
             .GroupBy(each => each.Amount.Currency)
@@ -117,6 +161,7 @@ internal sealed class BooksComparison
             .Select(each => each.ToArray()))
         {
             BookedClaim booked = Sum(claims);
+            Add(_booked, booked.Amount);
             Money owed = lines is null
                 ? Money.Zero(booked.Amount.Currency)
                 : Owed(lines, _signs, booked.Amount.Amount);
@@ -125,11 +170,11 @@ internal sealed class BooksComparison
                 booked = Sum(WithoutDuplicates(claims));
                 if (lines is null)
                 {
-                    _unknown.Add(booked);
+                    _unknown.Add(order, booked, booked.Amount);
                 }
                 else if (booked.Amount != owed)
                 {
-                    _other.Add(new OtherAmount(booked, lines[0], owed));
+                    _other.Add(order, new(booked, lines[0], owed), owed, -booked.Amount);
                 }
             }
 
@@ -151,7 +196,14 @@ internal sealed class BooksComparison
         foreach (BookedClaim each in claims)
         {
             long amount = each.Amount.Amount;
-            (standing.Remove(-amount) || standing.Add(amount) ? kept : _repeated).Add(each);
+            if (standing.Remove(-amount) || standing.Add(amount))
+            {
+                kept.Add(each);
+            }
+            else
+            {
+                _repeated.Add((each.Line, 0), each, each.Amount);
+            }
         }
 
         return kept;
@@ -159,26 +211,48 @@ internal sealed class BooksComparison
 
     private ImmutableArray<BooksTotal> Totals()
     {
-        Money[] books = [.. _books.SelectMany(each => each).Select(each => each.In(_signs).Amount)];
-        Money[] missing = [.. _missing.Select(each => each.Owed)];
-        Money[] other = [.. _other.SelectMany(each => (Money[])[each.Owed, -each.Booked.Amount])];
-        ILookup<Currency, Money>[] sums =
-        [
-            .. new[]
-            {
-                books, missing, _unknown.Select(each => each.Amount), other,
-                _repeated.Select(each => each.Amount),
-            }.Select(amounts => amounts.ToLookup(each => each.Currency)),
-        ];
+        Dictionary<Currency, long>[] sums =
+            [_booked, _missing.Sums, _unknown.Sums, _other.Sums, _repeated.Sums];
         return
         [
-            .. from currency in sums.SelectMany(sum => sum.Select(each => each.Key)).Distinct()
+            .. from currency in sums.SelectMany(sum => sum.Keys).Distinct()
                let sum = Array.ConvertAll(
-                   sums, each => new Money(each[currency].Sum(x => x.Amount), currency))
+                   sums, each => new Money(each.GetValueOrDefault(currency), currency))
                orderby currency
                select new BooksTotal(sum[0], sum[1], sum[2], sum[3], sum[4]),
         ];
     }
+
+    /// <summary>Counts and adds up all differences of one kind, and lists the first ones.</summary>
+    private sealed class Differences<T>(int listedMax)
+    {
+        private List<((long, long) Order, T Item)> _listed = [];
+
+        public int Count { get; private set; }
+
+        public Dictionary<Currency, long> Sums { get; } = [];
+
+        public void Add((long, long) order, T item, params ReadOnlySpan<Money> amounts)
+        {
+            Count++;
+            foreach (Money amount in amounts)
+            {
+                BooksComparison.Add(Sums, amount);
+            }
+
+            _listed.Add((order, item));
+            if (_listed.Count / 2 > listedMax)
+            {
+                _listed = [.. _listed.OrderBy(each => each.Order).Take(listedMax)];
+            }
+        }
+
+        public ImmutableArray<T> List() =>
+            [.. _listed.OrderBy(each => each.Order).Take(listedMax).Select(each => each.Item)];
+    }
+
+    private sealed record Part(
+        Dictionary<string, LedgerLine[]> Ledger, ILookup<string, Entry> Books);
 
     private sealed record Entry(BookedClaim Claim, bool HasMark, bool IsCreditNote)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using CsvHelper;
 using CsvHelper.Configuration;
@@ -26,10 +27,12 @@ public sealed record BookedRow(int Line, string Id, string Amount, string? Curre
 }
 
 /// <summary>The content of a file of books.</summary>
-/// <param name="Rows">The rows, in their order.</param>
-/// <param name="LeftOut">The amounts in rows of totals.</param>
+/// <param name="Rows">The rows, in their order. Each enumeration reads the file again.</param>
+/// <param name="Count">The number of rows.</param>
+/// <param name="LeftOut">The amounts in the first rows of totals.</param>
+/// <param name="LeftOutCount">The number of all those amounts.</param>
 public sealed record BookedRows(
-    ImmutableArray<BookedRow> Rows, ImmutableArray<string> LeftOut);
+    IEnumerable<BookedRow> Rows, int Count, ImmutableArray<string> LeftOut, int LeftOutCount);
 
 /// <summary>
 /// Reads CSV as people save it: with any of the usual separators, encodings and line ends, a title
@@ -38,7 +41,7 @@ public sealed record BookedRows(
 public static partial class BooksFile
 {
     private const int TitleRowsMax = StatementLimits.BooksTitleRowsMax;
-    private const int RowsMax = StatementLimits.BooksRowsMax;
+    private const int RowMax = StatementLimits.BooksRowCharsMax;
     private const int FieldMax = StatementLimits.BooksFieldCharsMax;
     private const StringComparison Ignored = StringComparison.OrdinalIgnoreCase;
 
@@ -48,28 +51,35 @@ public static partial class BooksFile
     private static readonly string[] s_separators = [";", ",", "\t", "|"];
 
     /// <summary>Finds the rows.</summary>
-    /// <param name="saved">The file.</param>
+    /// <param name="saved">The file. It must be seekable, and stay open while rows are read.
+    /// </param>
     /// <param name="columns">What the columns are called.</param>
     /// <exception cref="BooksFormatException">It is not CSV, or lacks the columns.</exception>
-    public static BookedRows Read(byte[] saved, BookColumns columns)
+    public static BookedRows Read(Stream saved, BookColumns columns)
     {
-        if (saved is [0x50, 0x4B, 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
+        byte[] magic = new byte[4];
+        saved.Position = 0;
+        _ = saved.ReadAtLeast(magic, magic.Length, throwOnEndOfStream: false);
+        if (magic is [0x50, 0x4B, 3, 4] or [0xD0, 0xCF, 0x11, 0xE0])
         {
             throw new BooksFormatException(
                 "the file is a workbook or an archive; save the sheet as CSV",
                 "o arquivo é uma pasta de trabalho ou um arquivo compactado; salve-o como CSV");
         }
 
-        string text = SavedText.Decode(saved);
+        Encoding encoding = SavedText.EncodingOf(saved);
         foreach (string separator in s_separators)
         {
-            if (Read(text, separator, columns) is { } rows)
+            using RowReader titles = new(saved, encoding, separator);
+            if (titles.FindColumns(columns) is not null)
             {
-                return rows;
+                return Count(leftOut => Read(saved, encoding, separator, columns, leftOut));
             }
         }
 
-        ReadOnlySpan<char> start = text.AsSpan().TrimStart();
+        using RowReader text = new(saved, encoding, s_separators[0]);
+        char[] head = new char[FieldMax];
+        ReadOnlySpan<char> start = head.AsSpan(0, text.ReadBlock(head, 0, head.Length)).TrimStart();
         start = start[..(start.IndexOfAny('\r', '\n') is >= 0 and var end ? end : start.Length)];
         string first = start.Length > 100 ? $"{start[..100]}…" : start.ToString();
         throw new BooksFormatException(
@@ -79,43 +89,28 @@ public static partial class BooksFile
             + $"primeira linha é '{first}'; informe os nomes das colunas");
     }
 
-    private static BookedRows? Read(string text, string separator, BookColumns columns)
+    private static BookedRows Count(Func<Action<string>?, IEnumerable<BookedRow>> read)
     {
-        CsvConfiguration options = new(CultureInfo.InvariantCulture)
+        List<string> sums = [];
+        int leftOut = 0;
+        int count = read(sum =>
         {
-            Delimiter = separator,
-            BadDataFound = null,
-            MaxFieldSize = FieldMax,
-            IgnoreBlankLines = true,
-        };
-        using CsvParser rows = new(new StringReader(text), options);
-        try
-        {
-            for (int i = 0; i < TitleRowsMax && rows.Read(); i++)
+            if (leftOut++ < StatementLimits.BooksTotalsListedMax)
             {
-                if (columns.Find(rows.Record!) is { } places)
-                {
-                    return Read(rows, places);
-                }
+                sums.Add(sum);
             }
-        }
-        catch (MaxFieldSizeException)
-        {
-            throw new BooksFormatException(
-                $"line {rows.RawRow} has a field of more than {FieldMax} characters; check for an "
-                + "unclosed quote",
-                $"a linha {rows.RawRow} tem um campo com mais de {FieldMax} caracteres; verifique "
-                + "se há aspas sem fechar");
-        }
-
-        return null;
+        }).Count();
+        return new BookedRows(read(null), count, [.. sums], leftOut);
     }
 
-    private static BookedRows Read(CsvParser rows, ColumnPlaces places)
+    private static IEnumerable<BookedRow> Read(
+        Stream saved, Encoding encoding, string separator, BookColumns columns,
+        Action<string>? leftOut)
     {
-        ImmutableArray<BookedRow>.Builder found = ImmutableArray.CreateBuilder<BookedRow>();
-        ImmutableArray<string>.Builder sums = ImmutableArray.CreateBuilder<string>();
-        while (rows.Read())
+        using RowReader text = new(saved, encoding, separator);
+        ColumnPlaces places = text.FindColumns(columns)!;
+        CsvParser rows = text.Row;
+        while (text.NextRow())
         {
             string id = Field(places.Id) ?? "";
             bool isTotal = id.Length == 0
@@ -132,30 +127,22 @@ public static partial class BooksFile
                 if (!isTotal && id.Length + amount.Length > 0)
                 {
                     string name = id.Length > 0 ? id : "(none)";
-                    found.Add(new BookedRow(rows.RawRow, name, amount, Field(places.Currency))
+                    yield return new BookedRow(rows.RawRow, name, amount, Field(places.Currency))
                     {
                         Mark = column.Mark ?? Field(places.Mark),
                         HeaderCurrency = column.Currency,
                         IsCreditNote = BookColumns.IsCreditNote(Field(places.Type)),
-                    });
+                    };
                 }
                 else if (amount.Length > 0)
                 {
-                    sums.Add(FormattableString.Invariant($"line {rows.RawRow}: {amount}"));
+                    leftOut?.Invoke(FormattableString.Invariant($"line {rows.RawRow}: {amount}"));
                 }
-            }
-
-            if (found.Count > RowsMax || sums.Count > RowsMax)
-            {
-                throw new BooksFormatException(
-                    $"the file has more than {RowsMax} rows; export only one period",
-                    $"o arquivo tem mais de {RowsMax} linhas; exporte somente um período");
             }
         }
 
-        return new BookedRows(found.ToImmutable(), sums.ToImmutable());
-
-        string? Field(int? at) => at is { } place && place < rows.Count ? rows[place].Trim() : null;
+        string? Field(int? at) =>
+            at is { } place && place < rows.Count ? SavedText.TrimMarks(rows[place]).Trim() : null;
     }
 
     /// <summary>A row without an ID is a total if it is called one, or has only amounts.</summary>
@@ -178,4 +165,82 @@ public static partial class BooksFile
 
     [GeneratedRegex(@"\p{L}|[0-9]+([-/.])[0-9]{1,2}\1[0-9]")]
     private static partial Regex DateOrWord();
+
+    /// <summary>Reads a file from its start, and limits the size of each row.</summary>
+    private sealed class RowReader : StreamReader
+    {
+        private int _rowChars;
+
+        public RowReader(Stream saved, Encoding encoding, string separator)
+            : base(saved, encoding, detectEncodingFromByteOrderMarks: false, leaveOpen: true)
+        {
+            saved.Position = 0;
+            while (Peek() is '\uFEFF' or '\u001A')
+            {
+                _ = Read();
+            }
+
+            CsvConfiguration options = new(CultureInfo.InvariantCulture)
+            {
+                Delimiter = separator,
+                BadDataFound = null,
+                MaxFieldSize = FieldMax,
+                IgnoreBlankLines = true,
+            };
+            Row = new CsvParser(this, options, leaveOpen: true);
+        }
+
+        public CsvParser Row { get; }
+
+        public ColumnPlaces? FindColumns(BookColumns columns)
+        {
+            for (int i = 0; i < TitleRowsMax && NextRow(); i++)
+            {
+                if (columns.Find(Row.Record!) is { } places)
+                {
+                    return places;
+                }
+            }
+
+            return null;
+        }
+
+        public bool NextRow()
+        {
+            _rowChars = 0;
+            try
+            {
+                return Row.Read();
+            }
+            catch (MaxFieldSizeException)
+            {
+                throw new BooksFormatException(
+                    $"line {Row.RawRow} has a field of more than {FieldMax} characters; check for "
+                    + "an unclosed quote",
+                    $"a linha {Row.RawRow} tem um campo com mais de {FieldMax} caracteres; "
+                    + "verifique se há aspas sem fechar");
+            }
+        }
+
+        public override int Read(char[] buffer, int index, int count)
+        {
+            if (_rowChars > RowMax)
+            {
+                throw BooksFormatException.At(
+                    Row.RawRow,
+                    $"the row has more than {RowMax} characters; check the line ends",
+                    $"a linha tem mais de {RowMax} caracteres; verifique as quebras de linha");
+            }
+
+            int read = base.Read(buffer, index, count);
+            _rowChars += read;
+            return read;
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            Row.Dispose();
+            base.Dispose(disposing);
+        }
+    }
 }

@@ -29,10 +29,10 @@ public enum SignConvention
 public sealed record BookedClaim(int Line, string Id, Money Amount);
 
 /// <summary>A charge that is not in the books, with the amount that they should have.</summary>
-public sealed record MissingCharge(StatementLine Line, Money Owed);
+public sealed record MissingCharge(LedgerLine Line, Money Owed);
 
 /// <summary>A charge that has a different amount or currency in the books.</summary>
-public sealed record OtherAmount(BookedClaim Booked, StatementLine Line, Money Owed);
+public sealed record OtherAmount(BookedClaim Booked, LedgerLine Line, Money Owed);
 
 /// <summary>The steps from the sum of the books to the ledger's sum, in one currency.</summary>
 /// <param name="Books">The sum of the file.</param>
@@ -54,29 +54,57 @@ public sealed record BooksTotal(
 /// <param name="Repeated">Duplicate rows in the books.</param>
 /// <param name="Totals">One for each currency.</param>
 /// <param name="Signs">The convention that the books were found to use.</param>
+/// <param name="Count">The number of differences, including those that are not listed.</param>
 public sealed record Reconciliation(
     ImmutableArray<MissingCharge> Missing,
     ImmutableArray<BookedClaim> Unknown,
     ImmutableArray<OtherAmount> Other,
     ImmutableArray<BookedClaim> Repeated,
     ImmutableArray<BooksTotal> Totals,
-    SignConvention Signs)
+    SignConvention Signs,
+    int Count)
 {
-    public int Count => Missing.Length + Unknown.Length + Other.Length + Repeated.Length;
-
     public bool IsEqual => Count == 0;
 
     /// <summary>
     /// Compares the two. Sessions at the company's own EVSEs move no money, so they are skipped.
     /// </summary>
-    /// <param name="ledger">The lines of the company's statement.</param>
-    /// <param name="rows">The rows of its books.</param>
-    /// <param name="company">The company.</param>
+    /// <param name="statement">The company's statement, whose lines were not read yet.</param>
+    /// <param name="books">Its books.</param>
     /// <param name="mark">The decimal separator; null to detect it.</param>
+    /// <param name="folder">The folder for a temporary file.</param>
+    /// <param name="listedMax">How many differences of each kind to list.</param>
+    /// <param name="stop">Cancels the comparison.</param>
     /// <exception cref="BooksFormatException">A row cannot be read.</exception>
-    public static Reconciliation Of(
-        IEnumerable<StatementLine> ledger, ImmutableArray<BookedRow> rows, CompanyId company,
-        DecimalMark? mark) => new BooksComparison(ledger, rows, company, mark).Run();
+    public static async Task<Reconciliation> OfAsync(
+        Statement statement, BookedRows books, DecimalMark? mark, string folder, int listedMax,
+        CancellationToken stop)
+    {
+        using BooksParts parts = new(folder);
+        await foreach (StatementLine line in statement.LinesAsync(stop))
+        {
+            parts.Add(line);
+        }
+
+        statement.RequireWhole();
+        AmountReader amounts = mark is { } given ? new(given) : AmountReader.For(books.Rows);
+        foreach (BookedRow row in books.Rows)
+        {
+            stop.ThrowIfCancellationRequested();
+            parts.Add(row);
+        }
+
+        try
+        {
+            return new BooksComparison(parts, amounts, statement.Company, listedMax, stop).Run();
+        }
+        catch (OverflowException)
+        {
+            throw new BooksFormatException(
+                "the sum of the amounts is too large; check the amount column",
+                "a soma dos valores é grande demais; verifique a coluna de valor");
+        }
+    }
 
     /// <summary>Converts the result for the control API and for <c>--json</c>.</summary>
     public ReconciliationAnswer ToAnswer(BookedRows rows, int listedMax)
@@ -90,7 +118,7 @@ public sealed record Reconciliation(
                 each => new BookDifferenceAnswer("MISSING", each.Line.Id, null, null, each.Owed)),
         ];
         return new ReconciliationAnswer(
-            IsEqual, rows.Rows.Length, rows.LeftOut.Length, EnumNames.UpperSnake(Signs.ToString()),
+            IsEqual, rows.Count, rows.LeftOutCount, EnumNames.UpperSnake(Signs.ToString()),
             Count, [.. kinds.SelectMany(each => each).Take(listedMax)],
             [.. Totals.Select(each => new BookTotalAnswer(each.Books, each.Ledger))]);
 

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Settlement.Invoices;
 
@@ -14,6 +15,9 @@ public sealed class InvoiceArchive(string dataDirectory)
     private const string IndexName = "index.json";
 
     private readonly string _folder = Path.Combine(dataDirectory, "invoices");
+
+    /// <summary>Creates the temporary storage for the annexes of drafts.</summary>
+    internal Spool CreateSpool() => new(dataDirectory);
 
     /// <summary>Reads a period's list as of its last issue; null if nothing is issued.</summary>
     /// <exception cref="UserException">The zip file is damaged.</exception>

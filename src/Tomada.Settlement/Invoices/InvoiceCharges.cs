@@ -1,5 +1,3 @@
-using System.Buffers;
-using System.Text;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Primitives;
@@ -10,12 +8,12 @@ namespace Tomada.Settlement.Invoices;
 
 /// <summary>Adds up the charges of one invoice.</summary>
 /// <param name="key">The invoice.</param>
-/// <param name="keepsRows">Whether to collect the annex and the sums by EVSE.</param>
-internal sealed class InvoiceCharges(InvoiceKey key, bool keepsRows)
+/// <param name="spool">Keeps the annex. Null to skip the annex and the sums by EVSE.</param>
+internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
 {
     private readonly Dictionary<(InvoiceItem, TaxCategory, int?), InvoiceLine> _lines = [];
     private readonly Dictionary<EvseSale, (int Count, TaxPart Sum)> _sales = [];
-    private readonly ArrayBufferWriter<byte> _annex = new();
+    private readonly Spool.Rows? _annex = spool is null ? null : new(spool);
 
     public InvoiceKey Key => key;
 
@@ -72,7 +70,7 @@ internal sealed class InvoiceCharges(InvoiceKey key, bool keepsRows)
         Total += signed.Total;
         From = day < From ? day : From;
         Until = day > Until ? day : Until;
-        if (!keepsRows)
+        if (_annex is null)
         {
             return;
         }
@@ -81,13 +79,11 @@ internal sealed class InvoiceCharges(InvoiceKey key, bool keepsRows)
         _sales[sale] = _sales.TryGetValue(sale, out (int Count, TaxPart Sum) before)
             ? (before.Count + 1, before.Sum.Plus(signed))
             : (1, signed);
-        Encoding.UTF8.GetBytes(
-            Csv.Row(
-                EnumNames.UpperSnake(line.Kind.ToString()), line.Id, line.Evse, line.Time,
-                signed.EnergyWh, category.Code, category.Percent, Invoice.Units(signed.Net),
-                Invoice.Units(signed.Tax), Invoice.Units(signed.Total), key.Currency, corrects,
-                line.Entry),
-            _annex);
+        _annex.Add(Csv.Row(
+            EnumNames.UpperSnake(line.Kind.ToString()), line.Id, line.Evse, line.Time,
+            signed.EnergyWh, category.Code, category.Percent, Invoice.Units(signed.Net),
+            Invoice.Units(signed.Tax), Invoice.Units(signed.Total), key.Currency, corrects,
+            line.Entry));
     }
 
     /// <summary>Writes the list of charges as CSV.</summary>
@@ -95,7 +91,11 @@ internal sealed class InvoiceCharges(InvoiceKey key, bool keepsRows)
     {
         to.Write("kind,id,evse,time,energyWh,taxCategory,taxRate,net,tax,total,currency,"u8);
         to.Write("correctsPeriod,entry\r\n"u8);
-        to.Write(_annex.WrittenSpan);
+        using StreamWriter text = new(to, leaveOpen: true);
+        foreach (string?[] row in _annex!.Read())
+        {
+            text.Write(row[0]);
+        }
     }
 
     private void Add(InvoiceLine line)

@@ -37,7 +37,7 @@ public sealed class PeriodInvoices(
 {
     /// <exception cref="UserException">The period is not closed, or cannot be read.</exception>
     public async Task<InvoiceListAnswer> ListAsync(CancellationToken stop) =>
-        ListOf(await PlanAsync(keepsRows: false, stop));
+        ListOf(await PlanAsync(spool: null, stop));
 
     /// <summary>
     /// Issues the drafts that have no problems. Calls for one archive must not overlap.
@@ -48,7 +48,8 @@ public sealed class PeriodInvoices(
     public async Task<InvoiceListAnswer> IssueAsync(
         CompanyId? buyer, Timestamp now, CancellationToken stop)
     {
-        Plan plan = await PlanAsync(keepsRows: true, stop);
+        using Spool spool = archive.CreateSpool();
+        Plan plan = await PlanAsync(spool, stop);
         ILookup<bool, Invoice> isReady = plan.Drafts.ToLookup(each =>
             (buyer is null || each.Buyer.Company == buyer)
             && !InvoiceChecks.Problems(each, messages).Any());
@@ -84,7 +85,8 @@ public sealed class PeriodInvoices(
                 $"Period {source.Period} has no issued invoice {number} that can be replaced."
                     + (standing.Length == 0 ? "" : $" It has: {standing}."),
                 $"O período {source.Period} não tem uma fatura emitida {number} para substituir."]);
-        (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, keepsRows: true, stop);
+        using Spool spool = archive.CreateSpool();
+        (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, spool, stop);
         Invoice draft = all.Single(each => each.Charges.Key.Matches(old)) with
         {
             IssuedOn = DayOf(now, plan.Zone),
@@ -116,7 +118,8 @@ public sealed class PeriodInvoices(
     /// <summary>Writes a zip file with the files of all issued invoices and drafts.</summary>
     public async Task WriteZipAsync(Stream to, CancellationToken stop)
     {
-        Plan plan = await PlanAsync(keepsRows: true, stop);
+        using Spool spool = archive.CreateSpool();
+        Plan plan = await PlanAsync(spool, stop);
         InvoiceArchive.WriteZip(to, write =>
         {
             archive.CopyFiles(source.Period, write);
@@ -131,7 +134,8 @@ public sealed class PeriodInvoices(
         archive.CopyFiles(source.Period, WriteIfNamed);
         if (!isFound)
         {
-            WriteFiles((await PlanAsync(keepsRows: true, stop)).Drafts, WriteIfNamed);
+            using Spool spool = archive.CreateSpool();
+            WriteFiles((await PlanAsync(spool, stop)).Drafts, WriteIfNamed);
         }
 
         return isFound;
@@ -154,30 +158,21 @@ public sealed class PeriodInvoices(
 
     /// <summary>Sums the statement for each invoice that the company sends or receives.</summary>
     private static async Task<InvoiceCharges[]> SumAsync(
-        Statement statement, DateTimeZone zone, bool keepsRows, CancellationToken stop)
+        Statement statement, DateTimeZone zone, Spool? spool, CancellationToken stop)
     {
         Dictionary<InvoiceKey, InvoiceCharges> sums = [];
-        int rows = 0;
         await foreach (StatementLine line in statement.LinesAsync(stop))
         {
             bool isSale = line.Seller == statement.Company;
             foreach (TaxPart part in line.Taxes.Where(each =>
                 line.Seller != line.Buyer && each.Total.Amount != 0))
             {
-                if (isSale && ++rows > InvoiceLimits.RowsMax)
-                {
-                    throw UserException.Failed(
-                        $"Period {statement.Period.Number} has more than {InvoiceLimits.RowsMax} "
-                        + "charges to invoice. Invoice it from the statement, and close periods "
-                        + "more often.");
-                }
-
                 TaxCategory category = TaxCategory.Of(part.RatePercent, line.IsReverseCharged);
                 InvoiceKey key = new(
                     line.Seller, line.Buyer, line.Total.Currency, category == TaxCategory.Untaxed);
                 if (!sums.TryGetValue(key, out InvoiceCharges? sum))
                 {
-                    sums[key] = sum = new(key, keepsRows && isSale);
+                    sums[key] = sum = new(key, isSale ? spool : null);
                 }
 
                 // A sale that was reduced before netting keeps the day of its session.
@@ -194,7 +189,7 @@ public sealed class PeriodInvoices(
         ];
     }
 
-    private async Task<Plan> PlanAsync(bool keepsRows, CancellationToken stop)
+    private async Task<Plan> PlanAsync(Spool? spool, CancellationToken stop)
     {
         InvoiceListAnswer? index = archive.ReadIndex(source.Period);
         InvoiceAnswer[] issued = [.. index?.Items.Where(each => each.IssuedOn is not null) ?? []];
@@ -205,7 +200,7 @@ public sealed class PeriodInvoices(
 
         try
         {
-            return (await PlanDraftsAsync(issued, keepsRows, stop)).Plan;
+            return (await PlanDraftsAsync(issued, spool, stop)).Plan;
         }
         catch (UserException failure) when (index is not null)
         {
@@ -221,7 +216,7 @@ public sealed class PeriodInvoices(
     }
 
     private async Task<(Plan Plan, Invoice[] All)> PlanDraftsAsync(
-        InvoiceAnswer[] issued, bool keepsRows, CancellationToken stop)
+        InvoiceAnswer[] issued, Spool? spool, CancellationToken stop)
     {
         Statement statement = await source.OpenStatementAsync(stop);
         Period period = statement.Period;
@@ -235,7 +230,7 @@ public sealed class PeriodInvoices(
         PaymentAccounts accounts = source.LoadAccounts();
         DateTimeZone zone = ZoneData.Of(ZoneData.Newest)
             .GetZoneOrNull(period.TimeZone ?? source.TimeZone ?? "UTC") ?? DateTimeZone.Utc;
-        ILookup<bool, InvoiceCharges> isSale = (await SumAsync(statement, zone, keepsRows, stop))
+        ILookup<bool, InvoiceCharges> isSale = (await SumAsync(statement, zone, spool, stop))
             .ToLookup(each => each.Key.Seller == statement.Company);
         Invoice[] all = [.. isSale[true].Select((each, index) => Draft(each, index + 1, accounts))];
         RequireSame(issued, all);

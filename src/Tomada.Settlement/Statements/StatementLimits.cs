@@ -14,10 +14,18 @@ public static class StatementLimits
     public const int RangePeriodsMax = 2_000;
 
     /// <summary>The largest file of books.</summary>
-    public const int BooksBytesMax = 64 * 1_024 * 1_024;
+    public const long BooksBytesMax = 4L * 1_024 * 1_024 * 1_024;
 
-    /// <summary>Rows with an ID in a file of books. A longer file is rejected.</summary>
-    public const int BooksRowsMax = 1_000_000;
+    /// <summary>
+    /// Rows of the books that have the same ID, approximately. A file with more is rejected.
+    /// </summary>
+    public const int BooksRowsPerIdMax = 1_000_000;
+
+    /// <summary>Characters in one row of the books, approximately.</summary>
+    public const int BooksRowCharsMax = 10_000_000;
+
+    /// <summary>Skipped rows of totals that the command shows. It counts the rest.</summary>
+    public const int BooksTotalsListedMax = 10;
 
     /// <summary>The column names of the books must be within this many rows.</summary>
     public const int BooksTitleRowsMax = 20;

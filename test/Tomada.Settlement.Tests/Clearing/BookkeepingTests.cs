@@ -103,11 +103,11 @@ public class BookkeepingTests
     {
         string text = "abcde".Aggregate(books.Replace('|', '\n'), (all, trip) =>
             all.Replace($"#{trip}", PeriodOfThree.Id(trip, "1/1"), StringComparison.Ordinal));
-        BookedRows rows = BooksFile.Read(
-            Encoding.UTF8.GetBytes(text), new BookColumns(new Dictionary<string, string>()));
-        Statement statement = await OpenAsync(period ?? s_period);
-        return Reconciliation
-            .Of(await statement.ReadAllAsync(default), rows.Rows, statement.Company, null)
-            .ToAnswer(rows, int.MaxValue);
+        using MemoryStream saved = new(Encoding.UTF8.GetBytes(text));
+        BookedRows rows = BooksFile.Read(saved, new BookColumns(new Dictionary<string, string>()));
+        Reconciliation found = await Reconciliation.OfAsync(
+            await OpenAsync(period ?? s_period), rows, null, Path.GetTempPath(), int.MaxValue,
+            TestContext.Current.CancellationToken);
+        return found.ToAnswer(rows, int.MaxValue);
     }
 }

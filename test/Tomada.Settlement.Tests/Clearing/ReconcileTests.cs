@@ -85,7 +85,7 @@ public class ReconcileTests
             new Money(2_000, Currency.Brl), Assert.Single(found.Other).Owed);
         Assert.Equal(6, Assert.Single(found.Repeated).Line);
         string text = string.Join(
-            '\n', ReconcileCommand.Lines(found, "books.csv", new BookedRows([], [])));
+            '\n', ReconcileCommand.Lines(found, "books.csv", new BookedRows([], 0, [], 0)));
         Assert.Contains(
             "books.csv has 38.25 BRL + missing 5.40 - not on the ledger 7.25 + differences -1.00"
             + " - booked twice 5.00 = 30.40 BRL on the ledger",
@@ -151,10 +151,13 @@ public class ReconcileTests
         Assert.True((await CompareAsync(file, columns)).IsEqual);
     }
 
-    private static async Task<Reconciliation> CompareAsync(
-        byte[] file, BookColumns? columns = null) => Reconciliation.Of(
-        await PeriodOfThree.LinesAsync(),
-        BooksFile.Read(file, columns ?? new BookColumns(new Dictionary<string, string>())).Rows,
-        PeriodOfThree.Company,
-        null);
+    internal static async Task<Reconciliation> CompareAsync(
+        byte[] file, BookColumns? columns = null)
+    {
+        using MemoryStream saved = new(file);
+        return await Reconciliation.OfAsync(
+            await PeriodOfThree.OpenAsync(),
+            BooksFile.Read(saved, columns ?? new BookColumns(new Dictionary<string, string>())),
+            null, Path.GetTempPath(), int.MaxValue, TestContext.Current.CancellationToken);
+    }
 }

@@ -1,6 +1,4 @@
 using System.Text;
-using Tomada.Settlement.Books;
-using Tomada.Settlement.Statements;
 
 namespace Tomada.Settlement.Tests.Clearing;
 
@@ -13,18 +11,14 @@ public class SpoiledFileTests
     [Fact]
     public async Task Books_are_read_or_refused()
     {
-        List<StatementLine> ledger = await PeriodOfThree.LinesAsync();
         string books = $"session;total;currency\n{PeriodOfThree.Id('a', "1/1")};\"1.020,00\";BRL\n"
             + $"{PeriodOfThree.Id('c', "1/1")};(15);JPY\n";
-        AssertReadOrRefused(Encoding.UTF8.GetBytes(books), file => Reconciliation.Of(
-            ledger,
-            BooksFile.Read(file, new BookColumns(new Dictionary<string, string>())).Rows,
-            PeriodOfThree.Company,
-            null));
+        await AssertReadOrRefusedAsync(
+            Encoding.UTF8.GetBytes(books), file => ReconcileTests.CompareAsync(file));
     }
 
     /// <summary>Changes, repeats or leaves out a few bytes, from a fixed seed.</summary>
-    private static void AssertReadOrRefused(byte[] sound, Action<byte[]> read)
+    private static async Task AssertReadOrRefusedAsync(byte[] sound, Func<byte[], Task> read)
     {
         Random dice = new(7);
         int refused = 0;
@@ -51,7 +45,7 @@ public class SpoiledFileTests
 
             try
             {
-                read([.. file]);
+                await read([.. file]);
             }
             catch (FormatException)
             {

@@ -13,7 +13,7 @@
 
   const { period }: { period: number } = $props();
 
-  const mebibytesMax = 64;
+  const mebibytesMax = 4096;
   const options = $state({ id: '', amount: '', currency: '', decimal: '' });
   let files = $state<FileList | null>(null);
   let isWorking = $state(false);
@@ -37,7 +37,8 @@
       if (file.size > mebibytesMax * 2 ** 20) {
         throw new Error($t('books.tooLarge', { max: mebibytesMax }));
       }
-      result = await control.post('/statements/{period}/reconciliation', file, { period, ...options });
+      result = await control.within(3_600_000)
+        .post('/statements/{period}/reconciliation', file, { period, ...options });
     } catch (cause) {
       failure = cause;
     } finally {
