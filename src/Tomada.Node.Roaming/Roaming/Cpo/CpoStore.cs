@@ -80,6 +80,10 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             bytes BLOB NOT NULL, sha256 BLOB NOT NULL) STRICT;
         CREATE INDEX cpo_standing_home ON cpo_standing (home, currency, from_ms);
         """,
+        """
+        CREATE INDEX cpo_sessions_home ON cpo_sessions (home);
+        CREATE INDEX cpo_sessions_day ON cpo_sessions (started_ms / 86400000);
+        """,
     ]);
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>
@@ -205,14 +209,12 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Reads the sessions before a sequence number, the newest first.</summary>
     public List<(long Sequence, CpoSession Session)> List(
-        SessionFilter filter, long before, int limit) => store.Read(connection => connection.Select(
-        "SELECT id, bytes, sha256, sequence FROM cpo_sessions WHERE sequence < ?1 "
-        + (filter.NeedsReview ? "AND needs_review = 1 " : "")
-        + "AND ?2 IN (0, state) AND ?3 IN ('', home) AND ?4 IN ('', evse) "
-        + "AND started_ms >= ?5 AND started_ms < ?6 ORDER BY sequence DESC LIMIT ?7",
-        row => (row.GetInt64(3), Decode(Sessions, CpoSession.Codec, row)),
-        before, (int)(filter.State ?? 0), $"{filter.Home}", $"{filter.Evse}",
-        filter.From?.UnixMs ?? long.MinValue, filter.Until?.UnixMs ?? long.MaxValue, limit));
+        SessionFilter filter, long before, int limit) => store.Read(connection =>
+        SessionSearch.Find(connection, filter, before, limit).ConvertAll(sequence => (
+            sequence,
+            connection.Select(
+                "SELECT id, bytes, sha256 FROM cpo_sessions WHERE sequence = ?1",
+                row => Decode(Sessions, CpoSession.Codec, row), sequence)[0])));
 
     /// <summary>Removes one batch of expired records. Returns whether there may be more.</summary>
     public bool Prune(Timestamp ledgerNow) => store.Write(connection =>

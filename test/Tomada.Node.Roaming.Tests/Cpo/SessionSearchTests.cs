@@ -1,0 +1,82 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Sqlite;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Tests.Cpo;
+
+/// <summary>A filtered page of sessions equals that of a scan, and reads much less.</summary>
+public sealed class SessionSearchTests : IDisposable
+{
+    private const long HourMs = 3_600_000;
+
+    private readonly SqliteConnection _db = new("Data Source=:memory:");
+
+    /// <summary>Stores 20 sessions an hour. Every 50th arrives three days late.</summary>
+    public SessionSearchTests()
+    {
+        _db.Open();
+        _db.RunScript(string.Concat(CpoStore.Extension.Migrations));
+        _db.RunScript(
+            """
+            WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 10000)
+            INSERT INTO cpo_sessions (
+                id, state, is_open, needs_review, home, evse, started_ms, changed_ms, bytes, sha256)
+            SELECT i, 1, 0, i % 1000 = 7, iif(i % 900 = 0, 'br-ccc', 'br-bbb'),
+                'br-aaa/' || (i % 500), (i + iif(i % 50 = 0, 0, 1440)) * 180000, 0, x'', x''
+            FROM n;
+            """);
+    }
+
+    public void Dispose() => _db.Dispose();
+
+    [Theory]
+    [InlineData(null, "br-aaa/7", null, null, false)]
+    [InlineData(null, "br-aaa/7", 0, 300, true)]
+    [InlineData("br-ccc", null, null, null, false)]
+    [InlineData("br-bbb", null, null, null, true)]
+    [InlineData(null, null, 100, 140, false)]
+    [InlineData("br-bbb", null, null, 110, false)]
+    [InlineData(null, null, 570, null, false)]
+    public void Pages_equal_a_scan(string? home, string? evse, int? from, int? until, bool review)
+    {
+        SessionFilter filter = new(
+            null, review, home is null ? null : CompanyId.Parse(home),
+            evse is null ? null : EvseId.Parse(evse), At(from), At(until));
+        List<long> all = [];
+        long scan = Steps(() => all = _db.Select(
+            "SELECT sequence FROM cpo_sessions NOT INDEXED WHERE ?1 IN ('', home) "
+            + "AND ?2 IN ('', evse) AND started_ms >= ?3 AND started_ms < ?4 "
+            + "AND needs_review >= ?5 ORDER BY sequence DESC",
+            row => row.GetInt64(0), home ?? "", evse ?? "", (from ?? 0) * HourMs,
+            (until ?? 9_999) * HourMs, review ? 1 : 0));
+        List<long> found = [];
+
+        long first = Steps(() => found = SessionSearch.Find(_db, filter, long.MaxValue, 50));
+        while (SessionSearch.Find(_db, filter, found[^1], 50) is { Count: > 0 } page)
+        {
+            found.AddRange(page);
+        }
+
+        Assert.Equal(all, found);
+        Assert.InRange(first, 1, scan / 10);
+    }
+
+    private static Timestamp? At(int? hour) => hour is { } at ? new Timestamp(at * HourMs) : null;
+
+    /// <summary>Counts the instructions that SQLite executes.</summary>
+    private long Steps(Action read)
+    {
+        long steps = 0;
+        SQLitePCL.raw.sqlite3_progress_handler(_db.Handle, 1, Count, null);
+        read();
+        SQLitePCL.raw.sqlite3_progress_handler(_db.Handle, 0, null, null);
+        return steps;
+
+        int Count(object state)
+        {
+            steps++;
+            return 0;
+        }
+    }
+}
