@@ -40,6 +40,22 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
     public Task The_table_equals_a_scan_and_the_ledger(string chain) => CheckAsync(chain, 12);
 
     [Fact]
+    public void A_refund_that_waits_is_in_each_period_that_opens()
+    {
+        AdHocBilling billing = new(OfFive(Rules.Default with { PaymentMs = 5 * 86_400_000L }));
+        SessionId session = billing.Bill(A, B).Session;
+        billing.Close(pays: false);
+        billing.Apply(B, new CreditCdr(session, AdHocBilling.Brl(0)));
+        billing.Close();
+
+        using HistoryIndex index = Index(billing.World.Blocks);
+        HistoryView history = new(billing.World.State, index);
+
+        Assert.Empty(Items(history, A, 2, isExport: true));
+        Assert.NotNull(Assert.Single(Items(history, A, 3, isExport: true)).Credit);
+    }
+
+    [Fact]
     public void Other_companies_and_periods_cost_an_export_nothing()
     {
         AdHocBilling billing = new(OfFive(Rules.Default));

@@ -21,17 +21,6 @@ internal static class PeriodOfThree
     public static Task<Statement> OpenAsync(long ledgerBrl = -2_040) => Statement.OpenAsync(
         (before, _) => Task.FromResult(Page(before is null, ledgerBrl)), default);
 
-    public static async Task<List<StatementLine>> LinesAsync()
-    {
-        List<StatementLine> lines = [];
-        await foreach (StatementLine line in (await OpenAsync()).LinesAsync(default))
-        {
-            lines.Add(line);
-        }
-
-        return lines;
-    }
-
     private static StatementPageAnswer Page(bool isFirst, long ledgerBrl)
     {
         Cdr taxed = Charge('a', "br-bbb/dc-1", 2_000, Currency.Brl);
