@@ -96,6 +96,7 @@ public static class BlockExecution
         entered.AddRange(new SignedTransaction?[entries.Count - entered.Count]);
         RetiringIndex.Update(state);
         Footprints.Update(state);
+        OverviewIndexes.Update(state);
         Invariants.CheckChanged(state);
         (StateRows rows, StateTree tree) = state.Finish();
         LedgerState after = parent.With(rows, tree).With(cleanup(state));
@@ -112,6 +113,12 @@ public static class BlockExecution
             retired)
         {
             Steps = state.Work.Steps,
+            Charges =
+            [
+                .. state.Cdrs.Changes.Select(row => (ChargeId)row.Key),
+                .. state.Of(Tables.BrokenLegs).Changes.Select(row => (ChargeId)row.Key),
+                .. state.Of(Tables.Disputes).Changes.Select(row => row.Key),
+            ],
         };
     }
 
