@@ -96,9 +96,21 @@ internal sealed class TransactionEvents(
             return true;
         }
 
-        return at != events.StartedAt && (known.IsOpen
-            ? events.SeqNo > 0 && at > events.NewestAt
-            : events.StartedAt is not null || at > events.NewestAt);
+        if (at == events.StartedAt)
+        {
+            return false;
+        }
+
+        if (!known.IsOpen)
+        {
+            return events.StartedAt is not null || at > events.NewestAt;
+        }
+
+        // An unanswered start can be sent again with a new timestamp, but not by another driver.
+        bool isOtherDriver = next.Token is { } token && events.StartedAt is not null
+            && !known.BelongsTo(token);
+        bool hasRebooted = known.Meter is { Reboots.IsEmpty: false };
+        return isOtherDriver || ((events.SeqNo > 0 || hasRebooted) && at > events.NewestAt);
     }
 
     private static bool IsAuthorizedAgain(OcppTransaction known, TransactionEvent next) =>

@@ -84,6 +84,7 @@ internal sealed class TransactionTime(
     public static OcppTransaction WithStatus(
         OcppTransaction open, StatusReport status, DateTimeOffset heardAt)
     {
+        open = WithPresent(open, status.At, heardAt);
         DateTimeOffset at = ClockOf(open).TimeOf(status.At, heardAt);
         PowerOffer offer = PowerHistory.Of(status.State);
         if (status.Connector == 0)
@@ -137,6 +138,24 @@ internal sealed class TransactionTime(
                     && each.Report.Connector == open.Connector
                     && each.Report.State == ConnectorState.SuspendedEV)
                 .Min(each => (DateTimeOffset?)ClockOf(open).TimeOf(each.Report.At, each.HeardAt)));
+    }
+
+    /// <summary>No status comes from the future, so one can move a guessed start back.</summary>
+    private static OcppTransaction WithPresent(
+        OcppTransaction open, DateTimeOffset? said, DateTimeOffset heardAt)
+    {
+        if (open is not { IsLate: true, Secret: null, Clock: { IsGuess: true } guess }
+            || !ChargerClock.WasNeverSet(said)
+            || said + guess.Behind - heardAt is not { Ticks: > 0 } ahead
+            || TransactionClock.IsReset(ahead))
+        {
+            return open;
+        }
+
+        return open.Shifted(-ahead) with
+        {
+            Clock = guess with { Behind = guess.Behind - ahead, LastAt = guess.LastAt - ahead },
+        };
     }
 
     private static TransactionClock ClockOf(OcppTransaction transaction) => transaction.Clock

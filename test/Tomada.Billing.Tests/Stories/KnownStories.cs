@@ -85,6 +85,22 @@ internal static class KnownStories
             Protocol.Ocpp16,
             Create([s_declining], ClockResets, CachedCard),
             Create([s_charging], ClockResets, CachedCard)),
+        ["the next driver does not continue a lost transaction with the same ID"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging], PowerCut, LosesStop, ReusesIds),
+            Create([], ReusesIds) with
+            {
+                Visits = [new(1, 2, 0, [s_charging with { Wh = 900 }], 0)],
+            }),
+        ["a status shows how long ago the queued readings of 1970 were"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_declining, s_charging], RegainsLink, ClockResets) with
+            {
+                Times = new() { [RegainsLink] = 275 },
+            }) with
+        {
+            Prices = s_prices with { PerParkingHour = 600 },
+        },
         ["a start of 1970 with the time and ID of an earlier session is new"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], ClockResets, ReusesIds),
