@@ -7,6 +7,7 @@ public static class PrivateFiles
 {
     private const UnixFileMode OwnerOnlyDirectory = AtomicFile.OwnerOnly | UnixFileMode.UserExecute;
     private const int BufferBytes = 64 * 1024;
+    private const long FreeBytesMin = 256L << 20;
 
     private static readonly Lock s_naming = new();
 
@@ -55,7 +56,8 @@ public static class PrivateFiles
     /// <summary>Creates a file that disappears when it is closed or the process is killed.
     /// </summary>
     /// <param name="folder">A folder that no other process uses for this purpose.</param>
-    public static FileStream CreateTemporary(string folder)
+    /// <param name="freeBytesMin">A write fails instead of leaving less space on the disk.</param>
+    public static FileStream CreateTemporary(string folder, long freeBytesMin = FreeBytesMin)
     {
         FileStreamOptions options = new()
         {
@@ -66,7 +68,8 @@ public static class PrivateFiles
         if (OperatingSystem.IsWindows())
         {
             options.Options = FileOptions.DeleteOnClose;
-            return new FileStream(Path.Combine(folder, $"{Guid.NewGuid():N}.new"), options);
+            return new TemporaryFile(
+                Path.Combine(folder, $"{Guid.NewGuid():N}.new"), options, freeBytesMin);
         }
 
         // The name is always the same, so kills at the wrong moment leave at most one empty file.
@@ -75,7 +78,7 @@ public static class PrivateFiles
         lock (s_naming)
         {
             File.Delete(path);
-            FileStream file = new(path, options);
+            TemporaryFile file = new(path, options, freeBytesMin);
             File.Delete(path);
             return file;
         }

@@ -102,9 +102,7 @@ internal static class ReconcileCommand
         }
         catch (Exception failure) when (Files.IsFailure(failure))
         {
-            throw UserException.Configuration(
-                $"Cannot compare {file}: {failure.Message} Check that {data} is writable and has "
-                + "free space for a temporary file.");
+            throw UserException.Configuration($"Cannot compare {file}: {failure.Message}");
         }
     }
 

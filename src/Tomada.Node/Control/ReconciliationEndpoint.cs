@@ -100,5 +100,11 @@ internal static class ReconciliationEndpoint
         {
             throw StatementFileEndpoint.Conflict(failed);
         }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            throw ControlProblem.Unprocessable(
+                $"Cannot compare the file. {failure.Message}",
+                $"Não foi possível comparar o arquivo. {failure.Message}");
+        }
     }
 }

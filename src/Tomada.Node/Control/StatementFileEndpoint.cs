@@ -127,7 +127,8 @@ internal sealed class StatementFileEndpoint(
                 await statements.OpenAsync(last, since, range, context.RequestAborted);
             await StatementWriter.WriteAsync(statement, options, file, context.RequestAborted);
         }
-        catch (Exception failed) when (failed is UserException or ControlProblemException)
+        catch (Exception failed)
+            when (failed is UserException or ControlProblemException or IOException)
         {
             throw Conflict(failed);
         }

@@ -13,11 +13,24 @@ internal sealed class Spool(string folder) : IDisposable
 {
     private const int ChunkBytes = 16 * 1_024;
 
-    private FileStream? _file;
+    private Stream? _file;
 
-    private FileStream File => _file ??= PrivateFiles.CreateTemporary(folder);
+    private Stream File => _file ??= Create();
 
     public void Dispose() => _file?.Dispose();
+
+    /// <summary>A command can have read-only access to the node's directory.</summary>
+    private Stream Create()
+    {
+        try
+        {
+            return PrivateFiles.CreateTemporary(folder);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure))
+        {
+            return new MemoryStream();
+        }
+    }
 
     /// <summary>A list of rows that all have the same number of fields.</summary>
     internal sealed class Rows(Spool spool)

@@ -120,6 +120,21 @@ public sealed class AtomicFileTests : IDisposable
         Assert.Equal((5, 0), (first.Length, second.Length));
     }
 
+    [Fact]
+    public async Task A_large_temporary_file_leaves_room_on_its_disk()
+    {
+        byte[] bytes = new byte[9 << 20];
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using FileStream fitting = PrivateFiles.CreateTemporary(_folder.FullName, 0);
+        await using FileStream full = PrivateFiles.CreateTemporary(_folder.FullName, long.MaxValue);
+
+        await fitting.WriteAsync(bytes, stop);
+        await full.WriteAsync(bytes.AsMemory(0, 1_000), stop);
+        await Assert.ThrowsAsync<IOException>(() => full.WriteAsync(bytes, stop).AsTask());
+
+        Assert.Equal((bytes.Length, 1_000), (fitting.Length, full.Length));
+    }
+
     private void AssertOnly(string content)
     {
         Assert.Equal([Target], Directory.GetFiles(_folder.FullName));
