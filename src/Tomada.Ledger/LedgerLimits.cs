@@ -322,9 +322,34 @@ public static class LedgerLimits
     public const int OpenSpansMax = 64;
 
     /// <summary>
-    /// Maximum number of elements in a tariff, and of price components in an element.
+    /// Maximum number of elements in a simple tariff, and of price components in its elements.
+    /// Before edition 4, it also limits the elements of an OCPI tariff.
     /// </summary>
     public const int TariffElementsMax = 32;
+
+    /// <summary>
+    /// Maximum number of elements in an OCPI tariff, from edition 4 on. It is enough for each
+    /// quarter of an hour of two days, also if one of them has 25 hours.
+    /// </summary>
+    public const int OcpiElementsMax = 200;
+
+    /// <summary>
+    /// Maximum number of price components in an OCPI tariff. Each can become a line of a CDR, and
+    /// all lines must fit into one log entry.
+    /// </summary>
+    public const int OcpiPricesMax = 400;
+
+    /// <summary>
+    /// Maximum number of different start and end times in an OCPI tariff. It bounds the work of
+    /// pricing a long session.
+    /// </summary>
+    public const int OcpiTimesMax = 100;
+
+    /// <summary>
+    /// Maximum encoded size of an OCPI tariff's elements. They must fit into the report of a
+    /// session.
+    /// </summary>
+    public const int OcpiElementsBytesMax = 24 * 1_024;
 
     /// <summary>
     /// Meter readings stored per session. At the limit, each new reading replaces the last one.

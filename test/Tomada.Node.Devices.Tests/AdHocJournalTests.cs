@@ -34,6 +34,20 @@ public sealed class AdHocJournalTests : IDisposable
     }
 
     [Fact]
+    public void A_long_session_keeps_the_reading_of_each_quarter_of_an_hour()
+    {
+        const int Quarters = 40;
+        ImmutableArray<EnergyReading> readings = [];
+        for (int minute = 1; minute <= 15 * Quarters; minute++)
+        {
+            readings = AdHocReadings.Add(readings, s_start, At(minute), minute);
+        }
+
+        Assert.All(Enumerable.Range(1, Quarters), each =>
+            Assert.Contains(new EnergyReading(At(15 * each), 15 * each), readings));
+    }
+
+    [Fact]
     public void Unbilled_time_stays_unbilled_when_readings_are_left_out()
     {
         ImmutableArray<EnergyReading> readings = [];

@@ -54,3 +54,16 @@ test('a summary never hides a fee', () => {
     .toBe('R$2.00/kWh + fees');
   expect(summary(simple('ENERGY', 0))).toBe('Free');
 });
+
+test('a price for each quarter of an hour is shown as a range with a schedule', () => {
+  const clock = (n: number) => new Date(n * 900_000).toISOString().slice(11, 16);
+  const spot = ocpi([
+    ...Array.from({ length: 96 }, (_, n) => ({
+      components: [price('ENERGY', 1e6 + n * 1e4)], restrictions: { startTime: clock(n), endTime: clock(n + 1) },
+    })),
+    { components: [price('FLAT', 2e6)] },
+  ]);
+  expect(lines(spot, 'en')).toEqual(['Energy|R$1.00–R$1.95/kWh|varies; see all prices', 'Session fee|R$2.00|']);
+  const { schedule } = priceRows(spot, 'en');
+  expect([schedule.length, schedule[1]?.detail]).toEqual([96, '00:15–00:30']);
+});

@@ -17,6 +17,8 @@ export const t = texts({
   otherFees: ['No price per kWh; fees apply', 'Sem preço por kWh; há taxas'],
   parked: ['while plugged in and not charging', 'conectado sem carregar'],
   reserved: ['while the charger waits for you', 'enquanto o carregador espera por você'],
+  varies: ['varies; see all prices', 'varia; veja todos os preços'],
+  schedule: ['All prices', 'Todos os preços'],
   otherwise: ['in all other cases', 'nos demais casos'],
   fromDate: ['from {date}', 'a partir de {date}'],
   beforeDate: ['before {date}', 'antes de {date}'],

@@ -131,15 +131,21 @@ function stepOf({ type, stepSize, micros }: Price, language: Language): string {
   return t.in(language)('step', { amount });
 }
 
-/** Returns one row for each price and limit, and the notes that apply to all of them. */
+/** With more prices of one kind than this, a row shows their range. */
+const listedMax = 12;
+
+/**
+ * Returns one row for each price and limit, and the notes that apply to all of them. The schedule
+ * has the prices that the rows only summarize.
+ */
 export function priceRows(
   tariff: Tariff, language: Language, hasReservation = true,
-): { rows: PriceRow[]; notes: string[] } {
+): { rows: PriceRow[]; schedule: PriceRow[]; notes: string[] } {
   const text = t.in(language);
   const amount = (micros: number) => unitPrice(micros, tariff.currency, language);
   const prices = pricesOf(tariff, hasReservation);
   const rivalsOf = (price: Price) => prices.filter((each) => each !== price && each.kind === price.kind);
-  const rows = prices.map((price): PriceRow => {
+  const rowOf = (price: Price): PriceRow => {
     const name = price.when.reservation ?? price.type;
     const isFallback = !isConditional(price.when) && rivalsOf(price).length > 0;
     return {
@@ -153,7 +159,17 @@ export function priceRows(
         stepOf(price, language),
       ].filter((each) => each !== '').join(', '),
     };
-  });
+  };
+  const isScheduled = (price: Price) => rivalsOf(price).length >= listedMax;
+  const rangeOf = (price: Price): PriceRow => {
+    const all = [price, ...rivalsOf(price)].map((each) => each.micros);
+    const ends = [...new Set([Math.min(...all), Math.max(...all)])];
+    const range = ends.map(amount).join('–') + (units[price.type] ?? '');
+    return { name: rowOf(price).name, price: range, detail: text('varies') };
+  };
+  const rows = prices
+    .filter((price) => !isScheduled(price) || price === prices.find(({ kind }) => kind === price.kind))
+    .map((price) => (isScheduled(price) ? rangeOf(price) : rowOf(price)));
   const { ocpi } = tariff;
   const hasTax = ocpi !== undefined && ocpi.taxIncluded !== 'NOT_APPLICABLE'
     && ocpi.elements.some(({ components }) => components.some((each) => each.vatMicros));
@@ -170,6 +186,7 @@ export function priceRows(
     isConditional(price.when) && rivalsOf(price).some((each) => isConditional(each.when)));
   return {
     rows: rows.length > 0 ? rows : [{ name: text('ENERGY'), price: text('free'), detail: '' }],
+    schedule: prices.filter(isScheduled).map(rowOf),
     notes: [
       ...(hasTax ? [text('taxed')] : []),
       ...(prices.some((each) => isLocal(each.when)) ? [text('local')] : []),

@@ -36,13 +36,9 @@ internal static class PriceWords
     /// <summary>What always holds comes first, then what holds at times.</summary>
     private static IEnumerable<string> PartsOf(OcpiTariff tariff)
     {
-        foreach (OcpiElement each in tariff.Elements.OrderBy(each => each.Restrictions is not null))
+        foreach (string each in OcpiTariffSize.IsLarge(tariff) ? Ranges(tariff) : Elements(tariff))
         {
-            string prices = Of(each.Components.Select(
-                price => new PriceUnit(price.Type, price.PriceMicros, tariff.Currency)));
-            yield return each.Restrictions is { } limits
-                ? string.Join(' ', Before(limits).Append(prices).Concat(After(limits)))
-                : prices;
+            yield return each;
         }
 
         if (tariff.MinPrice is { } least)
@@ -61,6 +57,24 @@ internal static class PriceWords
             yield return "and taxes";
         }
     }
+
+    private static IEnumerable<string> Elements(OcpiTariff tariff) =>
+        from each in tariff.Elements
+        orderby each.Restrictions is not null
+        let prices = Of(each.Components.Select(
+            price => new PriceUnit(price.Type, price.PriceMicros, tariff.Currency)))
+        select each.Restrictions is { } limits
+            ? string.Join(' ', Before(limits).Append(prices).Concat(After(limits)))
+            : prices;
+
+    /// <summary>Summarizes a tariff that has too many elements for one line.</summary>
+    private static IEnumerable<string> Ranges(OcpiTariff tariff) =>
+        from price in tariff.Elements.SelectMany(each => each.Components)
+        group price.PriceMicros by price.Type into all
+        let highest = Of(new PriceUnit(all.Key, all.Max(), tariff.Currency))
+        select all.Min() == all.Max()
+            ? highest
+            : $"{all.Count()} prices from {Amount(all.Min(), tariff.Currency)} to {highest}";
 
     private static IEnumerable<string> Before(PriceRestrictions limits)
     {

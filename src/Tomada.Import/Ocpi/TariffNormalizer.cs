@@ -62,11 +62,9 @@ public static class TariffNormalizer
             }
 
             JsonArray elements = List(tariff, "elements");
-            if (elements.Count is 0 or > LedgerLimits.TariffElementsMax)
+            if (OcpiTariffSize.WhyNot(elements.Count, Edition.Newest) is { } count)
             {
-                throw new FormatException(
-                    $"elements: the tariff has {elements.Count}, but the ledger takes 1 to "
-                    + $"{LedgerLimits.TariffElementsMax}; use fewer and longer price periods");
+                throw new FormatException(count);
             }
 
             for (int i = 0; i < elements.Count; i++)

@@ -127,6 +127,10 @@ public sealed class FolderStations
         {
             _list.Count("tariff: not valid today; publish again when it is");
         }
+        else if (WhyTooLarge(prices) is { } why)
+        {
+            _list.Count($"tariff: {why}");
+        }
         else
         {
             _first.Add(new PutOcpiTariff(prices.Id, prices.Tariff.WithZonesOf(_edition)));
@@ -256,7 +260,14 @@ public sealed class FolderStations
             tariff == usual ? null : tariff);
     }
 
-    private TariffId? TariffOf(StationPlug plug) => plug.PriceAt(_time.From)?.Id ?? _usual;
+    private TariffId? TariffOf(StationPlug plug) => plug.PriceAt(_time.From) switch
+    {
+        null => _usual,
+        var prices => WhyTooLarge(prices) is null ? prices.Id : null,
+    };
+
+    private string? WhyTooLarge(PriceList prices) =>
+        OcpiTariffSize.WhyNot(prices.Tariff.Elements.Length, _edition);
 
     /// <summary>Removes control characters and truncates to the ledger's limit.</summary>
     private string? Plain(string? text, int bytesMax = LedgerLimits.TextMax)

@@ -21,7 +21,8 @@ public sealed record TimedReading(Timestamp At, long MeterWh, Activity? Activity
 /// </summary>
 /// <param name="TimeZone">The location's zone when the session started.</param>
 /// <param name="Readings">From the start on, ascending, up to
-/// <see cref="LedgerLimits.ReadingsMax"/>; beyond it the newest replaces the one before.</param>
+/// <see cref="LedgerLimits.ReadingsMax"/>. Beyond it, two periods are joined; before edition 4,
+/// those are always the last two.</param>
 public sealed record SessionReadings(string TimeZone, ImmutableArray<TimedReading> Readings)
 {
     public static Codec<SessionReadings> Codec { get; } = RecordCodec<SessionReadings>.Versioned(1)
@@ -45,6 +46,25 @@ public sealed record SessionReadings(string TimeZone, ImmutableArray<TimedReadin
         }
 
         return this with { Readings = kept.Add(new TimedReading(at, meterWh, activity)) };
+    }
+
+    /// <summary>Does the same, but makes room where the price depends least on a reading.</summary>
+    internal SessionReadings WithRoomFor(TimedReading next)
+    {
+        if (Readings.Length < LedgerLimits.ReadingsMax || Readings[^1].At == next.At)
+        {
+            return With(next.At, next.MeterWh, next.Activity);
+        }
+
+        ImmutableArray<TimedReading> all = Readings.Add(next);
+        List<ReportedPeriod> periods = [.. Readings.Select((from, i) => ReportedPeriods.PeriodOf(
+            from.At, all[i + 1].MeterWh - from.MeterWh, all[i + 1].Activity))];
+        int at = ReportedPeriods.JoinShortest(periods, next.At);
+        Activity? stated = periods[at].Activity == Activity.Parking ? null : periods[at].Activity;
+        return this with
+        {
+            Readings = all.SetItem(at + 2, all[at + 2] with { Activity = stated }).RemoveAt(at + 1),
+        };
     }
 
     /// <summary>
@@ -105,12 +125,10 @@ public sealed record CdrPrice(
     Money AfterTaxes,
     MetLimit Limit)
 {
-    // At most four prices in each element.
-    private const int LinesMax = 4 * LedgerLimits.TariffElementsMax;
-
     public static Codec<CdrPrice> Codec { get; } = RecordCodec<CdrPrice>.Versioned(1)
         .Field(1, "session", x => x.Session, SessionId.Codec)
-        .Field(2, "lines", x => x.Lines, Codecs.List(PriceLine.Codec, 0, LinesMax))
+        .Field(
+            2, "lines", x => x.Lines, Codecs.List(PriceLine.Codec, 0, LedgerLimits.OcpiPricesMax))
         .Field(3, "beforeTaxes", x => x.BeforeTaxes, Money.Codec)
         .Field(4, "afterTaxes", x => x.AfterTaxes, Money.Codec)
         .Field(5, "limit", x => x.Limit, Codecs.Enum<MetLimit>());

@@ -155,7 +155,9 @@ internal static class SessionRules
         WorkingTable<SessionId, SessionReadings> table = state.Of(Tables.Readings);
         if (table.TryGet(session, out SessionReadings? readings))
         {
-            table.Put(session, readings.With(reading.At, reading.MeterWh, reading.Activity));
+            table.Put(session, state.Edition.PricesQuarterHours
+                ? readings.WithRoomFor(reading)
+                : readings.With(reading.At, reading.MeterWh, reading.Activity));
         }
     }
 

@@ -247,6 +247,12 @@ public readonly record struct Edition(int Number)
     public bool GuardsRulesVotes => Number >= 4;
 
     /// <summary>
+    /// Whether an OCPI tariff can have a price for each quarter of an hour, and a long session
+    /// keeps the readings that those prices need.
+    /// </summary>
+    public bool PricesQuarterHours => Number >= 4;
+
+    /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest
     /// last. Every program of the edition carries them (<see cref="ZoneData"/>), so a version of
     /// the zones is voted in with the edition that knows it.
@@ -261,6 +267,8 @@ public readonly record struct Edition(int Number)
     public bool Reads(Body body) => body switch
     {
         _ when Number < 4 && NeedsEdition4(body) => false,
+        PutOcpiTariff put when OcpiTariffSize.IsLarge(put.Tariff) => PricesQuarterHours,
+        ReportCharge report when OcpiTariffSize.IsLarge(report.Content?.Ocpi) => PricesQuarterHours,
         VoteWriteOff => WritesOffPayments,
         WithdrawPaymentReport => WithdrawsPaymentReports,
         SetRules { Rules: { RestrictedAudit: not null } or { Auditors: not null } } =>

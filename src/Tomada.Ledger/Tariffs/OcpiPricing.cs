@@ -19,6 +19,9 @@ public static class OcpiPricing
     /// <summary>Elements that are matched against one piece in a step of work.</summary>
     private const int ElementsPerStep = 16;
 
+    /// <summary>Reading a large tariff's restrictions takes as long as so many pieces.</summary>
+    private const int SetupPieces = 16;
+
     /// <summary>
     /// Costs are kept in so many parts of a millionth: the least common multiple of Wh per kWh and
     /// ms per hour.
@@ -91,7 +94,9 @@ public static class OcpiPricing
         long days = tariff.UsesLocalTime()
             ? 1 + ((window.Until.UnixMs - window.From.UnixMs) / (24 * MsPerHour))
             : 0;
-        long pieces = 1 + (4 * elements) + (days * (1 + (2 * elements)));
+        long pieces = OcpiTariffSize.IsLarge(tariff)
+            ? CountPieces(tariff, window, days)
+            : 1 + (4 * elements) + (days * (1 + (2 * elements)));
         return pieces * (1 + (elements / ElementsPerStep));
     }
 
@@ -103,6 +108,22 @@ public static class OcpiPricing
         PriceDimension.Flat => (Int128)line.PriceMicros * PartsPerMicro,
         _ => (Int128)line.Billed * line.PriceMicros,
     };
+
+    /// <summary>
+    /// Counts only the cuts that a tariff really has. By its number of elements, a large tariff
+    /// would make every trip too complex to check.
+    /// </summary>
+    private static long CountPieces(OcpiTariff tariff, TimeWindow window, long days)
+    {
+        long amounts = tariff.Elements.Select(each => each.Restrictions).Sum(each => new[]
+        {
+            each?.MinWh, each?.MaxWh, each?.MinDurationS, each?.MaxDurationS,
+        }.Count(amount => amount is not null));
+        int[] minutes = [.. OcpiTariffSize.MinutesOf(tariff.Elements).Union([0, 24 * 60]).Order()];
+        long gapMs = 60_000L * minutes.Skip(1).Zip(minutes, (next, each) => next - each).Min();
+        long lengthMs = window.Until.UnixMs - window.From.UnixMs;
+        return SetupPieces + amounts + days + Math.Min(days * minutes.Length, lengthMs / gapMs);
+    }
 
     private static void RequireBounded(PricedSession session)
     {

@@ -116,7 +116,8 @@ public sealed record OcpiTariff(
             3,
             "elements",
             x => x.Elements,
-            Codecs.List(OcpiElement.Codec, 1, LedgerLimits.TariffElementsMax))
+            Codecs.List(OcpiElement.Codec, 1, LedgerLimits.OcpiElementsMax)
+                .Convert(OcpiTariffSize.RequireField, elements => elements))
         .Optional(4, "minPrice", x => x.MinPrice, PriceLimit.Codec)
         .Optional(5, "maxPrice", x => x.MaxPrice, PriceLimit.Codec)
         .Field(6, "timeZones", x => x.TimeZones, Codecs.Text(1, 16));

@@ -26,7 +26,7 @@ public static class OcpiTariffJson
             OcpiTariff read = new(
                 Currency.Parse(Text(json, "currency")),
                 Tax(json),
-                [.. Items(json, "elements").Select(Element)],
+                OcpiTariffSize.Require([.. Items(json, "elements").Select(Element)]),
                 Limit(json, "min_price"),
                 Limit(json, "max_price"),
                 ZoneData.First);

@@ -64,7 +64,7 @@ public sealed record PriceLine(
     public static Codec<PriceLine> Codec { get; } = RecordCodec<PriceLine>.Part()
         .Field(1, "type", x => x.Type, Codecs.Enum<PriceDimension>())
         .OptionalValue(2, "reservation", x => x.Reservation, Codecs.Enum<ReservationKind>())
-        .Field(3, "element", x => x.Element, Codecs.Int(1, LedgerLimits.TariffElementsMax))
+        .Field(3, "element", x => x.Element, Codecs.Int(1, LedgerLimits.OcpiElementsMax))
         .Field(4, "from", x => x.From, Timestamp.Codec)
         .Field(5, "volume", x => x.Volume, Codecs.Long(0, long.MaxValue))
         .Field(6, "billed", x => x.Billed, Codecs.Long(0, long.MaxValue))

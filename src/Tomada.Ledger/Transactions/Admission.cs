@@ -78,6 +78,13 @@ public static class Admission
         return Refuse(terms, transaction, verify);
     }
 
+    private static string WhyUnread(Body body, Edition edition) =>
+        body is PutOcpiTariff put
+        && OcpiTariffSize.WhyNot(put.Tariff.Elements.Length, edition) is { } why
+            ? why
+            : $"body: this {body.Kind} needs newer ledger rules than the network's "
+                + $"{edition}; vote for the next edition with 'tomada network upgrade'";
+
     private static string? Refuse(
         in Terms terms, SignedTransaction transaction, VerifySignature verify)
     {
@@ -94,8 +101,7 @@ public static class Admission
 
         if (!terms.Edition.Reads(content.Body))
         {
-            return $"body: this {content.Body.Kind} needs newer ledger rules than the network's "
-                + $"{terms.Edition}; vote for the next edition with 'tomada network upgrade'";
+            return WhyUnread(content.Body, terms.Edition);
         }
 
         if (transaction.IsSignedWithOthers && !terms.Edition.SignsTogether)

@@ -8,6 +8,8 @@ namespace Tomada.Ledger;
 /// <param name="End">After the start of the last period.</param>
 public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Timestamp End)
 {
+    private const long QuarterMs = 15 * 60 * 1_000;
+
     public TimeWindow Window => new(Periods[0].From, End);
 
     public long EnergyWh => Periods.Sum(each => each.EnergyWh);
@@ -62,6 +64,14 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
         return new([.. periods], end);
     }
 
+    /// <summary>
+    /// Ranks the period that a join would create; the lowest is best. Prices can change at each
+    /// quarter of an hour, so a join within one moves no energy to another price.
+    /// </summary>
+    public static (bool CrossesQuarter, long LengthMs) CostOfJoining(
+        Timestamp from, Timestamp until) =>
+        (from.UnixMs / QuarterMs != (until.UnixMs - 1) / QuarterMs, until.UnixMs - from.UnixMs);
+
     /// <summary>Returns the session as an OCPI tariff prices it.</summary>
     internal PricedSession Priced(string timeZone) => new(
         [
@@ -89,6 +99,22 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
         return energyWh > 0 ? Activity.Charging : Activity.Parking;
     }
 
+    /// <summary>
+    /// Joins two neighbors, and returns the index of the result. Parking becomes charging only if
+    /// nothing else helps. The rules of edition 4 use it.
+    /// </summary>
+    internal static int JoinShortest(List<ReportedPeriod> periods, Timestamp end)
+    {
+        int first = Enumerable.Range(0, periods.Count - 1).MinBy(i => (
+            periods[i].Activity != periods[i + 1].Activity,
+            CostOfJoining(periods[i].From, i + 2 < periods.Count ? periods[i + 2].From : end)));
+        (ReportedPeriod one, ReportedPeriod other) = (periods[first], periods[first + 1]);
+        Activity activity = other.Activity == Activity.Unbilled ? other.Activity : one.Activity;
+        periods[first] = PeriodOf(one.From, one.EnergyWh + other.EnergyWh, activity);
+        periods.RemoveAt(first + 1);
+        return first;
+    }
+
     private static void Add(List<ReportedPeriod> periods, ReportedPeriod next)
     {
         if (next.EnergyWh > 0 || periods.Count == 0 || periods[^1].EnergyWh > 0
@@ -96,17 +122,5 @@ public sealed record ReportedPeriods(ImmutableArray<ReportedPeriod> Periods, Tim
         {
             periods.Add(next);
         }
-    }
-
-    /// <summary>Joins two neighbors. Parking becomes charging only if nothing else helps.</summary>
-    private static void JoinShortest(List<ReportedPeriod> periods, Timestamp end)
-    {
-        int first = Enumerable.Range(0, periods.Count - 1).MinBy(i => (
-            periods[i].Activity != periods[i + 1].Activity,
-            (i + 2 < periods.Count ? periods[i + 2].From : end).UnixMs - periods[i].From.UnixMs));
-        (ReportedPeriod one, ReportedPeriod other) = (periods[first], periods[first + 1]);
-        Activity activity = other.Activity == Activity.Unbilled ? other.Activity : one.Activity;
-        periods[first] = PeriodOf(one.From, one.EnergyWh + other.EnergyWh, activity);
-        periods.RemoveAt(first + 1);
     }
 }

@@ -92,7 +92,10 @@ public class TariffNormalizerTests
             .Elements[0].Components[0].PriceMicros);
 
     [Theory]
-    [InlineData("""{"type":"ENERGY","price":1}""", 96, "elements: the tariff has 96")]
+    [InlineData("""{"type":"ENERGY","price":1}""", 201, "elements: the tariff has 201")]
+    [InlineData(
+        """{"type":"ENERGY","price":1},{"type":"TIME","price":1},{"type":"FLAT","price":1}""", 192,
+        "elements: the tariff has 576 price components")]
     [InlineData("""{"type":"ENERGY","price":1,"vat":119}""", 1, "vat: 119")]
     [InlineData("""{"type":"TIME","price":1,"step_size":90000}""", 1, "step_size: 90000")]
     [InlineData("", 1, "price_components: it has 0")]

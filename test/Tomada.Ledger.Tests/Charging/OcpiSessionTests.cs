@@ -28,7 +28,7 @@ public class OcpiSessionTests
         null,
         LocalClock.Version);
 
-    private readonly LedgerWorld _world = LedgerWorld.WithStations();
+    private LedgerWorld _world = LedgerWorld.WithStations();
 
     [Fact]
     public void Kept_charging_and_parked_time_are_priced_by_the_signed_readings()
@@ -96,6 +96,24 @@ public class OcpiSessionTests
         // 29 minutes charging, 5 parked.
         Assert.Equal(290 + 25, _world.State.Of(Tables.CdrPrices)[plug.Id].AfterTaxes.Amount);
         Assert.Equal(290 + 25, plug.Cdr.Total.Amount);
+    }
+
+    [Theory]
+    [InlineData(3, false)]
+    [InlineData(4, true)]
+    public void From_edition_4_on_a_long_session_keeps_its_late_readings(int edition, bool keeps)
+    {
+        const int Count = LedgerLimits.ReadingsMax + 1;
+        _world = LedgerWorld.WithStations(Rules.Default with { Edition = edition });
+        Plug plug = Charging(5_000);
+        for (int i = 1; i <= Count; i++)
+        {
+            plug.Report(i, plug.At(minutes: 1).Plus(TimeSpan.FromSeconds(i)), i);
+        }
+
+        SessionReadings kept = _world.State.Of(Tables.Readings).Values.Single();
+        Assert.Equal(Count, kept.Readings[^1].MeterWh - kept.Readings[0].MeterWh);
+        Assert.Equal(keeps, kept.Readings[^2].MeterWh == kept.Readings[^1].MeterWh - 1);
     }
 
     [Fact]

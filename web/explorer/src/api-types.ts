@@ -1946,7 +1946,7 @@ export interface components {
         LedgerCdrPrice: {
             /** @description The session id. Trip/number/attempt. */
             session: string;
-            /** @description The priced lines. A list of 0 to 128 items. */
+            /** @description The priced lines. A list of 0 to 400 items. */
             lines: components["schemas"]["LedgerPriceLine"][];
             /** @description The sum before taxes, rounded once. */
             beforeTaxes: components["schemas"]["Money"];
@@ -2380,7 +2380,7 @@ export interface components {
             currency: string;
             /** @description Whether the prices include taxes. One of YES, NO, NOT_APPLICABLE. */
             taxIncluded: string;
-            /** @description The tariff elements. Each dimension is priced by the first element that applies and has a price for it. A list of 1 to 32 items. */
+            /** @description The tariff elements. Each dimension is priced by the first element that applies and has a price for it. A list of 1 to 200 items. */
             elements: components["schemas"]["LedgerOcpiElement"][];
             /** @description The minimum price of a session. */
             minPrice?: components["schemas"]["LedgerPriceLimit"];
@@ -2539,7 +2539,7 @@ export interface components {
             type: string;
             /** @description Present if the line prices a reservation. One of RESERVATION, RESERVATION_EXPIRES. */
             reservation?: string;
-            /** @description The number of the tariff element, starting at 1. An integer from 1 to 32. */
+            /** @description The number of the tariff element, starting at 1. An integer from 1 to 200. */
             element: number;
             /** @description The time at which the price first applied. */
             from: components["schemas"]["Time"];

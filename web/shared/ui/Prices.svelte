@@ -1,6 +1,7 @@
 <script lang="ts">
   // Every price and fee of a tariff.
-  import { priceRows, type Tariff } from '../prices';
+  import { priceRows, type PriceRow, type Tariff } from '../prices';
+  import { t } from '../prices.texts';
   import { language } from '../reader';
 
   interface Props {
@@ -9,18 +10,28 @@
     reservation?: boolean;
   }
   const { tariff, reservation = true }: Props = $props();
-  const { rows, notes } = $derived(priceRows(tariff, $language, reservation));
+  const { rows, schedule, notes } = $derived(priceRows(tariff, $language, reservation));
 </script>
 
-<div class="prices">
+{#snippet list(shown: PriceRow[])}
   <dl>
-    {#each rows as row, i (i)}
+    {#each shown as row, i (i)}
       <div>
         <dt>{row.name} {#if row.detail}<small class="soft">{row.detail}</small>{/if}</dt>
         <dd class="number">{row.price}</dd>
       </div>
     {/each}
   </dl>
+{/snippet}
+
+<div class="prices">
+  {@render list(rows)}
+  {#if schedule.length > 0}
+    <details>
+      <summary>{t.in($language)('schedule')}</summary>
+      {@render list(schedule)}
+    </details>
+  {/if}
   {#if notes.length > 0}<p><small class="soft">{notes.join(' ')}</small></p>{/if}
 </div>
 

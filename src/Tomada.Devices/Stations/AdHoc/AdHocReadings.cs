@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Devices;
@@ -50,12 +51,13 @@ internal static class AdHocReadings
         });
     }
 
-    /// <summary>Finds the reading whose removal leaves the shortest gap.</summary>
+    /// <summary>Finds the reading whose removal changes the price least.</summary>
     private static int LeastNeeded(ImmutableArray<EnergyReading> readings, Timestamp start) =>
         Enumerable.Range(0, readings.Length - 1).MinBy(i => (
             IsUnbilled(readings[i]) != IsUnbilled(readings[i + 1]),
             IsFlowing(readings, i) != IsFlowing(readings, i + 1),
-            readings[i + 1].At.Since(i == 0 ? start : readings[i - 1].At)));
+            ReportedPeriods.CostOfJoining(
+                i == 0 ? start : readings[i - 1].At, readings[i + 1].At)));
 
     private static bool IsUnbilled(EnergyReading reading) => reading.Time == TimeUse.Unbilled;
 
