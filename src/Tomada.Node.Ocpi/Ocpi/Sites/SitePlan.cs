@@ -235,7 +235,11 @@ internal sealed class SitePlan
         }
 
         json["id"] = row.Id.Name;
-        return _tariffs[key] = BackendTariff.Of(Connection, json);
+        BackendTariff tariff = BackendTariff.Of(Connection, json);
+        return _tariffs[key] = tariff.Prices is { } prices
+            && OcpiTariffSize.WhyNot(prices.Elements.Length, _state.Edition) is { } why
+                ? tariff with { Prices = null, Why = why }
+                : tariff;
     }
 
     private PutEvse ToBody(FolderEvse evse, int evsesAtLocation)
