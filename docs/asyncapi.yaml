@@ -7372,6 +7372,10 @@ components:
           type: "string"
           pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
           description: "a time such as 2026-11-23T14:00:00.000Z"
+        reader:
+          type: ["string","null"]
+          minLength: 1
+          maxLength: 200
       required: ["card"]
     reply-authorize:
       type: "object"

@@ -13,13 +13,17 @@ namespace Tomada.DeviceApi;
 /// <param name="Evse">The EVSE, if it is known; default: any EVSE of the station.</param>
 /// <param name="StartedAt">The ledger time at which the session started, if the station let the
 /// card in without asking.</param>
-public sealed record AuthorizeRequest(string Card, EvseId? Evse = null, Timestamp? StartedAt = null)
+/// <param name="Reader">How the reader changes IDs: any of six-bytes, reversed, decimal,
+/// no-leading-zeros and zero-padded, separated by commas. Default: it changes nothing.</param>
+public sealed record AuthorizeRequest(
+    string Card, EvseId? Evse = null, Timestamp? StartedAt = null, string? Reader = null)
     : IDeviceBody<AuthorizeRequest>
 {
     public static JsonTypeInfo<AuthorizeRequest> Json => DeviceJson.Default.AuthorizeRequest;
 
     public static BodyRules<AuthorizeRequest> Rules { get; } = new BodyRules<AuthorizeRequest>()
-        .Text("card", x => x.Card, DeviceLimits.CardMax);
+        .Text("card", x => x.Card, DeviceLimits.CardMax)
+        .Text("reader", x => x.Reader);
 }
 
 /// <summary>The card may charge, either ad hoc or on its holder's reservation.</summary>

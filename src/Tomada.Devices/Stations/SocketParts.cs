@@ -24,7 +24,7 @@ internal sealed record SocketParts(
     AdHocJournal AdHoc,
     AcceptedCards Cards)
 {
-    public NodeRequests Node { get; } = new(Link);
+    public NodeRequests Node { get; } = new(Link, Options.CardReader);
 
     public InvitationFile Invitation { get; } = new(Options.Link.Folder, Evse.Id, Power);
 

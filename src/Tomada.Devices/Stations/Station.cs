@@ -32,7 +32,7 @@ public sealed class Station : IAsyncDisposable
         _journal = new SessionJournal(options.Link.Folder, options.SessionsKept);
         _adHoc = new AdHocJournal(options.Link.Folder, _power);
         _cards = new AcceptedCards(_link.Clock);
-        _node = new NodeRequests(_link);
+        _node = new NodeRequests(_link, options.CardReader);
         KeptNode node = new(options.Link.Folder);
         if (node.Load() is { } said)
         {

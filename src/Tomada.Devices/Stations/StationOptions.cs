@@ -43,6 +43,9 @@ public sealed record StationOptions
     /// <summary>Ledger time between two signed readings of a session; default 5 min.</summary>
     public TimeSpan MeterInterval { get; init; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>How the card reader changes IDs; null if it does not.</summary>
+    public string? CardReader { get; init; }
+
     /// <summary>Delivered sessions that stay in the journal; 0 or more.</summary>
     public int SessionsKept { get; init; } = ClientLimits.SessionsKeptMax;
 }

@@ -2,6 +2,7 @@ using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Control;
+using Tomada.DeviceApi;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Roaming.Cards;
 using static Tomada.Node.Tests.Cards.CardWorld;
@@ -69,6 +70,36 @@ public sealed class CardListTests : IAsyncDisposable
         Assert.True(B.Cards.Find(id)!.IsValid);
         Assert.False(B.Cards.Find(other)!.IsValid);
         Assert.Equal(C.Self, B.Accepted.Find(other)!.Home);
+    }
+
+    [Theory]
+    [InlineData("805C117A2BA204", "standard", 0)]
+    [InlineData("80:5c:11:7a:2b:a2:04", "reversed", 1)]
+    [InlineData(Ana, "reversed", 1)]
+    [InlineData("00000004A22B7A115C80", "zero-padded", 1)]
+    [InlineData("04A22B7A115C80000000", "zero-padded", 1)]
+    [InlineData("04A22B7A115C", "six-bytes", 1)]
+    [InlineData("04A22B7A11", "six-bytes", 0)]
+    [InlineData("5C117A2BA204", "reversed,six-bytes", 1)]
+    [InlineData("4A22B7A115C80", "no-leading-zeros", 1)]
+    [InlineData("4A22B7A115C80", "zero-padded", 0)]
+    [InlineData("1304207522094208", "decimal", 1)]
+    [InlineData("00036130027152843268", "reversed,decimal,zero-padded", 1)]
+    [InlineData("04B1C2D3E4F5", "six-bytes", 2)]
+    [InlineData(Caio, "reversed", 2)]
+    [InlineData("00000000", "decimal,zero-padded", 0)]
+    public async Task A_readers_ID_finds_every_card_that_it_can_mean(
+        string id, string reader, int count)
+    {
+        Array.ForEach([Ana, Bia, Caio], each => A.Add(new(each)));
+        B.Add(new("04B1C2D3E4F581"));
+        B.Add(new("80A1F0E9D8C704"));
+        await SendAsync(A, B);
+
+        ListedCard[] found = B.Cards.Match(id, CardReaders.Parse(reader)!.Value);
+
+        Assert.Equal(count, found.Length);
+        Assert.True(count != 1 || found[0] == B.Cards.Find(Ana));
     }
 
     [Fact]

@@ -17,7 +17,7 @@ internal sealed record CardDecision(
     AuthorizeReply? Accepted, string? Why = null, bool IsFinal = true, bool IsAnswered = true);
 
 /// <summary>The requests that a station sends for ad hoc charging, each with a timeout.</summary>
-internal sealed class NodeRequests(DeviceLink link)
+internal sealed class NodeRequests(DeviceLink link, string? reader = null)
 {
     public LedgerClock Clock => link.Clock;
 
@@ -29,6 +29,7 @@ internal sealed class NodeRequests(DeviceLink link)
 
     public async Task<CardDecision> AuthorizeAsync(AuthorizeRequest request, CancellationToken ct)
     {
+        request = request with { Reader = reader };
         if (AuthorizeRequest.Rules.WhyNot(request) is { } invalid)
         {
             return new CardDecision(null, invalid);

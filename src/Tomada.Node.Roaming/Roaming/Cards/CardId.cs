@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Tomada.DeviceApi;
 
@@ -7,6 +8,11 @@ namespace Tomada.Node.Roaming.Cards;
 internal static partial class CardId
 {
     private const string VehiclePrefix = "VID";
+    private const int SixBytesDigits = 12;
+
+    /// <summary>A UID has 4 to 10 bytes.</summary>
+    private const int UidDigitsMin = 8;
+    private const int UidDigitsMax = 20;
 
     public static string Allowed { get; } =
         $"1 to {DeviceLimits.CardMax} ASCII characters, not counting spaces, ':' and '-'";
@@ -49,6 +55,47 @@ internal static partial class CardId
         _ => VehiclePrefix + id,
     };
 
+    /// <summary>
+    /// Returns every ID that a reader could have reported as a text. The text itself is one of
+    /// them, because Autocharge IDs and IDs that staff type do not pass through the reader.
+    /// </summary>
+    /// <param name="text">The reported ID.</param>
+    /// <param name="reader">How the reader changes IDs.</param>
+    /// <param name="startingWith">Lists the known IDs that have a prefix.</param>
+    public static IEnumerable<string> Candidates(
+        string text, CardReader reader, Func<string, IEnumerable<string>> startingWith)
+    {
+        if (reader == CardReader.None || Normalize(text) is not { } id || !IsHex(id))
+        {
+            return [text];
+        }
+
+        IEnumerable<string> all = reader.HasFlag(CardReader.ZeroPadded) ? Unpadded(id) : [id];
+        if (reader.HasFlag(CardReader.AsDecimal))
+        {
+            all = all.Select(FromDecimal).OfType<string>();
+        }
+
+        if ((reader & (CardReader.AsDecimal | CardReader.NoLeadingZeros)) != CardReader.None)
+        {
+            all = all.SelectMany(WithLeadingZeros);
+        }
+
+        all = all.Where(each => each.Length >= UidDigitsMin && each.Length % 2 == 0).Distinct();
+        if (reader.HasFlag(CardReader.Reversed))
+        {
+            all = all.Select(each => string.Concat(each.Chunk(2).Reverse().SelectMany(x => x)));
+        }
+
+        if (reader.HasFlag(CardReader.SixBytes))
+        {
+            all = all.SelectMany(each =>
+                each.Length == SixBytesDigits ? startingWith(each).Where(IsHex) : [each]);
+        }
+
+        return all.Prepend(id).Distinct();
+    }
+
     /// <summary>Returns a normalized ID as charging stations send it.</summary>
     public static string Spell(string id) => id is ['V', ..] && OtherForm(id) is { } address
         ? $"{VehiclePrefix}:{address}"
@@ -59,6 +106,21 @@ internal static partial class CardId
 
     /// <summary>Hides all but the last quarter of an ID, and shows at most 4 characters.</summary>
     public static string Mask(string id) => "****" + id[^Math.Min(4, id.Length / 4)..];
+
+    private static bool IsHex(string id) => id.All(char.IsAsciiHexDigit);
+
+    private static IEnumerable<string> Unpadded(string id) =>
+        Enumerable.Range(0, 1 + id.Length - id.TrimStart('0').Length).Select(count => id[count..])
+            .Concat(Enumerable.Range(1, id.Length - id.TrimEnd('0').Length)
+                .Select(count => id[..^count]));
+
+    private static string? FromDecimal(string id) =>
+        UInt128.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out UInt128 number)
+            ? number.ToString("X", CultureInfo.InvariantCulture)
+            : null;
+
+    private static IEnumerable<string> WithLeadingZeros(string id) => Enumerable
+        .Range(UidDigitsMin, 1 + UidDigitsMax - UidDigitsMin).Select(each => id.PadLeft(each, '0'));
 
     [GeneratedRegex("^(VID)?[0-9A-F]{12}$")]
     private static partial Regex Autocharge();

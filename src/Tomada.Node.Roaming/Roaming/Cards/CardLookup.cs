@@ -20,6 +20,13 @@ internal sealed class CardLookup(
             ?? (CardId.OtherForm(id) is { } other ? Find(db, other) : null))
         : null;
 
+    public IEnumerable<string> IdsStartingWith(string prefix) => database.Read(db => db.Select(
+        """
+        SELECT id FROM cards WHERE id BETWEEN ?1 AND ?2 AND is_removed = 0
+        UNION SELECT id FROM listed WHERE id BETWEEN ?1 AND ?2
+        """,
+        row => row.GetString(0), prefix, prefix + '~'));
+
     public OwnCard? Resolve(CompanyId owner, string alias)
     {
         if (CardAliases.FromText(alias) is not { } bytes)

@@ -1,3 +1,4 @@
+using Tomada.DeviceApi;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cards;
@@ -48,6 +49,16 @@ internal interface ICards
 
     /// <summary>For a CPO: finds a card by the id that a reader reported.</summary>
     ListedCard? Find(string cardId);
+
+    /// <summary>For a CPO: lists the normalized IDs that have a prefix.</summary>
+    IEnumerable<string> IdsStartingWith(string prefix) => [];
+
+    /// <summary>For a CPO: finds up to two cards that a reader could have reported.</summary>
+    ListedCard[] Match(string cardId, CardReader reader) =>
+    [
+        .. CardId.Candidates(cardId, reader, IdsStartingWith).Select(Find).OfType<ListedCard>()
+            .DistinctBy(each => (each.Home, each.Alias)).Take(2),
+    ];
 
     /// <summary>For an eMSP: finds its own card by the alias that a CPO was given.</summary>
     OwnCard? Resolve(CompanyId owner, string alias);
