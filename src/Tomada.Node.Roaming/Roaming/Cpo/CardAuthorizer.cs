@@ -85,10 +85,19 @@ internal sealed class CardAuthorizer(
                 "rate-limited", ReplyCode.Busy, "too many unknown cards; try again in a moment");
         }
 
-        if (cards.Find(request.Card) is not { } card)
+        if (CardReaders.Parse(request.Reader) is not { } reader)
+        {
+            return Rejected(
+                "unknown", ReplyCode.Invalid, $"body.reader: use {CardReaders.Allowed}");
+        }
+
+        ListedCard[] found = cards.Match(request.Card, reader);
+        if (found is not [var card])
         {
             CountUnknown(station);
-            return Rejected("unknown", ReplyCode.Unauthorized, "the card is unknown");
+            return Rejected(
+                "unknown", ReplyCode.Unauthorized,
+                found.Length == 0 ? CardReaders.UnknownCard : CardReaders.SeveralCards);
         }
 
         // The eMSP may still be liable for a session that started before the card was blocked.
