@@ -86,11 +86,14 @@ public sealed record CreditLimitAnswer(
 /// <param name="Complete">False if this node's history does not reach back to the first
 /// block.</param>
 /// <param name="Before">The value of `before` for the next page; absent on the last page.</param>
+/// <param name="Disputes">The disputes and revocations of the charges on this page. A CDR that was
+/// netted before them keeps the state SETTLED.</param>
 public sealed record CdrPageAnswer(
     Cdr[] Items,
     string[] Disputable,
     bool Complete,
-    [property: JsonIgnore(Condition = WhenWritingNull)] long? Before);
+    [property: JsonIgnore(Condition = WhenWritingNull)] long? Before,
+    Dispute[]? Disputes = null);
 
 /// <summary>A page of one company's claims in a settlement period, newest trip first.</summary>
 /// <param name="Company">The company that pays or is paid.</param>

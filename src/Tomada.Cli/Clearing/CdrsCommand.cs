@@ -79,7 +79,9 @@ internal static class CdrsCommand
             parsed.GetValue(s_state),
             parsed.GetValue(s_from),
             parsed.GetValue(s_until));
-        List<Cdr> found = await ReadAsync(control, filter.Takes, stop);
+        Dictionary<ChargeId, Dispute> disputes = [];
+        List<Cdr> found = await ReadAsync(
+            control, filter.Takes, each => disputes[each.Session] = each, stop);
         switch (parsed.GetValue(s_csv))
         {
             case "-":
@@ -90,7 +92,7 @@ internal static class CdrsCommand
                 Console.WriteLine($"Wrote {Display.Count(found.Count, "CDR")} to {file}.");
                 break;
             default:
-                Show(found);
+                Show(found, disputes);
                 break;
         }
 
@@ -98,7 +100,8 @@ internal static class CdrsCommand
     }
 
     internal static async Task<List<Cdr>> ReadAsync(
-        ControlClient control, Func<Cdr, bool> isWanted, CancellationToken stop)
+        ControlClient control, Func<Cdr, bool> isWanted, Action<Dispute>? takeDispute,
+        CancellationToken stop)
     {
         List<Cdr> found = [];
         long? before = null;
@@ -106,6 +109,7 @@ internal static class CdrsCommand
         {
             CdrPageAnswer page = await control.CdrsAsync(before, stop);
             found.AddRange(page.Items.Where(isWanted));
+            Array.ForEach(page.Disputes ?? [], each => takeDispute?.Invoke(each));
             if (before is null && !page.Complete)
             {
                 await Console.Error.WriteLineAsync(
@@ -136,8 +140,27 @@ internal static class CdrsCommand
         return text.ToString();
     }
 
-    private static void Show(List<Cdr> cdrs)
+    /// <summary>A netted CDR stays settled on the ledger, whatever happens to its charge.</summary>
+    internal static (CdrState State, string Text) StateOf(Cdr cdr, Dispute? dispute)
     {
+        CdrState state = (cdr.State, dispute?.State) switch
+        {
+            (CdrState.Settled, DisputeState.Credited) => CdrState.Credited,
+            (CdrState.Settled, DisputeState.AwaitsOwner or DisputeState.AwaitsVotes) =>
+                CdrState.Disputed,
+            _ => cdr.State,
+        };
+        string word = state != cdr.State && dispute?.Revoked == true
+            ? "revoked"
+            : state.ToString().ToLowerInvariant();
+        string when = state == cdr.State ? "in" : "after period";
+        return (state, cdr.SettledIn is { } period ? $"{word} {when} {period}" : word);
+    }
+
+    private static void Show(List<Cdr> cdrs, Dictionary<ChargeId, Dispute> disputes)
+    {
+        (CdrState State, string Text) Now(Cdr cdr) =>
+            StateOf(cdr, disputes.GetValueOrDefault(cdr.Session));
         string[][] rows =
         [
             ["ID", "Ended", "EVSE", "Debtor", "kWh", "Total", "State"],
@@ -149,8 +172,7 @@ internal static class CdrsCommand
                 $"{each.Home}",
                 string.Create(CultureInfo.InvariantCulture, $"{each.EnergyWh / 1_000m:0.0##}"),
                 $"{each.Total}",
-                each.State.ToString().ToLowerInvariant()
-                    + (each.SettledIn is { } period ? $" in {period}" : ""),
+                Now(each).Text,
             ]),
         ];
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
@@ -160,7 +182,8 @@ internal static class CdrsCommand
                 string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
         }
 
-        Console.WriteLine(Summary(cdrs));
+        Console.WriteLine(
+            Summary([.. cdrs.Select(each => each with { State = Now(each).State })]));
     }
 
     /// <summary>A credited CDR is not owed, and its correction would count a second time.

@@ -32,7 +32,7 @@ internal static partial class Charges
     {
         MoneyView money = await MoneyView.ReadAsync(node);
         List<Cdr> cdrs = await CdrsCommand.ReadAsync(
-            node.Control, cdr => Matches(word, cdr.Session), node.Stop);
+            node.Control, cdr => Matches(word, cdr.Session), null, node.Stop);
         List<(ChargeId Id, Money Total)> known =
         [
             .. money.Disputes.Select(each => (each.Dispute.Session, each.Dispute.Total)),

@@ -80,6 +80,7 @@ internal static class MoneyOverview
             cdrs,
             DisputableCharges.List(history.State, company, cdrs, []),
             history.Index.From(HistoryPart.Retired) <= 1,
-            page.Next);
+            page.Next,
+            [.. page.Sources.SelectMany(each => each.Disputes)]);
     }
 }

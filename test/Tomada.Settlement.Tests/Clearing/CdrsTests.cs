@@ -35,6 +35,20 @@ public class CdrsTests
         + "2026-12-23T10:30:00.000Z,20000,41.80,BRL,SETTLED,3\r\n",
         CdrsCommand.Csv([s_cdr]));
 
+    [Theory]
+    [InlineData(DisputeState.Credited, true, "revoked after period 3")]
+    [InlineData(DisputeState.Credited, null, "credited after period 3")]
+    [InlineData(DisputeState.AwaitsOwner, null, "disputed after period 3")]
+    [InlineData(DisputeState.Upheld, null, "settled in 3")]
+    public void A_netted_CDR_shows_what_happened_later(
+        DisputeState state, bool? isRevoked, string text)
+    {
+        Dispute dispute = new(
+            s_cdr.Session, s_home, s_owner, DisputeReason.OtherSide, Digest.Zero, s_cdr.Total,
+            Money.Zero(Currency.Brl), state, s_cdr.IssuedAt, 3, null, [], null, null, isRevoked);
+        Assert.Equal(text, CdrsCommand.StateOf(s_cdr, dispute).Text);
+    }
+
     [Fact]
     public void The_sum_leaves_out_credited_CDRs()
     {
