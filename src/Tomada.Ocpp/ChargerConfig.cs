@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.DeviceApi;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -34,10 +35,16 @@ public sealed record ChargerEvse(EvseId Id, int PowerMaxW, ImmutableArray<int> C
 /// <param name="FreeCharging">True if any card may charge here without paying.</param>
 /// <param name="Location">The location whose power limit applies to it.</param>
 /// <param name="Phases">The AC phases that it uses, or 0 for a DC station. Null: 3.</param>
+/// <param name="PhaseMaxW">The most that it can draw from one grid phase. Null if it always loads
+/// the three phases equally.</param>
+/// <param name="GridPhase">The grid phase, 1 to 3, of a single-phase station. Null: unknown.
+/// </param>
+/// <param name="CardReader">How its reader changes card IDs. Null if it does not.</param>
 public sealed record ChargerConfig(
     string Id, string Station, string Secret, ImmutableArray<ChargerEvse> Evses,
     Digest? PasswordHash = null, int? MeterUnitWh = null, bool? FreeCharging = null,
-    LocationId? Location = null, int? Phases = null)
+    LocationId? Location = null, int? Phases = null, long? PhaseMaxW = null, int? GridPhase = null,
+    string? CardReader = null)
 {
     /// <summary>Longest name that a charger may have.</summary>
     public const int IdMax = 48;
@@ -56,7 +63,16 @@ public sealed record ChargerConfig(
         .OptionalValue(6, "meterUnitWh", x => x.MeterUnitWh, Codecs.Int(1, 1_000))
         .OptionalValue(7, "freeCharging", x => x.FreeCharging, Codecs.Bool)
         .OptionalValue(8, "location", x => x.Location, LocationId.Codec)
-        .OptionalValue(9, "phases", x => x.Phases, Codecs.Int(0, 3));
+        .OptionalValue(9, "phases", x => x.Phases, Codecs.Int(0, 3))
+        .OptionalValue(
+            10, "phaseMaxW", x => x.PhaseMaxW, Codecs.Long(1, ManagementLimits.PowerLimitMaxW))
+        .OptionalValue(11, "gridPhase", x => x.GridPhase, Codecs.Int(1, 3))
+        .Optional(12, "cardReader", x => x.CardReader, Codecs.Text(1, DeviceLimits.TextMax).Convert(
+            text => CardReaders.Parse(text) is null
+                ? throw new FormatException($"'{text}' is not a card reader.")
+                : text,
+            text => text,
+            CardReaders.Allowed));
 
     /// <summary>The power of all its EVSEs together, in W.</summary>
     public long PowerMaxW => Evses.Sum(each => (long)each.PowerMaxW);

@@ -270,7 +270,14 @@ public sealed class Gateway
     /// <summary>Returns the settings whose change disconnects the charging station.</summary>
     private static string TextOf(ChargerConfig charger) =>
         System.Text.Encoding.UTF8.GetString(ChargerConfig.Codec.EncodeJson(
-            charger with { FreeCharging = null, Location = null, Phases = null }));
+            charger with
+            {
+                FreeCharging = null,
+                Location = null,
+                Phases = null,
+                PhaseMaxW = null,
+                GridPhase = null,
+            }));
 
     private static IPEndPoint ParseEndPoint(string name, string text) =>
         IPEndPoint.TryParse(text, out IPEndPoint? parsed)

@@ -20,13 +20,18 @@ public sealed record TlsFiles(string Certificate, string Key)
 /// <param name="Location">The location.</param>
 /// <param name="LimitW">The limit, in W.</param>
 /// <param name="VoltageV">The grid voltage from phase to neutral, which converts W to A.</param>
-public sealed record PowerLimit(LocationId Location, int LimitW, int VoltageV)
+/// <param name="PhaseA">The limit of each phase, in A. Null: a third of the power.</param>
+public sealed record PowerLimit(LocationId Location, int LimitW, int VoltageV, int? PhaseA = null)
 {
     public static Codec<PowerLimit> Codec { get; } = RecordCodec<PowerLimit>.Part()
         .Field(1, "location", x => x.Location, LocationId.Codec)
         .Field(2, "limitW", x => x.LimitW, Codecs.Int(0, ManagementLimits.PowerLimitMaxW))
         .Field(3, "voltageV", x => x.VoltageV, Codecs.Int(
-            ManagementLimits.VoltageMinV, ManagementLimits.VoltageMaxV));
+            ManagementLimits.VoltageMinV, ManagementLimits.VoltageMaxV))
+        .OptionalValue(4, "phaseA", x => x.PhaseA, Codecs.Int(0, ManagementLimits.PhaseLimitMaxA));
+
+    /// <summary>The highest <see cref="PhaseLoad"/> that a phase may have.</summary>
+    public long LoadMax => (long?)PhaseA * VoltageV * PhaseLoad.Phases ?? LimitW;
 }
 
 /// <summary>The file of a gateway: <c>gateway.json</c>. Chargers may be added while it runs.

@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
+using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.DeviceApi;
+using Tomada.Node.Chargers;
 
 namespace Tomada.Ocpp.Tests;
 
@@ -44,7 +46,9 @@ public class CardTests
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync();
         await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
-        Assert.Equal("Blocked", (await charger.AuthorizeAsync(Unknown)).Status);
+        Assert.Equal("Invalid", (await charger.AuthorizeAsync(Unknown)).Status);
+        RejectedCardAnswer shown = ChargerList.Read(world.Folder)[0].RejectedCard!;
+        Assert.Equal(("******EE", "the card is unknown"), (shown.MaskedId, shown.Why));
         Told told = Told.Now(Unknown);
         Assert.Equal("Invalid", await charger.StartAsync(told));
         Assert.Equal(told.Id, await charger.ToldToStopAsync());
@@ -54,6 +58,27 @@ public class CardTests
         Assert.Equal(300, session.Report.Readings[^1].EnergyWh);
         Assert.Null(session.Report.Authorization);
         Assert.NotNull(session.Review);
+    }
+
+    [Fact]
+    public async Task The_readers_setting_also_applies_to_a_start_without_Authorize()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(factor: 1);
+        world.Save([world.Chargers[0] with { CardReader = "reversed" }]);
+        await world.RestartGatewayAsync();
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, "ocpp1.6");
+        await AcceptedAsync(charger, "F6E5D4C3B2A104");
+
+        Told unknown = Told.Now(Unknown);
+        Assert.Equal("Invalid", await charger.StartAsync(unknown));
+        Assert.Equal("******EE", ChargerList.Read(world.Folder)[0].RejectedCard?.MaskedId);
+        await charger.StopAsync(unknown, 0);
+        await charger.ShowAsync("Available");
+
+        Told told = Told.Now("6677889904");
+        Assert.Equal("Accepted", await charger.StartAsync(told));
+        await charger.StopAsync(told, 300);
+        await world.SessionAsync(each => each.Report.Authorization is not null);
     }
 
     [Fact]

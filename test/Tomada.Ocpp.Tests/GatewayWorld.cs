@@ -369,7 +369,7 @@ internal sealed class GatewayWorld : IAsyncDisposable
         return charger;
     }
 
-    private void Save(ImmutableArray<ChargerConfig> chargers)
+    public void Save(ImmutableArray<ChargerConfig> chargers)
     {
         Chargers = chargers;
         GatewayConfig config = new(s_company, $"{_listen}", $"{_broker}", Tls, null, chargers);

@@ -13,18 +13,19 @@ public class PowerAllocatorTests
         Assert.Equal(
             [11_000, 30_000, 60_000, 0],
             PowerAllocator.Share(
-                101_000, [User(11_000, 1), User(50_000, 1), User(100_000, 2), User(50_000, 0)]));
+                Limit(101_000),
+                [User(11_000, 1), User(50_000, 1), User(100_000, 2), User(50_000, 0)]));
 
     [Fact]
     public void Idle_stations_get_what_the_cars_cannot_use() => Assert.Equal(
         [50_000, 15_000, 15_000],
-        PowerAllocator.Share(80_000, [User(50_000, 1), User(50_000, 0), User(50_000, 0)]));
+        PowerAllocator.Share(Limit(80_000), [User(50_000, 1), User(50_000, 0), User(50_000, 0)]));
 
     [Fact]
     public void A_station_that_cannot_be_controlled_keeps_what_it_has() => Assert.Equal(
         [50_000, 10_000],
         PowerAllocator.Share(
-            60_000, [User(50_000, 0) with { IsControllable = false }, User(50_000, 1)]));
+            Limit(60_000), [User(50_000, 0) with { IsControllable = false }, User(50_000, 1)]));
 
     [Fact]
     public void A_new_car_waits_if_both_would_get_less_than_six_amperes()
@@ -32,7 +33,8 @@ public class PowerAllocatorTests
         PowerUser ac = User(22_000, 1) with { MinW = AcMinW, StepW = AmpereW };
         Assert.Equal(
             [0, 10 * AmpereW],
-            PowerAllocator.Share(7_000, [ac with { HeldW = 0 }, ac with { HeldW = 6_900 }]));
+            PowerAllocator.Share(
+                Limit(7_000), [ac with { HeldW = 0 }, ac with { HeldW = 6_900 }]));
     }
 
     [Theory]
@@ -60,7 +62,7 @@ public class PowerAllocatorTests
         for (int seed = 0; seed < 300; seed++)
         {
             Random random = new(seed);
-            long limitW = random.Next(200_000);
+            PowerLimit limit = Limit(random.Next(200_000));
             PowerUser[] users = [.. Enumerable.Range(0, random.Next(1, 8)).Select(_ =>
                 random.Next(2) == 0
                     ? User(random.Next(1, 150_000), 0)
@@ -73,21 +75,75 @@ public class PowerAllocatorTests
                     Cars = random.Next(3),
                     IsControllable = random.Next(4) > 0,
                 };
-                Step(limitW, users, () => random.Next(5) > 0);
+                Step(limit, users, () => random.Next(5) > 0);
             }
 
             users = [.. users.Select(each => each with { IsControllable = true })];
-            Step(limitW, users, () => true);
-            Step(limitW, users, () => true);
-            Assert.Empty(PowerAllocator.NextChanges(limitW, users));
-            Assert.InRange(users.Sum(each => each.HeldW), 0, limitW);
+            Step(limit, users, () => true);
+            Step(limit, users, () => true);
+            Assert.Empty(PowerAllocator.NextChanges(limit, users));
+            Assert.InRange(users.Sum(each => each.HeldW), 0, limit.LimitW);
+        }
+    }
+
+    [Theory]
+    [InlineData(null, null, null, "8 8 0")]
+    [InlineData(1, 2, 3, "16 16 16")]
+    [InlineData(1, 1, 3, "8 8 16")]
+    [InlineData(1, 2, null, "8 8 8")]
+    public void Single_phase_stations_share_a_phase_unless_theirs_is_known(
+        int? first, int? second, int? third, string amperes) => Assert.Equal(
+        amperes,
+        string.Join(' ', PowerAllocator
+            .Share(Limit(11_040), [OnPhase(first), OnPhase(second), OnPhase(third)])
+            .Select(each => each / 230)));
+
+    [Fact]
+    public void No_phase_is_ever_raised_above_its_limit()
+    {
+        for (int seed = 0; seed < 150; seed++)
+        {
+            Random random = new(seed);
+            PowerLimit limit =
+                Limit(random.Next(90_000), random.Next(2) == 0 ? random.Next(100) : null);
+            decimal mostW = limit.PhaseA * 230m ?? limit.LimitW / 3m;
+
+            // The real phase of each station; 0 for a three-phase one. Only some are known.
+            int[] wired = [.. Enumerable.Range(0, random.Next(1, 7)).Select(_ => random.Next(4))];
+            PowerUser[] users = [.. wired.Select(phase => phase == 0
+                ? User(22_080, 1) with { MinW = AcMinW, StepW = AmpereW }
+                : OnPhase(random.Next(2) == 0 ? phase : null))];
+            bool Holds(int phase) => users.Zip(wired).Sum(each => each.Second == 0
+                ? each.First.HeldW / 3m
+                : each.Second == phase ? each.First.HeldW : 0) <= mostW;
+            void Check(int raised) => Assert.All(
+                wired[raised] == 0 ? [1, 2, 3] : (int[])[wired[raised]],
+                phase => Assert.True(Holds(phase)));
+            for (int round = 0; round < 20; round++)
+            {
+                int at = random.Next(users.Length);
+                users[at] = users[at] with
+                {
+                    Cars = random.Next(2),
+                    IsControllable = random.Next(4) > 0,
+                };
+                Step(limit, users, () => random.Next(5) > 0, Check);
+            }
+
+            users = [.. users.Select(each => each with { IsControllable = true })];
+            Step(limit, users, () => true, Check);
+            Assert.True(Holds(1) && Holds(2) && Holds(3));
+            Step(limit, users, () => true, Check);
+            Step(limit, users, () => true, Check);
+            Assert.Empty(PowerAllocator.NextChanges(limit, users));
         }
     }
 
     /// <summary>Applies the next changes. Without a response, either limit may apply.</summary>
-    private static void Step(long limitW, PowerUser[] users, Func<bool> isAcknowledged)
+    private static void Step(
+        PowerLimit limit, PowerUser[] users, Func<bool> isAcknowledged, Action<int>? raised = null)
     {
-        foreach ((int at, long shareW) in PowerAllocator.NextChanges(limitW, users))
+        foreach ((int at, long shareW) in PowerAllocator.NextChanges(limit, users))
         {
             PowerUser before = users[at];
             Assert.True(before.IsControllable);
@@ -101,9 +157,19 @@ public class PowerAllocatorTests
                     IsConfirmed = false,
                     IsControllable = false,
                 };
-            Assert.True(shareW <= before.HeldW || users.Sum(each => each.HeldW) <= limitW);
+            Assert.True(shareW <= before.HeldW || users.Sum(each => each.HeldW) <= limit.LimitW);
+            if (shareW > before.HeldW)
+            {
+                raised?.Invoke(at);
+            }
         }
     }
+
+    private static PowerLimit Limit(int limitW, int? phaseA = null) =>
+        new(default, limitW, 230, phaseA);
+
+    private static PowerUser OnPhase(int? phase) =>
+        User(7_360, 1) with { MinW = 1_380, StepW = 230, Load = new(1, 7_360, phase) };
 
     private static PowerUser User(long maxW, int cars) => new(
         maxW, maxW, cars, MinW: 0, StepW: 10, HeldW: maxW, IsConfirmed: false,

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Ledger;
 using Tomada.Node.Chargers;
 using static Tomada.Ocpp.Tests.Operating;
 
@@ -89,6 +90,29 @@ public class PowerLimitTests
         Assert.Equal(
             new PowerShareAnswer("CP-1", 60_000, IsLimited: false, true, "NotSupported"),
             LocationPower.Read(world.Folder)[0].Chargers[0]);
+    }
+
+    [Fact]
+    public async Task A_single_phase_station_gets_the_amperes_of_one_phase()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick);
+        PutEvse evse = world.Ledger.State.Evses[GatewayWorld.Evse].Published;
+        Connector single = new(1, ConnectorStandard.Iec62196T2, PowerType.Ac1Phase, 7_400);
+        world.Ledger.Submit(evse with { Connectors = [single] });
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(
+            world, "ocpp1.6",
+            (_, payload) => Status($"{payload}".Contains("\"W\"") ? "Rejected" : "Accepted"));
+        await charger.BootAsync();
+
+        string location = $"{evse.Location}";
+        await LocationPower.SetAsync(world.Folder, new(location, 11_040), world.Ledger.State, Ct);
+        await SharesAsync(world, 16 * 230);
+        await LocationPower.SetAsync(
+            world.Folder, new(location, 11_040, PhaseA: 25), world.Ledger.State, Ct);
+        await SharesAsync(world, 25 * 230);
+
+        PowerLimitAnswer shown = LocationPower.Read(world.Folder)[0];
+        Assert.Equal((5_750, 5_750), (shown.PhaseLimitW, shown.PhaseAllowedW));
     }
 
     private static async Task FreeAsync(GatewayWorld world)

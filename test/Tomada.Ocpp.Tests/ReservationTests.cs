@@ -37,7 +37,7 @@ public class ReservationTests
         await world.ShownAsync(EvseStatus.Reserved);
         for (int i = 0; i < Tries; i++)
         {
-            Assert.Equal("Blocked", (await charger.AuthorizeAsync($"CARD-{i}")).Status);
+            Assert.Equal("Invalid", (await charger.AuthorizeAsync($"CARD-{i}")).Status);
         }
 
         Told told = Told.Now("CARD");

@@ -13,10 +13,16 @@ namespace Tomada.Api.Control;
 /// <param name="NoMeterKwh">Whether to switch <paramref name="MeterKwh"/> off again.</param>
 /// <param name="FreeCharging">Whether unknown cards charge for free. Null keeps the current
 /// setting, which is off for a new station.</param>
+/// <param name="CardReader">How its reader changes card IDs: standard, or any of six-bytes,
+/// reversed, decimal, no-leading-zeros and zero-padded, separated by commas. Null keeps the current
+/// setting.</param>
+/// <param name="GridPhase">The grid phase, 1 to 3, of a single-phase station, or 0 if it is
+/// unknown. Null keeps the current setting.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AddChargerRequest(
     string Charger, string[] Evses, bool NoPassword = false, bool MeterKwh = false,
-    bool KeepPassword = false, bool NoMeterKwh = false, bool? FreeCharging = null);
+    bool KeepPassword = false, bool NoMeterKwh = false, bool? FreeCharging = null,
+    string? CardReader = null, int? GridPhase = null);
 
 /// <summary>An OCPP charging station to remove.</summary>
 /// <param name="Charger">Its identity, in upper or lower case.</param>
@@ -50,11 +56,22 @@ public sealed record RemovedChargerAnswer(string Charger);
 /// <param name="Notes">Explanations of what it cannot do and what needs attention.</param>
 /// <param name="FirmwareUpdate">The progress of its last firmware update.</param>
 /// <param name="Diagnostics">The progress of its last diagnostics upload.</param>
+/// <param name="CardReader">How its reader changes card IDs; null if it does not.</param>
+/// <param name="GridPhase">The grid phase of a single-phase station; null if it is unknown.</param>
+/// <param name="RejectedCard">The last card that was rejected.</param>
 public sealed record ChargerAnswer(
     string Charger, string[] Evses, string Model, string Firmware, string Version,
     DateTimeOffset? HeardAt, string[] Cannot, bool IsConnected, bool FreeCharging, bool MeterKwh,
     ChargerConnectorAnswer[] Connectors, string[] Notes, ChargerTransferAnswer? FirmwareUpdate,
-    ChargerTransferAnswer? Diagnostics);
+    ChargerTransferAnswer? Diagnostics, string? CardReader, int? GridPhase,
+    RejectedCardAnswer? RejectedCard);
+
+/// <summary>A card that was rejected at an OCPP charging station.</summary>
+/// <param name="At">When it was rejected.</param>
+/// <param name="MaskedId">The ID as the reader reported it. An asterisk replaces each character
+/// except the last quarter, and at most four are shown.</param>
+/// <param name="Why">The reason.</param>
+public sealed record RejectedCardAnswer(DateTimeOffset At, string MaskedId, string Why);
 
 /// <summary>The last status of a connector of an OCPP charging station.</summary>
 /// <param name="Connector">The connector number in OCPP 1.6, or the EVSE number in 2.0.1. 0 is the

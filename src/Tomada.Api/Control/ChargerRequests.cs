@@ -100,10 +100,12 @@ public sealed record ChargerSettingAnswer(string Key, string? Value, bool? ReadO
 /// <param name="LimitW">The limit, in W.</param>
 /// <param name="VoltageV">The grid voltage from phase to neutral, in V. It converts the limit for
 /// stations that need amperes.</param>
+/// <param name="PhaseA">The limit of each phase, in A. Null gives each phase a third of the power.
+/// </param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PowerLimitRequest(
     string Location, [property: JsonRequired] int LimitW,
-    int VoltageV = PowerLimitRequest.DefaultVoltageV)
+    int VoltageV = PowerLimitRequest.DefaultVoltageV, int? PhaseA = null)
 {
     public const int DefaultVoltageV = 230;
 }
@@ -120,8 +122,12 @@ public sealed record RemovePowerLimitRequest(string Location);
 /// <param name="AllowedW">The most that its stations can draw now, in W. It exceeds the limit
 /// until enough stations have accepted their shares.</param>
 /// <param name="Chargers">Its OCPP charging stations.</param>
+/// <param name="PhaseLimitW">The limit of each phase, in W.</param>
+/// <param name="PhaseAllowedW">The most that its stations can draw from one phase now, in W.
+/// </param>
 public sealed record PowerLimitAnswer(
-    string Location, int LimitW, int VoltageV, long AllowedW, PowerShareAnswer[] Chargers);
+    string Location, int LimitW, int VoltageV, long AllowedW, PowerShareAnswer[] Chargers,
+    long PhaseLimitW, long PhaseAllowedW);
 
 /// <summary>A charging station's share of its location's power.</summary>
 /// <param name="Charger">Its identity.</param>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Tomada.Api.Control;
 using Tomada.Common;
+using Tomada.DeviceApi;
 using Tomada.Ocpp;
 
 namespace Tomada.Cli.Ocpp;
@@ -18,6 +19,20 @@ internal static class AddCharger
 
         Example: tomada ocpp add --data aratu ALP-0012 --evse br-aaa/posto-1-1
         """;
+
+    private static readonly Option<string?> s_reader = new("--card-reader")
+    {
+        HelpName = "changes",
+        Description = $"How its reader changes card IDs: {CardReaders.Allowed}. Default: "
+            + "unchanged, and standard for a new station.",
+    };
+
+    private static readonly Option<int?> s_phase = new("--phase")
+    {
+        HelpName = "n",
+        Description = "The grid phase of a single-phase station: 1, 2 or 3, or 0 if it is "
+            + "unknown. Default: unchanged, and unknown for a new station.",
+    };
 
     public static Command Create()
     {
@@ -53,14 +68,15 @@ internal static class AddCharger
         };
         Command command = new("add", Help)
         {
-            data, charger, evses, open, kiloWattHours, wattHours, free, keep,
+            data, charger, evses, open, kiloWattHours, wattHours, free, s_reader, s_phase, keep,
         };
         command.SetAction(async (parsed, stop) =>
         {
             AddChargerRequest request = new(
                 parsed.GetRequiredValue(charger), parsed.GetRequiredValue(evses),
                 parsed.GetValue(open), parsed.GetValue(kiloWattHours), parsed.GetValue(keep),
-                parsed.GetValue(wattHours), parsed.GetValue(free));
+                parsed.GetValue(wattHours), parsed.GetValue(free), parsed.GetValue(s_reader),
+                parsed.GetValue(s_phase));
             // Report usage errors even when the node is not running.
             GatewayFile.DeviceIdOf(request.Charger);
             EvseMapping.Parse(request.Evses);

@@ -57,6 +57,11 @@ internal static class ListChargers
         .. charger.Connectors.Select(LineOf),
         charger.FreeCharging ? "Free charging is on." : null,
         charger.MeterKwh ? "Readings are multiplied by 1,000 (--meter-kwh)." : null,
+        charger.GridPhase is { } phase ? $"Grid phase: {phase}" : null,
+        charger.CardReader is { } reader ? $"Card reader: {reader}" : null,
+        charger.RejectedCard is { } card
+            ? $"Last rejected card: {card.MaskedId} at {Display.Time(card.At)}, {card.Why}"
+            : null,
         LineOf("Firmware update", charger.FirmwareUpdate),
         LineOf("Diagnostics", charger.Diagnostics),
         .. charger.Notes,

@@ -17,10 +17,10 @@ internal static class PowerLimitCommands
         Limit the power that a location's stations draw together.
 
         The gateway shares the power equally among the charging cars, through OCPP charging
-        profiles. A station that has not accepted a profile counts at its full power. The node must
-        be running.
+        profiles. A station that has not accepted a profile counts at its full power. Give --kw,
+        --amps or both. The node must be running.
 
-        Example: tomada ocpp set-power-limit --data aratu br-aaa/posto-1 --kw 100
+        Example: tomada ocpp set-power-limit --data aratu br-aaa/posto-1 --amps 63
         """;
 
     private const string ListHelp =
@@ -45,24 +45,33 @@ internal static class PowerLimitCommands
     {
         Option<DirectoryInfo> data = Options.Data();
         Argument<string> location = Location();
-        Option<string> kilowatts = new("--kw")
+        Option<string?> kilowatts = new("--kw")
         {
             HelpName = "n",
-            Description = "The limit, in kW.",
-            Required = true,
+            Description = "The limit of all phases together, in kW.",
+        };
+        Option<int?> amperes = new("--amps")
+        {
+            HelpName = "n",
+            Description = "The limit of each phase, in A. Default: a third of the power.",
         };
         Option<int> voltage = new("--voltage")
         {
-            Description = "The grid voltage from phase to neutral, in V, for stations that need "
-                + "their limit in amperes.",
+            Description = "The grid voltage from phase to neutral, in V. It converts between "
+                + "kW and A.",
             DefaultValueFactory = _ => PowerLimitRequest.DefaultVoltageV,
         };
-        Command command = new("set-power-limit", SetHelp) { data, location, kilowatts, voltage };
+        Command command = new("set-power-limit", SetHelp)
+        {
+            data, location, kilowatts, amperes, voltage,
+        };
         command.SetAction(async (parsed, stop) =>
         {
-            PowerLimitRequest request = new(
-                parsed.GetRequiredValue(location), WattsOf(parsed.GetRequiredValue(kilowatts)),
-                parsed.GetValue(voltage));
+            (int? phaseA, int voltageV) = (parsed.GetValue(amperes), parsed.GetValue(voltage));
+            int limitW =
+                parsed.GetValue(kilowatts) is { } kw ? WattsOf(kw) : WattsOf(phaseA, voltageV);
+            PowerLimitRequest request =
+                new(parsed.GetRequiredValue(location), limitW, voltageV, phaseA);
             using ControlClient control =
                 ControlClient.Open(parsed.GetRequiredValue(data).FullName);
             await control.SetPowerLimitAsync(request, stop);
@@ -113,6 +122,12 @@ internal static class PowerLimitCommands
         Console.WriteLine(
             $"{limit.Location}: limit {Kw(limit.LimitW)}, allowed now {Kw(limit.AllowedW)}"
             + (limit.AllowedW > limit.LimitW ? " (ABOVE THE LIMIT)" : ""));
+        string Amperes(long watts) =>
+            string.Create(CultureInfo.InvariantCulture, $"{(decimal)watts / limit.VoltageV:0.#} A");
+        Console.WriteLine(
+            $"  each phase: limit {Amperes(limit.PhaseLimitW)}, allowed now up to "
+            + Amperes(limit.PhaseAllowedW)
+            + (limit.PhaseAllowedW > limit.PhaseLimitW ? " (ABOVE THE LIMIT)" : ""));
         int width = limit.Chargers.Select(each => each.Charger.Length).DefaultIfEmpty().Max();
         foreach (PowerShareAnswer each in limit.Chargers)
         {
@@ -139,6 +154,12 @@ internal static class PowerLimitCommands
                     ExitCodes.Usage,
                     $"--kw: '{text}' is not a number from 0 to {MaxKw:0}. Write it like 43.5.");
     }
+
+    /// <summary>Returns the power of three full phases. The node checks the values.</summary>
+    private static int WattsOf(int? phaseA, int voltageV) => phaseA is { } amperes
+        ? (int)Math.Clamp(
+            (decimal)amperes * voltageV * PhaseLoad.Phases, 0, ManagementLimits.PowerLimitMaxW)
+        : throw new UserException(ExitCodes.Usage, "Give the limit with --kw, --amps or both.");
 
     private static string Kw(long watts) =>
         string.Create(CultureInfo.InvariantCulture, $"{watts / WattsPerKilowatt:0.###} kW");

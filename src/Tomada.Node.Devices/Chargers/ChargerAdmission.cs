@@ -36,12 +36,7 @@ internal sealed class ChargerAdmission(
         string id = request.Charger;
         string station = GatewayFile.DeviceIdOf(id);
         ImmutableArray<EvseMapping> evses = EvseMapping.Parse(request.Evses);
-        if (request.MeterKwh && request.NoMeterKwh)
-        {
-            throw new UserException(
-                ExitCodes.Usage, "Use either --meter-kwh or --no-meter-kwh, not both.");
-        }
-
+        Validate(request);
         using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
         GatewayConfig config = LoadOrCreateConfig();
         ImmutableArray<ChargerConfig> others = GatewayFile.Without(config, id);
@@ -57,6 +52,14 @@ internal sealed class ChargerAdmission(
 
         (LedgerClient ledger, DeviceRegistry registry) = RequireRunning();
         PutEvse[] published = [.. evses.Select(each => RequirePublished(ledger, each.Id))];
+        if (request.GridPhase > 0 && !LocationPower.IsSinglePhase(published))
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"Cannot set the phase of '{id}', because not all its connectors are AC_1_PHASE. "
+                + "Omit --phase.");
+        }
+
         await PublishKeyAsync(ledger, station, published, stop);
         string? password = request.NoPassword || request.KeepPassword
             ? null
@@ -68,7 +71,11 @@ internal sealed class ChargerAdmission(
             request.KeepPassword ? known!.PasswordHash
                 : password is null ? null : ChargerPassword.HashOf(password),
             request.MeterKwh ? WhPerKwh : request.NoMeterKwh ? null : known?.MeterUnitWh,
-            request.FreeCharging ?? known?.FreeCharging);
+            request.FreeCharging ?? known?.FreeCharging,
+            GridPhase: request.GridPhase == 0 ? null : request.GridPhase ?? known?.GridPhase,
+            CardReader: request.CardReader == CardReaders.Standard
+                ? null
+                : request.CardReader ?? known?.CardReader);
         GatewayFile.Save(
             dataDirectory, config, [.. others, LocationPower.Locate(charger, ledger.State)]);
         return new ChargerAccessAnswer(AddressOf(config, id), id, password);
@@ -108,6 +115,30 @@ internal sealed class ChargerAdmission(
     /// <summary>Returns the key of a charging station, and creates it if necessary.</summary>
     public StationKey LoadKey(string station) => StationKey.LoadOrCreate(
         Gateway.FolderOf(Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station));
+
+    private static void Validate(AddChargerRequest request)
+    {
+        if (request.MeterKwh && request.NoMeterKwh)
+        {
+            throw new UserException(
+                ExitCodes.Usage, "Use either --meter-kwh or --no-meter-kwh, not both.");
+        }
+
+        if (request.CardReader?.Length > DeviceLimits.TextMax
+            || CardReaders.Parse(request.CardReader) is null)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"The card reader '{request.CardReader}' is invalid. Use {CardReaders.Allowed}.");
+        }
+
+        if (request.GridPhase is < 0 or > PhaseLoad.Phases)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"The phase {request.GridPhase} is invalid. Use 1, 2 or 3, or 0 if it is unknown.");
+        }
+    }
 
     private (LedgerClient Ledger, DeviceRegistry Registry) RequireRunning() =>
         client.Current is { } ledger && devices.Current?.Registry is { } registry

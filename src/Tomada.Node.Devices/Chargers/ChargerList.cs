@@ -43,7 +43,9 @@ public static class ChargerList
             seen?.Firmware ?? "", seen?.Version ?? "", seen?.HeardAt, [.. seen?.Cannot ?? []],
             seen?.IsOnline(TimeProvider.System.GetUtcNow()) == true, charger.FreeCharging == true,
             charger.MeterFactor > 1, connectors, [.. NotesOf(seen, connectors).Distinct()],
-            Describe(seen?.FirmwareUpdate), Describe(seen?.Diagnostics));
+            Describe(seen?.FirmwareUpdate), Describe(seen?.Diagnostics), charger.CardReader,
+            charger.GridPhase,
+            seen?.RejectedCard is { } card ? new(card.At, card.MaskedId, card.Why) : null);
     }
 
     private static ChargerTransferAnswer? Describe(Transfer? transfer) => transfer is null

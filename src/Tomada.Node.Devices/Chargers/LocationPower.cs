@@ -13,8 +13,6 @@ namespace Tomada.Node.Chargers;
 /// </summary>
 public static class LocationPower
 {
-    private const int ThreePhases = 3;
-
     public static PowerLimitAnswer[] Read(string dataDirectory)
     {
         string file = GatewayFile.PathOf(dataDirectory);
@@ -29,10 +27,12 @@ public static class LocationPower
         return
         [
             .. from limit in config.PowerLimits ?? []
-               let shares = chargers[limit.Location].Select(each => ShareOf(each, file)).ToArray()
+               let all = chargers[limit.Location].Select(each => ShareOf(each, file)).ToArray()
+               let load = PhaseLoad.Highest([.. all.Select(x => (x.Load, x.Share.AllowedW))])
                select new PowerLimitAnswer(
                    $"{limit.Location}", limit.LimitW, limit.VoltageV,
-                   shares.Sum(each => each.AllowedW), shares),
+                   all.Sum(each => each.Share.AllowedW), [.. all.Select(each => each.Share)],
+                   limit.LoadMax / PhaseLoad.Phases, load / PhaseLoad.Phases),
         ];
     }
 
@@ -92,15 +92,29 @@ public static class LocationPower
             [.. evses.SelectMany(each => each.Connectors).Select(each => each.PowerType)];
 
         // Several single-phase EVSEs may each be wired to a different phase.
-        int phases = types.All(each => each == PowerType.Ac1Phase)
-            ? Math.Min(evses.Length, ThreePhases)
-            : ThreePhases;
+        bool isSingle = IsSinglePhase(evses);
+        int phases = isSingle ? Math.Min(evses.Length, PhaseLoad.Phases) : PhaseLoad.Phases;
         return charger with
         {
             Location = evses[0].Location,
             Phases = types.Contains(PowerType.Dc) ? 0 : phases,
+            PhaseMaxW = types.All(each => PhasesOf(each) == PhaseLoad.Phases)
+                ? null
+                : evses.Sum(evse => evse.Connectors.Max(
+                    each => ((each.MaxPowerW - 1L) / PhasesOf(each.PowerType)) + 1)),
+            GridPhase = isSingle ? charger.GridPhase : null,
         };
     }
+
+    internal static bool IsSinglePhase(PutEvse[] evses) =>
+        evses.All(evse => evse.Connectors.All(each => each.PowerType == PowerType.Ac1Phase));
+
+    private static int PhasesOf(PowerType type) => type switch
+    {
+        PowerType.Ac1Phase => 1,
+        PowerType.Ac2Phase or PowerType.Ac2PhaseSplit => 2,
+        _ => PhaseLoad.Phases,
+    };
 
     private static PowerLimit Validate(PowerLimitRequest request)
     {
@@ -120,7 +134,16 @@ public static class LocationPower
                 + $"neutral, {ManagementLimits.VoltageMinV} to {ManagementLimits.VoltageMaxV} V.");
         }
 
-        return new PowerLimit(Parse(request.Location), request.LimitW, request.VoltageV);
+        if (request.PhaseA is < 0 or > ManagementLimits.PhaseLimitMaxA)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"The limit of {request.PhaseA} A is invalid. Use 0 to "
+                + $"{ManagementLimits.PhaseLimitMaxA} A.");
+        }
+
+        return new PowerLimit(
+            Parse(request.Location), request.LimitW, request.VoltageV, request.PhaseA);
     }
 
     private static LocationId Parse(string location)
@@ -140,14 +163,16 @@ public static class LocationPower
     private static ImmutableArray<PowerLimit> Without(GatewayConfig config, LocationId location) =>
         (config.PowerLimits ?? []).RemoveAll(each => each.Location == location);
 
-    private static PowerShareAnswer ShareOf(ChargerConfig charger, string file)
+    private static (PowerShareAnswer Share, PhaseLoad Load) ShareOf(
+        ChargerConfig charger, string file)
     {
         string folder = Gateway.FolderOf(Path.GetDirectoryName(file)!, charger.Station);
         PowerState state = PowerState.Read(folder);
-        return new PowerShareAnswer(
+        PowerShareAnswer share = new(
             charger.Id, Math.Min(state.HeldW ?? long.MaxValue, charger.PowerMaxW),
             state.HeldW is not null,
             ChargerSeen.Read(folder)?.IsOnline(TimeProvider.System.GetUtcNow()) == true,
             state.Error);
+        return (share, PhaseLoad.Of(charger, state));
     }
 }

@@ -174,6 +174,7 @@ internal sealed class Charger
                 },
                 Evses = [.. Config.Evses.Select(each => new StationEvse(each.Id, each.PowerMaxW))],
                 Plugs = evse => plugs[evse],
+                CardReader = Config.CardReader,
                 PlugLateMax = OcppLimits.LateMax,
                 LastWordMax = OcppLimits.LateMax,
             },

@@ -141,6 +141,11 @@ internal sealed class ChargerPlug : IPlug
     {
         // The decision is on disk before the charging station gets it.
         _receive(this, line);
+        if (line is { Kind: CableKind.Refused, Why: { } why } && _transaction.Card is { } card)
+        {
+            _parts.Profile.RejectedCard(card, why);
+        }
+
         if (line.Kind is CableKind.Started or CableKind.Refused)
         {
             _answered.TrySetResult(line.Kind == CableKind.Started ? null : line.Why ?? "rejected");

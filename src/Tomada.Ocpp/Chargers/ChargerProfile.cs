@@ -9,6 +9,7 @@ internal sealed class ChargerProfile(ChargerParts parts)
     /// <summary>Raise it when the gateway's settings change, so that they are sent again.</summary>
     private const int SettingsRevision = 2;
     private const int TextLengthMax = 200;
+    private const int ShownDigitsMax = 4;
 
     private readonly Lock _gate = new();
     private volatile ChargerSeen _seen = ChargerSeen.Read(parts.Folder)
@@ -80,6 +81,15 @@ internal sealed class ChargerProfile(ChargerParts parts)
     /// <summary>Records a setting that takes effect after the next reboot.</summary>
     public void NeedsReboot(string key) =>
         Change(seen => seen with { RebootFor = [.. (seen.RebootFor ?? []).Union([key])] });
+
+    /// <summary>Records a rejection with the ID's length and a quarter of it at most.</summary>
+    public void RejectedCard(string id, string why)
+    {
+        string text = Clean(id);
+        string end = text[^Math.Min(ShownDigitsMax, text.Length / 4)..];
+        CardRejection rejection = new(Now, end.PadLeft(text.Length, '*'), Clean(why));
+        Change(seen => seen with { RejectedCard = rejection });
+    }
 
     /// <summary>Records the time of the last message, at most once a minute.</summary>
     public void Heard()

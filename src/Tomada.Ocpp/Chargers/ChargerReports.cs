@@ -98,6 +98,10 @@ internal sealed record TagAnswer(
     public static TagAnswer Unknown { get; } = new(false) { IsUnknown = true };
 
     public bool IsUnknown { get; init; }
+
+    /// <summary>Whether the tag identifies no card, so that it is invalid and not blocked.
+    /// </summary>
+    public bool IsInvalid { get; init; }
 }
 
 /// <summary>The answer to a start.</summary>

@@ -17,11 +17,13 @@ namespace Tomada.Ocpp;
 /// </param>
 /// <param name="FirmwareUpdate">The progress of its last firmware update.</param>
 /// <param name="Diagnostics">The progress of its last diagnostics upload.</param>
+/// <param name="RejectedCard">The last card that was rejected.</param>
 public sealed record ChargerSeen(
     string Model, string Firmware, string Version, DateTimeOffset HeardAt,
     ImmutableArray<string> Cannot, string? SetUpFor = null, bool IsConnected = false,
     ConnectorSeen[]? Connectors = null, string[]? RebootFor = null, bool IsResetDue = false,
-    string[]? OperatorKeys = null, Transfer? FirmwareUpdate = null, Transfer? Diagnostics = null)
+    string[]? OperatorKeys = null, Transfer? FirmwareUpdate = null, Transfer? Diagnostics = null,
+    CardRejection? RejectedCard = null)
 {
     /// <summary>The file's name in the station's folder.</summary>
     public const string FileName = "seen.json";
@@ -37,6 +39,9 @@ public sealed record ChargerSeen(
     public bool IsOnline(DateTimeOffset now) =>
         IsConnected && now - HeardAt < HeardStep + OcppLimits.SilenceMax;
 }
+
+/// <summary>When and why a card was rejected. Most of its ID is masked.</summary>
+public sealed record CardRejection(DateTimeOffset At, string MaskedId, string Why);
 
 /// <summary>The last status of a connector.</summary>
 /// <param name="Connector">The connector number in OCPP 1.6, or the EVSE number in 2.0.1. 0 is the

@@ -53,7 +53,12 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
         if (card.Why is not null)
         {
             parts.Warn($"rejected a card: {card.Why}");
-            return TagAnswer.No;
+            parts.Profile.RejectedCard(tag, card.Why);
+            return TagAnswer.No with
+            {
+                IsInvalid = !IsCard(tag)
+                    || card.Why is CardReaders.UnknownCard or CardReaders.SeveralCards,
+            };
         }
 
         Accept(tag);
@@ -61,8 +66,16 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
     }
 
     /// <summary>Returns true if a card that started a transaction offline is valid.</summary>
-    public async Task<bool> CheckAsync(string card, ChargerEvse evse, CancellationToken ct) =>
-        (await AskAsync(card, [evse], isTap: false, ct).ConfigureAwait(false)).Why is null;
+    public async Task<bool> CheckAsync(string card, ChargerEvse evse, CancellationToken ct)
+    {
+        CardAnswer answer = await AskAsync(card, [evse], isTap: false, ct).ConfigureAwait(false);
+        if (answer.Why is { } why)
+        {
+            parts.Profile.RejectedCard(card, why);
+        }
+
+        return answer.Why is null;
+    }
 
     /// <summary>Returns when a tag was accepted, if that was recently, and forgets it.</summary>
     public DateTimeOffset? Take(string tag)

@@ -75,7 +75,10 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         return new PowerUser(
             maxW, state.IsPerEvse ? maxW : busy.Sum(each => (long)each.PowerMaxW), busy.Length,
             (minW + stepW - 1) / stepW * stepW, stepW, Math.Min(state.HeldW ?? maxW, maxW),
-            state.IsConfirmed, IsControllable);
+            state.IsConfirmed, IsControllable)
+        {
+            Load = PhaseLoad.Of(parts.Config, state),
+        };
     }
 
     public void Connected()
@@ -173,8 +176,7 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         }
     }
 
-    /// <summary>Returns whether the station needs amperes, or null if it does not report it.
-    /// </summary>
+    /// <summary>Returns whether to send amperes, or null if the station reports no unit.</summary>
     private async Task<bool?> ReadUnitAsync()
     {
         IOcppManagement? used = null;
@@ -186,12 +188,14 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
                 each => (each.Value ?? string.Empty).ToUpperInvariant()
                     .Split(',', StringSplitOptions.TrimEntries))]
             : [];
+        bool takesAmperes = units.Any(each => each is "CURRENT" or "A");
         if (units.Any(each => each is "POWER" or "W"))
         {
-            return false;
+            // Only amperes are certain to limit a single-phase car at a three-phase station.
+            return takesAmperes && Phases > 0;
         }
 
-        return units.Any(each => each is "CURRENT" or "A") ? true : null;
+        return takesAmperes ? true : null;
     }
 
     private async Task<CallEnd> SendAsync(long limitW, int voltageV, bool isAmperes, bool isPerEvse)

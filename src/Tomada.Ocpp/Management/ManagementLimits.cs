@@ -21,6 +21,9 @@ public static class ManagementLimits
     /// <summary>Highest power limit of a location, in W.</summary>
     public const int PowerLimitMaxW = 1_000_000_000;
 
+    /// <summary>Highest limit of one phase of a location, in A.</summary>
+    public const int PhaseLimitMaxA = 100_000;
+
     /// <summary>Lowest grid voltage of a location, from phase to neutral, in V.</summary>
     public const int VoltageMinV = 100;
 

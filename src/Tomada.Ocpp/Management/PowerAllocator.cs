@@ -13,14 +13,18 @@ namespace Tomada.Ocpp;
 /// <param name="IsControllable">False while it is offline or rejects charging profiles.</param>
 internal sealed record PowerUser(
     long MaxW, long DemandW, int Cars, long MinW, long StepW, long HeldW, bool IsConfirmed,
-    bool IsControllable);
+    bool IsControllable)
+{
+    public PhaseLoad Load { get; init; } = PhaseLoad.Balanced;
+}
 
 /// <summary>A new limit for the station at an index.</summary>
 internal sealed record PowerChange(int Index, long LimitW);
 
 /// <summary>
-/// Shares a location's power among its stations. Idle stations count too, so the limit still holds
-/// when a session starts, also at a station that is offline.
+/// Shares a location's power among its stations, within the limits of the sum and of each phase.
+/// Idle stations count too, so the limits still hold when a session starts, also at a station that
+/// is offline.
 /// </summary>
 internal static class PowerAllocator
 {
@@ -28,14 +32,27 @@ internal static class PowerAllocator
     /// Returns each station's share. A station that cannot be controlled keeps what it has. Cars
     /// share the rest equally, and idle stations get what the cars cannot use.
     /// </summary>
-    public static long[] Share(long limitW, IReadOnlyList<PowerUser> users)
+    public static long[] Share(PowerLimit limit, IReadOnlyList<PowerUser> users)
     {
         long[] shares = [.. users.Select(each => each.IsControllable ? 0 : each.HeldW)];
+
+        // Those stations may exceed a limit by themselves. Then nothing is added to it.
+        long[] most = [.. Loads(users, shares).Select(
+            (load, at) => Math.Max(load, at == 0 ? limit.LimitW : limit.LoadMax))];
+        bool Fits(long[] tried) => Loads(users, tried).Zip(most).All(x => x.First <= x.Second);
         foreach (bool hasCars in (bool[])[true, false])
         {
             int[] group = [.. Enumerable.Range(0, users.Count).Where(
                 at => users[at].IsControllable && users[at].Cars > 0 == hasCars)];
-            Fill(Math.Max(0, limitW - shares.Sum()), group, users, shares);
+            int[] served = Serve(group, users, shares, Fits);
+            shares = Fill(served, users, shares, Fits);
+
+            // One full phase does not limit the stations that are known to use another one.
+            foreach (IGrouping<int?, int> phase in served.GroupBy(at => users[at].Load.GridPhase)
+                .Where(each => each.Key is not null).OrderBy(each => each.Key))
+            {
+                shares = Fill([.. phase], users, shares, Fits);
+            }
         }
 
         return shares;
@@ -46,11 +63,11 @@ internal static class PowerAllocator
     /// still has to be lowered. Call it again with the results until it returns nothing.
     /// </summary>
     public static ImmutableArray<PowerChange> NextChanges(
-        long limitW, IReadOnlyList<PowerUser> users)
+        PowerLimit limit, IReadOnlyList<PowerUser> users)
     {
         PowerChange[] changes =
         [
-            .. Share(limitW, users).Select((share, at) => new PowerChange(at, share)).Where(
+            .. Share(limit, users).Select((share, at) => new PowerChange(at, share)).Where(
                 each => users[each.Index] is { IsControllable: true } user
                     && !(user.IsConfirmed && user.HeldW == each.LimitW)),
         ];
@@ -59,40 +76,61 @@ internal static class PowerAllocator
         return lower.IsEmpty ? [.. changes] : lower;
     }
 
-    private static void Fill(long leftW, int[] group, IReadOnlyList<PowerUser> users, long[] shares)
+    /// <summary>Returns the sum of the shares, and then the load of each phase.</summary>
+    private static IEnumerable<long> Loads(IReadOnlyList<PowerUser> users, long[] shares) =>
+        Enumerable.Range(1, PhaseLoad.Phases)
+            .Select(phase => users.Select((each, at) => each.Load.On(phase, shares[at])).Sum())
+            .Prepend(shares.Sum());
+
+    /// <summary>
+    /// Gives stations their minimum, and returns those that got it. If not all can get it, those
+    /// that have power keep it and the others wait.
+    /// </summary>
+    private static int[] Serve(
+        int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits)
     {
-        // If not all can get their minimum, those that have power keep it and the others wait.
         List<int> served = [];
         foreach (int at in group.OrderByDescending(at => users[at].HeldW))
         {
-            long minimumW = Math.Min(users[at].MinW, WantedW(users[at]));
-            if (minimumW <= leftW)
+            shares[at] = Math.Min(users[at].MinW, WantedW(users[at]));
+            if (fits(shares))
             {
-                shares[at] = minimumW;
-                leftW -= minimumW;
                 served.Add(at);
+            }
+            else
+            {
+                shares[at] = 0;
             }
         }
 
-        // Find the highest equal power per car that fits.
-        long budgetW = leftW + served.Sum(at => shares[at]);
+        return [.. served];
+    }
+
+    /// <summary>Raises a group's shares to the highest equal power per car that fits.</summary>
+    private static long[] Fill(
+        int[] group, IReadOnlyList<PowerUser> users, long[] shares, Func<long[], bool> fits)
+    {
         long low = 0;
-        long high = budgetW;
+        long high = group.Select(at => WantedW(users[at])).DefaultIfEmpty().Max();
         while (low < high)
         {
             long level = low + ((high - low + 1) / 2);
-            (low, high) = served.Sum(at => ShareAt(level, at)) <= budgetW
-                ? (level, high)
-                : (low, level - 1);
+            (low, high) = fits(SharesAt(level)) ? (level, high) : (low, level - 1);
         }
 
-        served.ForEach(at => shares[at] = ShareAt(low, at));
+        return SharesAt(low);
 
-        long ShareAt(long level, int at)
+        long[] SharesAt(long level)
         {
-            PowerUser user = users[at];
-            long fairW = Math.Min(level * Math.Max(1, user.Cars), WantedW(user));
-            return Math.Max(shares[at], fairW - (fairW % user.StepW));
+            long[] raised = [.. shares];
+            foreach (int at in group)
+            {
+                PowerUser user = users[at];
+                long fairW = Math.Min(level * Math.Max(1, user.Cars), WantedW(user));
+                raised[at] = Math.Max(shares[at], fairW - (fairW % user.StepW));
+            }
+
+            return raised;
         }
     }
 

@@ -34,7 +34,7 @@ internal sealed class PowerSharing(GatewayOptions options, IProgress<ChargerEven
     private void Step(PowerLimit limit, ChargerPower[] stations)
     {
         PowerUser[] users = [.. stations.Select(each => each.Describe(limit.VoltageV))];
-        ImmutableArray<PowerChange> changes = PowerAllocator.NextChanges(limit.LimitW, users);
+        ImmutableArray<PowerChange> changes = PowerAllocator.NextChanges(limit, users);
         if (!changes.IsEmpty)
         {
             _steps[limit.Location] = Task.Run(() => SendAsync(limit, stations, users, changes));
@@ -42,15 +42,20 @@ internal sealed class PowerSharing(GatewayOptions options, IProgress<ChargerEven
         }
 
         long heldW = users.Sum(each => each.HeldW);
-        if (heldW <= limit.LimitW)
+        long load = PhaseLoad.Highest([.. users.Select(each => (each.Load, each.HeldW))]);
+        if (heldW <= limit.LimitW && load <= limit.LoadMax)
         {
             _exceeded.Remove(limit.Location);
         }
         else if (_exceeded.Add(limit.Location))
         {
+            string excess = heldW > limit.LimitW
+                ? $"{heldW} W, but its limit is {limit.LimitW} W"
+                : $"{load / PhaseLoad.Phases} W on one phase, but its limit is "
+                    + $"{limit.LoadMax / PhaseLoad.Phases} W";
             progress.Report(new ChargerEvent.Odd(
                 string.Empty,
-                $"location {limit.Location} can draw {heldW} W, but its limit is {limit.LimitW} W. "
+                $"location {limit.Location} can draw {excess}. "
                 + "'tomada ocpp power-limits' shows which stations are offline or reject it."));
         }
     }

@@ -33,7 +33,8 @@ internal sealed class Ocpp16 : Ocpp16Orders
                 desk.Check(call, "idTag");
                 TagAnswer answer = await desk.Transactions.Tags
                     .AuthorizeAsync(said.Text("idTag") ?? string.Empty).ConfigureAwait(false);
-                return new JsonObject { ["idTagInfo"] = Write(answer, "Blocked") };
+                string no = answer.IsInvalid ? "Invalid" : "Blocked";
+                return new JsonObject { ["idTagInfo"] = Write(answer, no) };
             case "StartTransaction":
                 return await StartAsync(call, desk).ConfigureAwait(false);
             case "MeterValues":

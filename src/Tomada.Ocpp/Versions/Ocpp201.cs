@@ -41,7 +41,8 @@ internal sealed class Ocpp201 : Ocpp201Orders
                 desk.Check(call, "idToken");
                 TagAnswer answer = await desk.Transactions.Tags
                     .AuthorizeAsync(TokenOf(said) ?? string.Empty).ConfigureAwait(false);
-                return new JsonObject { ["idTokenInfo"] = Write(answer, "Blocked") };
+                string no = answer.IsInvalid ? "Invalid" : "Blocked";
+                return new JsonObject { ["idTokenInfo"] = Write(answer, no) };
             case "TransactionEvent":
                 return await TakeAsync(call, desk).ConfigureAwait(false);
             case "ReservationStatusUpdate":

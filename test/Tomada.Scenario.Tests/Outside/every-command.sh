@@ -313,7 +313,7 @@ ocpp() {
   ok '' tomada ocpp set-availability "${on[@]}" inoperative --plug 1
   ok '' tomada ocpp update-firmware "${on[@]}" "$explorer/firmware" --no-wait
   ok '' tomada ocpp get-diagnostics "${on[@]}" "$explorer/logs" --no-wait
-  ok '' tomada ocpp set-power-limit br-aaa/posto-1 --kw 100 "${a[@]}"
+  ok '' tomada ocpp set-power-limit br-aaa/posto-1 --kw 100 --amps 160 "${a[@]}"
   ok '100' tomada ocpp power-limits --json limits.json "${a[@]}"
   ok '' tomada ocpp remove-power-limit br-aaa/posto-1 "${a[@]}"
   start trace tomada ocpp trace "${on[@]}"

@@ -3087,6 +3087,13 @@ export interface components {
             noMeterKwh?: boolean;
             /** @description Whether unknown cards charge for free. Null keeps the current setting, which is off for a new station. */
             freeCharging?: boolean;
+            /** @description How its reader changes card IDs: standard, or any of six-bytes, reversed, decimal, no-leading-zeros and zero-padded, separated by commas. Null keeps the current setting. */
+            cardReader?: string;
+            /**
+             * Format: int32
+             * @description The grid phase, 1 to 3, of a single-phase station, or 0 if it is unknown. Null keeps the current setting.
+             */
+            gridPhase?: number;
         };
         /** @description Adds a connection. With a URL and a token, the node starts the handshake. */
         AddOcpiRequest: {
@@ -3455,6 +3462,8 @@ export interface components {
              * @description The value of `before` for the next page; absent on the last page.
              */
             before?: number;
+            /** @description The disputes and revocations of the charges on this page. A CDR that was netted before them keeps the state SETTLED. */
+            disputes: null | components["schemas"]["LedgerDispute"][];
         };
         /** @description The result of verifying every stored block. */
         Chain: {
@@ -3538,6 +3547,15 @@ export interface components {
             firmwareUpdate: null | components["schemas"]["ChargerTransfer"];
             /** @description The progress of its last diagnostics upload. */
             diagnostics: null | components["schemas"]["ChargerTransfer"];
+            /** @description How its reader changes card IDs; null if it does not. */
+            cardReader: null | string;
+            /**
+             * Format: int32
+             * @description The grid phase of a single-phase station; null if it is unknown.
+             */
+            gridPhase: null | number;
+            /** @description The last card that was rejected. */
+            rejectedCard: null | components["schemas"]["RejectedCard"];
         };
         /** @description The settings to enter in a charging station. */
         ChargerAccess: {
@@ -4902,7 +4920,7 @@ export interface components {
         LedgerCdrPrice: {
             /** @description The session id. Trip/number/attempt. */
             session: string;
-            /** @description The priced lines. A list of 0 to 128 items. */
+            /** @description The priced lines. A list of 0 to 400 items. */
             lines: components["schemas"]["LedgerPriceLine"][];
             /** @description The sum before taxes, rounded once. */
             beforeTaxes: components["schemas"]["Money"];
@@ -5170,7 +5188,7 @@ export interface components {
             currency: string;
             /** @description Whether the prices include taxes. One of YES, NO, NOT_APPLICABLE. */
             taxIncluded: string;
-            /** @description The tariff elements. Each dimension is priced by the first element that applies and has a price for it. A list of 1 to 32 items. */
+            /** @description The tariff elements. Each dimension is priced by the first element that applies and has a price for it. A list of 1 to 200 items. */
             elements: components["schemas"]["LedgerOcpiElement"][];
             /** @description The minimum price of a session. */
             minPrice?: components["schemas"]["LedgerPriceLimit"];
@@ -5277,7 +5295,7 @@ export interface components {
             type: string;
             /** @description Present if the line prices a reservation. One of RESERVATION, RESERVATION_EXPIRES. */
             reservation?: string;
-            /** @description The number of the tariff element, starting at 1. An integer from 1 to 32. */
+            /** @description The number of the tariff element, starting at 1. An integer from 1 to 200. */
             element: number;
             /** @description The time at which the price first applied. */
             from: components["schemas"]["Time"];
@@ -6585,6 +6603,16 @@ export interface components {
             allowedW: number;
             /** @description Its OCPP charging stations. */
             chargers: components["schemas"]["PowerShare"][];
+            /**
+             * Format: int64
+             * @description The limit of each phase, in W.
+             */
+            phaseLimitW: number;
+            /**
+             * Format: int64
+             * @description The most that its stations can draw from one phase now, in W.
+             */
+            phaseAllowedW: number;
         };
         /** @description The power that a location's OCPP charging stations may draw together. */
         PowerLimitRequest: {
@@ -6601,6 +6629,11 @@ export interface components {
              * @default 230
              */
             voltageV?: number;
+            /**
+             * Format: int32
+             * @description The limit of each phase, in A. Null gives each phase a third of the power.
+             */
+            phaseA?: number;
         };
         /** @description A charging station's share of its location's power. */
         PowerShare: {
@@ -6829,6 +6862,18 @@ export interface components {
             removed: string[];
             /** @description Whether it is an ordinary block that may have been decided. The recovery block then follows as a second plan. */
             keepsLockedBlock: boolean;
+        };
+        /** @description A card that was rejected at an OCPP charging station. */
+        RejectedCard: {
+            /**
+             * Format: date-time
+             * @description When it was rejected.
+             */
+            at: string;
+            /** @description The ID as the reader reported it. An asterisk replaces each character except the last quarter, and at most four are shown. */
+            maskedId: string;
+            /** @description The reason. */
+            why: string;
         };
         /** @description An OCPP charging station to remove. */
         RemoveChargerRequest: {

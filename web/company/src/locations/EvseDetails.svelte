@@ -60,6 +60,11 @@
         <dt>{$t('error')}</dt>
         <dd class="bad">{visible(errors.join('; '))}</dd>
       {/if}
+      {#if charger.rejectedCard}
+        {@const { maskedId, at, why } = charger.rejectedCard}
+        <dt>{$t('rejectedCard')}</dt>
+        <dd>{visible(maskedId)}, {$when(at, 'minute')}: <span lang="en">{visible(why)}</span></dd>
+      {/if}
       {#if charger.firmwareUpdate}
         {@const { status, at } = charger.firmwareUpdate}
         <dt>{$t('update.status')}</dt>

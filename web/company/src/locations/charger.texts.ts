@@ -67,6 +67,7 @@ export const t = texts({
   model: ['Model', 'Modelo'],
   firmware: ['Firmware', 'Firmware'],
   protocol: ['Protocol', 'Protocolo'],
+  rejectedCard: ['Last rejected card', 'Último cartão recusado'],
   lastMessage: ['Last message', 'Última mensagem'],
   never: ['Never connected', 'Nunca se conectou'],
   error: ['Reported error', 'Erro informado'],
