@@ -32,7 +32,7 @@ internal sealed record DriverAppService(
         routes.Own<AppCardChoice>("/cards/blocked", (driver, card) => Block(driver.Car, card));
         routes.Own<AppNewReport>("/reports", (driver, report) => Reports.Add(driver.Car, report));
         routes.Own<AppSubscription>(
-            "/subscriptions", (driver, wanted) => Subscriptions.Add(driver.Car, wanted));
+            "/subscriptions", (driver, wanted) => Push.Subscribe(driver.Car, wanted));
         routes.Own<AppEndpoint>("/subscriptions/removed", (driver, unwanted) =>
         {
             Subscriptions.Remove(driver.Car, unwanted.Endpoint);

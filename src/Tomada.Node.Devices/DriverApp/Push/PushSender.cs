@@ -173,6 +173,23 @@ internal sealed partial class PushSender(
         return Due.Done;
     }
 
+    /// <summary>Stores a subscription, and logs the host if its push service is not allowed.
+    /// </summary>
+    public AppRejection? Subscribe(string driver, AppSubscription wanted)
+    {
+        AppRejection? rejection = subscriptions.Add(driver, wanted);
+
+        // All hosts share one bucket, because a driver can choose any.
+        if (settings.Current.Push.Enabled && !settings.Current.Push.Allows(wanted.Endpoint)
+            && Uri.TryCreate(wanted.Endpoint, UriKind.Absolute, out Uri? url)
+            && _logs.TryTake(nameof(Subscribe)))
+        {
+            LogRejected(logger, url.IdnHost);
+        }
+
+        return rejection;
+    }
+
     /// <summary>Returns the service's status if it responded, and its Retry-After.</summary>
     private async Task<(HttpStatusCode? Status, TimeSpan? RetryAfter)> SendAsync(
         HttpMessageHandler handler, AppNotification text, AppSubscription to, CancellationToken ct)
@@ -238,6 +255,12 @@ internal sealed partial class PushSender(
         Message = "Dropped a notification that {Host} did not accept (HTTP status: {Status}). "
             + "Check this node's internet access and its support contact.")]
     private static partial void LogDropped(ILogger logger, string host, string status);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Rejected a subscription at the push service {Host}, which is not allowed. If "
+            + "drivers' browsers use it, list it in POST /control/v1/driver-app/push-services.")]
+    private static partial void LogRejected(ILogger logger, string host);
 
     private sealed record Client(HttpMessageHandler Handler, SemaphoreSlim Senders);
 
