@@ -3,6 +3,7 @@ using System.Text.Json;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Keys;
+using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Proofs;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -35,6 +36,19 @@ public sealed class LogTests(OneCompany company)
         byte[] other = [.. proof.Extra![..^1], 0xFF];
         Assert.False(proof.TryVerify(
             MerkleTree.LeafHash(other), await PolicyAsync(), Ed25519.Verify, out _, out _));
+    }
+
+    [Fact]
+    public async Task An_entry_bundle_is_compressed_on_request()
+    {
+        await using PublicApiHost host = await company.StartHostAsync(AddressRate.Default);
+        using HttpClient http = new();
+        http.DefaultRequestHeaders.AcceptEncoding.ParseAdd("gzip");
+        using HttpResponseMessage bundle = await http.GetAsync(
+            new Uri($"http://{host.Endpoint}/tile/entries/000.p/2"),
+            TestContext.Current.CancellationToken);
+        Assert.Equal(HttpStatusCode.OK, bundle.StatusCode);
+        Assert.Equal(["gzip"], bundle.Content.Headers.ContentEncoding);
     }
 
     [Fact]

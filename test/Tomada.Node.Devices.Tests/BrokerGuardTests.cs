@@ -33,6 +33,26 @@ public class BrokerGuardTests
         await heard.Once.WaitAsync(Stop);
     }
 
+    [Theory]
+    [InlineData("mqttv3.1 mqtt", "mqtt")]
+    [InlineData("mqttv3.1", "mqttv3.1")]
+    [InlineData("", null)]
+    public async Task A_WebSocket_gets_a_subprotocol_that_it_offered(string offered, string? chosen)
+    {
+        await using BrokerWorld world = await BrokerWorld.StartAsync();
+        IPEndPoint at = world.Broker.WebSocketEndPoint!;
+        using ClientWebSocket web = new();
+        Array.ForEach(
+            offered.Split(' ', StringSplitOptions.RemoveEmptyEntries), web.Options.AddSubProtocol);
+        await web.ConnectAsync(new Uri($"ws://{at}/mqtt"), Stop);
+        Assert.Equal(chosen, web.SubProtocol);
+
+        using HttpClient http = new();
+        using HttpResponseMessage negotiation =
+            await http.PostAsync(new Uri($"http://{at}/mqtt/negotiate"), null, Stop);
+        Assert.Equal(HttpStatusCode.NotFound, negotiation.StatusCode);
+    }
+
     [Fact]
     public async Task A_half_sent_publish_after_a_login_without_keep_alive_ends_as_well()
     {

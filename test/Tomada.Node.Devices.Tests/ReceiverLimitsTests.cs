@@ -23,6 +23,7 @@ public class ReceiverLimitsTests
         Assert.Equal(BrokerLimits.ReceiveMax, car.Answer.ReceiveMaximum);
         Assert.Equal((uint)BrokerLimits.PacketMax, car.Answer.MaximumPacketSize);
         Assert.Equal(MqttQualityOfServiceLevel.ExactlyOnce, car.Answer.MaximumQoS);
+        Assert.False(car.Answer.SubscriptionIdentifiersAvailable);
     }
 
     [Fact]
@@ -112,10 +113,12 @@ public class ReceiverLimitsTests
         login.Username = device.User;
         login.Password = System.Text.Encoding.ASCII.GetBytes(secret);
         login.RequestProblemInformation = true;
+        login.SessionExpiryInterval = 3_600;
         await car.SendPacketAsync(login, Stop);
+        MqttConnAckPacket ack =
+            Assert.IsType<MqttConnAckPacket>(await car.ReceivePacketAsync(Stop));
         Assert.Equal(
-            MqttConnectReasonCode.Success,
-            Assert.IsType<MqttConnAckPacket>(await car.ReceivePacketAsync(Stop)).ReasonCode);
+            (MqttConnectReasonCode.Success, 1u), (ack.ReasonCode, ack.SessionExpiryInterval));
         await car.SendPacketAsync(
             new MqttSubscribePacket
             {

@@ -121,10 +121,13 @@ internal static class MirrorCommands
         CancellationToken stop)
     {
         string text = url.AbsoluteUri;
-        using HttpClient http = new()
+        using SocketsHttpHandler handler =
+            new() { AutomaticDecompression = System.Net.DecompressionMethods.GZip };
+        using HttpClient http = new(handler, disposeHandler: false)
         {
             BaseAddress = new Uri(text.EndsWith('/') ? text : text + "/"),
             Timeout = s_timeout,
+            MaxResponseContentBufferSize = TileId.WidthMax * (2 + TreeLimits.EntryBytesMax),
         };
         http.DefaultRequestHeaders.Authorization = token is null ? null : new("Bearer", token);
         HttpLog log = new(http, TimeProvider.System);

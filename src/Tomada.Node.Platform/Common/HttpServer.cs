@@ -40,6 +40,7 @@ internal static class HttpServer
         builder.Services.AddResponseCompression(pages => pages.MimeTypes =
         [
             .. ResponseCompressionDefaults.MimeTypes, "image/svg+xml", "application/manifest+json",
+            "application/octet-stream",
         ]);
         // Only files and public lists are compressed, and they contain no secrets.
         builder.Services.Configure<ResponseCompressionOptions>(all => all.EnableForHttps = true);

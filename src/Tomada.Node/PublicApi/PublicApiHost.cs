@@ -128,7 +128,8 @@ public sealed class PublicApiHost : IAsyncDisposable
     }
 
     private static bool IsLongList(HttpContext context) =>
-        context.Request.Path.Value is "/v1/locations" or "/v1/statuses" or "/v1/tariffs";
+        context.Request.Path.Value is "/v1/locations" or "/v1/statuses" or "/v1/tariffs"
+        || context.Request.Path.StartsWithSegments("/tile/entries");
 
     private static void UsePagePolicy(
         WebApplication application, LedgerClient ledger, PageOrigin? tiles)

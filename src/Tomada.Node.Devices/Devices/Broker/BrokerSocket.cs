@@ -33,7 +33,21 @@ internal static class BrokerSocket
             new HttpConnectionDispatcherOptions
             {
                 Transports = HttpTransportType.WebSockets,
-                WebSockets = { SubProtocolSelector = _ => "mqtt" },
+                WebSockets = { SubProtocolSelector = ChooseSubprotocol },
             },
-            configure);
+            configure).Add(HideNegotiation);
+
+    /// <summary>A client must close the connection if it did not offer the chosen one.</summary>
+    private static string ChooseSubprotocol(IList<string> offered) => offered.Contains("mqtt")
+        ? "mqtt"
+        : offered.FirstOrDefault(each => each.StartsWith("mqttv", StringComparison.Ordinal))!;
+
+    /// <summary>The library adds a route for SignalR, which allocates a connection.</summary>
+    private static void HideNegotiation(EndpointBuilder endpoint)
+    {
+        if (endpoint is RouteEndpointBuilder { RoutePattern.RawText: Path + "/negotiate" })
+        {
+            endpoint.RequestDelegate = context => TypedResults.NotFound().ExecuteAsync(context);
+        }
+    }
 }

@@ -18,6 +18,9 @@ internal sealed class DeviceSession(DeviceLogin login, string clientId, Receiver
     private MqttSessionStatus? _status;
     private int _unacked;
 
+    /// <summary>Whether the client asked for a session that outlasts the connection.</summary>
+    public bool WantsExpiry { get; init; }
+
     public DeviceAddress Device => login.Device;
 
     /// <summary>Who it is, and what it showed.</summary>

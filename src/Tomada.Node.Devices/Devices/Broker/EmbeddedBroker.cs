@@ -176,6 +176,7 @@ public sealed class EmbeddedBroker : DeviceBroker
         args.SessionItems[SessionItem] =
             new DeviceSession(login, args.ClientId, ReceiverLimits.Of(args))
             {
+                WantsExpiry = args.SessionExpiryInterval > 0,
                 Secret = login is { Device.Kind: DeviceKind.Car, By: CredentialKind.Secret }
                     ? _registry.VersionOfSecret(login.Device)
                     : null,
@@ -213,6 +214,14 @@ public sealed class EmbeddedBroker : DeviceBroker
         {
             accepted.ReceiveMaximum = BrokerLimits.ReceiveMax;
             accepted.MaximumPacketSize = BrokerLimits.PacketMax;
+            accepted.SubscriptionIdentifiersAvailable = false;
+            accepted.SharedSubscriptionAvailable = false;
+
+            // No session is kept. The library cannot write 0, and silence would grant the request.
+            accepted.SessionExpiryInterval =
+                args.SessionItems?[SessionItem] is DeviceSession { WantsExpiry: true }
+                    ? 1u
+                    : 0;
         }
 
         return Task.CompletedTask;

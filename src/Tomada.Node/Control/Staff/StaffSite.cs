@@ -61,13 +61,16 @@ internal sealed class StaffSite(StaffConfig? config)
     }
 
     /// <summary>
-    /// Returns the name of a cookie. It includes the port, because browsers send a cookie to every
-    /// port of a host and several nodes can share a machine. The prefix stops sibling domains from
-    /// setting it.
+    /// Returns the name of a cookie. It includes the port that the browser uses, because browsers
+    /// send a cookie to every port of a host, and tunnels to several nodes can share one. The
+    /// prefix stops sibling domains from setting it.
     /// </summary>
-    public string CookieName(HttpContext context, string kind = "staff") =>
-        (IsHttps(context.Request) ? "__Host-" : "")
-        + $"tomada-{kind}-{(IsAtUrl(context.Request) ? _url!.Port : context.Connection.LocalPort)}";
+    public string CookieName(HttpContext context, string kind = "staff")
+    {
+        int port = context.Request.Host.Port
+            ?? (IsAtUrl(context.Request) ? _url!.Port : context.Connection.LocalPort);
+        return $"{(IsHttps(context.Request) ? "__Host-" : "")}tomada-{kind}-{port}";
+    }
 
     /// <summary>Returns options that hide a cookie from scripts and from other sites.</summary>
     public CookieOptions Cookie(HttpContext context, DateTimeOffset? until = null) => new()
