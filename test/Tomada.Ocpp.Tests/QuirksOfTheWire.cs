@@ -68,7 +68,7 @@ internal static class QuirksOfTheWire
             await charger.World.BookAsync(charger.Evse);
             await line.CalledAsync("ReserveNow");
             JsonObject stranger = await line.CallAsync("Authorize", """{"idTag":"CARD"}""");
-            Assert.Equal("Invalid", stranger["idTagInfo"]!["status"]!.GetValue<string>());
+            Assert.Equal("Blocked", stranger["idTagInfo"]!["status"]!.GetValue<string>());
         }),
         Quirks.Row(16, "names no subprotocol", async charger =>
         {
