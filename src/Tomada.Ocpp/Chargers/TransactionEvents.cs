@@ -278,8 +278,13 @@ internal sealed class TransactionEvents(
     /// </summary>
     private bool IsHalted(OcppTransaction transaction, TransactionEvent next) => !next.IsCharging
         && (transaction.IsHalted || next.IsStopTrigger
-            || (flow.Orders.IsStopping(transaction.Number)
+            || (flow.Orders.IsStopping(transaction.Number) && !WasQueued(transaction, next)
                 && next.ChargingState is "EVConnected" or "Idle" or "SuspendedEVSE"));
+
+    /// <summary>An event from an outage is no response to a request to stop.</summary>
+    private bool WasQueued(OcppTransaction transaction, TransactionEvent next) => next.IsOffline
+        || transaction.Clock?.TimeOf(next.At, parts.Wall.GetUtcNow())
+            < parts.Contact.ConnectedAt - OcppLimits.ClockSlack;
 
     /// <summary>Returns the EVSE number that was named, or else the only possible one.</summary>
     private int? EvseOf(PendingTransaction pending)

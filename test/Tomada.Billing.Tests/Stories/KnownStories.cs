@@ -73,6 +73,18 @@ internal static class KnownStories
             {
                 Times = new() { [LosesLink] = 205 },
             }),
+        ["a queued pause is not the response to a later request to stop"] = Tell(
+            Protocol.Ocpp201,
+            Create([], LosesLink, CardBlockedAfter) with
+            {
+                Visits =
+                [
+                    new(1, 1, 0, [s_charging, s_declining, new(Use.Withheld, 160)], 0),
+                    new(2, 2, 130, [s_charging with { Wh = 900 }], 0),
+                ],
+                Times = new() { [LosesLink] = 75 },
+                Delay = 120,
+            }),
         ["the next car does not continue the parking of one that left silently"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),
