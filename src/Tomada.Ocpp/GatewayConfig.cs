@@ -20,7 +20,8 @@ public sealed record TlsFiles(string Certificate, string Key)
 /// <param name="Location">The location.</param>
 /// <param name="LimitW">The limit, in W.</param>
 /// <param name="VoltageV">The grid voltage from phase to neutral, which converts W to A.</param>
-/// <param name="PhaseA">The limit of each phase, in A. Null: a third of the power.</param>
+/// <param name="PhaseA">The limit of each phase, in A. Null: a third of the power, or the
+/// lowest charging current.</param>
 public sealed record PowerLimit(LocationId Location, int LimitW, int VoltageV, int? PhaseA = null)
 {
     public static Codec<PowerLimit> Codec { get; } = RecordCodec<PowerLimit>.Part()
@@ -31,7 +32,9 @@ public sealed record PowerLimit(LocationId Location, int LimitW, int VoltageV, i
         .OptionalValue(4, "phaseA", x => x.PhaseA, Codecs.Int(0, ManagementLimits.PhaseLimitMaxA));
 
     /// <summary>The highest <see cref="PhaseLoad"/> that a phase may have.</summary>
-    public long LoadMax => (long?)PhaseA * VoltageV * PhaseLoad.Phases ?? LimitW;
+    /// <remarks>No fuse is too weak for the lowest charging current.</remarks>
+    public long LoadMax => (long?)PhaseA * VoltageV * PhaseLoad.Phases
+        ?? Math.Max(LimitW, ChargerPower.AcCurrentMinA * VoltageV * PhaseLoad.Phases);
 }
 
 /// <summary>The file of a gateway: <c>gateway.json</c>. Chargers may be added while it runs.

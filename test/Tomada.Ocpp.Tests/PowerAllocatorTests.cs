@@ -106,7 +106,7 @@ public class PowerAllocatorTests
             Random random = new(seed);
             PowerLimit limit =
                 Limit(random.Next(90_000), random.Next(2) == 0 ? random.Next(100) : null);
-            decimal mostW = limit.PhaseA * 230m ?? limit.LimitW / 3m;
+            decimal mostW = limit.PhaseA * 230m ?? Math.Max(limit.LimitW / 3m, 6 * 230m);
 
             // The real phase of each station; 0 for a three-phase one. Only some are known.
             int[] wired = [.. Enumerable.Range(0, random.Next(1, 7)).Select(_ => random.Next(4))];

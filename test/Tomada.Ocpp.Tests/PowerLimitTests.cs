@@ -113,6 +113,39 @@ public class PowerLimitTests
 
         PowerLimitAnswer shown = LocationPower.Read(world.Folder)[0];
         Assert.Equal((5_750, 5_750), (shown.PhaseLimitW, shown.PhaseAllowedW));
+
+        // A third of this is less than any car can take.
+        await LocationPower.SetAsync(world.Folder, new(location, 3_700), world.Ledger.State, Ct);
+        await SharesAsync(world, 6 * 230);
+    }
+
+    [Fact]
+    public async Task A_station_with_both_units_gets_amperes_only_for_a_limit_in_amperes()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(patience: Quick);
+        PutEvse evse = world.Ledger.State.Evses[GatewayWorld.Evse].Published;
+        Connector three = new(1, ConnectorStandard.Iec62196T2, PowerType.Ac3Phase, 22_000);
+        world.Ledger.Submit(evse with { Connectors = [three] });
+        JsonObject units = new()
+        {
+            ["key"] = "ChargingScheduleAllowedChargingRateUnit",
+            ["value"] = "Current,Power",
+        };
+        await using SpokenCharger charger = await SpokenCharger.ConnectAsync(
+            world, "ocpp1.6", (action, _) => action == "GetConfiguration"
+                ? new JsonObject { ["configurationKey"] = new JsonArray(units.DeepClone()) }
+                : Status("Accepted"));
+        await charger.BootAsync();
+
+        string location = $"{evse.Location}";
+        await LocationPower.SetAsync(world.Folder, new(location, 11_040), world.Ledger.State, Ct);
+        await SharesAsync(world, 11_040);
+        Assert.False(PowerState.Read(world.ChargerFolder).IsAmperes);
+
+        await LocationPower.SetAsync(
+            world.Folder, new(location, 11_040, PhaseA: 16), world.Ledger.State, Ct);
+        await Eventually.UntilAsync(() => PowerState.Read(world.ChargerFolder)
+            is { IsAmperes: true, IsConfirmed: true, HeldW: 11_040 });
     }
 
     private static async Task FreeAsync(GatewayWorld world)

@@ -26,7 +26,7 @@ public sealed record PowerState(
 internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> wantsPower)
 {
     /// <summary>IEC 61851 cannot signal a lower current to a car.</summary>
-    private const int AcCurrentMinA = 6;
+    public const int AcCurrentMinA = 6;
 
     /// <summary>A DC station may apply amperes to its output, at up to this voltage.</summary>
     private const int DcVoltageMaxV = 1_000;
@@ -38,6 +38,7 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
     private long? _failedAt;
     private int _boots;
     private int _isSending;
+    private volatile bool _hasAskedForAmperes;
 
     public string Charger => parts.Config.Id;
 
@@ -62,9 +63,9 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
 
     private int Phases => parts.Config.Phases ?? ThreePhases;
 
-    public PowerUser Describe(int voltageV)
+    public PowerUser Describe(PowerLimit limit)
     {
-        PowerState state = _state;
+        (PowerState state, int voltageV) = (_state, limit.VoltageV);
         ChargerEvse[] busy = [.. parts.Config.Evses.Where(wantsPower)];
         long maxW = parts.Config.PowerMaxW;
 
@@ -75,7 +76,7 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         return new PowerUser(
             maxW, state.IsPerEvse ? maxW : busy.Sum(each => (long)each.PowerMaxW), busy.Length,
             (minW + stepW - 1) / stepW * stepW, stepW, Math.Min(state.HeldW ?? maxW, maxW),
-            state.IsConfirmed, IsControllable)
+            state.IsConfirmed && !MayChangeUnit(limit), IsControllable)
         {
             Load = PhaseLoad.Of(parts.Config, state),
         };
@@ -106,9 +107,15 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
 
     /// <summary>Sends a limit. If that fails, the station is not controllable for a while.
     /// </summary>
-    public Task LimitAsync(long limitW, int voltageV) => SendAloneAsync(async () =>
+    public Task LimitAsync(long limitW, PowerLimit limit) => SendAloneAsync(async () =>
     {
-        bool? isAmperes = _state.IsAmperes ?? await ReadUnitAsync().ConfigureAwait(false);
+        (bool? isAmperes, int voltageV) = (_state.IsAmperes, limit.VoltageV);
+        if (isAmperes is null || MayChangeUnit(limit))
+        {
+            _hasAskedForAmperes = PrefersAmperes(limit);
+            isAmperes = await ReadUnitAsync(_hasAskedForAmperes).ConfigureAwait(false) ?? isAmperes;
+        }
+
         bool[] units = isAmperes is { } known ? [known] : [false, true];
         bool[] scopes = _state.IsPerEvse ? [true] : [false, true];
         CallEnd end = CallEnd.None("no profile was sent");
@@ -176,8 +183,18 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         }
     }
 
+    /// <summary>
+    /// Only amperes are certain to limit a single-phase car at a three-phase station. A limit in
+    /// watts alone stays in watts, because its voltage may be just the default.
+    /// </summary>
+    private bool PrefersAmperes(PowerLimit limit) =>
+        limit.PhaseA is not null && Phases == ThreePhases && parts.Config.PhaseMaxW is null;
+
+    private bool MayChangeUnit(PowerLimit limit) =>
+        _state.IsAmperes == false && PrefersAmperes(limit) && !_hasAskedForAmperes;
+
     /// <summary>Returns whether to send amperes, or null if the station reports no unit.</summary>
-    private async Task<bool?> ReadUnitAsync()
+    private async Task<bool?> ReadUnitAsync(bool prefersAmperes)
     {
         IOcppManagement? used = null;
         CallEnd end = await parts.TellAsync(
@@ -191,8 +208,7 @@ internal sealed class ChargerPower(ChargerParts parts, Func<ChargerEvse, bool> w
         bool takesAmperes = units.Any(each => each is "CURRENT" or "A");
         if (units.Any(each => each is "POWER" or "W"))
         {
-            // Only amperes are certain to limit a single-phase car at a three-phase station.
-            return takesAmperes && Phases > 0;
+            return takesAmperes && prefersAmperes;
         }
 
         return takesAmperes ? true : null;

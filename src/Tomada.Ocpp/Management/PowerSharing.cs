@@ -33,7 +33,7 @@ internal sealed class PowerSharing(GatewayOptions options, IProgress<ChargerEven
 
     private void Step(PowerLimit limit, ChargerPower[] stations)
     {
-        PowerUser[] users = [.. stations.Select(each => each.Describe(limit.VoltageV))];
+        PowerUser[] users = [.. stations.Select(each => each.Describe(limit))];
         ImmutableArray<PowerChange> changes = PowerAllocator.NextChanges(limit, users);
         if (!changes.IsEmpty)
         {
@@ -65,10 +65,10 @@ internal sealed class PowerSharing(GatewayOptions options, IProgress<ChargerEven
         ImmutableArray<PowerChange> changes)
     {
         await Task.WhenAll(changes.Select(
-            each => stations[each.Index].LimitAsync(each.LimitW, limit.VoltageV)))
+            each => stations[each.Index].LimitAsync(each.LimitW, limit)))
             .ConfigureAwait(false);
         if (changes.Any(each => users[each.Index].Cars > 0
-            && stations[each.Index].Describe(limit.VoltageV).HeldW < users[each.Index].HeldW))
+            && stations[each.Index].Describe(limit).HeldW < users[each.Index].HeldW))
         {
             await Task.Delay(options.Patience.PowerSettles, options.Wall).ConfigureAwait(false);
         }

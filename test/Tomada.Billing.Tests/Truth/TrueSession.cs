@@ -120,6 +120,11 @@ internal sealed record TrueSession(
         || all.Any(other => other != this && other.Visit.Evse == Visit.Evse
             && other.Reach.From < Reach.Until && Reach.From < other.Reach.Until);
 
+    /// <summary>Returns whether its last message can show an energy. A stop may be lost.</summary>
+    public bool MayEndWith(long wh) => Episode.Has(LosesStop)
+        ? Enumerable.Range(0, Visit.Phases.Length + 1).Any(count => Visit.WhAfter(count) == wh)
+        : Visit.Wh == wh;
+
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
         + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven}, {Prices})";

@@ -32,6 +32,7 @@ public class ChargePeriodTests
     [InlineData(10, 0, "0 ENERGY=1; 30 ENERGY=3", "0:2500 30:7500")]
     [InlineData(10, 0, "0 ENERGY=4000; 30 ENERGY=6000", "0:4000 30:6000")]
     [InlineData(10_000, 0, "0 ENERGY=4; 30 ENERGY=6", "0:4000 30:6000")]
+    [InlineData(10_000, 0, "1 ENERGY=4; 30 ENERGY=6", "0:4000 30:6000")]
     [InlineData(10, 0, "1 ENERGY=0.004; 30 ENERGY=0.006", "0:4000 30:6000")]
     [InlineData(10, 0, "0 TIME=0.25; 15 TIME=0.75", "0:2500 15:7500")]
     [InlineData(10, 0, "0 ENERGY=4; 30 TIME=0.5", "0:4000U 30:6000")]

@@ -87,6 +87,7 @@ public sealed class CardListTests : IAsyncDisposable
     [InlineData("00036130027152843268", "reversed,decimal,zero-padded", 1)]
     [InlineData("04B1C2D3E4F5", "six-bytes", 2)]
     [InlineData(Caio, "reversed", 2)]
+    [InlineData("13042075220942080", "decimal,zero-padded", 0)]
     [InlineData("00000000", "decimal,zero-padded", 0)]
     public async Task A_readers_ID_finds_every_card_that_it_can_mean(
         string id, string reader, int count)

@@ -22,7 +22,8 @@ internal static class ChargePeriods
 
         // Periods that begin late may be samples, whose sum can be a thousandth by chance.
         bool isInWh = sum > 0
-            && charge.Periods[0].From <= charge.Start.AddSeconds(1)
+            && (charge.Periods[0].From <= charge.Start.AddSeconds(1)
+                || charge.Kwh * WhPerKwh > DeviceLimits.EnergyWhMax)
             && Math.Abs(charge.Kwh - (sum * WhPerKwh)) <= charge.Kwh / 100;
         return (long)Math.Round(
             isInWh ? charge.Kwh : charge.Kwh * WhPerKwh, MidpointRounding.AwayFromZero);

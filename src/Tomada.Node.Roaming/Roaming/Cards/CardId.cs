@@ -73,7 +73,8 @@ internal static partial class CardId
         IEnumerable<string> all = reader.HasFlag(CardReader.ZeroPadded) ? Unpadded(id) : [id];
         if (reader.HasFlag(CardReader.AsDecimal))
         {
-            all = all.Select(FromDecimal).OfType<string>();
+            // The last zeros of a number are digits, not padding.
+            all = FromDecimal(id) is { } number ? [number] : [];
         }
 
         if ((reader & (CardReader.AsDecimal | CardReader.NoLeadingZeros)) != CardReader.None)
