@@ -15,7 +15,7 @@ internal static class CommandLine
         if (parsed.Errors.Count > 0)
         {
             await Console.Error.WriteLineAsync(
-                $"tomada: {MissingValue(parsed) ?? OneLine(parsed)} "
+                $"tomada: {MissingValue(parsed) ?? WrongNumber(parsed) ?? OneLine(parsed)} "
                 + $"See 'tomada{Words(parsed.CommandResult)} --help'.");
             return ExitCodes.Usage;
         }
@@ -69,6 +69,20 @@ internal static class CommandLine
         return string.Join(
             ' ', message.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
     }
+
+    /// <summary>The parser's own message names a .NET type.</summary>
+    private static string? WrongNumber(ParseResult parsed) => (
+        from error in parsed.Errors
+        where error.Message.Contains("System.", StringComparison.Ordinal)
+        let given = (error.SymbolResult as OptionResult)
+            ?? error.SymbolResult?.Parent as OptionResult
+        where given is { Tokens.Count: 1 }
+        let type = Nullable.GetUnderlyingType(given.Option.ValueType) ?? given.Option.ValueType
+        where type == typeof(int) || type == typeof(long) || type == typeof(decimal)
+            || type == typeof(double)
+        let kind = type == typeof(int) || type == typeof(long) ? "a whole number" : "a number"
+        select $"Option '{given.Option.Name}' needs {kind}, not '{given.Tokens[0].Value}'.")
+        .FirstOrDefault();
 
     /// <summary>Finds an option that took the next option as its value.</summary>
     private static string? MissingValue(ParseResult parsed) => (

@@ -90,6 +90,11 @@ internal static class ProblemCommands
                 TextLayout.WriteLine($"Resolved problem {number} ({problem.Kind} {problem.Key}).");
             }
 
+            if (parsed.GetRequiredValue(action) == "separate")
+            {
+                TextLayout.WriteLine("Find the new session with 'tomada session list --review'.");
+            }
+
             return ExitCodes.Passed;
         });
         return command;

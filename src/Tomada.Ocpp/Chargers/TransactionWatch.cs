@@ -158,10 +158,11 @@ internal sealed class TransactionWatch(
         bool? isThere = status?.HeardAt >= Contact.ConnectedAt ? IsCarThere(ended, status) : null;
         if (isThere == false)
         {
-            // After an outage, only a status with a past timestamp shows when the car left.
-            // The next driver's attempt and the response to a request do not show it either.
+            // The next driver's attempt and the response to a request do not show when the car
+            // left. Neither does a past timestamp, because the clock may have been set back.
             bool isExact = !status!.IsOccupied && (clock.IsLate(status.Since)
-                || (known >= Contact.ConnectedAt && !flow.Orders.WasAsked(status)));
+                ? status.Since < known
+                : known >= Contact.ConnectedAt && !flow.Orders.WasAsked(status));
             flow.Leave(ended, known is not null && isExact ? status.Since : known);
         }
         else if (Now - known > OcppLimits.ParkingSilenceMax

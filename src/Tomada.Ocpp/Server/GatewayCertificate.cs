@@ -103,7 +103,8 @@ internal sealed class GatewayCertificate
             or ArgumentException)
         {
             throw new GatewayConfigException(
-                $"tls: cannot load the certificate: {wrong.Message} Check both PEM files.");
+                $"tls: cannot load the certificate: {wrong.Message} Check that {_keyFile} has the "
+                + $"key of the first certificate in {_chainFile}.");
         }
     }
 

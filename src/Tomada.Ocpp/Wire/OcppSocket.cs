@@ -1,4 +1,5 @@
 using System.Net.WebSockets;
+using Microsoft.AspNetCore.Connections;
 
 namespace Tomada.Ocpp;
 
@@ -71,5 +72,5 @@ internal sealed class OcppSocket(WebSocket socket) : IDisposable
 
     private static bool IsGone(Exception failed) => failed
         is WebSocketException or IOException or ObjectDisposedException
-            or InvalidOperationException;
+            or InvalidOperationException or ConnectionAbortedException;
 }

@@ -85,6 +85,15 @@ internal static class KnownStories
                 Times = new() { [LosesLink] = 75 },
                 Delay = 120,
             }),
+        ["a clock that is set back does not show parking during an outage"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging], LeavesSilently),
+            Create([], RegainsLink, ClockJumps) with
+            {
+                Visits = [new(2, 2, 0, [s_declining, s_charging], 0)],
+                ClockJump = -90,
+                Times = new() { [ClockJumps] = 165, [RegainsLink] = 245 },
+            }),
         ["the next car does not continue the parking of one that left silently"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),

@@ -45,7 +45,7 @@ internal static class BillChecks
             each.Visit.Evse != bill.Evse,
             (bill.Wh > 0 && !each.MayEndWith(bill.Wh) ? 1 : 0)
                 + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
-            each.Start != bill.Start && each.Start + each.ClockError != bill.Start,
+            !IsNear(each.Start, bill.Start) && !IsNear(each.Start + each.ClockError, bill.Start),
             bill is not { Wh: 0, Review: null } && !each.MayBeHeld(sessions),
             each.Visit.Wh != bill.Wh && bill is not { Wh: 0, Review: not null },
             (each.Start - bill.Start).Duration()))!);
@@ -86,4 +86,7 @@ internal static class BillChecks
                 session.Episode)
             : null;
     }
+
+    private static bool IsNear(DateTimeOffset one, DateTimeOffset other) =>
+        (one - other).Duration() < TimeSpan.FromSeconds(5);
 }

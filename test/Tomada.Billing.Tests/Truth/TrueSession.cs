@@ -58,8 +58,10 @@ internal sealed record TrueSession(
         ? Visit.Phases.SkipLast(Episode.Has(LosesReadings) ? Visit.Phases.Length : 1)
         : Visit.Phases;
 
+    /// <summary>A queued start of a clock that is ahead can look like one of this moment.</summary>
     private bool LooksLikeFailedAttempt => Metered.All(each => each.Wh == 0)
-        && (HidesTime || HidesPauses || (HidesStart && Episode.Has(CardBlockedAfter)));
+        && (HidesTime || HidesPauses || (HidesStart
+            && (Episode.Has(CardBlockedAfter) || (Story.IsOcpp && ClockError > TimeSpan.Zero))));
 
     /// <summary>
     /// Whether only a wrong clock shows the start, and so which tariff applies. A backend may also

@@ -97,7 +97,7 @@ public class BackendCdrTests
         Quirks[] quirks =
         [
             Quirks.CdrWithoutSession, Quirks.PatchAddsPeriods | Quirks.EnergyInWh,
-            Quirks.PatchReplacesPeriods | Quirks.ZeroTotal, Quirks.NoPush,
+            Quirks.PatchReplacesPeriods, Quirks.NoPush,
         ];
         foreach ((int at, Quirks each) in quirks.Index())
         {

@@ -40,9 +40,30 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await UseWrongClocksAsync();
         await NameOnlyTheUidAsync();
         await RepeatHeldCdrAsync();
-        await UseNegativePriceAsync();
         await InvalidateNextSessionAsync();
         await DelayFirstUpdateAsync();
+    }
+
+    [Theory]
+    [FullCheck]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_total_of_0_counts_once_the_backend_has_shown_prices(bool hasNegativePrice)
+    {
+        await BillAsync(With(Cdr(-2, 1), ("total_cost", Cost(0))));
+        JsonObject tariff = With(_world.Cpo.Tariffs.Find("STANDARD")!, ("id", "SPOT"));
+        foreach (decimal price in (decimal[])[hasNegativePrice ? -0.1m : 0.2m, 0.1m])
+        {
+            tariff["elements"]![0]!["price_components"]![0]!["price"] = price;
+            (await _world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
+        }
+
+        await (hasNegativePrice ? Task.CompletedTask : BillAsync(Cdr(-4, 2)));
+        await PostAsync(With(Cdr(-6, 3), ("total_cost", Cost(0))));
+
+        Assert.Contains(
+            "asks for 0.00 BRL", (await _world.WaitForAsync(3_000, CpoState.Held)).Review,
+            StringComparison.Ordinal);
     }
 
     private static JsonObject With(JsonObject json, params (string Name, JsonNode? Value)[] changes)
@@ -213,21 +234,6 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
                 ("total_energy", 0)),
             "ACTIVE");
         Assert.Equal(sessions, _world.Sessions.Count);
-    }
-
-    private async Task UseNegativePriceAsync()
-    {
-        await BillAsync(With(Cdr(-46, 17), ("total_cost", Cost(0))));
-        JsonObject tariff = With(_world.Cpo.Tariffs.Find("STANDARD")!, ("id", "SPOT"));
-        tariff["elements"]![0]!["price_components"]![0]!["price"] = -0.1m;
-        (await _world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
-        await PostAsync(With(Cdr(-48, 18), ("total_cost", Cost(0))));
-        await _world.WaitForAsync(18_000, CpoState.Held);
-
-        tariff["elements"]![0]!["price_components"]![0]!["price"] = 0.1m;
-        (await _world.Cpo.PutTariffAsync(tariff)).EnsureSuccess();
-        await PostAsync(With(Cdr(-50, 19), ("total_cost", Cost(0))));
-        await _world.WaitForAsync(19_000, CpoState.Held);
     }
 
     private JsonObject Cdr(

@@ -262,12 +262,11 @@ internal sealed class ChargeIntake(
             return await ReplaceAsync(charge, billed, evse, ct);
         }
 
-        // Some backends never name a price. A total of 0 can also be a refund, or the result of a
-        // negative price that the ledger lacks.
+        // Some backends never name a price, but a correction to 0 may be a refund.
         BackendTotal left = billed.Left!;
         bool isUnpriced = left.Amount == 0 && !isCorrection
             && !context.Database.Read(
-                db => NegativePrices.MayApply(db, stored.Connection, charge.Start));
+                db => PricingBackends.Has(db, stored.Connection, context.Clock.GetUtcNow()));
         CdrTerms terms = new(
             isUnpriced ? null : left.ToMoney(), left.AfterTaxes is null,
             IsBinding: isCorrection || charge.MayRepeat || left != given.Total,

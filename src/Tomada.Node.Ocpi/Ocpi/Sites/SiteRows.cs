@@ -87,8 +87,8 @@ internal sealed class SiteRows(CompanyId company)
         CREATE INDEX site_tariffs_deleted ON site_tariffs (name) WHERE json = '';
         """,
         """
-        -- When a connection last replaced a tariff with a price below zero.
-        CREATE TABLE site_negative_prices (connection TEXT PRIMARY KEY, until INTEGER NOT NULL);
+        -- When a backend last showed that a total of 0 can be a price.
+        CREATE TABLE site_pricing (connection TEXT PRIMARY KEY, seen_at INTEGER NOT NULL);
         """,
     ]);
 

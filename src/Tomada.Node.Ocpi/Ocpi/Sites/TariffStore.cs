@@ -105,9 +105,14 @@ internal sealed class TariffStore(
             return;
         }
 
-        NegativePrices.Remember(db, row, context.Clock.GetUtcNow());
         SiteRows.Put(db, row);
         BackendKey key = row.Key;
+        if (context.Partners.Find(key.Connection)?.Connection is { } connection
+            && row.Versions.Any(each => BackendTariff.Of(connection, each).HadNegativePrice))
+        {
+            PricingBackends.Add(db, key.Connection, context.Clock.GetUtcNow());
+        }
+
         if (FindProblem(row) is { } text)
         {
             context.Problems.Raise(
