@@ -124,15 +124,14 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
             return;
         }
 
+        await PassMomentAsync();
         _socket = new MemorySocket(Respond);
         _line.Connect(_socket);
         await Network.Time.RunAsync(
             _hasRebooted ? CallAsync("BootNotification", Boot) : CallAsync("Heartbeat", []));
         _hasRebooted = false;
         await base.ReconnectAsync();
-
-        // The gateway orders messages by their arrival, and real ones never arrive at one instant.
-        await Network.Time.PassUntilAsync(Network.Time.Now.AddMilliseconds(1));
+        await PassMomentAsync();
         for (int evse = 1; evse <= Story.Evses; evse++)
         {
             await Network.Time.RunAsync(SendStatusAsync(evse));
@@ -164,6 +163,11 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
     protected abstract Task SendReadingAsync(TrueSession session, long registerWh, string? status);
 
     protected abstract Task SendStopAsync(TrueSession session, long registerWh, string reason);
+
+    /// <summary>The gateway orders messages by their arrival, which is never at one instant.
+    /// </summary>
+    private Task PassMomentAsync() =>
+        Network.Time.PassUntilAsync(Network.Time.Now.AddMilliseconds(1));
 
     private async Task AuthorizeAsync(string card)
     {

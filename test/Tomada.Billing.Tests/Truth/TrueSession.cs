@@ -87,9 +87,18 @@ internal sealed record TrueSession(
         ? HasOutage
         : Story.IsOcpp && Episode.Has(LosesReadings);
 
-    /// <summary>Whether power may have been withheld between two readings with energy.</summary>
+    /// <summary>
+    /// Whether power may have been withheld between two readings with energy, or a pause may have
+    /// lasted until the station returned.
+    /// </summary>
     private bool HidesCharging => HidesPauses
-        && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld));
+        && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld
+            || (each.Use == Use.Declining && Episode.Has(LosesLink) && Episode.Has(RegainsLink))));
+
+    /// <summary>A correction without IDs that overtakes its credit may be another session.
+    /// </summary>
+    private bool HidesCorrection => Episode.IsDelayed
+        && Episode.Has(CorrectsCdr) && Episode.Has(Reorders) && Episode.Has(LacksIds);
 
     /// <summary>
     /// Only a connected station shows that a car is still there, once a minute. A status just after
@@ -118,9 +127,9 @@ internal sealed record TrueSession(
 
     /// <summary>Returns whether the messages leave a doubt that a person may have to resolve.
     /// </summary>
-    public bool MayBeHeld(IEnumerable<TrueSession> all) => HidesTime || HidesStart
-        || all.Any(other => other != this && other.Visit.Evse == Visit.Evse
-            && other.Reach.From < Reach.Until && Reach.From < other.Reach.Until);
+    public bool MayBeHeld(IEnumerable<TrueSession> all) =>
+        HidesTime || HidesStart || HidesCorrection
+        || all.Any(other => other != this && (MayOverlap(other) || MayUseAuthorizationOf(other)));
 
     /// <summary>Returns whether its last message can show an energy. A stop may be lost.</summary>
     public bool MayEndWith(long wh) => Episode.Has(LosesStop)
@@ -130,6 +139,17 @@ internal sealed record TrueSession(
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
         + $"{End:HH:mm:ss}, {Visit.Wh} Wh, due {Due}, proven {Proven}, {Prices})";
+
+    private bool MayOverlap(TrueSession other) => other.Visit.Evse == Visit.Evse
+        && other.Reach.From < Reach.Until && Reach.From < other.Reach.Until;
+
+    /// <summary>
+    /// A clock that is behind leaves an authorization unused. Only a total shows whether the card's
+    /// next start used it.
+    /// </summary>
+    private bool MayUseAuthorizationOf(TrueSession other) =>
+        Episode.Has(LosesCdr) && (Episode.IsDelayed || Episode.Has(CachedCard))
+        && other.Visit.Driver == Visit.Driver && other.ClockError < TimeSpan.Zero;
 
     private long ProvenAt(Prices prices)
     {
