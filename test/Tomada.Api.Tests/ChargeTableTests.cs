@@ -56,6 +56,24 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
     }
 
     [Fact]
+    public void Blocks_that_come_back_get_their_charges()
+    {
+        AdHocBilling billing = new(OfFive(Rules.Default));
+        billing.Bill(A, B);
+        int missing = billing.World.Blocks.Count;
+        billing.Bill(A, B);
+        using HistoryIndex index = Index(billing.World.Blocks[missing..]);
+        index.CompleteCharges(billing.World.Blocks.Count);
+
+        billing.World.Blocks.ForEach(each => index.Offer(each, isPatient: true));
+        index.WaitUntilWritten();
+
+        HistoryView history = new(billing.World.State, index);
+        Assert.NotNull(history.Charges(_ => []));
+        Assert.Equal(2, Items(history, A, 1, isExport: true).Count());
+    }
+
+    [Fact]
     public void Other_companies_and_periods_cost_an_export_nothing()
     {
         AdHocBilling billing = new(OfFive(Rules.Default));

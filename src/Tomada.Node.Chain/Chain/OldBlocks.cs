@@ -112,7 +112,9 @@ internal sealed partial class OldBlocks(
     private bool HasHistory(long height)
     {
         store.History.Sync();
-        return Enum.GetValues<HistoryPart>()
+
+        // The charge table is filled from records, and needs no blocks.
+        return Enum.GetValues<HistoryPart>().Where(part => part != HistoryPart.Charges)
             .All(part => store.History.Hole(part, height) is null);
     }
 

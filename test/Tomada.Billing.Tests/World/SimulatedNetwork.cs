@@ -47,7 +47,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
 
     public SimulatedNode EmspNode { get; private set; }
 
-    /// <summary>The messages of the charging station or backend, for explaining a failure.</summary>
+    /// <summary>What the charging station or backend sent. It explains a failure.</summary>
     public List<(DateTimeOffset At, string Name, JsonNode Body)> Messages { get; } = [];
 
     public CpoService Cpo => CpoNode.Cpo;

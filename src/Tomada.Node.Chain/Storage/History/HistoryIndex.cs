@@ -154,6 +154,7 @@ public sealed class HistoryIndex : IDisposable
         {
             if (HistoryReach.TryAdd(connection, HistoryPart.Retired, heights))
             {
+                ReopenCharges(connection, heights.From);
                 foreach (RetiredRows each in retired)
                 {
                     HistoryRows.Write(connection, each);
@@ -178,6 +179,18 @@ public sealed class HistoryIndex : IDisposable
             HistoryReach.TryAdd(connection, HistoryPart.Charges, hole);
         }
     });
+
+    /// <summary>
+    /// A pruned node completes its charge table without the records that it lacks. If those come
+    /// back, the table must be filled again.
+    /// </summary>
+    private static void ReopenCharges(SqliteConnection connection, long height)
+    {
+        if (HistoryReach.Hole(connection, HistoryPart.Charges, height, height) is null)
+        {
+            connection.Execute("DELETE FROM reach WHERE part = ?1", (int)HistoryPart.Charges);
+        }
+    }
 
     private static bool IsOf(ChainStore chain, long height, Digest digest)
     {
@@ -217,6 +230,7 @@ public sealed class HistoryIndex : IDisposable
             Add(connection, blocks);
             foreach (int at in Claim(connection, HistoryPart.Retired, blocks))
             {
+                ReopenCharges(connection, blocks[at].Seal.Height);
                 HistoryRows.Write(connection, _gathered[at].Retired);
             }
 
