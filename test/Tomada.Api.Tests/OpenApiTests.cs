@@ -44,6 +44,7 @@ public sealed class OpenApiTests(OneCompany company)
     [InlineData("/v1/companies/br-abc")]
     [InlineData("/v1/governance/proposals")]
     [InlineData("/v1/locations")]
+    [InlineData("/v1/locations?limit=1&clusters=-90,-180,90,180")]
     [InlineData("/v1/statuses")]
     [InlineData("/v1/tariffs")]
     [InlineData("/v1/map")]

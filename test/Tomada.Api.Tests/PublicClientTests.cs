@@ -157,7 +157,7 @@ public sealed class PublicClientTests(OneCompany company) : IDisposable
         ["statistics"] => typeof(StatisticsAnswer),
         ["companies"] => typeof(PageAnswer<CompanyAnswer>),
         ["governance", _] => typeof(PageAnswer<ProposalAnswer>),
-        ["locations"] => typeof(PageAnswer<LocationAnswer>),
+        ["locations"] => typeof(LocationPageAnswer),
         ["tariffs"] => typeof(PageAnswer<TariffAnswer>),
         ["evidence"] => typeof(PageAnswer<EvidenceAnswer>),
         ["waiting"] => typeof(PageAnswer<WaitingAnswer>),

@@ -32,7 +32,7 @@ namespace Tomada.Api.Public;
 [JsonSerializable(typeof(ConsensusAnswer))]
 [JsonSerializable(typeof(PageAnswer<CompanyAnswer>), TypeInfoPropertyName = "CompanyPage")]
 [JsonSerializable(typeof(PageAnswer<ProposalAnswer>), TypeInfoPropertyName = "ProposalPage")]
-[JsonSerializable(typeof(PageAnswer<LocationAnswer>), TypeInfoPropertyName = "LocationPage")]
+[JsonSerializable(typeof(LocationPageAnswer))]
 [JsonSerializable(typeof(PageAnswer<PlaceAnswer>), TypeInfoPropertyName = "PlacePage")]
 [JsonSerializable(typeof(PageAnswer<EvseStatusAnswer>), TypeInfoPropertyName = "EvseStatusPage")]
 [JsonSerializable(typeof(PageAnswer<MapPlaceAnswer>), TypeInfoPropertyName = "MapPlacePage")]

@@ -36,6 +36,9 @@ public sealed record AppliedBlock(
     /// <summary>The CDRs, fees and disputes that it may have added, changed or removed.</summary>
     public ImmutableArray<ChargeId> Charges { get; init; } = [];
 
+    /// <summary>The locations and EVSEs that it published, changed or removed.</summary>
+    public ImmutableArray<LocationChange> Locations { get; init; } = [];
+
     /// <summary>Whether it has neither a transaction nor an effect of a deadline.</summary>
     public bool IsEmpty => Seal.Count == 0;
 }

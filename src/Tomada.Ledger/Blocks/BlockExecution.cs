@@ -113,6 +113,7 @@ public static class BlockExecution
             retired)
         {
             Steps = state.Work.Steps,
+            Locations = [.. LocationChange.ListIn(state)],
             Charges =
             [
                 .. state.Cdrs.Changes.Select(row => (ChargeId)row.Key),

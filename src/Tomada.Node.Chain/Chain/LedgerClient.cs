@@ -77,6 +77,12 @@ public sealed class LedgerClient
         Followers = new FollowerSignal(wall);
     }
 
+    /// <summary>
+    /// Raised for each block before <see cref="State"/> shows it. A handler delays consensus, so
+    /// it may only take notes. Anything else belongs in a <see cref="LedgerFollower"/>.
+    /// </summary>
+    internal event Action<AppliedBlock>? Publishing;
+
     /// <summary>The company whose node this is.</summary>
     public CompanyId Self { get; }
 
@@ -272,6 +278,7 @@ public sealed class LedgerClient
         }
 
         LedgerState before = State;
+        Publishing?.Invoke(block);
         MovedAtMs = _wall.MonotonicMs();
         Volatile.Write(ref _state, block.After);
         Answer(block);

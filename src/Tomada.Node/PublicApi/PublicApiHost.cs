@@ -97,6 +97,8 @@ public sealed class PublicApiHost : IAsyncDisposable
         CancellationToken stopping = application.Lifetime.ApplicationStopping;
         LongReads reads = new();
         application.Lifetime.ApplicationStopped.Register(reads.Dispose);
+        LocationCatalog locations = new(desk);
+        application.Lifetime.ApplicationStopped.Register(locations.Dispose);
         new PublicRoutes(
             desk,
             chronicle,
@@ -111,7 +113,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new PlaceEndpoints(desk, drivers?.Roads),
             new ConsensusEndpoints(desk, log, heardOf),
             new FollowEndpoints(desk, log, store, reads, follow ?? new(), wall, stopping),
-            live).Map(application);
+            new LocationEndpoints(desk, locations, live)).Map(application);
         RequestDelegate map =
             new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);

@@ -33,7 +33,7 @@ internal sealed class PublicRoutes(
     PlaceEndpoints places,
     ConsensusEndpoints consensus,
     FollowEndpoints follow,
-    LiveSources? live)
+    LocationEndpoints locations)
 {
     private const string SessionName =
         "The session id: trip/number/attempt. The slashes need no encoding.";
@@ -80,7 +80,7 @@ internal sealed class PublicRoutes(
 
     private void MapNetwork(ApiRoutes routes)
     {
-        NetworkEndpoints network = new(desk, chronicle, log, live, follow.Follower);
+        NetworkEndpoints network = new(desk, chronicle, log, follow.Follower);
         routes.Json(
             Open("/v1/network", "getNetwork", "Get the network and its fault tolerance."),
             network.Network);
@@ -89,12 +89,7 @@ internal sealed class PublicRoutes(
                 "Get each member's participation in consensus and the latency, as this node sees "
                     + "them."),
             consensus.Read);
-        routes.Json(
-            Open(
-                "/v1/locations", "listLocations",
-                "List all locations with their EVSEs, ordered by id."),
-            network.LocationsAsync);
-        routes.Json(StatusEndpoint.Route, new StatusEndpoint(desk, live).ListAsync);
+        MapLocations(routes);
         routes.Json(
             Open("/v1/tariffs", "listTariffs", "List all current tariffs, ordered by id."),
             network.Tariffs);
@@ -135,6 +130,20 @@ internal sealed class PublicRoutes(
             new("/v1/governance/proposals/{id}", "getProposal", "Get a pending membership change.",
                 DigestId),
             governance.Proposal);
+    }
+
+    private void MapLocations(ApiRoutes routes)
+    {
+        routes.Json(
+            Open("/v1/locations", "listLocations",
+                "List locations with their EVSEs. Without parameters, returns all, ordered by id.",
+                [.. LocationQuery.Parameters, LocationQuery.ClustersParameter]),
+            locations.ListAsync);
+        routes.Json(
+            Open("/v1/statuses", "listStatuses",
+                "List the current status of the EVSEs at the selected locations, ordered by id.",
+                LocationQuery.Parameters),
+            locations.ListStatusesAsync);
     }
 
     private void MapBlocks(ApiRoutes routes)

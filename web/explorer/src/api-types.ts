@@ -48,7 +48,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List all locations with their EVSEs, ordered by id. */
+        /** List locations with their EVSEs. Without parameters, returns all, ordered by id. */
         get: operations["listLocations"];
         put?: never;
         post?: never;
@@ -65,7 +65,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the current status of EVSEs, ordered by id. */
+        /** List the current status of the EVSEs at the selected locations, ordered by id. */
         get: operations["listStatuses"];
         put?: never;
         post?: never;
@@ -1308,6 +1308,16 @@ export interface components {
             factor: number;
             /** @description Whether the genesis allows a factor above 1. */
             simulated: boolean;
+        };
+        /** @description Locations that are close together. */
+        Cluster: {
+            /**
+             * Format: int32
+             * @description The number of locations.
+             */
+            count: number;
+            /** @description Their mean position. */
+            coordinates: components["schemas"]["Coordinates"];
         };
         /** @description A current or former member. */
         Company: {
@@ -3359,9 +3369,9 @@ export interface components {
             /** @description The EVSEs at the location. */
             evses: components["schemas"]["Evse"][];
         };
-        /** @description A page of a list. */
+        /** @description A page of locations. */
         LocationPage: {
-            /** @description The items, newest first unless the route specifies another order. */
+            /** @description The locations, ordered by id or by their distance from `near`. */
             items: components["schemas"]["Location"][];
             /** @description Pass this as `before` to get the next page. Null on the last page. */
             next: null | string;
@@ -3370,6 +3380,15 @@ export interface components {
              * @description The number of log entries that this node has applied.
              */
             treeSize: number;
+            /**
+             * Format: int32
+             * @description With `clusters`: the number of matching locations on all pages.
+             */
+            total?: number;
+            /** @description With `clusters`: the smallest rectangle around them, as south, west, north and east in decimal degrees. Absent if there are none. */
+            extent?: number[];
+            /** @description With `clusters`: the matching locations in that rectangle that are not on this page. */
+            clusters?: components["schemas"]["Cluster"][];
         };
         /** @description The sources of this node's map. */
         Map: {
@@ -4185,7 +4204,30 @@ export interface operations {
     };
     listLocations: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only locations in this rectangle: south,west,north,east in decimal degrees, such as -13.1,-38.6,-12.8,-38.2. */
+                bounds?: string;
+                /** @description Take the nearest locations first: latitude,longitude in decimal degrees, such as -12.97,-38.5. */
+                near?: string;
+                /** @description Only locations whose name, address, city and EVSE labels contain all of these words. Case and accents are ignored. */
+                text?: string;
+                /** @description Only locations with an EVSE that has this label, name, id or eMI3 ID. Case and punctuation are ignored. */
+                code?: string;
+                /** @description Only locations that have one of these comma-separated location ids or EVSE ids. */
+                id?: string;
+                /** @description Only locations of this CPO. */
+                company?: string;
+                /** @description Only locations with this OCPI connector type. */
+                standard?: string;
+                /** @description Only locations with a connector of at least this power. */
+                minPowerW?: number;
+                /** @description The most locations on a page. Default: no limit. */
+                limit?: number;
+                /** @description The value of `next` from the previous page. */
+                before?: string;
+                /** @description Also count the matches, and cluster those in this rectangle: south,west,north,east in decimal degrees, such as -13.1,-38.6,-12.8,-38.2. */
+                clusters?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -4208,8 +4250,26 @@ export interface operations {
     listStatuses: {
         parameters: {
             query?: {
-                /** @description Only EVSEs in this rectangle: south,west,north,east in decimal degrees, such as -13.1,-38.6,-12.8,-38.2. */
+                /** @description Only locations in this rectangle: south,west,north,east in decimal degrees, such as -13.1,-38.6,-12.8,-38.2. */
                 bounds?: string;
+                /** @description Take the nearest locations first: latitude,longitude in decimal degrees, such as -12.97,-38.5. */
+                near?: string;
+                /** @description Only locations whose name, address, city and EVSE labels contain all of these words. Case and accents are ignored. */
+                text?: string;
+                /** @description Only locations with an EVSE that has this label, name, id or eMI3 ID. Case and punctuation are ignored. */
+                code?: string;
+                /** @description Only locations that have one of these comma-separated location ids or EVSE ids. */
+                id?: string;
+                /** @description Only locations of this CPO. */
+                company?: string;
+                /** @description Only locations with this OCPI connector type. */
+                standard?: string;
+                /** @description Only locations with a connector of at least this power. */
+                minPowerW?: number;
+                /** @description The most locations on a page. Default: no limit. */
+                limit?: number;
+                /** @description The value of `next` from the previous page. */
+                before?: string;
             };
             header?: never;
             path?: never;

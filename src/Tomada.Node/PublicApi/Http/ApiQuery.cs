@@ -23,7 +23,7 @@ internal enum CursorKind
 /// </summary>
 internal sealed class ApiQuery
 {
-    private const string CursorAllowed = "the value of 'next' from the previous page";
+    public const string CursorAllowed = "the value of 'next' from the previous page";
 
     private readonly IQueryCollection _query;
 

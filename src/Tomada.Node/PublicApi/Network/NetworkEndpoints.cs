@@ -11,8 +11,7 @@ namespace Tomada.Node.PublicApi.Network;
 
 /// <summary>The network as a whole, and what may be charged at in it.</summary>
 internal sealed class NetworkEndpoints(
-    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, LiveSources? live,
-    Func<FollowerAnswer>? follower)
+    LedgerClient desk, PublicHistory chronicle, LogEndpoints log, Func<FollowerAnswer>? follower)
 {
     private const string OpenApiResource = "Tomada.Node.PublicApi.openapi.json";
     private const int ProtocolVersion = 1;
@@ -55,16 +54,6 @@ internal sealed class NetworkEndpoints(
                each.Key, each.Value.At, plan.Kind, plan.Participants.Select(one => one.Company),
                plan.Removed),
     ];
-
-    /// <summary>Sites with their EVSEs, by id; not cut.</summary>
-    public async Task<Answer<PageAnswer<LocationAnswer>>> LocationsAsync(HttpContext context)
-    {
-        _ = new ApiQuery(context);
-        LedgerState state = desk.State;
-        LiveStatus? now = await LiveStatus.LookAsync(desk.Self, live, context.RequestAborted);
-        return new PageAnswer<LocationAnswer>(
-            StationAnswers.Locations(state, now), null, state.Size);
-    }
 
     /// <summary>Price lists in force, by id; not cut.</summary>
     public Answer<PageAnswer<TariffAnswer>> Tariffs(HttpContext context)

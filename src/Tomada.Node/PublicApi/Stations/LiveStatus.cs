@@ -18,7 +18,7 @@ public sealed class LiveSources(
     TimeProvider wall)
 {
     private readonly Lock _gate = new();
-    private Task<IReadOnlyList<StationShown>>? _seen;
+    private Task<Dictionary<EvseId, EvseShown>>? _seen;
     private long _seenAt;
 
     /// <summary>The uptime with observed outages; null if none are recorded.</summary>
@@ -32,7 +32,7 @@ public sealed class LiveSources(
     /// Of this moment, or of one that is <see cref="PublicApiLimits.StationsSeenFor"/> ago at the
     /// most: strangers ask here, and must not keep the desks busy.
     /// </summary>
-    internal Task<IReadOnlyList<StationShown>> StationsAsync(CancellationToken stop)
+    internal Task<Dictionary<EvseId, EvseShown>> OwnEvsesAsync(CancellationToken stop)
     {
         lock (_gate)
         {
@@ -40,13 +40,17 @@ public sealed class LiveSources(
                 || wall.GetElapsedTime(_seenAt) >= PublicApiLimits.StationsSeenFor)
             {
                 // Others wait for the same answer: one who goes away does not take it from them.
-                _seen = stationsAsync(CancellationToken.None);
+                _seen = ReadAsync();
                 _seenAt = wall.GetTimestamp();
             }
 
             return _seen.WaitAsync(stop);
         }
     }
+
+    private async Task<Dictionary<EvseId, EvseShown>> ReadAsync() =>
+        (await stationsAsync(CancellationToken.None)).SelectMany(each => each.Evses)
+            .ToDictionary(each => each.Evse, each => each.Shown);
 }
 
 /// <summary>
@@ -66,11 +70,7 @@ internal sealed class LiveStatus
     public static async Task<LiveStatus?> LookAsync(
         CompanyId self, LiveSources? sources, CancellationToken stop) => sources is null
         ? null
-        : new LiveStatus(
-            self,
-            (await sources.StationsAsync(stop)).SelectMany(each => each.Evses)
-                .ToDictionary(each => each.Evse, each => each.Shown),
-            sources);
+        : new LiveStatus(self, await sources.OwnEvsesAsync(stop), sources);
 
     /// <summary>Puts what is seen over what the ledger says.</summary>
     public LedgerStatus Over(LedgerStatus ledger, LedgerState state, EvseId evse) =>

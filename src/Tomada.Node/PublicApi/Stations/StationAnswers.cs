@@ -40,21 +40,19 @@ internal static class StationAnswers
     }
 
     /// <param name="state">The ledger.</param>
-    /// <param name="live">What is seen beyond it; null for the ledger alone.</param>
-    public static IEnumerable<LocationAnswer> Locations(LedgerState state, LiveStatus? live)
-    {
-        ILookup<LocationId, Evse> evses =
-            state.Evses.Values.ToLookup(each => each.Published.Location);
-        return state.Locations.Values.Select(each => new LocationAnswer(
-            each.Location,
-            each.Location.Company,
-            each.Name,
-            each.Address,
-            each.City,
-            Coordinates(each.LatitudeE6, each.LongitudeE6),
-            each.TimeZone,
-            evses[each.Location].Select(evse => Evse(state, evse, live))));
-    }
+    /// <param name="place">The location.</param>
+    /// <param name="evses">Its EVSEs.</param>
+    /// <param name="live">What is seen beyond the ledger; null for the ledger alone.</param>
+    public static LocationAnswer Location(
+        LedgerState state, PutLocation place, IEnumerable<PutEvse> evses, LiveStatus? live) => new(
+        place.Location,
+        place.Location.Company,
+        place.Name,
+        place.Address,
+        place.City,
+        Coordinates(place.LatitudeE6, place.LongitudeE6),
+        place.TimeZone,
+        evses.Select(each => Evse(state, state.Evses[each.Evse], live)));
 
     public static TariffAnswer Tariff(TariffId id, Digest hash, LedgerState state)
     {
