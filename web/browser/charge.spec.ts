@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { encode } from 'uqr';
 import { plugIn } from './cable';
 import { ask, tomada } from './control';
+import { serveManyLocations } from './manyLocations';
 import { annotate } from './measure';
 import type { Company } from './network';
 import { expect, glance, test } from './test';
@@ -185,37 +186,51 @@ test('a charger is found by its number, with every fee, and a new price stops th
   await closeWithoutErrors(page, complaints);
 });
 
-test.describe('with 10,000 generated locations', () => {
+test.describe('with 50,000 generated locations', () => {
   // A service worker would hide the requests from `route`.
   test.use({ serviceWorkers: 'block' });
 
-  test('the list stays short, and the search finds one', async ({
-    page, complaints, companies: [company],
+  test('the app loads only what it shows, and keeps it for offline use', async ({
+    page, context, complaints, companies: [company],
   }) => {
-    const items = Array.from({ length: 10_000 }, (_, i) => ({
-      id: `br-aaa/p${i}`, name: `Posto ${i}`, address: `Rua ${i % 97}`, city: `Cidade ${i % 500}`,
-      coordinates: { latitude: String(-5 - (i % 100) / 5), longitude: String(-39 - i / 700) },
-      evses: [1, 2].map((n) => ({
-        id: `br-aaa/p${i}-${n}`,
-        connectors: [{ id: '1', standard: 'IEC_62196_T2', maxPowerW: 22_000, tariff: 'br-aaa/ac' }],
-      })),
-    }));
-    const statuses = items.flatMap(({ evses }) => evses.map(({ id }) => ({ id, status: 'AVAILABLE' })));
-    await page.route('**/v1/locations', (route) => route.fulfill({ json: { items } }));
-    await page.route('**/v1/statuses*', (route) => route.fulfill({ json: { items: statuses } }));
+    const requests = await serveManyLocations(page);
     await signIn(page, company, 'many');
-    await expect(page.getByRole('heading', { name: '10,000 locations' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: '50,000 locations' })).toBeVisible();
     const now = () => page.evaluate(() => performance.now());
-    annotate('driver: list of 10,000 locations', await now(), 'ms');
-    await expect(page.getByRole('button', { name: /^[\d,]+ locations/ }).first()).toBeVisible();
-    annotate('driver: map of 10,000 locations', await now(), 'ms');
+    annotate('driver: list of 50,000 locations', await now(), 'ms');
+    await expect(page.getByRole('button', { name: /^[\d,]+ locations/ }).nth(2)).toBeVisible();
+    annotate('driver: map of 50,000 locations', await now(), 'ms');
     await expect(rows(page)).toHaveCount(20);
-    await expect(rows(page).first()).toContainText('2 of 2 available');
+    await expect(rows(page).first()).toContainText('4 of 4 available');
+    const sizes = requests.map(({ query, bytes }) => `${bytes} ${String(query)}`).join('\n');
+    expect(requests.reduce((sum, { bytes }) => sum + bytes, 0), sizes).toBeLessThan(1_000_000);
+
+    await context.grantPermissions(['geolocation']);
+    await context.setGeolocation({ latitude: -22.123456, longitude: -47.654321 });
+    await button(page, 'Near me').click();
+    await expect(rows(page).first()).toContainText(/\b\d(\.\d)?\skm|\d\sm\b/);
+    expect(requests.map(({ query }) => query.get('near'))).toContain('-22.12,-47.65');
+    expect(requests.map(({ query }) => String(query)).join()).not.toMatch(/\.\d{3}/);
 
     const before = await now();
-    await page.getByRole('searchbox').fill('posto 9876');
-    await expect(rows(page)).toHaveText([/Posto 9876/]);
-    annotate('driver: search in 10,000 locations', await now() - before, 'ms');
-    expect(complaints.splice(0).filter((each) => !each.includes('Service Worker'))).toEqual([]);
+    await page.getByRole('searchbox').fill('posto 49876');
+    await expect(rows(page)).toHaveText([/Posto 49876/]);
+    annotate('driver: search in 50,000 locations', await now() - before, 'ms');
+
+    await page.goto(`${company.address}/drive#/scan`);
+    await page.getByLabel('Number on the charger').fill('31234*2');
+    await page.getByLabel('Number on the charger').press('Enter');
+    await expect(page.getByRole('link', { name: 'Posto 31234' })).toBeVisible();
+    await page.goto(`${company.address}/drive#/location/br-aaa%2Fp20002`);
+    await expect(page.getByRole('heading', { name: 'Posto 20002' })).toBeVisible();
+    expect(Math.max(...requests.map(({ bytes }) => bytes))).toBeLessThan(1_000_000);
+
+    await page.route('**/v1/**', (route) => route.abort('internetdisconnected'));
+    await page.goto(`${company.address}/drive#/map`);
+    await page.reload();
+    await page.getByRole('searchbox').fill('posto 31234');
+    await expect(rows(page)).toHaveText([/Posto 31234.*Status unknown/s]);
+    complaints.splice(0, Infinity, ...complaints.filter((each) => !each.includes('Service Worker')));
+    await closeWithoutErrors(page, complaints);
   });
 });

@@ -1,12 +1,17 @@
 // The network's locations, tariffs and companies. They are kept on the device for offline use.
+// A small network is loaded whole. Of a large one, only what the driver looks at is loaded.
 import { get, set } from 'idb-keyval';
 import { visible } from '../shared/format';
+import { idsMax, isOwnedId, type LocationQuery } from '../shared/map/locationQuery';
 import { energyPrice } from '../shared/prices';
 import { evseLabel } from '../shared/station';
 import { ChargeLimits } from './charge/limits';
-import { readCatalog, readTariffs, type Catalog, type Evse, type Location } from './node';
+import { withLocations } from './copy';
+import {
+  readCatalog, readLocations, readTariffs, type Catalog, type Evse, type Found, type Location,
+} from './node';
 
-/** Change the name when `Catalog` changes. */
+/** Change the name when a stored `Catalog` no longer fits the type. */
 const storageKey = 'tomada.drive.catalog.1';
 
 const byId = <T extends { id: string }>(items: T[] = []) =>
@@ -16,11 +21,15 @@ class Network {
   private catalog = $state.raw<Catalog>();
   private readAtMs = 0;
   private reading: Promise<void> | undefined;
+  private restoring: Promise<void> | undefined;
+  /** The ids that were looked up since the latest download, and those that are not loaded yet. */
+  private readonly needed = new Set<string>();
+  private readonly pending = new Set<string>();
   /** Why the latest download failed; null after a success. */
   error = $state.raw<unknown>(null);
-  isReading = $state(false);
 
   readonly isLoaded = $derived(this.catalog !== undefined);
+  readonly isPartial = $derived(this.catalog?.isPartial ?? false);
   readonly isRestricted = $derived(this.catalog?.isRestricted ?? false);
   readonly locations = $derived(this.catalog?.locations ?? []);
   readonly tariffs = $derived(byId(this.catalog?.tariffs));
@@ -33,16 +42,16 @@ class Network {
 
   /** Shows the stored copy at once, and keeps it up to date. Call it once. */
   start(): void {
-    const refresh = () => document.hidden || void this.read(ChargeLimits.catalogAgeMaxMs);
+    const refresh = () => document.hidden || void this.readPending();
     // Private browsing may have no IndexedDB. The app then needs a connection.
-    void this.restore().catch(() => undefined);
+    this.restoring = this.restore().catch(() => undefined);
     void this.read();
     addEventListener('online', refresh);
     document.addEventListener('visibilitychange', refresh);
     setInterval(refresh, ChargeLimits.catalogRetryMs);
   }
 
-  /** Downloads everything, unless the copy is younger than `ageMaxMs`. A failure keeps the copy. */
+  /** Downloads the catalog, unless the copy is younger than `ageMaxMs`. A failure keeps the copy. */
   read(ageMaxMs = 0): Promise<void> {
     if (Date.now() - this.readAtMs >= ageMaxMs) {
       this.reading ??= this.download();
@@ -56,11 +65,41 @@ class Network {
     this.catalog &&= { ...this.catalog, tariffs };
   }
 
+  /** Loads the locations that match, and adds them to the copy. Throws HttpError. */
+  async find(query: LocationQuery, signal?: AbortSignal): Promise<Found> {
+    const found = await readLocations(query, signal);
+    await this.restoring;
+    if (this.catalog) {
+      this.keep({ ...this.catalog, ...withLocations(this.catalog, found.locations, query.id?.split(',')) });
+    }
+    const connectors = found.locations.flatMap(({ evses }) => evses.flatMap((evse) => evse.connectors));
+    if (connectors.some(({ tariff }) => !this.tariffs.has(tariff))) {
+      void this.readTariffs().catch(() => undefined);
+    }
+    return found;
+  }
+
+  /** Loads a location or an EVSE in the background, and keeps it for offline use. */
+  need(id: string): void {
+    if (this.needed.has(id) || !isOwnedId(id)) {
+      return;
+    }
+    if (this.pending.size === 0) {
+      // One request serves all the lookups of a page.
+      setTimeout(() => void this.readPending());
+    }
+    this.needed.add(id);
+    this.pending.add(id);
+  }
+
+  /** Returns the stored location. In a reactive context, a missing one follows when it is loaded. */
   location(id: string): Location | undefined {
+    this.need(id);
     return this.locationsById.get(id);
   }
 
   evse(id: string): { evse: Evse; location: Location } | undefined {
+    this.need(id);
     return this.evses.get(id);
   }
 
@@ -92,18 +131,39 @@ class Network {
     this.catalog ??= stored;
   }
 
+  private keep(catalog: Catalog): void {
+    this.catalog = catalog;
+    void set(storageKey, catalog).catch(() => undefined);
+  }
+
+  /** Renews an old catalog, and loads the needed ids. After a failure, they stay pending. */
+  private async readPending(): Promise<void> {
+    await this.read(ChargeLimits.catalogAgeMaxMs);
+    const ids = [...this.pending]
+      .filter((id) => this.isPartial || !(this.evses.has(id) || this.locationsById.has(id)));
+    this.pending.clear();
+    try {
+      while (ids.length > 0 && this.isLoaded) {
+        await this.find({ id: ids.slice(0, idsMax).join() });
+        ids.splice(0, idsMax);
+      }
+    } catch {
+      // The stored copy serves until the next attempt.
+    }
+    ids.forEach((id) => this.pending.add(id));
+  }
+
   private async download(): Promise<void> {
     try {
-      // The caller may be an effect, which must not depend on what is read here.
-      await Promise.resolve();
-      this.isReading = true;
       const catalog = await readCatalog();
-      [this.catalog, this.error, this.readAtMs] = [catalog, null, Date.now()];
-      await set(storageKey, catalog).catch(() => undefined);
+      await this.restoring;
+      this.needed.clear();
+      this.keep({ ...catalog, ...(catalog.isPartial && this.catalog && withLocations(this.catalog, [])) });
+      [this.error, this.readAtMs] = [null, Date.now()];
     } catch (cause) {
       this.error = cause;
     } finally {
-      [this.reading, this.isReading] = [undefined, false];
+      this.reading = undefined;
     }
   }
 }

@@ -1,7 +1,8 @@
 // Reads the public API of the driver's company.
 import type { paths } from '../explorer/src/api-types';
-import { request } from '../shared/http';
-import type { Bounds, Position } from '../shared/map/geo';
+import { queryOf, request } from '../shared/http';
+import type { Position } from '../shared/map/geo';
+import { restOf, type LocationQuery, type Rest } from '../shared/map/locationQuery';
 import type { Tariff } from '../shared/prices';
 import { ChargeLimits } from './charge/limits';
 
@@ -38,11 +39,22 @@ export interface PublicTariff extends Tariff {
 
 /** What rarely changes. It has no statuses, because a stored status would be wrong. */
 export interface Catalog {
+  /** The whole network, or with `isPartial` the most recently loaded locations. */
   locations: Location[];
+  isPartial?: boolean;
+  /** The locations that were loaded by id, newest first. */
+  usedIds?: string[];
   tariffs: PublicTariff[];
   companies: { id: string; name: string }[];
   /** Whether the network hides its records from the public. */
   isRestricted?: boolean;
+}
+
+export interface Found {
+  locations: Location[];
+  /** Whether no other location matches. */
+  isComplete: boolean;
+  rest: Rest | undefined;
 }
 
 export interface EvseStatus {
@@ -76,19 +88,29 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: Item<'/v1/l
 
 export const readTariffs = (): Promise<PublicTariff[]> => list('/v1/tariffs');
 
-export async function readCatalog(): Promise<Catalog> {
-  const [locations, tariffs, companies] = await Promise.all([
-    list('/v1/locations'),
-    readTariffs(),
-    list('/v1/companies'),
-  ]);
+export async function readLocations(query: LocationQuery, signal?: AbortSignal): Promise<Found> {
+  const page = await request<Json<'/v1/locations'>>(
+    `/v1/locations${queryOf(query)}`, { signal, timeoutMs: ChargeLimits.listTimeoutMs });
   return {
-    locations: locations.filter((each) => each.evses.length > 0).map(locationOf),
+    locations: page.items.filter((each) => each.evses.length > 0).map(locationOf),
+    isComplete: !page.next,
+    rest: restOf(page),
+  };
+}
+
+/** Includes the locations only if the network is small. */
+export async function readCatalog(): Promise<Catalog> {
+  const [tariffs, companies] = await Promise.all([readTariffs(), list('/v1/companies')]);
+  const count = (what: 'locations' | 'evses') => companies.reduce((sum, each) => sum + each[what], 0);
+  const isPartial = count('locations') > ChargeLimits.locationsMax || count('evses') > ChargeLimits.evsesMax;
+  return {
+    locations: isPartial ? [] : (await readLocations({})).locations,
+    isPartial,
     tariffs,
     companies: companies.map(({ id, name }) => ({ id, name })),
     ...(companies.some((each) => each.countsWithheld) && { isRestricted: true }),
   };
 }
 
-export const readStatuses = ({ south, west, north, east }: Bounds, signal: AbortSignal): Promise<EvseStatus[]> =>
-  list('/v1/statuses', `?bounds=${[south, west, north, east].map((each) => each.toFixed(6)).join()}`, signal);
+export const readStatuses = (query: LocationQuery, signal: AbortSignal): Promise<EvseStatus[]> =>
+  list('/v1/statuses', queryOf(query), signal);

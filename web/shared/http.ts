@@ -49,6 +49,18 @@ export function textOf(body: unknown, name: string): string {
   return typeof value === 'string' ? value : '';
 }
 
+/** Returns "?name=value&…" without the empty values, or '' if all are empty. */
+export function queryOf(values: object): string {
+  const search = new URLSearchParams();
+  for (const [name, value] of Object.entries(values)) {
+    if (value !== undefined && value !== null && value !== '') {
+      search.set(name, String(value));
+    }
+  }
+  const text = search.toString();
+  return text && `?${text}`;
+}
+
 /** Returns a successful response. Throws HttpError, or the reason of an aborted `signal`. */
 export async function send(url: string, options: RequestOptions = {}): Promise<Response> {
   const { body, signal, fetch = globalThis.fetch } = options;

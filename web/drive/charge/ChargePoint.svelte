@@ -10,7 +10,6 @@
   import { watchStatuses } from './availability.svelte';
   import { t } from './charge.texts';
   import Missing from './Missing.svelte';
-  import { boundsOf } from './search';
   import { sessions } from './sessions.svelte';
   import StartForm from './StartForm.svelte';
   import Status from './Status.svelte';
@@ -18,7 +17,7 @@
   const { evse: id }: { evse: string } = $props();
 
   const found = $derived(network.evse(id));
-  const statusOf = watchStatuses(() => found && boundsOf([found.location.at]));
+  const statusOf = watchStatuses(() => found && { id });
   const isOwn = $derived([...sessions.running, ...sessions.waiting].some((each) => each.evse === id));
 </script>
 
@@ -36,5 +35,5 @@
   {#key id}<StartForm {evse} status={statusOf(id)} />{/key}
   <div><ReportFault evse={id} /></div>
 {:else}
-  {#key id}<Missing />{/key}
+  {#key id}<Missing {id} />{/key}
 {/if}

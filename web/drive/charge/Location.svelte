@@ -16,13 +16,13 @@
   import Missing from './Missing.svelte';
   import { loadMap, pinOf } from './pins';
   import { position } from './position.svelte';
-  import { boundsOf, summarize } from './search';
+  import { summarize } from './search';
   import Status from './Status.svelte';
 
   const { id }: { id: string } = $props();
 
   const location = $derived(network.location(id));
-  const statusOf = watchStatuses(() => location && boundsOf([location.at]));
+  const statusOf = watchStatuses(() => location && { id });
   const evses = $derived([...location?.evses ?? []]
     .sort((a, b) => evseLabel(a).localeCompare(evseLabel(b), 'en', { numeric: true })));
   const statuses = $derived(evses.map((each) => statusOf(each.id)));
@@ -85,7 +85,7 @@
     </section>
   {/each}
 {:else}
-  {#key id}<Missing />{/key}
+  {#key id}<Missing {id} />{/key}
 {/if}
 
 <style>

@@ -13,7 +13,8 @@
   import Search from '@lucide/svelte/icons/search';
   import { onMount } from 'svelte';
   import { visible } from '../../shared/format';
-  import { distanceM, parseCoordinates } from '../../shared/map/geo';
+  import { cornersOf, distanceM, parseCoordinates } from '../../shared/map/geo';
+  import { areaOf, idsMax, nearOf, viewQuery } from '../../shared/map/locationQuery';
   import { locateErrorText, t as mapT } from '../../shared/map/map.texts';
   import { findPlaces, placeAt, searchLengthMax, type Place } from '../../shared/map/places';
   import { language } from '../../shared/reader';
@@ -25,6 +26,7 @@
   import { t } from './find.texts';
   import { ChargeLimits } from './limits';
   import LocationRow from './LocationRow.svelte';
+  import { lookUp } from './lookup.svelte';
   import { groupsOf, loadMap, pinOf } from './pins';
   import { position } from './position.svelte';
   import { boundsOf, findLocations, noFilters, summarize, type Match } from './search';
@@ -45,14 +47,32 @@
   let isExpanded = $state(false);
   let locateError = $state.raw<unknown>(null);
   let sheet: HTMLElement;
+  let destination: Position | undefined;
+  let isMounted = false;
 
-  const matches = $derived(findLocations(network.locations, text, filters, network.energyPrices));
+  /** The filters that the node applies. Price and availability apply only to loaded locations. */
+  const wanted = $derived(
+    { text: text.trim(), standard: filters.standard, minPowerW: filters.powerMinW || undefined });
+  const lookup = lookUp(() => ({
+    ...wanted, ...viewQuery(view), limit: view ? ChargeLimits.viewLocationsMax : ChargeLimits.pageSize,
+  }));
+  const rest = $derived(lookup.found?.rest);
+  const matches = $derived(
+    findLocations(lookup.found?.locations ?? network.locations, text, filters, network.energyPrices));
   const origin = $derived(place?.at ?? position.at);
   const nearest = $derived(byDistance(matches, view?.center ?? origin));
-  const statusOf = watchStatuses(() => boundsOf([
-    ...nearest.slice(0, rowsMax * lookAhead).map((each) => each.location.at),
-    ...(view ? cornersOf(view.bounds) : []),
-  ]));
+  const statusOf = watchStatuses(() => {
+    if (network.isPartial) {
+      // After a failure, the list shows stored locations, which can be far apart.
+      const id = nearest.slice(0, idsMax).map((each) => each.location.id).join();
+      return lookup.found ? { ...lookup.found.query, clusters: '' } : id === '' ? undefined : { id };
+    }
+    const area = boundsOf([
+      ...nearest.slice(0, rowsMax * lookAhead).map((each) => each.location.at),
+      ...(view ? cornersOf(view.bounds) : []),
+    ]);
+    return area && { bounds: areaOf(area) };
+  });
   const statusesOf = (match: Match) => match.evses.map((each) => statusOf(each.id));
   const isWanted = (match: Match) => !filters.isAvailable || statusesOf(match).includes('AVAILABLE');
   const listed = $derived(nearest.filter(isWanted));
@@ -62,11 +82,10 @@
   ]);
   const points = $derived(matches.filter(isWanted)
     .map((each) => pinOf(each.location, summarize(statusesOf(each)), $language)));
-  const isChecking = $derived(nearest[0] !== undefined && statusesOf(nearest[0]).includes('CHECKING'));
+  const count = $derived(listed.length + (filters.isAvailable || filters.priceMax ? 0 : rest?.count ?? 0));
+  const isChecking = $derived(lookup.isLoading
+    || (nearest[0] !== undefined && statusesOf(nearest[0]).includes('CHECKING')));
   const isFiltered = $derived(JSON.stringify(filters) !== JSON.stringify(noFilters));
-
-  const cornersOf = ({ south, west, north, east }: Bounds) =>
-    [{ latitude: south, longitude: west }, { latitude: north, longitude: east }];
 
   function byDistance(all: Match[], from: Position | undefined): Match[] {
     return from === undefined ? all : all
@@ -75,8 +94,15 @@
   }
 
   /** Moves the map to a position, zoomed out far enough to show the nearest charger. */
-  function show(center: Position) {
-    const first = byDistance(matches, center)[0];
+  async function show(center: Position) {
+    destination = center;
+    if (network.isPartial) {
+      await network.find({ ...wanted, near: nearOf(center), limit: ChargeLimits.pageSize }).catch(() => null);
+    }
+    if (destination !== center || !isMounted) {
+      return;
+    }
+    const [first] = byDistance(findLocations(network.locations, text, filters, network.energyPrices), center);
     const meters = first ? distanceM(center, first.location.at) : 0;
     // At zoom 0, half of a phone's map is about 14,000 km.
     const zoom = Math.max(2, Math.min(zoomMax, Math.floor(Math.log2(14e6 / meters))));
@@ -88,14 +114,14 @@
 
   function choosePlace(chosen: Place) {
     [place, text] = [chosen, ''];
-    show(chosen.at);
+    void show(chosen.at);
   }
 
   async function nearMe() {
     try {
       const at = await position.locate();
       [place, text, locateError] = [undefined, '', null];
-      show(at);
+      await show(at);
     } catch (cause) {
       locateError = cause;
     }
@@ -114,7 +140,7 @@
     event.preventDefault();
     const [first] = listed;
     if (first && text.trim() !== '') {
-      show(first.location.at);
+      void show(first.location.at);
     } else if (places[0]) {
       choosePlace(places[0]);
     }
@@ -144,11 +170,10 @@
     };
   });
 
-  let isMounted = false;
   onMount(() => {
     const isFirstVisit = lastView === undefined;
     isMounted = true;
-    void position.locateQuietly().then((at) => at && isFirstVisit && isMounted && !place && show(at));
+    void position.locateQuietly().then((at) => (at && isFirstVisit && !place ? show(at) : undefined));
     return () => (isMounted = false);
   });
 </script>
@@ -175,11 +200,13 @@
   </div>
 
   <div class="map">
-    {#if network.isLoaded}
+    <!-- The first response positions the map, and each position costs a request. -->
+    {#if network.isLoaded && (view !== undefined || lookup.found !== undefined || !lookup.isLoading)}
       <Lazy script={loadMap}>
         {#snippet children(Map)}
           <Map
-            {points}
+            points={[...points, ...rest?.points ?? []]}
+            extent={rest?.extent}
             {selected}
             {focus}
             groupOf={groupsOf(points, $language)}
@@ -196,7 +223,7 @@
 
   <div class="bar">
     <div>
-      <h2 aria-live="polite">{network.isLoaded ? $t('count', { n: listed.length }) : $t('title')}</h2>
+      <h2 aria-live="polite">{network.isLoaded ? $t('count', { n: count }) : $t('title')}</h2>
       {#if text === ''}
         <button type="button" class="link small" onclick={() => (isExpanded = !isExpanded)}>
           {$t(isExpanded ? 'collapse' : 'expand')}
@@ -223,8 +250,13 @@
         <button type="button" class="button" onclick={() => network.read()}>{$t('retry')}</button>
       {:else if !network.isLoaded || (listed.length === 0 && isChecking)}
         <p role="status">{$t('loading')}</p>
+      {:else if lookup.error !== null && listed.length <= rowsMax}
+        <p role="alert">{$errorText(lookup.error)}</p>
+        <button type="button" class="button" onclick={lookup.refresh}>{$t('retry')}</button>
+      {:else if rest && listed.length <= rowsMax}
+        <p>{$t('farther')}</p>
       {:else if listed.length === 0 && places.length === 0}
-        <p>{$t(network.locations.length === 0 ? 'empty' : 'none')}</p>
+        <p>{$t(network.locations.length === 0 && !network.isPartial ? 'empty' : 'none')}</p>
         {#if isFiltered}
           <button type="button" class="button" onclick={() => (filters = { ...noFilters })}>{$t('clear')}</button>
         {/if}

@@ -3,7 +3,9 @@
   import { onMount } from 'svelte';
   import { visible } from '../../shared/format';
   import { distanceM } from '../../shared/map/geo';
+  import { nearOf } from '../../shared/map/locationQuery';
   import { go, link } from '../../shared/router';
+  import { errorText } from '../../shared/ui/errors';
   import Lazy from '../../shared/ui/Lazy.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import { network } from '../network.svelte';
@@ -11,15 +13,26 @@
   import EvseRow from './EvseRow.svelte';
   import { t } from './find.texts';
   import { ChargeLimits } from './limits';
+  import { lookUp } from './lookup.svelte';
   import { position } from './position.svelte';
-  import { boundsOf, evseOfLink, findEvses, type FoundEvse } from './search';
+  import { codeOf, evseOfLink, findEvses, type FoundEvse } from './search';
 
   /** Before anything is typed, the chargers within this distance are offered. */
   const hereM = 300;
+  /** The node's maximum. */
+  const codeLengthMax = 200;
 
   const loadCamera = () => import('./Camera.svelte');
   let text = $state('');
   let unknownCode = $state<string>();
+  let isOpening = false;
+  const leaving = new AbortController();
+
+  const around = $derived({ near: nearOf(position.at), limit: ChargeLimits.scanLocationsMax });
+  const queryOf = (code: string) => ({ ...around, code: codeOf(code).slice(0, codeLengthMax) });
+  // Both add to the stored copy, which also suggests the numbers that start with the text.
+  lookUp(() => position.at && { ...around, limit: ChargeLimits.viewLocationsMax });
+  const typed = lookUp(() => (text.trim() === '' ? undefined : queryOf(text)));
 
   const metersTo = ({ location }: Pick<FoundEvse, 'location'>) =>
     (position.at ? distanceM(position.at, location.at) : Number.MAX_SAFE_INTEGER);
@@ -28,41 +41,51 @@
   const found = $derived([...(text.trim() === '' ? here : findEvses(network.locations, text))]
     .sort((a, b) => Number(b.isExact) - Number(a.isExact) || metersTo(a) - metersTo(b))
     .slice(0, ChargeLimits.pageSize));
-  const statusOf = watchStatuses(() => boundsOf(found.map((each) => each.location.at)));
+  const statusOf = watchStatuses(() =>
+    (found.length === 0 ? undefined : { id: found.map((each) => each.evse.id).join() }));
 
-  /** Opens the charger if the code names exactly one. Returns how many it names. */
-  function open(code: string): number {
+  /** Opens the charger if the code names exactly one. Returns false if it is known to name none. */
+  async function open(code: string): Promise<boolean> {
     const linked = evseOfLink(code);
+    // In a part of the network, a number can seem to be unique although it is not.
+    const isCertain = linked !== undefined || (network.isPartial
+      ? await network.find(queryOf(code), leaving.signal).then((each) => each.isComplete, () => false)
+      : network.isLoaded);
     const ids = linked
       ? [linked]
       : findEvses(network.locations, code).filter((each) => each.isExact).map((each) => each.evse.id);
-    if (ids.length === 1) {
+    if (isCertain && ids.length === 1) {
       go(link(['charge', ...ids]));
     }
-    return ids.length;
+    return !isCertain || ids.length > 0;
   }
 
-  function scanned(code: string) {
+  async function scanned(code: string) {
     // The camera reports a code several times a second.
-    if (code === unknownCode || code === text) {
+    if (code === unknownCode || code === text || isOpening || !(network.isLoaded || evseOfLink(code))) {
       return;
     }
-    const count = open(code);
-    unknownCode = count === 0 && network.isLoaded ? code : undefined;
-    text = count > 1 ? code : text;
+    isOpening = true;
+    [text, unknownCode] = await open(code) ? [code, undefined] : [text, code];
+    isOpening = false;
   }
 
   function submit(event: SubmitEvent) {
     event.preventDefault();
-    open(text);
+    if (text.trim() !== '') {
+      void open(text);
+    }
   }
 
-  onMount(() => void position.locateQuietly());
+  onMount(() => {
+    void position.locateQuietly();
+    return () => leaving.abort();
+  });
 </script>
 
 <PageHeader title={$t('scanTitle')} back={{ href: '#/map', label: $t('map') }} />
 <Lazy script={loadCamera}>
-  {#snippet children(Camera)}<Camera {scanned} />{/snippet}
+  {#snippet children(Camera)}<Camera scanned={(code: string) => void scanned(code)} />{/snippet}
 </Lazy>
 {#if unknownCode !== undefined}<p class="note bad" role="alert">{$t('unknownCode')}</p>{/if}
 <form onsubmit={submit}>
@@ -77,8 +100,10 @@
       <EvseRow {evse} status={statusOf(evse.id)} place={visible(`${location.name}, ${location.city}`)} />
     {/each}
   </ul>
+{:else if typed.error !== null}
+  <p class="soft" role="alert">{$errorText(typed.error)}</p>
 {:else if text.trim() !== ''}
-  <p class="soft" role="status">{$t(network.isLoaded ? 'noNumber' : 'loading')}</p>
+  <p class="soft" role="status">{$t(network.isLoaded && !typed.isLoading ? 'noNumber' : 'loading')}</p>
 {/if}
 
 <style>

@@ -1,6 +1,6 @@
 // Live EVSE statuses. A status that has expired, or that could not be read again, is forgotten.
 import { untrack } from 'svelte';
-import type { Bounds } from '../../shared/map/geo';
+import type { LocationQuery } from '../../shared/map/locationQuery';
 import { driver } from '../driver.svelte';
 import { readStatuses } from '../node';
 import { ChargeLimits } from './limits';
@@ -20,9 +20,8 @@ function publish(): void {
   }
 }
 
-/** Reads the statuses in an area, and returns how many there are. */
-async function read(bounds: Bounds, signal: AbortSignal): Promise<number> {
-  const items = await readStatuses(bounds, signal);
+async function read(query: LocationQuery, signal: AbortSignal): Promise<void> {
+  const items = await readStatuses(query, signal);
   const nowMs = Date.now();
   const ledgerMs = driver.now(nowMs);
   for (const { id, status, statusValidUntil, closed } of items) {
@@ -33,23 +32,22 @@ async function read(bounds: Bounds, signal: AbortSignal): Promise<number> {
     known.set(id, { status: closed ? 'CLOSED' : status, untilMs });
   }
   publish();
-  return items.length;
 }
 
 /**
- * Keeps the statuses in an area current while a component is shown. Returns the lookup, which gives
- * CHECKING for an EVSE whose first status is on its way, and UNKNOWN if there is none.
+ * Keeps the statuses of some locations current while a component is shown. Returns the lookup, which
+ * gives CHECKING for an EVSE whose first status is on its way, and UNKNOWN if there is none.
  */
-export function watchStatuses(area: () => Bounds | undefined): (evse: string) => string {
-  const key = $derived(JSON.stringify(area() ?? null));
+export function watchStatuses(locations: () => LocationQuery | undefined): (evse: string) => string {
+  const key = $derived(JSON.stringify(locations() ?? null));
   let answered = $state<string>();
   let isFirst = true;
   untrack(publish);
 
   $effect(() => {
     const asked = key;
-    const bounds = JSON.parse(asked) as Bounds | null;
-    if (!bounds) {
+    const query = JSON.parse(asked) as LocationQuery | null;
+    if (!query) {
       return;
     }
     const stop = new AbortController();
@@ -60,8 +58,8 @@ export function watchStatuses(area: () => Bounds | undefined): (evse: string) =>
         return;
       }
       dueMs = Infinity;
-      const count = await read(bounds, stop.signal).catch(() => 0);
-      dueMs = Date.now() + ChargeLimits.statusPeriodMs * (count > ChargeLimits.manyEvses ? 3 : 1);
+      await read(query, stop.signal).catch(() => undefined);
+      dueMs = Date.now() + ChargeLimits.statusPeriodMs;
       answered = stop.signal.aborted ? answered : asked;
     };
     void poll();

@@ -18,6 +18,10 @@ export const t = texts({
   expand: ['Show list', 'Ver lista'],
   collapse: ['Show map', 'Ver mapa'],
   more: ['Show more', 'Mostrar mais'],
+  farther: [
+    'Move the map or search to see other locations.',
+    'Mova o mapa ou faça uma busca para ver outros locais.',
+  ],
   none: [
     'No chargers match your search and filters.',
     'Nenhum carregador corresponde à busca e aos filtros.',

@@ -5,11 +5,18 @@ export const ChargeLimits = {
   catalogAgeMaxMs: 30 * 60_000,
   /** How often the app checks whether that download is due. */
   catalogRetryMs: 15_000,
-  /** A list of 10,000 locations must arrive over a slow mobile connection. */
+  /** A network up to both sizes is loaded whole. Of a larger one, this many locations are kept. */
+  locationsMax: 1_000,
+  evsesMax: 2_500,
+  /** Locations of trips, sessions and opened pages that are kept in addition. */
+  usedLocationsMax: 300,
+  /** Locations that are loaded around the center of the map, and for a charger's number. */
+  viewLocationsMax: 300,
+  scanLocationsMax: 50,
+  /** A megabyte must arrive over a slow mobile connection. */
   listTimeoutMs: 60_000,
-  /** How often statuses are read. With more than `manyEvses` in view, it is three times as long. */
+  /** How often statuses are read. */
   statusPeriodMs: 10_000,
-  manyEvses: 2_000,
   /** A status that was not read again for this long is shown as unknown. */
   statusAgeMaxMs: 60_000,
   /** The pause after a map movement or an input, before the node is asked. */

@@ -1,4 +1,4 @@
-// The position of the device. It is neither stored nor sent to the node.
+// The position of the device. It is not stored, and searches send it only rounded.
 import { locate, type Position } from '../../shared/map/geo';
 
 class DevicePosition {

@@ -1,4 +1,4 @@
-// Filters and searches the stored locations, so that both work offline.
+// Filters and searches the loaded locations, so that both also work offline.
 import type { Bounds, Position } from '../../shared/map/geo';
 import { isComparable, type EnergyPrice } from '../../shared/prices';
 import { evseLabel } from '../../shared/station';
@@ -101,6 +101,10 @@ export function evseOfLink(text: string): string | undefined {
   }
 }
 
+/** Returns what names the EVSE in a scanned or typed text. */
+export const codeOf = (text: string): string =>
+  evseOfLink(text) ?? text.trim().replace(/^https?:.*[/=]([^/=]+)\/?$/i, '$1');
+
 export interface FoundEvse {
   location: Location;
   evse: Evse;
@@ -112,8 +116,7 @@ export interface FoundEvse {
  * that ends with one of them. Case and punctuation do not matter.
  */
 export function findEvses(locations: readonly Location[], text: string): FoundEvse[] {
-  const code = evseOfLink(text) ?? text.trim().replace(/^https?:.*[/=]([^/=]+)\/?$/i, '$1');
-  const typed = compact(code);
+  const typed = compact(codeOf(text));
   const emi3 = /^[a-z]{2}[a-z\d]{3}e(.+)$/.exec(typed)?.[1];
   if (typed === '') {
     return [];

@@ -86,9 +86,9 @@ class Trips {
     const hasEnded = body.legs.length === 0;
     const trip = merge(this.stored.get(id), body);
     this.stored.put(trip);
-    // The driver needs the printed number of a charger that is newer than the stored catalog.
-    if (isLive(trip) && trip.legs.some((each) => each.movedFrom && !network.evse(each.evse))) {
-      void network.read();
+    // The driver needs the address and the printed number of each stop without a connection.
+    if (isLive(trip)) {
+      trip.legs.forEach((each) => network.need(each.evse));
     }
     if (isListed(trip.state) && (hasEnded || lacksRecord(trip))) {
       await this.readRecord(id, hasEnded);

@@ -12,7 +12,7 @@
   import { BaseMap } from './baseMap';
   import { zoomMax } from './clusters';
   import Credits from './Credits.svelte';
-  import { contains, type Bounds, type Position } from './geo';
+  import { contains, cornersOf, type Bounds, type Position } from './geo';
   import './map.css';
   import { t } from './map.texts';
   import Markers from './Markers.svelte';
@@ -37,6 +37,8 @@
     selected?: string | undefined;
     /** The map moves here whenever the position or the zoom level changes. */
     focus?: { center: Position; zoom?: number } | undefined;
+    /** The area to keep in view, if the points are only those of the current view. */
+    extent?: Bounds | undefined;
     /** The device's position. */
     me?: Position | undefined;
     /** Called for a click on the map, or for Enter with the map's center. */
@@ -45,7 +47,7 @@
   }
   const {
     points = [], lines = [], choose, label, gather = false, groupOf, selected, focus, me, pick,
-    moved,
+    moved, extent,
   }: Props = $props();
 
   /** The zoom level for a single place: its town and the surroundings. */
@@ -76,7 +78,9 @@
   const focusKey = $derived(focus && `${keyOf([focus.center])} ${focus.zoom ?? ''}`);
 
   function fit(on: L.Map) {
-    const all = [...points.map(({ at }) => at), ...lines.flatMap((line) => line.points)];
+    const all = extent
+      ? cornersOf(extent)
+      : [...points.map(({ at }) => at), ...lines.flatMap((line) => line.points)];
     const shown = all.length === 0 && me ? [me] : all;
     const padding = Math.min(48, on.getSize().y / 5);
     [isFitted, isFitting] = [true, true];
@@ -235,7 +239,7 @@
       <button type="button" title={$t('zoomOut')} aria-label={$t('zoomOut')} onclick={() => on.zoomOut()}>
         <Minus aria-hidden="true" />
       </button>
-      {#if points.length + lines.length > 0}
+      {#if extent !== undefined || points.length + lines.length > 0}
         <button type="button" title={$t('showAll')} aria-label={$t('showAll')} onclick={() => fit(on)}>
           <Maximize aria-hidden="true" />
         </button>

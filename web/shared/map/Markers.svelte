@@ -57,8 +57,10 @@
 
   $effect(() => shown(clusters.map(({ at }) => at)));
 
+  const areLoaded = (members: MapPoint[]) => members.every(({ count }) => count === undefined);
+
   function open({ at, splitZoom }: Omit<Cluster, 'members'>, members: MapPoint[]) {
-    if (splitZoom > zoomMax && choose) {
+    if (splitZoom > zoomMax && choose && areLoaded(members)) {
       list(members);
       return;
     }
@@ -76,13 +78,14 @@
   {@const [point, second] = marker.members}
   {@const isSelected = !second && point?.id === selected}
   <Pin {map} at={marker.at} layer={isSelected ? 2 : 0}>
-    {#if second}
-      {@const n = marker.members.length}
-      {@const group = groupOf?.(marker.members.map(({ id }) => id))}
+    {#if second !== undefined || point?.count !== undefined}
+      {@const n = marker.members.reduce((sum, { count = 1 }) => sum + count, 0)}
+      {@const isLoaded = areLoaded(marker.members)}
+      {@const group = isLoaded ? groupOf?.(marker.members.map(({ id }) => id)) : undefined}
       {@const name = group ? visible(group.name) : $t('cluster', { n })}
       <button
         type="button"
-        class="marker cluster {group?.tone ?? 'accent'}"
+        class="marker cluster {group?.tone ?? (isLoaded ? 'accent' : 'calm')}"
         class:hollow={group?.hollow}
         title={name}
         aria-label={name}

@@ -43,6 +43,9 @@ export const contains = (bounds: Bounds, { latitude, longitude }: Position): boo
   latitude >= bounds.south && latitude <= bounds.north
   && longitude >= bounds.west && longitude <= bounds.east;
 
+export const cornersOf = ({ south, west, north, east }: Bounds): Position[] =>
+  [{ latitude: south, longitude: west }, { latitude: north, longitude: east }];
+
 /** Returns "350 m", "2.4 km" or "120 km". */
 export function formatDistance(meters: number, language: Language): string {
   const rounded = Math.round(meters / 10) * 10;

@@ -17,6 +17,8 @@ export interface MapPoint {
   shape?: Shape;
   /** Default: accent. */
   tone?: Tone;
+  /** Makes it a cluster of this many locations that are not loaded. */
+  count?: number;
 }
 
 /** The appearance of a cluster of points. */
