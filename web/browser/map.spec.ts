@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tomada } from './control';
+import { serveManyLocations } from './manyLocations';
 import { annotate } from './measure';
 import { root } from './network';
 import { initNode } from './node';
@@ -103,6 +104,33 @@ test('10,000 locations are clustered, and those at one spot can be chosen', asyn
   await page.getByRole('dialog', { name: 'Locations at this spot' })
     .getByRole('button', { name: /^Posto 1\b/ }).click();
   await expect(page).toHaveURL(/l1$/);
+});
+
+test('the explorer loads only the part of 50,000 locations that it shows', async ({
+  page, companies: [{ address }],
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const requests = await serveManyLocations(page);
+  await page.goto(`${address}/#/stations`);
+  await expect(page.getByText('50,000 locations. The list has the 300 nearest')).toBeVisible();
+  const markers = frameOf(page).getByRole('button');
+  const shown = async () => (await markers.allInnerTexts()).reduce((sum, text) => sum + (Number(text) || 1), 0);
+  await expect.poll(shown).toBe(50_000);
+  const views = () => new Set(requests.map(({ query }) => query.get('clusters'))).size;
+  const before = views();
+  await markers.first().press('Enter');
+  await expect.poll(views).toBeGreaterThan(before);
+
+  await page.getByRole('searchbox', { name: 'Name or city' }).fill('posto 49876');
+  await page.getByRole('link', { name: 'Posto 49876' }).click();
+  await expect(page.getByText('49876*4')).toBeVisible();
+  await page.goto(`${address}/#/`);
+  await expect(page.getByText('50,000 locations', { exact: true })).toBeVisible();
+  await expect(markers.nth(9)).toBeVisible();
+  await page.goto(`${address}/#/prices`);
+  await expect(page.getByRole('table')).toBeVisible();
+  expect(Math.max(...requests.map(({ bytes }) => bytes))).toBeLessThan(1_000_000);
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
 test('a driver plans from their position, and learns why a trip is impossible', async ({

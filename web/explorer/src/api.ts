@@ -1,5 +1,6 @@
 // All requests to the node.
-import { HttpError, send, textOf, type Fetch } from '../../shared/http';
+import { HttpError, queryOf, send, textOf, type Fetch } from '../../shared/http';
+import { isOwnedId, type LocationQuery } from '../../shared/map/locationQuery';
 import { Limits } from './limits';
 import { isGateway } from './nodes';
 import {
@@ -8,8 +9,9 @@ import {
 import { ApiError, type Read } from './reading';
 import {
   readAnyRow, readBlock, readBlockSummary, readCdr, readCdrRow, readCompany,
-  readConsensus, readEvidence, readLocation, readNetwork, readPage, readPinnedPrices, readProposal,
-  readSettlement, readSiteRow, readStatistics, readTariff, readTransaction, readTrip, readWaiting,
+  readConsensus, readEvidence, readLocationPage, readNetwork, readPage, readPinnedPrices,
+  readProposal, readSettlement, readSiteRow, readStatistics, readTariff, readTransaction, readTrip,
+  readWaiting,
 } from './records';
 
 export { ApiError } from './reading';
@@ -37,14 +39,7 @@ export interface ListQuery {
 
 /** A path with its query; empty values are left out. Each part of a path is one id. */
 export function address(parts: string[], query: object = {}): string {
-  const search = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined && value !== null && value !== '') {
-      search.set(name, String(value));
-    }
-  }
-  const tail = search.toString();
-  return `/v1/${parts.map(encodeURIComponent).join('/')}${tail ? `?${tail}` : ''}`;
+  return `/v1/${parts.map(encodeURIComponent).join('/')}${queryOf(query)}`;
 }
 
 const stateRow = (table: string, key: string) => address(['state'], { table, key });
@@ -89,8 +84,28 @@ export class Api {
     return this.get(address(['companies']), readPage(readCompany), signal);
   }
 
-  locations(signal?: AbortSignal) {
-    return this.get(address(['locations']), readPage(readLocation), signal);
+  /**
+   * A node of an earlier release accepts no parameters. All of its locations are then returned, so
+   * the caller must filter them too.
+   */
+  async locations(query: LocationQuery, signal?: AbortSignal) {
+    const read = (asked: LocationQuery) => this.get(address(['locations'], asked), readLocationPage, signal);
+    const isRejected = (cause: unknown) => cause instanceof ApiError && cause.status === 400;
+    try {
+      return await read(query);
+    } catch (cause) {
+      // An invalid filter must not make the page download a whole large network.
+      if (isRejected(cause) && await read({ limit: 1 }).then(() => false, isRejected)) {
+        return read({});
+      }
+      throw cause;
+    }
+  }
+
+  /** Returns at least the locations with these location or EVSE ids, if they exist. */
+  async locationsOf(ids: readonly string[], signal?: AbortSignal) {
+    const id = ids.filter(isOwnedId).join();
+    return id === '' ? [] : (await this.locations({ id }, signal)).items;
   }
 
   tariffs(signal?: AbortSignal) {

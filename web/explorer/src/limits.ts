@@ -6,8 +6,17 @@ export const Limits = {
   livePageSize: 50,
   /** Rows of one list; after that the list offers no further page. */
   listRowsMax: 2000,
-  /** Sites listed beside the map at first, and more at each wish; the map shows all. */
+  /** Sites listed beside the map at first, and more at each wish. */
   sitesShown: 60,
+  /** A network up to both sizes is loaded whole. */
+  wholeLocationsMax: 1_000,
+  wholeEvsesMax: 2_500,
+  /** Locations that a larger network's map or search loads. The map clusters the others. */
+  sitesLoaded: 300,
+  /** The pause after a map movement or an input, before locations are loaded, in ms. */
+  settleMs: 200,
+  /** Names of locations and EVSEs in memory. At the limit, they are loaded again as needed. */
+  namesMax: 20_000,
   /** Rows per request of a list. */
   listPageSize: 50,
   /** Answers remembered for reading while the node is away; the oldest goes first. */
@@ -27,7 +36,7 @@ export const Limits = {
   refreshEveryMs: 2_000,
   /** … and no sooner than after so many times as long as reading it took. */
   restTimes: 2,
-  /** All sites of the network are read again at most this often, in ms: there may be thousands. */
+  /** Locations are read again at most this often, in ms. */
   sitesEveryMs: 5_000,
   /** The front page reloads its figures at most this often, in ms. */
   overviewEveryMs: 15_000,

@@ -27,6 +27,8 @@ export const keys = {
   checkpoint: 'checkpoint',
   companies: 'companies',
   locations: 'locations',
+  siteMap: 'location map',
+  sites: (ids: readonly string[]) => `locations ${ids.join()}`,
   consensus: 'consensus',
   tariffs: 'tariffs',
   bill: (id: string) => `bill ${id}`,

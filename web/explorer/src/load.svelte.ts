@@ -1,7 +1,7 @@
 // Reading from the node into components. What was read once is remembered, so that every view that
 // has been open stays readable while the node is away.
 import { get } from 'svelte/store';
-import { ApiError, type Page } from './api';
+import { ApiError, type Company, type Page } from './api';
 import { Limits } from './limits';
 import {
   blockList,
@@ -13,7 +13,6 @@ import {
   type List,
 } from './lists';
 import { recall, remember } from './memory';
-import { namesOf } from './names';
 import { afterChecks } from './trust';
 import { api, live, names, nodes } from './world';
 
@@ -27,7 +26,7 @@ function rememberRows<T>(list: List<T>, rows: readonly T[]): void {
 let namesAgain: ReturnType<typeof setTimeout> | undefined;
 
 /**
- * The lists that name companies and places, for every sentence of the page. What came too late is
+ * The list that names companies, for every sentence of the page. What came too late is
  * asked for again here, for nothing else would.
  */
 export async function readNames(): Promise<void> {
@@ -40,14 +39,20 @@ export async function readNames(): Promise<void> {
 }
 
 async function learnNames(): Promise<void> {
-  const [companies, locations] = await Promise.all([api.companies(), api.locations()]);
+  const companies = await api.companies();
   remember(keys.companies, companies);
-  remember(keys.locations, locations);
-  names.set(namesOf(companies.items, locations.items));
+  names.renew(companies.items);
   const { network } = get(live);
   if (network !== null) {
     nodes.know(network, companies.items);
   }
+}
+
+/** Whether the network has too many locations to load them all. */
+export async function isNetworkLarge(signal?: AbortSignal): Promise<boolean> {
+  const { items } = recall(keys.companies)?.data as Page<Company> | undefined ?? await api.companies(signal);
+  const count = (what: 'locations' | 'evses') => items.reduce((sum, each) => sum + each[what], 0);
+  return count('locations') > Limits.wholeLocationsMax || count('evses') > Limits.wholeEvsesMax;
 }
 
 /** Reads the first page of every section, so that each can be opened once the node is away. */
@@ -58,7 +63,16 @@ export async function readAhead(): Promise<void> {
     rememberRows(each, page.items);
     remember(each.key, page);
   };
+  const sites = async () => {
+    await afterChecks();
+    if (!await isNetworkLarge()) {
+      const page = await api.locations({});
+      remember(keys.locations, page);
+      remember(keys.siteMap, page);
+    }
+  };
   await Promise.allSettled([
+    sites(),
     list(blockList),
     list(transactionList({ kind: '', outcome: '', company: '' })),
     list(tripList),

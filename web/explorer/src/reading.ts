@@ -36,6 +36,9 @@ export const text: Read<string> = (value, path) =>
 export const integer: Read<number> = (value, path) =>
   typeof value === 'number' && Number.isSafeInteger(value) ? value : wrong(path, 'an integer');
 
+export const decimal: Read<number> = (value, path) =>
+  typeof value === 'number' ? value : wrong(path, 'a number');
+
 export function list<T>(read: Read<T>): Read<T[]> {
   return (value, path) => Array.isArray(value)
     ? value.map((item, i) => read(item, `${path}[${i}]`))

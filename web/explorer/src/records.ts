@@ -4,7 +4,7 @@ import type { components } from './api-types';
 import type { Language } from '../../shared/format';
 import type { Tariff as Described } from '../../shared/prices';
 import {
-  any, integer, list, maybe, or, part, record, text, truth, type Read, type Value,
+  any, decimal, integer, list, maybe, or, part, record, text, truth, type Read, type Value,
 } from './reading';
 
 type Contract = components['schemas'];
@@ -122,10 +122,16 @@ const evse = part<Contract['Evse']>()({
   label: maybe(text), keeps: or(text, 'LOCKED'), connectors: or(list(connector), []),
 });
 
+const coordinates = part<Contract['Coordinates']>()({ latitude: text, longitude: text });
+
 export const readLocation = part<Contract['Location']>()({
   id: text, company: or(text, ''), name: or(text, ''), city: maybe(text), address: maybe(text),
-  timeZone: maybe(text), evses: or(list(evse), []),
-  coordinates: maybe(part<Contract['Coordinates']>()({ latitude: text, longitude: text })),
+  timeZone: maybe(text), evses: or(list(evse), []), coordinates: maybe(coordinates),
+});
+
+export const readLocationPage = part<Contract['LocationPage']>()({
+  items: list(readLocation), next: maybe(text), total: maybe(integer), extent: maybe(list(decimal)),
+  clusters: maybe(list(part<Contract['Cluster']>()({ count: integer, coordinates }))),
 });
 
 const price = part<Contract['PriceComponent']>()({

@@ -1,4 +1,5 @@
 // One field for everything on the ledger: what a text may mean is asked of the node, all at once.
+import { isOwnedId } from '../../shared/map/locationQuery';
 import { ApiError, type Api, type Page } from './api';
 import { short } from '../../shared/format';
 import { link } from '../../shared/router';
@@ -139,7 +140,10 @@ async function byName(text: string, node: Node): Promise<Hit[]> {
   const wanted = fold(text);
   const fits = (...texts: (string | null)[]) =>
     texts.some((each) => each !== null && fold(each).includes(wanted));
-  const [companies, sites] = await Promise.all([node.companies(), node.locations()]);
+  const [companies, sites] = await Promise.all([
+    node.companies(),
+    node.locations(isOwnedId(wanted) ? { id: wanted } : { text, limit: Limits.sitesLoaded }),
+  ]);
   return [
     ...companies.items.filter(({ id, name }) => fits(id, name)).map(({ id, name }): Hit =>
       ({ kind: 'search.company', title: name || id, href: link(['companies', id]) })),

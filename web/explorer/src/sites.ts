@@ -1,5 +1,6 @@
 // Sites as a map and a list show them: narrowed to what somebody can use, each with one state.
 import type { Shape, Tone } from '../../shared/map/things';
+import { evseLabel } from '../../shared/station';
 import { fold } from '../../shared/table';
 import type { Location } from './api';
 import { shownBy, type Shown } from './station';
@@ -111,11 +112,14 @@ export const lastEnd = (ends: readonly number[], ledgerMs: number): number =>
 
 /** The sites that fit, in the same order. */
 export function sitesNow(sites: readonly Location[], wish: Wish, ledgerMs: number): SiteNow[] {
-  const text = fold(wish.text.trim());
+  const words = fold(wish.text).split(/[\s,]+/).filter((word) => word !== '');
+  const hasWords = ({ name, city, address, evses }: Location) => {
+    const text = fold([name, city, address, ...evses.map(evseLabel)].join(' '));
+    return words.every((word) => text.includes(word));
+  };
   return sites.flatMap((site) => {
     const isMeant =
-      (wish.company === '' || site.company === wish.company) &&
-      (text === '' || fold(`${site.name} ${site.city ?? ''} ${site.address ?? ''}`).includes(text));
+      (wish.company === '' || site.company === wish.company) && (words.length === 0 || hasWords(site));
     return isMeant ? (siteNow(site, wish, ledgerMs) ?? []) : [];
   });
 }

@@ -6,19 +6,22 @@ import type { Location, Tariff } from './api';
 export const described = ({ currency, elements, ocpi }: Tariff): Described =>
   ({ currency, ...elements && { elements }, ...ocpi && { ocpi } });
 
-/** Returns each tariff that a connector uses, with its locations. */
-export function tariffsInUse(locations: readonly Location[], tariffs: readonly Tariff[]) {
+/**
+ * Returns each tariff that a connector uses, with its locations. If `locations` is null, because
+ * the network is too large to load, it returns all tariffs.
+ */
+export function tariffsInUse(locations: readonly Location[] | null, tariffs: readonly Tariff[]) {
   const byId = new Map(tariffs.map((tariff) => [tariff.id, { tariff, sites: [] as Location[] }]));
-  for (const site of locations) {
+  for (const site of locations ?? []) {
     const ids = site.evses.flatMap(({ connectors }) => connectors.map(({ tariff }) => tariff));
     new Set(ids).forEach((id) => byId.get(id)?.sites.push(site));
   }
-  return [...byId.values()].filter(({ sites }) => sites.length > 0);
+  return [...byId.values()].filter(({ sites }) => locations === null || sites.length > 0);
 }
 
 /** Formats the range of prices per kWh at some locations, or returns '' if they have none. */
 export function energyPrices(
-  locations: readonly Location[], tariffs: readonly Tariff[], language: Language,
+  locations: readonly Location[] | null, tariffs: readonly Tariff[], language: Language,
 ): string {
   // A tariff that bills only time has no price per kWh.
   const prices = tariffsInUse(locations, tariffs)

@@ -1,12 +1,13 @@
 // The state that all views share: the node, the live blocks, the address and the ledger clock.
-import { derived, get, writable } from 'svelte/store';
+import { derived, get } from 'svelte/store';
 import { isLocked } from './access';
 import { Api } from './api';
 import { ledgerNow, visible } from '../../shared/format';
 import { language, wallMs, zone } from '../../shared/reader';
 import { address } from '../../shared/router';
-import type { Names, Reader } from './sentences/telling';
+import type { Reader } from './sentences/telling';
 import { LiveBlocks, type Stream } from './live';
+import { NameStore } from './names';
 import { Nodes } from './nodes';
 import { recallNodes, rememberNodes } from './visits';
 import { routeOf } from './route';
@@ -49,7 +50,7 @@ nodes.subscribe((reading) => {
 export const locked = derived(live, ($live) => isLocked($live.network));
 
 /** Names of companies, sites and EVSEs, as far as they were read. */
-export const names = writable<Names>(new Map());
+export const names = new NameStore((ids) => api.locationsOf(ids));
 
 /** What people call a company, a site or an EVSE; its id as long as that is not known. */
 export const nameOf = derived(names, ($names) => (id: string) => visible($names.get(id) ?? id));

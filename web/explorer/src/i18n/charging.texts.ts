@@ -49,6 +49,10 @@ export const t = texts({
     'Disponível agora em {free} de {n|# local|# locais}',
   ],
   'stations.count': ['{n|# location|# locations}', '{n|# local|# locais}'],
+  'stations.nearest': [
+    '{n|# location|# locations}. The list has the {shown} nearest to the center of the map.',
+    '{n|# local|# locais}. A lista traz os {shown} mais próximos do centro do mapa.',
+  ],
   'stations.nothing': ['No locations match these filters', 'Nenhum local corresponde aos filtros'],
   'stations.empty': ['No locations yet', 'Ainda não há locais'],
   'stations.place': ['Name or city', 'Nome ou cidade'],

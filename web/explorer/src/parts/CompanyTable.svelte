@@ -10,7 +10,8 @@
 
   interface Props {
     companies: readonly Member[];
-    locations: readonly Location[];
+    /** Null if the network is too large to load. */
+    locations: readonly Location[] | null;
     tariffs: readonly Tariff[];
     statistics: Statistics | null;
   }
@@ -18,10 +19,10 @@
 
   const rows = $derived(companies.filter(({ member }) => member).map((company) => {
     const { served = 0, broken = 0 } = company.conduct ?? {};
-    const own = locations.filter((each) => each.company === company.id);
+    const own = locations?.filter((each) => each.company === company.id) ?? null;
     return {
       company,
-      price: energyPrices(own, tariffs, $language),
+      price: energyPrices(own, tariffs.filter(({ id }) => id.startsWith(`${company.id}/`)), $language),
       energyWh: statistics
         && of(statistics.days, (each) => (each.company === company.id ? each.energyWh : 0)),
       uptime: uptimeOf(statistics?.uptime.filter((each) => each.company === company.id) ?? []),

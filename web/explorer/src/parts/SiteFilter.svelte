@@ -4,9 +4,11 @@
   import { plugName } from '../../../shared/station';
   import type { Location } from '../api';
   import { Limits } from '../limits';
+  import { keys } from '../lists';
+  import { load } from '../load.svelte';
   import { linkToStations, routeOf } from '../route';
   import { anySite, plugsOf, type Wish } from '../sites';
-  import { language, nameOf, t } from '../world';
+  import { api, language, nameOf, t } from '../world';
 
   interface Props {
     wish: Wish;
@@ -15,8 +17,13 @@
   const { wish, sites }: Props = $props();
 
   const powers = [22, 50, 100, 150, 300];
-  const companies = $derived([...new Set(sites.map((site) => site.company))].sort());
-  const plugs = $derived(plugsOf(sites));
+  // The locations may be only those that pass the filters, so they do not name every company.
+  const members = load(() => keys.companies, (signal) => api.companies(signal));
+  const optionsOf = (values: string[]) => [...new Set(values)].filter((each) => each !== '');
+  const companies = $derived(optionsOf([
+    ...members.data?.items.flatMap(({ id, locations }) => (locations > 0 ? [id] : [])) ?? [], wish.company,
+  ]).sort());
+  const plugs = $derived(optionsOf([...plugsOf(sites), wish.plug]));
 
   // The filters are in the address, so that the map can be shared.
   function narrow(change: Partial<Wish>): void {

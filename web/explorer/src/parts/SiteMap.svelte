@@ -1,12 +1,19 @@
 <script lang="ts">
   // Locations on a map that fills its parent. The map's script loads after the page is shown.
+  import type { Rest, View } from '../../../shared/map/locationQuery';
   import { go, link } from '../../../shared/router';
   import { statusName } from '../../../shared/station';
   import Lazy from '../../../shared/ui/Lazy.svelte';
   import { signs, type SiteNow } from '../sites';
   import { language, t } from '../world';
 
-  const { sites }: { sites: readonly SiteNow[] } = $props();
+  interface Props {
+    sites: readonly SiteNow[];
+    /** The locations that are not loaded. */
+    rest?: Rest | undefined;
+    moved?: ((view: View) => void) | undefined;
+  }
+  const { sites, rest, moved }: Props = $props();
 
   const script = () => import('../../../shared/map/Map.svelte');
   const points = $derived(sites.flatMap(({ id, at, name, state }) =>
@@ -28,7 +35,9 @@
   <Lazy {script}>
     {#snippet children(Map)}
       <Map
-        {points}
+        points={[...points, ...rest?.points ?? []]}
+        extent={rest?.extent}
+        {moved}
         {groupOf}
         gather
         label={$t('stations.map')}

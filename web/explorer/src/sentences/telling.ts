@@ -12,7 +12,7 @@ export type Phrase = KeyOf<typeof phrases>;
 export type { Values };
 
 /** Names of companies, sites and EVSEs by id. */
-export type Names = ReadonlyMap<string, string>;
+export type Names = Pick<ReadonlyMap<string, string>, 'get'>;
 
 export interface Reader {
   language: Language;

@@ -17,15 +17,15 @@
   import CompanyTable from '../parts/CompanyTable.svelte';
   import Result from '../parts/Result.svelte';
   import SiteMap from '../parts/SiteMap.svelte';
+  import { loadSiteMap } from '../siteMap.svelte';
   import { anySite, countStatuses, endsOf, lastEnd, sitesNow } from '../sites';
   import { energyPrices } from '../tariffs';
   import { api, language, ledgerMs, live, t, today } from '../world';
 
   const days = 30;
   const slowly = { follow: true, restMs: Limits.overviewEveryMs };
-  const locations = load(() => keys.locations, (signal) => api.locations(signal), {
-    follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs,
-  });
+  const map = loadSiteMap(keys.locations, () => anySite);
+  const locations = map.loaded;
   const tariffs = load(() => keys.tariffs, (signal) => api.tariffs(signal));
   const companies = load(() => keys.companies, (signal) => api.companies(signal), slowly);
   const statistics = load(() => keys.statistics(days), (signal) => api.statistics(days, signal), {
@@ -35,6 +35,8 @@
 
   const network = $derived($live.network);
   const all = $derived(locations.data?.items ?? []);
+  const whole = $derived(map.isLarge ? null : all);
+  const evses = $derived(companies.data?.items.reduce((sum, each) => sum + each.evses, 0));
   const ends = $derived(endsOf(all));
   const changedMs = $derived(lastEnd(ends, $ledgerMs));
   const sites = $derived(sitesNow(all, anySite, changedMs));
@@ -59,17 +61,27 @@
 </section>
 
 <div class="grid" style:--column="9.5rem">
-  <Stat
-    icon={PlugZap}
-    href="#/stations"
-    label={$t('overview.available')}
-    value={points.unknown < points.all ? integer(points.available, $language) : '—'}
-    detail={locations.data ? [
-      $t('overview.ofPoints', { n: points.all }),
-      ...points.unknown > 0
-        ? [$t('overview.unknown', { n: integer(points.unknown, $language) })] : [],
-    ].join(', ') : undefined}
-  />
+  {#if map.isLarge}
+    <Stat
+      icon={PlugZap}
+      href="#/stations"
+      label={$t('company.evses')}
+      value={evses === undefined ? '—' : integer(evses, $language)}
+      detail={$t('stations.count', { n: locations.data?.total ?? all.length })}
+    />
+  {:else}
+    <Stat
+      icon={PlugZap}
+      href="#/stations"
+      label={$t('overview.available')}
+      value={points.unknown < points.all ? integer(points.available, $language) : '—'}
+      detail={locations.data ? [
+        $t('overview.ofPoints', { n: points.all }),
+        ...points.unknown > 0
+          ? [$t('overview.unknown', { n: integer(points.unknown, $language) })] : [],
+      ].join(', ') : undefined}
+    />
+  {/if}
   <Stat
     icon={Zap}
     href="#/numbers"
@@ -81,7 +93,7 @@
     icon={Tag}
     href="#/prices"
     label={$t('price.perKwh')}
-    value={energyPrices(all, tariffs.data?.items ?? [], $language) || '—'}
+    value={energyPrices(whole, tariffs.data?.items ?? [], $language) || '—'}
     detail={$t('overview.fees')}
   />
   <Stat
@@ -96,7 +108,8 @@
 <div class="grid" style:--column="24rem">
   <div class="map">
     <Result from={locations}>
-      {#if sites.length > 0}<SiteMap {sites} />
+      {#if sites.length > 0}
+        <SiteMap {sites} rest={map.rest} moved={map.isLarge ? map.moved : undefined} />
       {:else}<p class="card soft">{$t('stations.empty')}</p>{/if}
     </Result>
   </div>
@@ -126,7 +139,7 @@
     {#snippet children({ items })}
       <CompanyTable
         companies={items}
-        locations={all}
+        locations={whole}
         tariffs={tariffs.data?.items ?? []}
         statistics={statistics.data}
       />

@@ -8,7 +8,7 @@
   import Table from '../../../shared/ui/Table.svelte';
   import type { Location } from '../api';
   import { keys } from '../lists';
-  import { load } from '../load.svelte';
+  import { isNetworkLarge, load } from '../load.svelte';
   import { localName } from '../names';
   import Company from '../parts/Company.svelte';
   import Result from '../parts/Result.svelte';
@@ -26,9 +26,12 @@
   const sitesNamed = 2;
 
   const loaded = load<Row[]>(() => keys.prices, async (signal) => {
-    const [locations, tariffs] = await Promise.all([api.locations(signal), api.tariffs(signal)]);
-    return tariffsInUse(locations.items, tariffs.items).map(({ tariff, sites }) => ({
-      id: tariff.id, company: sites[0]?.company ?? '', sites, tariff: described(tariff),
+    const [locations, tariffs] = await Promise.all([
+      isNetworkLarge(signal).then((isLarge) => (isLarge ? null : api.locations({}, signal))),
+      api.tariffs(signal),
+    ]);
+    return tariffsInUse(locations?.items ?? null, tariffs.items).map(({ tariff, sites }) => ({
+      id: tariff.id, company: tariff.id.split('/')[0] ?? '', sites, tariff: described(tariff),
       price: energyPrice(described(tariff)),
     }));
   });
@@ -36,7 +39,10 @@
   const columns = $derived<Column<Row>[]>([
     { key: 'company', label: $t('filter.company'), sortBy: (row) => $nameOf(row.company) },
     { key: 'tariff', label: $t('price.tariff'), sortBy: (row) => localName(row.id) },
-    { key: 'sites', label: $t('company.locations'), sortBy: (row: Row) => row.sites.length },
+    // A large network's locations are not loaded.
+    ...loaded.data?.some(({ sites }) => sites.length > 0)
+      ? [{ key: 'sites', label: $t('company.locations'), sortBy: (row: Row) => row.sites.length }]
+      : [],
     {
       key: 'price',
       label: $t('price.perKwh'),

@@ -26,15 +26,15 @@
   const { id }: Props = $props();
 
   const locations = load(
-    () => keys.locations,
-    (signal) => api.locations(signal),
+    () => keys.sites([id]),
+    (signal) => api.locationsOf([id], signal),
     { follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs },
   );
   const tariffs = load(
     () => keys.tariffs,
     (signal) => api.tariffs(signal),
   );
-  const site = $derived(locations.data?.items.find((each) => each.id === id));
+  const site = $derived(locations.data?.find((each) => each.id === id));
   const points = $derived(
     site?.evses.map((evse) => ({ ...evse, shown: shownBy(evse, $ledgerMs) })) ?? [],
   );
@@ -55,8 +55,8 @@
   });
 
   async function readPrices() {
-    const [sites, lists] = await Promise.all([api.locations(), api.tariffs()]);
-    return pricesOf(sites.items.find((each) => each.id === id), lists.items);
+    const [sites, lists] = await Promise.all([api.locationsOf([id]), api.tariffs()]);
+    return pricesOf(sites.find((each) => each.id === id), lists.items);
   }
 </script>
 

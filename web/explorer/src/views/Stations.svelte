@@ -6,27 +6,24 @@
   import { plugName, statusName } from '../../../shared/station';
   import { Limits } from '../limits';
   import { keys } from '../lists';
-  import { load } from '../load.svelte';
   import Result from '../parts/Result.svelte';
   import SiteFilter from '../parts/SiteFilter.svelte';
   import SiteMap from '../parts/SiteMap.svelte';
   import { link } from '../../../shared/router';
+  import { loadSiteMap } from '../siteMap.svelte';
   import {
     byName, endsOf, lastEnd, signs, sitesNow, siteStates, type SiteNow, type Wish,
   } from '../sites';
-  import { api, language, ledgerMs, nameOf, t } from '../world';
+  import { language, ledgerMs, nameOf, t } from '../world';
 
   interface Props {
     wish: Wish;
   }
   const { wish }: Props = $props();
 
-  const locations = load(
-    () => keys.locations,
-    (signal) => api.locations(signal),
-    { follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs },
-  );
-  const all = $derived(byName(locations.data?.items ?? [], $language));
+  const map = loadSiteMap(keys.siteMap, () => wish);
+  const loaded = $derived(map.loaded.data?.items ?? []);
+  const all = $derived(map.rest ? loaded : byName(loaded, $language));
   const ends = $derived(endsOf(all));
   // Thousands of sites are not looked at each second.
   const changedMs = $derived(lastEnd(ends, $ledgerMs));
@@ -48,17 +45,23 @@
 <div class="stack">
   <PageHeader title={$t('stations.title')} />
   <SiteFilter {wish} sites={all} />
-  <Result from={locations}>
-    {#if all.length === 0}
+  <Result from={map.loaded}>
+    {#if all.length === 0 && !map.isLarge && !map.isOutdated}
       <Empty title={$t('stations.empty')} />
-    {:else if sites.length === 0}
+    {:else if sites.length === 0 && !map.rest && !map.isOutdated}
       <Empty title={$t('stations.nothing')} />
     {:else}
       <div class="row spread">
         <p class="lead">
-          {$t(free > 0 ? 'stations.some' : 'stations.count', {
-            free: integer(free, $language), n: sites.length,
-          })}
+          {#if map.rest}
+            {$t('stations.nearest', {
+              n: loaded.length + map.rest.count, shown: integer(sites.length, $language),
+            })}
+          {:else}
+            {$t(free > 0 ? 'stations.some' : 'stations.count', {
+              free: integer(free, $language), n: sites.length,
+            })}
+          {/if}
         </p>
         <ul class="legend">
           {#each states as { state, n } (state)}
@@ -69,7 +72,9 @@
         </ul>
       </div>
       <div class="both">
-        <div class="map"><SiteMap {sites} /></div>
+        <div class="map">
+          <SiteMap {sites} rest={map.rest} moved={map.isLarge ? map.moved : undefined} />
+        </div>
         <section class="card" aria-labelledby="sites">
           <h2 id="sites">{$t('stations.list')}</h2>
           <ul class="rows">

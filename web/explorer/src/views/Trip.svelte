@@ -33,18 +33,19 @@
     (signal) => api.trip(id, signal),
     { follow: true },
   );
+  const stops = $derived(loaded.data?.legs.flatMap(({ location }) => location ?? []).join() ?? '');
   const locations = load(
-    () => keys.locations,
-    (signal) => api.locations(signal),
+    () => keys.sites([stops]),
+    (signal) => api.locationsOf(stops.split(','), signal),
   );
 
   const placeOf = (leg: Leg) => {
-    const found = locations.data?.items.find((each) => each.id === leg.location);
+    const found = locations.data?.find((each) => each.id === leg.location);
     return found ? withCity(found.name, found.city) : leg.location;
   };
 
-  const labelOf = ({ location, evse: id }: Leg) => evseLabel(locations.data?.items
-    .find((each) => each.id === location)?.evses.find((each) => each.id === id) ?? { id });
+  const labelOf = ({ location, evse: id }: Leg) => evseLabel(locations.data
+    ?.find((each) => each.id === location)?.evses.find((each) => each.id === id) ?? { id });
 
   // The trip's id is that of the transaction that asked for it, which has the exact reason in both
   // languages.
