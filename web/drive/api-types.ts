@@ -5,6 +5,7 @@ export interface Requests {
     card: string;
     evse?: string;
     startedAt?: string;
+    reader?: string;
   };
   boot: {
     model: string;

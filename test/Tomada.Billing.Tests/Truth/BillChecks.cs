@@ -43,7 +43,7 @@ internal static class BillChecks
         IReadOnlyList<TrueSession> sessions, IEnumerable<Bill> bills) =>
         bills.ToLookup(bill => sessions.MinBy(each => (
             each.Visit.Evse != bill.Evse,
-            (bill.Wh > 0 && !each.MayEndWith(bill.Wh) ? 1 : 0)
+            (bill.Wh > 0 && !each.MayHaveEnergyOf(bill) ? 1 : 0)
                 + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
             !IsNear(each.Start, bill.Start) && !IsNear(each.Start + each.ClockError, bill.Start),
             bill is not { Wh: 0, Review: null } && !each.MayBeHeld(sessions),

@@ -131,10 +131,11 @@ internal sealed record TrueSession(
         HidesTime || HidesStart || HidesCorrection
         || all.Any(other => other != this && (MayOverlap(other) || MayUseAuthorizationOf(other)));
 
-    /// <summary>Returns whether its last message can show an energy. A stop may be lost.</summary>
-    public bool MayEndWith(long wh) => Episode.Has(LosesStop)
-        ? Enumerable.Range(0, Visit.Phases.Length + 1).Any(count => Visit.WhAfter(count) == wh)
-        : Visit.Wh == wh;
+    /// <summary>A bill has only a part of the energy if the stop was lost, or the rest is in doubt.
+    /// </summary>
+    public bool MayHaveEnergyOf(Bill bill) => Episode.Has(LosesStop) || bill.Review is not null
+        ? Enumerable.Range(0, Visit.Phases.Length + 1).Any(count => Visit.WhAfter(count) == bill.Wh)
+        : Visit.Wh == bill.Wh;
 
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "

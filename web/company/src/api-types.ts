@@ -3372,7 +3372,7 @@ export interface components {
             note?: string;
             /** @description The start, in ledger time. Default: the reported start. */
             start?: components["schemas"]["Time"];
-            /** @description The amount with taxes, if it is lower than the tariff gives. */
+            /** @description The amount with taxes. It cannot exceed what the tariff gives. */
             amount?: components["schemas"]["Money"];
             /** @description An eMSP. The session is billed once its staff accept it. */
             payer?: string;

@@ -87,9 +87,10 @@ internal sealed record Charge(
             return true;
         }
 
-        // A session's first update can arrive after a CDR that has a slightly later start.
-        bool isFirstUpdate = !given.IsEnded && IsEnded && given.Start < StartedAt
-            && StartedAt - given.Start <= BackendChargingLimits.ClockSlack;
+        // A session's first update does not overlap a CDR that has a slightly later start.
+        bool isFirstUpdate =
+            (given.Start - StartedAt).Duration() <= BackendChargingLimits.ClockSlack
+            && (IsEnded ? !given.IsEnded && given.Start < StartedAt : given.IsCdr);
         return token == Token && (HasReferenceOf(given) ?? (isFirstUpdate
             || (given.Kwh > 0 && findEnergyWh(this) == ChargePeriods.EnergyWhOf(given))));
     }
