@@ -4,6 +4,7 @@ import type {
   BlockSummary, Cdr, Evidence, ListQuery, Page, Settlement, Transaction, Trip, Waiting,
 } from './api';
 import { Limits } from './limits';
+import { allLocationsKey } from './locations';
 import { api } from './world';
 
 export interface List<T> {
@@ -26,7 +27,7 @@ export const keys = {
   statistics: (days: number) => `statistics ${days}`,
   checkpoint: 'checkpoint',
   companies: 'companies',
-  locations: 'locations',
+  locations: allLocationsKey,
   siteMap: 'location map',
   sites: (ids: readonly string[]) => `locations ${ids.join()}`,
   consensus: 'consensus',

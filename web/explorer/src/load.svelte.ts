@@ -12,6 +12,7 @@ import {
   tripList,
   type List,
 } from './lists';
+import { haveManyLocations } from './locations';
 import { recall, remember } from './memory';
 import { afterChecks } from './trust';
 import { api, live, names, nodes } from './world';
@@ -51,8 +52,7 @@ async function learnNames(): Promise<void> {
 /** Whether the network has too many locations to load them all. */
 export async function isNetworkLarge(signal?: AbortSignal): Promise<boolean> {
   const { items } = recall(keys.companies)?.data as Page<Company> | undefined ?? await api.companies(signal);
-  const count = (what: 'locations' | 'evses') => items.reduce((sum, each) => sum + each[what], 0);
-  return count('locations') > Limits.wholeLocationsMax || count('evses') > Limits.wholeEvsesMax;
+  return haveManyLocations(items);
 }
 
 /** Reads the first page of every section, so that each can be opened once the node is away. */

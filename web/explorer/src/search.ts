@@ -6,6 +6,7 @@ import { link } from '../../shared/router';
 import { fold } from '../../shared/table';
 import type { Key } from './i18n/translate';
 import { Limits } from './limits';
+import { haveManyLocations } from './locations';
 
 export interface Hit {
   kind: Key;
@@ -140,10 +141,10 @@ async function byName(text: string, node: Node): Promise<Hit[]> {
   const wanted = fold(text);
   const fits = (...texts: (string | null)[]) =>
     texts.some((each) => each !== null && fold(each).includes(wanted));
-  const [companies, sites] = await Promise.all([
-    node.companies(),
-    node.locations(isOwnedId(wanted) ? { id: wanted } : { text, limit: Limits.sitesLoaded }),
-  ]);
+  const companies = await node.companies();
+  const selection = isOwnedId(wanted) ? { id: wanted } : { text, limit: Limits.sitesLoaded };
+  // Only the whole list can be searched for a part of an id.
+  const sites = await node.locations(haveManyLocations(companies.items) ? selection : {});
   return [
     ...companies.items.filter(({ id, name }) => fits(id, name)).map(({ id, name }): Hit =>
       ({ kind: 'search.company', title: name || id, href: link(['companies', id]) })),

@@ -7,6 +7,7 @@ import { language, wallMs, zone } from '../../shared/reader';
 import { address } from '../../shared/router';
 import type { Reader } from './sentences/telling';
 import { LiveBlocks, type Stream } from './live';
+import { readLocations } from './locations';
 import { NameStore } from './names';
 import { Nodes } from './nodes';
 import { recallNodes, rememberNodes } from './visits';
@@ -50,7 +51,7 @@ nodes.subscribe((reading) => {
 export const locked = derived(live, ($live) => isLocked($live.network));
 
 /** Names of companies, sites and EVSEs, as far as they were read. */
-export const names = new NameStore((ids) => api.locationsOf(ids));
+export const names = new NameStore((ids) => readLocations(api, ids));
 
 /** What people call a company, a site or an EVSE; its id as long as that is not known. */
 export const nameOf = derived(names, ($names) => (id: string) => visible($names.get(id) ?? id));

@@ -3,6 +3,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { viewQuery } from '../../shared/map/locationQuery';
 import { Api } from '../src/api';
 import { Limits } from '../src/limits';
+import { allLocationsKey, readLocations } from '../src/locations';
+import { remember } from '../src/memory';
 import { NameStore } from '../src/names';
 
 afterEach(() => void vi.useRealTimers());
@@ -23,6 +25,15 @@ test('A node that accepts no parameters is asked for all locations', async () =>
   const { api } = nodeThatRejects((url) => url.includes('?'));
 
   expect(await api.locationsOf(['br-aaa/a'])).toMatchObject([{ id: 'br-aaa/a' }]);
+});
+
+test('The remembered list of a small network serves while the node is away', async () => {
+  const away = { locationsOf: () => Promise.reject(new Error('away')) };
+  await expect(readLocations(away, ['br-aaa/a'])).rejects.toThrow('away');
+
+  remember(allLocationsKey, { items: [{ id: 'br-aaa/a' }] });
+
+  expect(await readLocations(away, ['br-aaa/a'])).toEqual([{ id: 'br-aaa/a' }]);
 });
 
 test('An invalid filter does not download all locations', async () => {

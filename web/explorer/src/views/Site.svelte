@@ -9,6 +9,7 @@
   import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
+  import { readLocations } from '../locations';
   import Company from '../parts/Company.svelte';
   import Hours from '../parts/Hours.svelte';
   import PriceList from '../parts/PriceList.svelte';
@@ -27,7 +28,7 @@
 
   const locations = load(
     () => keys.sites([id]),
-    (signal) => api.locationsOf([id], signal),
+    (signal) => readLocations(api, [id], signal),
     { follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs },
   );
   const tariffs = load(

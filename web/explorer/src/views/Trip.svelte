@@ -6,6 +6,7 @@
   import { cdrStatus } from '../bill';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
+  import { readLocations } from '../locations';
   import Amount from '../parts/Amount.svelte';
   import State from '../parts/State.svelte';
   import Checked from '../parts/Checked.svelte';
@@ -36,7 +37,7 @@
   const stops = $derived(loaded.data?.legs.flatMap(({ location }) => location ?? []).join() ?? '');
   const locations = load(
     () => keys.sites([stops]),
-    (signal) => api.locationsOf(stops.split(','), signal),
+    (signal) => readLocations(api, stops.split(','), signal),
   );
 
   const placeOf = (leg: Leg) => {
