@@ -45,6 +45,23 @@ public class BilledTimeTests
         Assert.NotNull(session.Report.TimeDoubt);
     }
 
+    [Fact]
+    public async Task A_transaction_of_1970_that_is_sent_again_after_a_tap_counts_once()
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
+        Told told = new("ANYBODY", 500_000, "1970-01-01T00:05:00Z");
+        await charger.StartAsync(told);
+        string first = told.Id;
+        await charger.StopAsync(told, 511_000, "1970-01-01T01:05:00Z");
+        await world.AdHocAsync(1);
+
+        Assert.Equal("Accepted", (await charger.AuthorizeAsync("ANYBODY")).Status);
+        await charger.StartAsync(told);
+
+        Assert.Equal(first, told.Id);
+    }
+
     [Theory]
     [InlineData(506_000, true)]
     [InlineData(900_000, false)]

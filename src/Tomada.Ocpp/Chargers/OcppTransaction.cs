@@ -90,6 +90,10 @@ internal sealed record OcppTransaction(
     /// <summary>Whether it has stopped, and its signed final reading may still arrive.</summary>
     public bool AwaitsSignedEnd { get; init; }
 
+    /// <summary>Whether it has had a reading of the outlet, so that no other register counts.
+    /// </summary>
+    public bool HasOutletReading { get; init; }
+
     public TransactionMeter? Meter { get; init; }
 
     /// <summary>Older files have this in place of <see cref="Meter"/>.</summary>

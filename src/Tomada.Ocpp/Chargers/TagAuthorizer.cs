@@ -93,7 +93,10 @@ internal sealed class TagAuthorizer(ChargerParts parts, TransactionStore store)
     {
         lock (_gate)
         {
-            return _accepted.TryGetValue(tag, out DateTimeOffset at) ? at : null;
+            return _accepted.TryGetValue(tag, out DateTimeOffset at)
+                && Now - at < OcppLimits.PlugInMax
+                ? at
+                : null;
         }
     }
 

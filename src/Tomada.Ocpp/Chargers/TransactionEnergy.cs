@@ -19,6 +19,7 @@ internal sealed class TransactionEnergy(ChargerParts parts)
     public (OcppTransaction After, MeterSample? Accepted) Read(
         OcppTransaction before, MeterSample sample, DateTimeOffset at)
     {
+        before = sample.Register is null ? before : before with { HasOutletReading = true };
         sample = WithBody(before, sample, at);
         MeterStep step = MeterOf(before).Add(sample, at - ShiftOf(before));
         Log(before, step.Notes);
@@ -71,7 +72,7 @@ internal sealed class TransactionEnergy(ChargerParts parts)
     /// </summary>
     private MeterSample WithBody(OcppTransaction open, MeterSample sample, DateTimeOffset at)
     {
-        if (sample is not { Register: null, Body: { } body } || parts.Config.Evses.Length > 1)
+        if (sample.Body is not { } body || open.HasOutletReading || parts.Config.Evses.Length > 1)
         {
             return sample;
         }

@@ -96,21 +96,18 @@ internal sealed class TransactionEvents(
             return true;
         }
 
-        if (at == events.StartedAt)
-        {
-            return false;
-        }
-
         if (!known.IsOpen)
         {
-            return events.StartedAt is not null || at > events.NewestAt;
+            return at != events.StartedAt && (events.StartedAt is not null || at > events.NewestAt);
         }
 
         // An unanswered start can be sent again with a new timestamp, but not by another driver.
         bool isOtherDriver = next.Token is { } token && events.StartedAt is not null
             && !known.BelongsTo(token);
         bool hasRebooted = known.Meter is { Reboots.IsEmpty: false };
-        return isOtherDriver || ((events.SeqNo > 0 || hasRebooted) && at > events.NewestAt);
+        return at == events.StartedAt
+            ? isOtherDriver && hasRebooted
+            : isOtherDriver || ((events.SeqNo > 0 || hasRebooted) && at > events.NewestAt);
     }
 
     private static bool IsAuthorizedAgain(OcppTransaction known, TransactionEvent next) =>

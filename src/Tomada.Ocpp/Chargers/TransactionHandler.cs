@@ -68,8 +68,8 @@ internal sealed class TransactionHandler
 
     public void StatusChanged(StatusReport status) => Locked(() =>
     {
-        ChangeOpen(each =>
-            status.State is null ? each : TransactionTime.WithStatus(each, status, Now));
+        ChangeOpen(each => status.State is null ? each : TransactionTime.WithStatus(
+            TransactionTime.WithPresent(each, status.At, Now), status, Now));
         _watch.LookAtParking();
     });
 

@@ -34,14 +34,19 @@ internal sealed class TransactionStarts(
             return false;
         }
 
-        if (long.TryParse(known.Key.Split(' ')[^1], CultureInfo.InvariantCulture, out long startWh)
-            && (long?)register?.Wh > startWh)
+        long? startWh =
+            long.TryParse(known.Key.Split(' ')[^1], CultureInfo.InvariantCulture, out long wh)
+                ? wh
+                : null;
+        if ((long?)register?.Wh > startWh || known.End is { IsAssumed: false, FlowedWh: 0 })
         {
             return true;
         }
 
-        return known.End is { IsAssumed: false, FlowedWh: 0 }
-            || (known.End is not null && tag is not null && tags.AcceptedAt(tag) > known.HeardAt);
+        // Only a meter that counts each transaction from 0 can show the same value again.
+        bool isMeterSame = startWh > 0 && register is not null && known.End?.FlowedWh > 0;
+        return known.End is not null && !isMeterSame
+            && tag is not null && tags.AcceptedAt(tag) > known.HeardAt;
     }
 
     /// <summary>Creates a transaction at an EVSE, without storing it.</summary>

@@ -84,7 +84,6 @@ internal sealed class TransactionTime(
     public static OcppTransaction WithStatus(
         OcppTransaction open, StatusReport status, DateTimeOffset heardAt)
     {
-        open = WithPresent(open, status.At, heardAt);
         DateTimeOffset at = ClockOf(open).TimeOf(status.At, heardAt);
         PowerOffer offer = PowerHistory.Of(status.State);
         if (status.Connector == 0)
@@ -105,6 +104,25 @@ internal sealed class TransactionTime(
         return isOwn && open.StartedAt - at < OcppLimits.LiveFor
             ? open.With(at, OfferSource.Connector, offer)
             : open;
+    }
+
+    /// <summary>No status comes from the future, so a new one can move a guessed start back.
+    /// </summary>
+    public static OcppTransaction WithPresent(
+        OcppTransaction open, DateTimeOffset? said, DateTimeOffset heardAt)
+    {
+        if (open is not { IsLate: true, Secret: null, Clock: { IsGuess: true } guess }
+            || !ChargerClock.WasNeverSet(said)
+            || said + guess.Behind - heardAt is not { Ticks: > 0 } ahead
+            || TransactionClock.IsReset(ahead))
+        {
+            return open;
+        }
+
+        return open.Shifted(-ahead) with
+        {
+            Clock = guess with { Behind = guess.Behind - ahead, LastAt = guess.LastAt - ahead },
+        };
     }
 
     /// <summary>Applies the gateway's own power limit, whatever status the station shows for it.
@@ -138,24 +156,6 @@ internal sealed class TransactionTime(
                     && each.Report.Connector == open.Connector
                     && each.Report.State == ConnectorState.SuspendedEV)
                 .Min(each => (DateTimeOffset?)ClockOf(open).TimeOf(each.Report.At, each.HeardAt)));
-    }
-
-    /// <summary>No status comes from the future, so one can move a guessed start back.</summary>
-    private static OcppTransaction WithPresent(
-        OcppTransaction open, DateTimeOffset? said, DateTimeOffset heardAt)
-    {
-        if (open is not { IsLate: true, Secret: null, Clock: { IsGuess: true } guess }
-            || !ChargerClock.WasNeverSet(said)
-            || said + guess.Behind - heardAt is not { Ticks: > 0 } ahead
-            || TransactionClock.IsReset(ahead))
-        {
-            return open;
-        }
-
-        return open.Shifted(-ahead) with
-        {
-            Clock = guess with { Behind = guess.Behind - ahead, LastAt = guess.LastAt - ahead },
-        };
     }
 
     private static TransactionClock ClockOf(OcppTransaction transaction) => transaction.Clock

@@ -113,6 +113,13 @@ internal static class KnownStories
             {
                 Visits = [new(1, 2, 0, [s_charging with { Wh = 900 }], 0)],
             }),
+        ["the next driver's start of 1970 has the time, ID and register of a lost one"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_declining], ClockResets, PowerCut, LosesStop, ReusesIds),
+            Create([], ClockResets, ReusesIds, CachedCard) with
+            {
+                Visits = [new(1, 2, 0, [s_charging], 0)],
+            }),
         ["a status shows how long ago the queued readings of 1970 were"] = Tell(
             Protocol.Ocpp16,
             Create([s_declining, s_charging], RegainsLink, ClockResets) with

@@ -45,6 +45,10 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
         if (context.Partners.Find(Name) is null)
         {
             await network.Time.RunAsync(context.Partners.AddAsync(CreateConnection()));
+
+            // The backend has priced sessions before the story, so its total of 0 is a price.
+            await network.Time.RunAsync(context.Database.WriteAsync(
+                db => PricingBackends.Add(db, Name, network.Time.Now)));
         }
 
         _running = _bridge.RunAsync(_stop.Token);

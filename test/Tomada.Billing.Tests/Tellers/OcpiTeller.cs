@@ -27,13 +27,6 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         _link.Lists[ModuleIds.Tariffs] = OcpiObjects.Tariff(prices, BackendNow);
         _link.Lists[ModuleIds.Locations] = _objects.Location(_offered, BackendNow);
         await _link.StartAsync();
-
-        // An earlier CDR of its own customer shows that this backend's total of 0 is a price.
-        JsonObject token = new() { ["uid"] = "OWN", ["contract_id"] = "OWN", ["auth_id"] = "OWN" };
-        Visit visit = new(1, 0, 0, [new(Use.Charging, 60, 100)], 0);
-        await SendCdrAsync(
-            new BackendSession("OWN", visit, BackendNow.AddDays(-1), token, null, Episode),
-            "OWN", 100);
     }
 
     public override Task PublishAsync(Prices prices)

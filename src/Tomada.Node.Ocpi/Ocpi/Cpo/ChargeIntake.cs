@@ -165,18 +165,7 @@ internal sealed class ChargeIntake(
             return $"EVSE {given.Evse} of location {given.Location} is not on the ledger";
         }
 
-        bool hasCdr = await context.Database.WriteAsync(db =>
-        {
-            charges.Save(db, charge);
-            ReceivedObjects.Link(db, stored, charge.Key);
-            if (charge is { IsEnded: true, Session: { } session })
-            {
-                OcpiProblems.Clear(
-                    db, stored.Connection, BackendStations.NotStoppedProblem, session);
-            }
-
-            return given.IsCdr || ReceivedObjects.Of(db, charge.Key).Exists(each => each.IsCdr);
-        });
+        bool hasCdr = await context.Database.WriteAsync(db => Save(db, charge, stored, given));
         if (hasCdr || isSpare)
         {
             return hasCdr ? await ApplyCdrsAsync(charge, whyNobody, ct) : null;
@@ -189,6 +178,24 @@ internal sealed class ChargeIntake(
             _ => BackendStage.Running,
         };
         return WhyNot(await _reports.SendAsync(charge, given, stage, whyNobody), stage);
+    }
+
+    /// <summary>Stores a session with its object, and returns whether it has a CDR.</summary>
+    private bool Save(SqliteConnection db, Charge charge, ReceivedObject stored, ChargeFields given)
+    {
+        charges.Save(db, charge);
+        ReceivedObjects.Link(db, stored, charge.Key);
+        if (charge is { IsEnded: true, Session: { } session })
+        {
+            OcpiProblems.Clear(db, stored.Connection, BackendStations.NotStoppedProblem, session);
+        }
+
+        if (given is { IsCdr: true, Total.Amount: not 0 })
+        {
+            PricingBackends.Add(db, stored.Connection, context.Clock.GetUtcNow());
+        }
+
+        return given.IsCdr || ReceivedObjects.Of(db, charge.Key).Exists(each => each.IsCdr);
     }
 
     private Charge Create(ReceivedObject stored, ChargeFields given, BackendEvse evse)

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
-using Tomada.Node.Ocpi.Sites;
 using Tomada.Node.Roaming.Cards;
 
 namespace Tomada.Node.Ocpi.Cpo;
@@ -194,11 +193,6 @@ internal sealed class ChargeReceiver
                 ?? await _context.Database.WriteAsync(db =>
                 {
                     OcpiProblems.Clear(db, partner.Name, InvalidProblem, received.Name);
-                    if (given?.Total is { Amount: not 0 })
-                    {
-                        PricingBackends.Add(db, partner.Name, _context.Clock.GetUtcNow());
-                    }
-
                     return ReceivedObjects.Find(db, party, true, received.Id) ?? Save(db, received);
                 });
             if (!IsSame(stored, received))

@@ -90,7 +90,7 @@ internal sealed record Charge(
         // A session's first update does not overlap a CDR that has a slightly later start.
         bool isFirstUpdate =
             (given.Start - StartedAt).Duration() <= BackendChargingLimits.ClockSlack
-            && (IsEnded ? !given.IsEnded && given.Start < StartedAt : given.IsCdr);
+            && (given.Start < StartedAt ? IsEnded && !given.IsEnded : !IsEnded && given.IsCdr);
         return token == Token && (HasReferenceOf(given) ?? (isFirstUpdate
             || (given.Kwh > 0 && findEnergyWh(this) == ChargePeriods.EnergyWhOf(given))));
     }
