@@ -17,6 +17,7 @@ internal sealed class DeviceSession(DeviceLogin login, string clientId, Receiver
     private readonly Queue<MqttApplicationMessage> _waiting = [];
     private MqttSessionStatus? _status;
     private int _unacked;
+    private Task _closing = Task.CompletedTask;
 
     /// <summary>Whether the client asked for a session that outlasts the connection.</summary>
     public bool WantsExpiry { get; init; }
@@ -33,6 +34,24 @@ internal sealed class DeviceSession(DeviceLogin login, string clientId, Receiver
 
     /// <summary>What the client takes.</summary>
     public ReceiverLimits Receiver => receiver;
+
+    /// <summary>
+    /// Closes the connection after any earlier attempt has ended. The library would otherwise cut
+    /// it while the first attempt is still sending the reason.
+    /// </summary>
+    public async Task CloseAsync(Func<Task> close)
+    {
+        TaskCompletionSource done = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            await Interlocked.Exchange(ref _closing, done.Task).ConfigureAwait(false);
+            await close().ConfigureAwait(false);
+        }
+        finally
+        {
+            done.SetResult();
+        }
+    }
 
     public bool TryAddFilter(MqttTopicFilter filter, MqttSessionStatus status)
     {

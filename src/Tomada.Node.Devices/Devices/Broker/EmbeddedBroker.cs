@@ -379,7 +379,8 @@ public sealed class EmbeddedBroker : DeviceBroker
         {
             MqttServerClientDisconnectOptions revoked =
                 new() { ReasonCode = MqttDisconnectReasonCode.NotAuthorized };
-            await _server.DisconnectClientAsync(session.ClientId, revoked).ConfigureAwait(false);
+            await session.CloseAsync(() => _server.DisconnectClientAsync(session.ClientId, revoked))
+                .ConfigureAwait(false);
         }
     }
 }
