@@ -12,6 +12,15 @@ public class BillingTests
 
     private readonly Site _site = new(isBackend: true);
 
+    [Fact]
+    public void A_session_that_was_moved_to_its_vouchers_start_overlaps_only_its_copy()
+    {
+        TimeWindow moved = new(new(2_000), new(2_001));
+        Assert.False(Overlaps.Conflict(moved, new(new(1_000), new(4_000)), 1));
+        Assert.True(Overlaps.Conflict(moved, moved, 1));
+        Assert.True(Overlaps.Conflict(new(new(2_000), new(3_000)), new(new(1), new(4_000)), 1));
+    }
+
     [Theory]
     [InlineData("roaming", CpoState.Reporting, null)]
     [InlineData("own driver", CpoState.Recorded, null)]

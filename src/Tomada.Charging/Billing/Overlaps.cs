@@ -26,6 +26,12 @@ public sealed class Overlaps
             - Math.Max(one.From.UnixMs, other.From.UnixMs);
         long shorterMs = Math.Min(
             one.Until.UnixMs - one.From.UnixMs, other.Until.UnixMs - other.From.UnixMs);
+        if (shorterMs <= 1)
+        {
+            // If the eMSP's clock is ahead, a whole session is moved to the start of its voucher.
+            return one == other;
+        }
+
         return sharedMs > (long)ChargingLimits.ClockSlack.TotalMilliseconds * clockFactor
             || (sharedMs > 0 && 2 * sharedMs > shorterMs);
     }
