@@ -238,7 +238,9 @@ public sealed class LedgerClient
                 // Get the signal before reading, so that a block in between is not missed.
                 Task moved = Followers.Next;
                 long newest = State.Height;
-                while (_recent.Find(known.Value + 1) is { } block)
+
+                // A follower reads the state for a block, so the block must wait for its state.
+                while (known.Value < State.Height && _recent.Find(known.Value + 1) is { } block)
                 {
                     yield return block;
                     Interlocked.Increment(ref known.Value);

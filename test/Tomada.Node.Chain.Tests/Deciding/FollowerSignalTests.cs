@@ -60,6 +60,23 @@ public sealed class FollowerSignalTests : IDisposable
     }
 
     [Fact]
+    public async Task A_follower_gets_a_block_only_when_its_state_can_be_read()
+    {
+        await using IAsyncEnumerator<AppliedBlock> blocks =
+            _ledger.FollowAsync(0, Stop).GetAsyncEnumerator(Stop);
+        (Task<bool>? next, bool wasEarly) = (null, false);
+        _ledger.Publishing += _ =>
+        {
+            next = blocks.MoveNextAsync().AsTask();
+            wasEarly = next.IsCompleted;
+        };
+
+        Assert.True(Wakes(s_location));
+
+        Assert.Equal((true, false), (await next!, wasEarly));
+    }
+
+    [Fact]
     public void Every_other_block_wakes_the_followers_immediately()
     {
         Assert.True(Wakes(s_location));
