@@ -22,7 +22,11 @@ namespace Tomada.Api.Control;
 public sealed record AddChargerRequest(
     string Charger, string[] Evses, bool NoPassword = false, bool MeterKwh = false,
     bool KeepPassword = false, bool NoMeterKwh = false, bool? FreeCharging = null,
-    string? CardReader = null, int? GridPhase = null);
+
+    // A node of an earlier release rejects a field that it does not know, even if it is null.
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    string? CardReader = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? GridPhase = null);
 
 /// <summary>An OCPP charging station to remove.</summary>
 /// <param name="Charger">Its identity, in upper or lower case.</param>

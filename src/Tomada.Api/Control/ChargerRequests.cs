@@ -105,7 +105,8 @@ public sealed record ChargerSettingAnswer(string Key, string? Value, bool? ReadO
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record PowerLimitRequest(
     string Location, [property: JsonRequired] int LimitW,
-    int VoltageV = PowerLimitRequest.DefaultVoltageV, int? PhaseA = null)
+    int VoltageV = PowerLimitRequest.DefaultVoltageV,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? PhaseA = null)
 {
     public const int DefaultVoltageV = 230;
 }
