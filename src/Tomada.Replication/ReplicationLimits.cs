@@ -100,6 +100,12 @@ public static class ReplicationLimits
     /// <summary>Size at which a response with block headers is full.</summary>
     public const int AnswerBytesMax = 4 * 1024 * 1024;
 
+    /// <summary>
+    /// Size of the changes of members that a node keeps from pruned blocks, so that they fit in one
+    /// response. With more, pruning stops.
+    /// </summary>
+    public const int PrunedChangesBytesMax = 3 * 1024 * 1024;
+
     /// <summary>Maximum size of an encoded snapshot part. A larger one is rejected.</summary>
     public const int SnapshotPartBytesMax = 4 * 1024 * 1024;
 
@@ -143,6 +149,12 @@ public static class ReplicationLimits
     /// higher than at startup because devices are briefly disconnected.
     /// </summary>
     public const long RunningSnapshotGapMin = 10 * SnapshotGapMin;
+
+    /// <summary>
+    /// How long a running node waits for block 1, which its peers may have pruned, before it
+    /// restarts its services to load a snapshot.
+    /// </summary>
+    public const long FirstBlockWaitMs = 60_000;
 
     /// <summary>Interval at which a running node that is far behind requests a snapshot.</summary>
     public const long SnapshotAskMs = 5_000;

@@ -12,6 +12,8 @@ namespace Tomada.Replication;
 internal sealed class SnapshotSearch(long gapMin, long fromMs)
 {
     private long _askAtMs;
+    private long? _emptySinceMs;
+    private long _gapMin = long.MaxValue;
 
     /// <summary>Asks all who has one, when it is time to.</summary>
     /// <param name="nowMs">Monotonic.</param>
@@ -20,7 +22,10 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
     /// <param name="output">Takes the question.</param>
     public void OnTick(long nowMs, long height, long networkHeight, OutputBuilder output)
     {
-        if (nowMs >= Math.Max(_askAtMs, fromMs) && networkHeight - height >= gapMin)
+        // A node that does not get block 1 needs a snapshot, however short the chain is.
+        _emptySinceMs = height == 0 && networkHeight > 0 ? _emptySinceMs ?? nowMs : null;
+        _gapMin = nowMs - _emptySinceMs >= ReplicationLimits.FirstBlockWaitMs ? 1 : gapMin;
+        if (nowMs >= Math.Max(_askAtMs, fromMs) && networkHeight - height >= _gapMin)
         {
             _askAtMs = nowMs + ReplicationLimits.SnapshotAskMs;
             output.Send.Add(new OutgoingMessage(
@@ -37,8 +42,8 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
         {
             output.Syncing.Add(new SyncInput(from, message));
         }
-        else if (networkHeight - height >= gapMin && _askAtMs > 0
-            && head.Height <= networkHeight && head.Height - height >= gapMin)
+        else if (networkHeight - height >= _gapMin && _askAtMs > 0
+            && head.Height <= networkHeight && head.Height - height >= _gapMin)
         {
             output.FarAhead = head;
         }

@@ -1,15 +1,19 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
+using Tomada.Node.Chain.Log;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Primitives;
 using Tomada.Replication;
+using Tomada.Transparency;
 
 namespace Tomada.Node.Chain;
 
 /// <summary>Reads the blocks and snapshots that peers and followers request.</summary>
-internal sealed class ChainReader(NodeStore store)
+internal sealed class ChainReader(NodeStore store, PublicLog log)
 {
     private readonly SealReader _seals =
-        new(height => ChainRows.Read(store, height), store.Chain.ReadGovernance);
+        new(height => ReadKept(store, height), store.Chain.ReadGovernance);
 
     /// <summary>Responds to a request of a snapshot download; null for other messages.</summary>
     public SyncMessage? Respond(SyncMessage? request) => request switch
@@ -18,8 +22,54 @@ internal sealed class ChainReader(NodeStore store)
         SyncMessage.SealsAsked asked => _seals.Read(asked),
         SyncMessage.PartAsked asked => new SyncMessage.Part(
             asked.Height, asked.Number, store.Snapshots.ReadPart(asked.Height, asked.Number) ?? []),
+        SyncMessage.PrunedChainAsked asked => new SyncMessage.PrunedChain(Prove(asked.Height)),
         _ => null,
     };
+
+    /// <summary>
+    /// Hides the single blocks that pruning spares. A new node that applied block 1 would wait for
+    /// block 2 forever.
+    /// </summary>
+    private static ConsensusMessage.Decided? ReadKept(NodeStore store, long height) =>
+        height < store.Chain.KeptHeight ? null : ChainRows.Read(store, height);
+
+    private PrunedChainProof? Prove(long snapshot)
+    {
+        (CosignedHead? checkpoint, LogView view) = (log.Newest, log.View);
+        if (store.Chain.Kept is not { } kept || checkpoint is null
+            || checkpoint.Height < kept.Height || checkpoint.Head.Size > view.Size
+            || _seals.ReadCertified(kept.Height) is not { } first)
+        {
+            return null;
+        }
+
+        // Two searches, so that the changes pass through the members that decided the snapshot.
+        long middle = Math.Clamp(snapshot - 1, kept.Height, checkpoint.Height);
+        Digest root = first.Next!.Root();
+        if (_seals.FindChanges(root, kept.Height + 1, middle) is not { } before
+            || _seals.FindChanges(
+                before.LastOrDefault()?.Next!.Root() ?? root, middle + 1, checkpoint.Height)
+                is not { } after
+            || before.Length + after.Length > ReplicationLimits.SealsPerAnswerMax)
+        {
+            return null;
+        }
+
+        try
+        {
+            PrunedChainProof proof = new(
+                kept.Changes ?? [], first, [.. before, .. after], kept.Before.Hashes,
+                MerkleTree.Consistency(kept.Index, checkpoint.Head.Size, view.Read),
+                [.. checkpoint.Cosignatures.Values]);
+            return PrunedChainProof.Codec.Encode(proof).Length <= ReplicationLimits.AnswerBytesMax
+                ? proof
+                : null;
+        }
+        catch (Exception lost) when (lost is NotKeptException or StoreCorruptException)
+        {
+            return null;
+        }
+    }
 
     private SyncMessage.SnapshotOffered Offer()
     {
@@ -42,7 +92,7 @@ internal sealed class ChainReader(NodeStore store)
         int bytes = 0;
         // Read one by one, because a full count of blocks could far exceed the size limit.
         while (blocks.Count < ReplicationLimits.BlocksPerAnswerMax
-            && ChainRows.Read(store, fromHeight + blocks.Count) is { } block)
+            && ReadKept(store, fromHeight + blocks.Count) is { } block)
         {
             bytes += block.Value.Length;
             if (blocks.Count > 0 && bytes > ReplicationLimits.BlockAnswerBytesMax)

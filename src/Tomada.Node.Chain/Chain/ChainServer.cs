@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Threading.Channels;
+using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -22,12 +23,12 @@ internal sealed record ChainRequest(CompanyId To, BlockService? Blocks, SyncMess
 /// Sends older blocks to peers that are behind, beside the loop: reading a chain must not delay a
 /// vote. An honest peer waits for its answers, so what it asks beyond a few is dropped.
 /// </summary>
-internal sealed class ChainServer(NodeStore store, IPeerChannel peers)
+internal sealed class ChainServer(NodeStore store, PublicLog log, IPeerChannel peers)
 {
     private readonly Channel<ChainRequest> _requests = Channel.CreateBounded<ChainRequest>(
         new BoundedChannelOptions(NodeLimits.ChainRequestsMax) { SingleReader = true });
 
-    private readonly ChainReader _reader = new(store);
+    private readonly ChainReader _reader = new(store, log);
 
     private ImmutableSortedDictionary<CompanyId, int> _waiting =
         ImmutableSortedDictionary<CompanyId, int>.Empty;
@@ -59,7 +60,7 @@ internal sealed class ChainServer(NodeStore store, IPeerChannel peers)
             PeerMessage.Syncing
             {
                 Message: SyncMessage.SnapshotAsked or SyncMessage.SealsAsked
-                    or SyncMessage.PartAsked
+                    or SyncMessage.PartAsked or SyncMessage.PrunedChainAsked
             } syncing => new ChainRequest(from, null, syncing.Message),
             _ => null,
         };

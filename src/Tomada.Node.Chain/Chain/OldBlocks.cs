@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
@@ -112,11 +113,15 @@ internal sealed partial class OldBlocks(
     private bool HasHistory(long height)
     {
         store.History.Sync();
+
+        // Once blocks are pruned, no replay can recover the records that left the state.
+        long kept = store.Chain.KeptHeight;
         return Enum.GetValues<HistoryPart>()
-            .All(part => store.History.Hole(part, height) is null);
+            .Where(part => part != HistoryPart.Retired || kept == 1)
+            .All(part => store.History.Hole(part, height, kept) is null);
     }
 
-    /// <summary>Returns the data to retain about the last pruned block.</summary>
+    /// <summary>Returns the data to retain about the pruned blocks.</summary>
     internal KeptFrom? Before(long height)
     {
         LogView view = log.View;
@@ -126,13 +131,32 @@ internal sealed partial class OldBlocks(
             return null;
         }
 
+        KeptFrom? kept = store.Chain.Kept;
+        SealReader headers = new(at => ChainRows.Read(store, at), store.Chain.ReadGovernance);
+        if (headers.FindChanges(
+            kept?.Governance ?? LedgerState.FromGenesis(desk.State.Genesis).GovernanceRoot,
+            store.Chain.KeptHeight, height - 1) is not { } found)
+        {
+            return null;
+        }
+
+        ImmutableArray<SealLink> changes = [.. kept?.Changes ?? [], .. found];
+        if (changes.Length > ReplicationLimits.SealsPerAnswerMax
+            || PrunedChainProof.ChangesCodec.Encode(changes).Length
+                > ReplicationLimits.PrunedChangesBytesMax)
+        {
+            LogTooManyChanges(logger, changes.Length);
+            return null;
+        }
+
         return new KeptFrom(
             new LogEdge(
                 height - 1,
                 first.FirstIndex,
                 first.Previous.ToArray(),
                 view.EdgeAt(first.FirstIndex)),
-            last.GovernanceRoot);
+            last.GovernanceRoot,
+            changes);
     }
 
     private Seal? ReadSeal(long height)
@@ -153,4 +177,10 @@ internal sealed partial class OldBlocks(
         Level = LogLevel.Information,
         Message = "Pruning the blocks before {Height} in the background.")]
     private static partial void LogKept(ILogger logger, long height);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Pruning has stopped, because a new node could not download the {Count} changes "
+            + "of members in the old blocks. Provide disk space for the blocks that follow.")]
+    private static partial void LogTooManyChanges(ILogger logger, int count);
 }

@@ -72,7 +72,7 @@ public sealed partial class ReplicationLoop
     {
         _snapshots = snapshots;
         _start = start;
-        _server = new ChainServer(store, peers);
+        _server = new ChainServer(store, log, peers);
         _repair = new ChainRepair(store, peers, wall, logger, desk.State.Genesis);
         _replicator = replicator;
         _store = store;

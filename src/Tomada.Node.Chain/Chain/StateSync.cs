@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
-using Tomada.Ledger;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
@@ -35,7 +34,10 @@ internal sealed partial class StateSync(
         gapMin,
         (long)NodeLimits.SyncAnswerTimeout.TotalMilliseconds,
         ReplicationLimits.SnapshotTransferMs,
-        RecoveryStore.Read(store));
+        RecoveryStore.Read(store))
+    {
+        PrunedFromMs = wall.MonotonicMs() + (long)NodeLimits.SyncPeersWait.TotalMilliseconds,
+    };
 
     private SnapshotHead? _said;
     private long _saidAt;
@@ -62,7 +64,7 @@ internal sealed partial class StateSync(
 
         if (_fetch.Taken is { } standing)
         {
-            Adopt(replicator, store, keeper, standing, _fetch.Governances);
+            Adopt(replicator, store, keeper, _fetch, logger);
             LogTaken(logger, standing.State.Height);
         }
     }
@@ -111,16 +113,33 @@ internal sealed partial class StateSync(
 
     /// <summary>Stores a verified snapshot, and moves the replicator to it.</summary>
     public static void Adopt(
-        Replicator replicator, NodeStore store, SnapshotKeeper keeper, StartPoint standing,
-        IEnumerable<Governance> governances)
+        Replicator replicator, NodeStore store, SnapshotKeeper keeper, SnapshotFetch fetch,
+        ILogger logger)
     {
+        StartPoint standing = fetch.Taken!;
+        KeptFrom? kept = fetch.Start is { } start ? KeptFrom.Of(start) : null;
+
         // Store the snapshot first, because a block without its state would need a replay.
         keeper.Write(standing);
+        if (kept is not null)
+        {
+            // No replay could replace this snapshot.
+            store.Snapshots.Sync();
+            if (!store.Snapshots.ReadHeads().Any(each => each.Tip == standing.State.Tip))
+            {
+                throw new DataDirectoryException(
+                    $"The snapshot could not be stored in {store.DataDirectory}. Check the log and "
+                    + "the free disk space, then start the node again.");
+            }
+
+            LogPruned(logger, kept.Height);
+        }
+
         Invariant.Require(
             SealedBlock.TryRead(standing.Tip.Value, out SealedBlock? tip),
             "the block of a loaded snapshot was read before");
         store.VoteLog.Close();
-        store.Chain.Adopt(ChainRows.Of(tip, standing.Tip), governances);
+        store.Chain.Adopt(ChainRows.Of(tip, standing.Tip), fetch.Governances, kept);
         replicator.Resume(standing);
         store.States.Stand(standing.State);
         store.History.Stand(standing.State.Height);
@@ -199,4 +218,10 @@ internal sealed partial class StateSync(
         Message = "Loaded the snapshot of block {Height}. Older blocks, and the public API's "
             + "history of older trips, are downloaded in the background.")]
     private static partial void LogTaken(ILogger logger, long height);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "No reachable node has all blocks, so this node's history begins at block "
+            + "{Height}. It cannot serve an audit, or export statements of earlier periods.")]
+    private static partial void LogPruned(ILogger logger, long height);
 }

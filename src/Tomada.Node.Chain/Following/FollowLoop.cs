@@ -137,7 +137,8 @@ internal sealed partial class FollowLoop(
         if (batch.Height > before && batch.Blocks.IsEmpty)
         {
             throw batch.KeptFrom > before + 1
-                ? new SourceException($"has pruned block {before + 1}; add a source that keeps it")
+                ? new SourceException($"has pruned block {before + 1}; add a source that keeps it, "
+                    + "or restart the follower with an empty data directory")
                 : new SourceException(
                     $"reports a newer block but does not send block {before + 1}", isInvalid: true);
         }

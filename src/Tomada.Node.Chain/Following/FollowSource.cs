@@ -68,6 +68,7 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
         {
             SyncMessage.SealsAsked seals => Invariant($"headers?from={seals.From}&to={seals.To}"),
             SyncMessage.PartAsked part => Invariant($"snapshot/{part.Height}/{part.Number}"),
+            SyncMessage.PrunedChainAsked asked => Invariant($"pruned/{asked.Height}"),
             _ => "snapshot",
         },
         SyncMessage.Codec,

@@ -161,7 +161,7 @@ internal sealed class FollowedChain
             new VoteVerifier(state.Network, Ed25519.Verify), _recovery.Accepted);
 
     /// <summary>Begins to download a snapshot; null while stored blocks are missing.</summary>
-    public SnapshotFetch? BeginFetch(long gapMin) => !_start.IsWhole ? null : new(
+    public SnapshotFetch? BeginFetch(long gapMin, bool mayBePruned) => !_start.IsWhole ? null : new(
         _replicator.State,
         _replicator.StartPoint?.Term
             ?? LeaderTerm.AtGenesis(MemberSets.Of(_replicator.State), _replicator.State.Time),
@@ -169,15 +169,18 @@ internal sealed class FollowedChain
         anchor: null,
         gapMin,
         (long)FollowLimits.TransferMax.TotalMilliseconds,
-        recovery: _recovery);
+        recovery: _recovery)
+    {
+        PrunedFromMs = mayBePruned ? long.MinValue : null,
+    };
 
     /// <summary>Continues from a verified snapshot. Call it before anything reads the ledger.
     /// </summary>
-    public void Adopt(StartPoint snapshot, IEnumerable<Governance> governances)
+    public void Adopt(SnapshotFetch fetch, ILogger logger)
     {
-        StateSync.Adopt(_replicator, _store, _snapshots, snapshot, governances);
-        Client.StandAt(snapshot.State);
-        if (EditionRecord.Missing(_store, snapshot.State.Edition) is { } edition)
+        StateSync.Adopt(_replicator, _store, _snapshots, fetch, logger);
+        Client.StandAt(_replicator.State);
+        if (EditionRecord.Missing(_store, _replicator.State.Edition) is { } edition)
         {
             _store.Write(new StoreBatch { Meta = [edition] });
         }

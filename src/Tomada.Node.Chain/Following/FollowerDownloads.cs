@@ -14,10 +14,14 @@ internal sealed partial class FollowerDownloads(
     /// <summary>Loads a source's snapshot if it is far ahead. Call it before following.</summary>
     public async Task LoadSnapshotAsync(long gapMin, CancellationToken stop)
     {
+        // A follower that starts from a pruned source never gets the older blocks.
+        long height = chain.Client.State.Height;
+        bool mustSkip = height == 0 && sources.FirstProbes.Values.All(each => each.KeptFrom > 1);
+        gapMin = mustSkip ? 1 : gapMin;
         foreach (FollowSource source in sources.All)
         {
-            if (sources.FirstHeights.GetValueOrDefault(source) - chain.Client.State.Height < gapMin
-                || chain.BeginFetch(gapMin) is not { } fetch)
+            if ((sources.FirstProbes.GetValueOrDefault(source)?.Height ?? 0) - height < gapMin
+                || chain.BeginFetch(gapMin, mustSkip) is not { } fetch)
             {
                 continue;
             }
@@ -25,7 +29,7 @@ internal sealed partial class FollowerDownloads(
             await FetchAsync(source, fetch, stop);
             if (fetch.Taken is { } snapshot)
             {
-                chain.Adopt(snapshot, fetch.Governances);
+                chain.Adopt(fetch, logger);
                 LogLoaded(logger, snapshot.State.Height, source.Name);
                 return;
             }

@@ -131,7 +131,7 @@ internal static class FollowerStart
                 ? sent
                 : throw new SourceException(
                     "sent a genesis that its founders did not sign", isInvalid: true);
-            sources.FirstHeights[source] = (await source.ProbeAsync(stop)).Height;
+            sources.FirstProbes[source] = await source.ProbeAsync(stop);
             return new(source, genesis, null);
         }
         catch (SourceException failure)

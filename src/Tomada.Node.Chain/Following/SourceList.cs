@@ -22,8 +22,8 @@ internal sealed partial class SourceList(FollowerOptions options, TimeProvider w
     /// <summary>How often the follower has changed its source.</summary>
     public long Switches => Interlocked.Read(ref _switches);
 
-    /// <summary>The height that each source reported at the start.</summary>
-    public ConcurrentDictionary<FollowSource, long> FirstHeights { get; } = [];
+    /// <summary>The range of blocks that each source reported at the start.</summary>
+    public ConcurrentDictionary<FollowSource, BlockBatch> FirstProbes { get; } = [];
 
     /// <summary>Whether the last request to some source failed for lack of a valid token.</summary>
     public bool IsAnyDenied => _failures.Values.Any(each => each.IsDenied);

@@ -184,7 +184,9 @@ public sealed class ChainStore
     /// </summary>
     /// <param name="block">Proven.</param>
     /// <param name="governances">Who decided from the stored tip up to this block.</param>
-    public void Adopt(AppendedBlock block, IEnumerable<Governance> governances)
+    /// <param name="kept">Where the chain begins, if the peers have pruned it.</param>
+    public void Adopt(
+        AppendedBlock block, IEnumerable<Governance> governances, KeptFrom? kept = null)
     {
         WriteIndexed(connection =>
         {
@@ -198,9 +200,16 @@ public sealed class ChainStore
                 WriteGovernance(connection, each);
             }
 
+            if (kept is not null)
+            {
+                Invariant.Require(TipHeight == 0, "only a node without blocks starts pruned");
+                MetaRows.Write(connection, new MetaRecord(KeptKey, KeptFrom.Codec.Encode(kept)));
+            }
+
             return true;
         });
         TipHeight = block.Height;
+        Volatile.Write(ref _kept, kept ?? Kept);
     }
 
     /// <summary>Remembers who decides under a root, to check old certificates by.</summary>

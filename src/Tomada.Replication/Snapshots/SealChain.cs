@@ -32,6 +32,7 @@ public sealed class SealChain
     private readonly TrustAnchor? _anchor;
     private readonly RecoveryRecord _recovery;
     private Timestamp _time;
+    private bool _hasSkipped;
 
     /// <summary>Begins at a state that this node has executed, or at genesis.</summary>
     /// <param name="state">The state.</param>
@@ -60,7 +61,10 @@ public sealed class SealChain
     /// <summary>Its block's digest.</summary>
     public Digest Tip { get; private set; }
 
-    /// <summary>Whose term it is after it.</summary>
+    /// <summary>That seal; null at the beginning.</summary>
+    public Seal? Newest { get; private set; }
+
+    /// <summary>Whose term it is after it. Only an estimate after <see cref="Skip"/>.</summary>
     public LeaderTerm Term { get; private set; }
 
     /// <summary>Who decided it; of the state at the beginning, who decides next.</summary>
@@ -75,23 +79,53 @@ public sealed class SealChain
     /// <summary>Takes an answer wholly or not at all.</summary>
     public bool TryAdd(ImmutableArray<SealLink> links, [NotNullWhen(false)] out string? why)
     {
-        (long, Digest, LeaderTerm, Governance, Governance, ImmutableList<Governance>, Timestamp)
-            before = (Height, Tip, Term, Deciders, Next, Governances, _time);
+        (long, Digest, LeaderTerm, Governance, Governance, ImmutableList<Governance>, Timestamp,
+            Seal?) before = (Height, Tip, Term, Deciders, Next, Governances, _time, Newest);
         why = links is [.., { Proof: not null }] ? null : "the last block header is not certified";
         for (int i = 0; why is null && i < links.Length; i++)
         {
-            why = Add(links[i]);
+            why = Add(links[i], skips: false);
         }
 
         if (why is not null)
         {
-            (Height, Tip, Term, Deciders, Next, Governances, _time) = before;
+            (Height, Tip, Term, Deciders, Next, Governances, _time, Newest) = before;
         }
 
         return why is null;
     }
 
-    private string? Add(SealLink link)
+    /// <summary>
+    /// Follows headers that have gaps between them, so each needs a certificate. Votes sign the
+    /// root of their members, so a header after an omitted change of members is rejected.
+    /// </summary>
+    /// <returns>The fault, after which this chain must be discarded; null if all are valid.
+    /// </returns>
+    public string? Skip(IEnumerable<SealLink> links)
+    {
+        _hasSkipped = true;
+        return links.Select(each => Add(each, skips: true)).FirstOrDefault(why => why is not null);
+    }
+
+    /// <summary>
+    /// Returns whether a term can follow the newest seal. After a gap, its start is known only to
+    /// within one term. A wrong start can delay a decision, but cannot change it.
+    /// </summary>
+    public bool Allows(LeaderTerm term)
+    {
+        if (!_hasSkipped || Newest is not { } seal)
+        {
+            return term == Term;
+        }
+
+        return term.Since <= seal.Time
+            && (term == After(term.Since) || term == After(seal.Time.Plus(-LeaderTerm.Length)));
+
+        LeaderTerm After(Timestamp since) => new LeaderTerm(seal.Proposer, since)
+            .After(seal.Proposer, seal.Time, MemberSets.Of(Next));
+    }
+
+    private string? Add(SealLink link, bool skips)
     {
         if (!Entry.Codec.TryDecode(link.Seal, out Entry? entry, out string? why)
             || entry is not Seal seal)
@@ -102,14 +136,16 @@ public sealed class SealChain
         Digest digest = Digest.Of(link.Seal);
         bool changes = seal.GovernanceRoot != Next.Root();
         MemberSet members = MemberSets.Of(Next);
-        if (seal.Height != Height + 1 || seal.Previous != Tip || seal.Time <= _time)
+        bool follows = (skips && seal.Height > Height + 1)
+            || (seal.Height == Height + 1 && seal.Previous == Tip);
+        if (!follows || seal.Time <= _time)
         {
             return $"header {seal.Height} does not follow header {Height}";
         }
 
         if (link.Proof is { } proof
             ? !proof.Proves(digest, seal.Height, members, _verifier, _recovery.Accepted)
-            : changes)
+            : changes || skips)
         {
             return link.Proof?.Certificate.Recovery == RecoveryKind.Break
                 ? $"header {seal.Height} is a break that this node has not accepted"
@@ -140,7 +176,7 @@ public sealed class SealChain
             Governances = Governances.Add(Next);
         }
 
-        (Height, Tip, _time) = (seal.Height, digest, seal.Time);
+        (Height, Tip, _time, Newest) = (seal.Height, digest, seal.Time, seal);
         Term = Term.After(seal.Proposer, seal.Time, MemberSets.Of(Next));
         return null;
     }

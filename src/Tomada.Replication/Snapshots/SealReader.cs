@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -46,6 +47,48 @@ public sealed class SealReader(
         }
 
         return new SyncMessage.Seals([.. links]);
+    }
+
+    /// <summary>Reads one header with its certificate; null if it cannot be read.</summary>
+    public SealLink? ReadCertified(long height) => block(height) is { } stored
+        && SealedBlock.TryRead(stored.Value, out SealedBlock? read)
+        && governance(read.Seal.GovernanceRoot) is { } next
+            ? new SealLink(read.Block.Entries[^1], BlockProof.Of(stored), next)
+            : null;
+
+    /// <summary>
+    /// Finds the headers that lead from one set of members to the set after a block. It bisects, so
+    /// it may omit changes that cancel out. Returns null if a block cannot be read.
+    /// </summary>
+    /// <param name="root">The root of the members that decided the first block.</param>
+    /// <param name="from">The first block.</param>
+    /// <param name="to">The last block.</param>
+    public ImmutableArray<SealLink>? FindChanges(Digest root, long from, long to)
+    {
+        List<SealLink> changes = [];
+        while (from <= to && RootBefore(to + 1) != root)
+        {
+            for (long high = to; from < high;)
+            {
+                long middle = from + ((high - from) / 2);
+                if (RootBefore(middle + 1) is not { } after)
+                {
+                    return null;
+                }
+
+                (from, high) = after == root ? (middle + 1, high) : (from, middle);
+            }
+
+            if (ReadCertified(from++) is not { } change)
+            {
+                return null;
+            }
+
+            changes.Add(change);
+            root = change.Next!.Root();
+        }
+
+        return [.. changes];
     }
 
     /// <summary>Whether an answer takes no further seal.</summary>

@@ -40,6 +40,7 @@ public sealed class SnapshotFetch(
     RecoveryRecord? recovery = null)
 {
     private readonly SortedSet<CompanyId> _tried = [];
+    private readonly SortedSet<CompanyId> _pruned = [];
     private readonly List<RefusedSnapshot> _refused = [];
     private ImmutableSortedSet<CompanyId> _reachable = [];
     private SealChain? _seals;
@@ -48,6 +49,18 @@ public sealed class SnapshotFetch(
     private SyncMessage? _asked;
     private long _askedAtMs;
     private long _untilMs;
+    private bool _isSkipping;
+    private bool _canReplay;
+
+    /// <summary>
+    /// From when a node without blocks may start from a peer that has pruned; null for never. The
+    /// node then never gets the older blocks, so it tries all other peers first. Monotonic.
+    /// </summary>
+    public long? PrunedFromMs { get; init; }
+
+    /// <summary>Where the chain below the snapshot begins; null if its peer has all of it.
+    /// </summary>
+    public PrunedStart? Start { get; private set; }
 
     /// <summary>The snapshot that is under way: its peer's head; null before an offer.</summary>
     public SnapshotHead? Head { get; private set; }
@@ -68,9 +81,14 @@ public sealed class SnapshotFetch(
     public long? Rows => _loader?.Rows;
 
     /// <summary>When <see cref="Tick"/> is wanted; monotonic.</summary>
-    public long WakeAtMs => IsOver || _peer is null
-        ? long.MaxValue
+    public long WakeAtMs => IsOver ? long.MaxValue
+        : _peer is null ? (PrunedPeers.IsEmpty ? long.MaxValue : PrunedFromMs!.Value)
         : Math.Min(_askedAtMs + patienceMs + (Head is null ? 0 : transferMs), _untilMs);
+
+    private bool MaySkip => PrunedFromMs is not null && state.Height == 0 && !_canReplay;
+
+    private ImmutableSortedSet<CompanyId> PrunedPeers =>
+        MaySkip ? _reachable.Intersect(_pruned) : [];
 
     /// <summary>Snapshots that were begun and not used, since the last call.</summary>
     public IReadOnlyList<RefusedSnapshot> TakeRefused()
@@ -108,6 +126,8 @@ public sealed class SnapshotFetch(
                 OnOffer(offer, nowMs),
             (SyncMessage.SealsAsked, SyncMessage.Seals answer) =>
                 OnSeals(answer.Links, nowMs),
+            (SyncMessage.PrunedChainAsked, SyncMessage.PrunedChain answer) =>
+                Skip(answer.Proof) is { } why ? GiveUp(why, nowMs) : NextSeals(nowMs),
             (SyncMessage.PartAsked, SyncMessage.Part part) => OnPart(part, nowMs),
             _ => null,
         };
@@ -116,15 +136,19 @@ public sealed class SnapshotFetch(
     private SnapshotQuestion? Begin(long nowMs)
     {
         (_peer, Head, _loader, _asked) = (null, null, null, null);
-        foreach (CompanyId peer in _reachable.Except(_tried))
+        (_seals, Start) = (_isSkipping ? null : _seals, null);
+        ImmutableSortedSet<CompanyId> untried = _reachable.Except(_tried);
+        _isSkipping = untried.IsEmpty && nowMs >= PrunedFromMs && !PrunedPeers.IsEmpty;
+        foreach (CompanyId peer in _isSkipping ? PrunedPeers : untried)
         {
             _peer = peer;
             _tried.Add(peer);
+            _pruned.Remove(peer);
             _untilMs = nowMs + ReplicationLimits.SnapshotPeerMs;
             return Ask(new SyncMessage.SnapshotAsked(), nowMs);
         }
 
-        IsOver = _tried.Count > 0;
+        IsOver = _tried.Count > 0 && PrunedPeers.IsEmpty;
         return null;
     }
 
@@ -136,10 +160,15 @@ public sealed class SnapshotFetch(
 
     private SnapshotQuestion? OnOffer(SyncMessage.SnapshotOffered offer, long nowMs)
     {
-        if (offer is not { Head: { } head, Block: { } block }
-            || head.Height - state.Height < gapMin)
+        if (offer is not { Head: { } head, Block: { } block })
         {
             return Begin(nowMs);
+        }
+
+        if (head.Height - state.Height < gapMin && !_isSkipping)
+        {
+            // A short chain is replayed, but only if a peer still has its first block.
+            return MaySkip ? Ask(new SyncMessage.SealsAsked(1, 1), nowMs) : Begin(nowMs);
         }
 
         Head = head;
@@ -150,6 +179,10 @@ public sealed class SnapshotFetch(
         }
 
         _loader = new SnapshotLoader(state.Genesis, head, block, verify);
+        if (_isSkipping)
+        {
+            return Ask(new SyncMessage.PrunedChainAsked(head.Height), nowMs);
+        }
 
         // What another peer has proven holds; only a snapshot below it begins anew.
         if (_seals is null || _seals.Height > head.Height)
@@ -160,12 +193,62 @@ public sealed class SnapshotFetch(
         return NextSeals(nowMs);
     }
 
+    /// <summary>Follows the members from the genesis to the peer's first block.</summary>
+    /// <returns>The fault in the proof; null if it is valid.</returns>
+    private string? Skip(PrunedChainProof? proof)
+    {
+        if (proof is null)
+        {
+            return "it has neither the first blocks nor a proof that replaces them";
+        }
+
+        _seals = new SealChain(state, term, verify, anchor, recovery);
+        SealChain later = new(state, term, verify, anchor, recovery);
+        if ((_seals.Skip([.. proof.Changes, proof.First])
+            ?? later.Skip([.. proof.Changes, proof.First, .. proof.Later])) is { } why)
+        {
+            return why;
+        }
+
+        Seal first = _seals.Newest!;
+        if (anchor is { Height: > 0 } && anchor.Height < first.Height)
+        {
+            return $"it has pruned block {anchor.Height}, which the invitation names; ask a member "
+                + "for a new invitation";
+        }
+
+        if (recovery?.Signed?.Proposal.Height < first.Height)
+        {
+            return "it has pruned the block of the recovery that this node signed";
+        }
+
+        if (!later.Governances.Exists(each => each.Root() == Head!.Deciders.Root()))
+        {
+            return "its checkpoint is older than the snapshot's members";
+        }
+
+        Start = new PrunedStart(proof, first, _seals.Deciders.Root());
+        return proof.CheckLog(first.FirstIndex, later.Next, state.Network, verify);
+    }
+
     /// <summary>
     /// Who has a snapshot has all seals below it, and fills its answers. A liar that gives them out
     /// one by one, below a block that does not exist, would never end: the chain grows meanwhile.
     /// </summary>
     private SnapshotQuestion? OnSeals(ImmutableArray<SealLink> links, long nowMs)
     {
+        if (links.IsEmpty && MaySkip && !_isSkipping)
+        {
+            _pruned.Add(_peer!.Value);
+            return Begin(nowMs);
+        }
+
+        if (Head is null)
+        {
+            _canReplay |= new SealChain(state, term, verify, anchor, recovery).TryAdd(links, out _);
+            return Begin(nowMs);
+        }
+
         if (!_seals!.TryAdd(links, out string? why))
         {
             return GiveUp(why, nowMs);
@@ -187,7 +270,7 @@ public sealed class SnapshotFetch(
 
         string? why = _seals.Tip != Head.Tip ? "its block does not match the headers"
             : _seals.Deciders.Root() != Head.Deciders.Root() ? "its members differ from the headers"
-            : _seals.Term != Head.Term ? "its term does not match the headers"
+            : !_seals.Allows(Head.Term) ? "its term does not match the headers"
             : null;
         return why is null ? NextPart(nowMs) : GiveUp(why, nowMs);
     }
@@ -239,6 +322,8 @@ public sealed class SnapshotFetch(
     {
         SyncMessage.SealsAsked asked => $"the headers from {asked.From} did not arrive",
         SyncMessage.PartAsked asked => $"part {asked.Number} did not arrive",
+        SyncMessage.PrunedChainAsked =>
+            "it lacks the first blocks and sent no proof; it needs Tomada 1.2.0 or later",
         _ => "the peer did not respond",
     };
 }

@@ -20,7 +20,9 @@ public abstract record SyncMessage
         .Case(3, SealsAsked.Codec)
         .Case(4, Seals.Codec)
         .Case(5, PartAsked.Codec)
-        .Case(6, Part.Codec);
+        .Case(6, Part.Codec)
+        .Case(7, PrunedChainAsked.Codec)
+        .Case(8, PrunedChain.Codec);
 
     /// <summary>Asks for the newest snapshot.</summary>
     public sealed record SnapshotAsked : SyncMessage
@@ -77,5 +79,23 @@ public abstract record SyncMessage
                 2, "number", x => x.Number, Codecs.Int(0, ReplicationLimits.SnapshotPartsMax - 1))
             .Field(3, "bytes", x => x.Bytes, Codecs.Bytes(
                 0, ReplicationLimits.SnapshotPartBytesMax));
+    }
+
+    /// <summary>
+    /// Asks for the proof that links the snapshot of a height to the genesis. Versions before 1.2.0
+    /// do not know it, so it goes only to a peer that lacks block 1.
+    /// </summary>
+    public sealed record PrunedChainAsked(long Height) : SyncMessage
+    {
+        public static new Codec<PrunedChainAsked> Codec { get; } =
+            RecordCodec<PrunedChainAsked>.Versioned(1)
+            .Field(1, "height", x => x.Height, Codecs.Long(1, Limits.HeightMax));
+    }
+
+    /// <summary>The proof; absent if the peer has not pruned, or cannot build it.</summary>
+    public sealed record PrunedChain(PrunedChainProof? Proof) : SyncMessage
+    {
+        public static new Codec<PrunedChain> Codec { get; } = RecordCodec<PrunedChain>.Versioned(1)
+            .Optional(1, "proof", x => x.Proof, PrunedChainProof.Codec);
     }
 }

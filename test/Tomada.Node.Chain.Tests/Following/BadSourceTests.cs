@@ -128,7 +128,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
 
         ConsensusMessage.Decided[] firstBallots =
         [
-            .. new ChainReader(follower.Store).ReadBlocks(1)
+            .. new ChainReader(follower.Store, follower.Feature.Chain.Log).ReadBlocks(1)
                 .Where(each => each.Certificate.Ballot == 0),
         ];
         Assert.NotEmpty(firstBallots);

@@ -330,7 +330,14 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         await using TestFollower pruned = await TestFollower.StartAsync(options);
         await pruned.ReachAsync(await members.GrowAsync());
         await using TestFollower late = await StartAsync(pruned.Url);
-        await late.LogsAsync("has pruned block 1");
+        await late.ReachAsync(await members.GrowAsync());
+        Assert.Equal(pruned.Store.Chain.KeptHeight, late.Store.Chain.KeptHeight);
+        Assert.True(late.Logged("No reachable node has all blocks"));
+
+        await using TestFollower archive = await TestFollower.StartAsync(
+            new(members.NewDirectory(), [pruned.Url, members.A.Url]));
+        await archive.ReachAsync(await members.GrowAsync());
+        Assert.NotNull(archive.Store.Chain.ReadBlock(1));
     }
 
     private Task<TestFollower> StartAsync(Uri source) =>

@@ -28,7 +28,7 @@ public sealed class MendingTests
                     LoneNode.Self, _ => throw new InvalidOperationException(), Ed25519.Verify),
                 node.Genesis),
             node.Store, node, node);
-        ChainServer server = new(node.Store, node);
+        ChainServer server = new(node.Store, node.Published, node);
         Assert.Equal(2, start.Execute().Count());
         start.Step(new ReplicatorInput.PeersReachable([LoneNode.Peer, LoneNode.Third]), server);
 

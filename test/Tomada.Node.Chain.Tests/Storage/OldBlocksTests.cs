@@ -183,7 +183,7 @@ public sealed class OldBlocksTests
     }
 
     /// <summary>Grows a chain with two snapshots, a month passes, and old blocks go.</summary>
-    private static async Task<long> KeepLessAsync(LoneNode node, long firstNeeded = long.MaxValue)
+    internal static async Task<long> KeepLessAsync(LoneNode node, long firstNeeded = long.MaxValue)
     {
         if (node.Desk is null)
         {
@@ -196,6 +196,12 @@ public sealed class OldBlocksTests
         }
 
         await node.CosignedAsync(node.Desk!.State.Size);
+        return await PruneAsync(node, firstNeeded);
+    }
+
+    /// <summary>Prunes as if a month had passed, and returns the first kept block.</summary>
+    internal static async Task<long> PruneAsync(LoneNode node, long firstNeeded = long.MaxValue)
+    {
         OldBlocks old = new(
             node.Desk,
             node.Store,

@@ -69,6 +69,22 @@ public class SnapshotFetchTests
         Assert.Equal("its block headers end at 20", Assert.Single(_fetch.TakeRefused()).Why);
     }
 
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public void A_node_that_never_gets_block_1_looks_for_a_snapshot(long height, bool looks)
+    {
+        SnapshotSearch search = new(ReplicationLimits.RunningSnapshotGapMin, fromMs: 0);
+        OutputBuilder output = new();
+        search.OnTick(1, height, networkHeight: 20, output);
+        search.OnTick(ReplicationLimits.FirstBlockWaitMs, height, 20, output);
+        Assert.Empty(output.Send);
+
+        search.OnTick(ReplicationLimits.FirstBlockWaitMs + 1, height, 20, output);
+        search.Hear(Companies.B, new SyncMessage.SnapshotOffered(Head(), null), height, 20, output);
+        Assert.Equal((looks, looks), (output.Send.Count == 1, output.FarAhead is not null));
+    }
+
     private SnapshotHead Head()
     {
         StartPoint standing = _network[Companies.A].StartPoint!;

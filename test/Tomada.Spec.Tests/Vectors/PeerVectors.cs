@@ -40,14 +40,7 @@ internal static class PeerVectors
             new PeerMessage.NewestVote(2, new ShownVote(guilt.Members, guilt.First)),
             new PeerMessage.Cosigned(
                 false,
-                [
-                    HeadCosignature.Sign(
-                        new Checkpoint(
-                            Checkpoint.OriginOf(Sample.Network), 6, Sample.Text("a root")),
-                        Sample.A,
-                        1_795_435_200,
-                        Signer.Identity(Sample.A).Sign),
-                ]),
+                [Cosign()]),
             new PeerMessage.HeadsAsked(),
             new PeerMessage.OutlookSaid(SignedOutlook.Sign(
                 Sample.Network, Outlook(), Signer.Identity(Sample.A).Sign)),
@@ -85,21 +78,29 @@ internal static class PeerVectors
             ]);
     }
 
+    private static HeadCosignature Cosign() => HeadCosignature.Sign(
+        new Checkpoint(
+            Checkpoint.OriginOf(Sample.Network), 6, Sample.Text("a root")),
+        Sample.A,
+        1_795_435_200,
+        Signer.Identity(Sample.A).Sign);
+
     private static void AddSync(VectorFile file, Chain chain)
     {
         ConsensusMessage.Decided block =
             new(Block.Codec.Encode(chain.First.Block), chain.FirstCertificate, null);
+        SealLink header = new(chain.First.Block.Entries[^1], BlockProof.Of(block), null);
         SyncMessage[] messages =
         [
             new SyncMessage.SnapshotAsked(),
             new SyncMessage.SnapshotOffered(Head(chain), block),
             new SyncMessage.SealsAsked(1, 1),
-            new SyncMessage.Seals(
-            [
-                new SealLink(chain.First.Block.Entries[^1], BlockProof.Of(block), null),
-            ]),
+            new SyncMessage.Seals([header]),
             new SyncMessage.PartAsked(1, 0),
             new SyncMessage.Part(1, 0, StatePart.Codec.Encode(StateVectors.SnapshotPart)),
+            new SyncMessage.PrunedChainAsked(1),
+            new SyncMessage.PrunedChain(new PrunedChainProof(
+                [], header, [], Digest.Zero.ToArray(), [Sample.Text("a subtree")], [Cosign()])),
         ];
         foreach (SyncMessage each in messages)
         {

@@ -1013,6 +1013,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/follow/pruned/{height}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the proof that links a pruned node's snapshot to the genesis, in binary.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["followPruned"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/plans": {
         parameters: {
             query?: never;
@@ -5506,6 +5526,31 @@ export interface operations {
                 height: number;
                 /** @description The part's number, starting at 0. */
                 part: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followPruned: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The height number, starting at 1. */
+                height: number;
             };
             cookie?: never;
         };

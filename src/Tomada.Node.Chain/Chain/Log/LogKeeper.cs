@@ -76,6 +76,12 @@ internal sealed partial class LogKeeper
     public Task RunAsync(
         Func<LedgerState, CancellationToken, ValueTask> stand, CancellationToken stop)
     {
+        if (View.Height < _store.Chain.KeptHeight - 1)
+        {
+            // The node has just started from a pruned peer's snapshot.
+            Volatile.Write(ref _view, Beginning());
+        }
+
         _follower = new LedgerFollower(HandlerLedger.Of(_desk), ResetAsync, ApplyAsync);
         return _follower.RunAsync(stop);
 

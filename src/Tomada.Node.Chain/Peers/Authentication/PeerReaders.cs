@@ -57,6 +57,6 @@ internal sealed class PeerReaders(TimeProvider wall)
                 or PeerMessage.Syncing
             {
                 Message: SyncMessage.SnapshotAsked or SyncMessage.SealsAsked
-                        or SyncMessage.PartAsked,
+                        or SyncMessage.PartAsked or SyncMessage.PrunedChainAsked,
             });
 }

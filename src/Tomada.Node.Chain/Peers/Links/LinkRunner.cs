@@ -166,7 +166,8 @@ internal sealed partial class LinkRunner(
             PeerMessage.Voting voting =>
                 voting.Message is ConsensusMessage.Tip or ConsensusMessage.Decided,
             PeerMessage.Syncing syncing => syncing.Message
-                is SyncMessage.SnapshotOffered or SyncMessage.Seals or SyncMessage.Part,
+                is SyncMessage.SnapshotOffered or SyncMessage.Seals or SyncMessage.Part
+                    or SyncMessage.PrunedChain,
             _ => false,
         };
 

@@ -41,7 +41,7 @@ internal sealed class FollowEndpoints(
 {
     private const long HeightMax = VoteContent.HeightMax;
 
-    private readonly ChainReader _chain = new(store);
+    private readonly ChainReader _chain = new(store, log);
 
     // A response can have megabytes, and stays in memory until its client has read it.
     private readonly AddressShares _blocks =
@@ -91,6 +91,11 @@ internal sealed class FollowEndpoints(
                 ApiQuery.PathNumber(context, "height", HeightMax),
                 (int)ApiQuery.PathNumber(
                     context, "part", ReplicationLimits.SnapshotPartsMax - 1, min: 0))));
+        Add(new("/v1/follow/pruned/{height}", "followPruned",
+            "Get the proof that links a pruned node's snapshot to the genesis, in binary.",
+            ApiParameter.Number("height")),
+            context => SyncAsync(context, new SyncMessage.PrunedChainAsked(
+                ApiQuery.PathNumber(context, "height", HeightMax))));
         routes.Post(
             PlanEndpoint.Route, ApiJson.MediaType,
             new PlanEndpoint(side.Plan, rests: side.Follower is null, wall).PlanAsync);
@@ -126,7 +131,7 @@ internal sealed class FollowEndpoints(
         CheckpointSignatures? checkpoint = CheckpointAfter(known);
         LedgerState state = ledger.State;
         ImmutableArray<ConsensusMessage.Decided> blocks =
-            from > state.Height || from < store.Chain.KeptHeight
+            from > state.Height
                 ? []
                 : await reads.RunAsync(() => _chain.ReadBlocks(from), context.RequestAborted);
         await SendAsync(context, BlockBatch.Codec.Encode(new BlockBatch(
