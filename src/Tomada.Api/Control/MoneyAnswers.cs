@@ -101,8 +101,8 @@ public sealed record CdrPageAnswer(
 /// <param name="Items">The claims. A page can be empty even if more pages follow.</param>
 /// <param name="Disputable">The sessions and legs on this page whose charge this company can still
 /// dispute.</param>
-/// <param name="Complete">False if this node's history does not reach back to the first
-/// block.</param>
+/// <param name="Complete">False if this node's history does not reach back to the first block.
+/// With `export`, false only if claims of this statement may be missing.</param>
 /// <param name="Before">The value of `before` for the next page; absent on the last page.</param>
 /// <param name="Earlier">The earlier periods whose claims are included; present only on the first
 /// page of a request with `since`.</param>

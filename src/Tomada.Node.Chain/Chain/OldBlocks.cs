@@ -34,6 +34,9 @@ internal sealed partial class OldBlocks(
     /// <summary>Returns the first block that a reader of the database has yet to read.</summary>
     public Func<long> FirstNeeded { get; init; } = () => long.MaxValue;
 
+    /// <summary>Returns whether the first pruning must wait.</summary>
+    public Func<bool> HoldsFirst { get; init; } = () => false;
+
     public Worker CreateWorker() => new("pruning", async stop =>
     {
         await Task.Yield();
@@ -51,8 +54,13 @@ internal sealed partial class OldBlocks(
             return;
         }
 
-        _snapshot = heads[0].Height;
         long first = FirstYoung(store.Chain.KeptHeight, Math.Min(heads[^1].Height, FirstNeeded()));
+        if (first > 1 && store.Chain.KeptHeight == 1 && HoldsFirst())
+        {
+            return;
+        }
+
+        _snapshot = heads[0].Height;
         if (first > store.Chain.KeptHeight && heads.All(IsWhole) && HasHistory(first - 1)
             && Before(first) is { } from)
         {

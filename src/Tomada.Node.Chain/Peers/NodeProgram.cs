@@ -22,16 +22,28 @@ public sealed partial record NodeProgram(Edition Edition, string Version)
     /// <summary>Whoever says nothing runs the first release, which cannot say it.</summary>
     public static NodeProgram First { get; } = new(Edition.First, "");
 
+    /// <summary>Whether the node keeps every block. Versions before 1.2.0 do not report it.
+    /// </summary>
+    public bool KeepsAllBlocks { get; init; }
+
     /// <summary>What a first frame says; what is out of bounds counts as not said.</summary>
     internal static NodeProgram Of(Frame frame) =>
         frame.Program is not { Edition: >= 1 and <= Edition.Most } said ? First
         : new NodeProgram(
             new Edition(said.Edition),
             said.Version.Length <= VersionMax && Plain().IsMatch(said.Version)
-                ? said.Version : "");
+                ? said.Version : "")
+        {
+            KeepsAllBlocks = said.KeepsAllBlocks,
+        };
 
-    internal Wire.Program ToWire() =>
-        new() { Edition = Edition.Number, Version = Version, AcceptsVitals = true };
+    internal Wire.Program ToWire() => new()
+    {
+        Edition = Edition.Number,
+        Version = Version,
+        AcceptsVitals = true,
+        KeepsAllBlocks = KeepsAllBlocks,
+    };
 
     private static string OwnVersion()
     {

@@ -70,7 +70,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         Calls = calls;
         _runner = new LinkRunner(
             _links,
-            new HandshakeExchange(Self, keys, invitation, _links, _refusals, Fence),
+            new HandshakeExchange(
+                Self, keys, invitation, _links, _refusals, Fence,
+                () => config.KeepBlocksFor is null && store.Chain.KeptHeight == 1),
             _discovery, _incoming, _founding.Writer, calls, Fence, wall, log, _stopping.Token);
         _readers = ReaderThreads.TryStart();
         _connector = new PeerConnector(

@@ -67,7 +67,8 @@ internal sealed class StatementPages(
             [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
             isExport ? [] : DisputableCharges.List(
                 history.State, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
-            history.Index.From(HistoryPart.Retired) <= 1,
+            history.Index.From(HistoryPart.Retired) <= 1
+                || (isExport && proofs.Covers(history, party, [period, .. earlier ?? []])),
             page.Next,
             before == long.MaxValue ? earlier : null);
 

@@ -19,6 +19,7 @@ public static class HealthCodes
     public const string RuleParked = "rule-parked";
     public const string PaymentOverdue = "payment-overdue";
     public const string BackupOld = "backup-old";
+    public const string LastFullLog = "last-full-log";
     public const string ShippingBehind = "shipping-behind";
     public const string PostgresBehind = "postgres-behind";
     public const string StandbyNotReady = "standby-not-ready";
@@ -78,6 +79,7 @@ public static class HealthCodes
         new(RuleParked, HealthSeverity.Warning),
         new(PaymentOverdue, HealthSeverity.Warning),
         new(BackupOld, HealthSeverity.Warning),
+        new(LastFullLog, HealthSeverity.Warning),
         new(ShippingBehind, HealthSeverity.Warning),
         new(StandbyNotReady, HealthSeverity.Warning),
         new(RestoreUnconfirmed, HealthSeverity.Warning),

@@ -128,6 +128,12 @@ public static class NodeLimits
     /// </summary>
     public const int KeepBlocksDaysMin = 7;
 
+    /// <summary>
+    /// How long a member warns before it prunes for the first time, if no other member keeps all
+    /// blocks. A restart begins the delay again.
+    /// </summary>
+    public static readonly TimeSpan LastCopyDelay = TimeSpan.FromHours(24);
+
     /// <summary>Blocks that are pruned in one write. A pause follows each write.</summary>
     public const int OldBlocksMax = 16;
 

@@ -124,9 +124,18 @@ public sealed class Statement
     /// Checks that the lines of each period add up to the company's positions on the ledger. A
     /// statement of several periods checks only the closed ones, because the open one changes.
     /// </summary>
-    /// <exception cref="UserException">They differ.</exception>
+    /// <exception cref="UserException">They differ, or the node lacks history.</exception>
     public void RequireWhole()
     {
+        if (!_first.Complete)
+        {
+            throw UserException.Failed(
+                $"this node's history does not cover {(SpansPeriods ? "all periods up to " : "")}"
+                + $"period {Period.Number}, so charges may be missing. If the node is still "
+                + "fetching old blocks, try again later. Otherwise, ask a member that keeps all "
+                + $"blocks to export it with --company {Company}");
+        }
+
         foreach (Period each in _first.Earlier ?? [])
         {
             RequireWhole(each.Number, each.Positions);

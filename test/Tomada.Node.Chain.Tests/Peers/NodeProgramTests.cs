@@ -6,6 +6,11 @@ namespace Tomada.Node.Chain.Tests.Peers;
 
 public sealed class NodeProgramTests
 {
+    [Fact]
+    public void A_hello_reports_that_the_node_keeps_all_blocks() => Assert.True(NodeProgram.Of(
+        new Frame { Program = (NodeProgram.Own with { KeepsAllBlocks = true }).ToWire() })
+        .KeepsAllBlocks);
+
     private static NodeProgram Read(int edition, string version) => NodeProgram.Of(new Frame
     {
         Program = new() { Edition = edition, Version = version },

@@ -2,7 +2,9 @@ using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Tests.Storage;
 using Tomada.Node.Keys;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -50,6 +52,12 @@ public sealed class PrunedJoinTests
         }
 
         await CatchUpAsync(founder, newcomer);
+
+        // Only a company that joined after the history's first block has all its charges in it.
+        HistoryView history = new(newcomer.Desk.State, newcomer.Store.History);
+        PeriodCoverage coverage = new(history, newcomer.Store.Chain);
+        Assert.False(coverage.Covers(history.Period(1)!, LoneNode.Self));
+        Assert.True(coverage.Covers(history.Period(1)!, LoneNode.Peer));
         Assert.NotNull(Fetch(newcomer, proof => proof).Taken);
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Chain.Tests.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Hosting;
@@ -51,6 +52,38 @@ public sealed class OldBlocksTests
         await using LoneNode node = new(directory.Path);
         Assert.Equal(2, await KeepLessAsync(node, firstNeeded: 2));
         Assert.InRange(node.Store.Snapshots.ReadHeads()[^1].Height, 3, long.MaxValue);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_last_full_log_is_pruned_only_after_a_warning(bool getsOtherCopy)
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        Assert.Equal(1, await KeepLessAsync(node, firstNeeded: 1));
+        FakeTimeProvider clock = new();
+        bool hasOtherCopy = false;
+        LastCopyHold hold = new(() => hasOtherCopy, clock);
+        OldBlocks old = new(
+            node.Desk, node.Store, node.Published, TimeSpan.Zero, new Later(TimeSpan.FromDays(1)),
+            NullLogger.Instance)
+        {
+            HoldsFirst = hold.Holds,
+        };
+        Assert.Empty(hold.Check());
+
+        old.Consider();
+        clock.Advance(NodeLimits.LastCopyDelay - TimeSpan.FromMinutes(1));
+        old.Consider();
+        Assert.Equal(1, node.Store.Chain.KeptHeight);
+        Assert.Equal(HealthCodes.LastFullLog, Assert.Single(hold.Check()).Code);
+
+        hasOtherCopy = getsOtherCopy;
+        clock.Advance(TimeSpan.FromMinutes(getsOtherCopy ? 0 : 1));
+        old.Consider();
+        Assert.InRange(node.Store.Chain.KeptHeight, 2, long.MaxValue);
+        Assert.Empty(hold.Check());
     }
 
     [Fact]

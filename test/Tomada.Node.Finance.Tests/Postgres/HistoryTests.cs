@@ -122,6 +122,14 @@ public sealed class HistoryTests(Database database)
         await using StoredChain chain = new(Read(Edition2 + "/network"));
         (PostgresConfig old, PostgresConfig fresh) = (database.NewSchema(), database.NewSchema());
         await WriteAsync(chain.Writer(old, () => 3));
+        PostgresConfig whole = database.NewSchema();
+        await WriteAsync(chain.Writer(whole));
+        const string complete = "SELECT period FROM period_coverage WHERE complete ORDER BY 1";
+        Assert.NotEmpty(await database.QueryAsync(whole, complete));
+        Assert.Equal(
+            await database.QueryAsync(
+                whole, "SELECT period FROM periods WHERE state <> 'OPEN' ORDER BY 1"),
+            await database.QueryAsync(whole, complete));
         int kept = chain.Blocks.Count - 5;
         chain.Store.Chain.Keep(new KeptFrom(
             new LogEdge(
@@ -142,6 +150,18 @@ public sealed class HistoryTests(Database database)
                 fresh,
                 "SELECT first_height, (SELECT count(*) FROM blocks), (SELECT count(*) FROM evses) "
                 + "FROM sync_status"));
+        Assert.Empty(await database.QueryAsync(fresh, complete));
+
+        // A late start is complete once it lies far enough before a period whose lines add up.
+        List<string> netted = [.. await database.QueryAsync(whole, complete)];
+        await database.QueryAsync(whole, "UPDATE sync_status SET first_height = 2");
+        await database.QueryAsync(whole, "UPDATE blocks SET block_time = '2000-01-01'");
+        Assert.Equal(netted, await database.QueryAsync(whole, complete));
+        await database.QueryAsync(whole, "DELETE FROM cdrs");
+        Assert.NotEqual(netted, await database.QueryAsync(whole, complete));
+        await database.QueryAsync(
+            whole, "UPDATE sync_status SET first_height = 1, ledger_height = height + 1");
+        Assert.Empty(await database.QueryAsync(whole, complete));
         Assert.NotEmpty(state.Cdrs);
         Assert.Empty(state.Cdrs.Keys.Select(each => each.ToString())
             .Except(await database.QueryAsync(fresh, "SELECT session_id FROM cdrs")));

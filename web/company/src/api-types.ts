@@ -3365,7 +3365,7 @@ export interface components {
             note?: string;
             /** @description The start, in ledger time. Default: the reported start. */
             start?: components["schemas"]["Time"];
-            /** @description The amount with taxes, if it is lower than the tariff gives. */
+            /** @description The amount with taxes. It cannot exceed what the tariff gives. */
             amount?: components["schemas"]["Money"];
             /** @description An eMSP. The session is billed once its staff accept it. */
             payer?: string;
@@ -7375,7 +7375,7 @@ export interface components {
             items: components["schemas"]["StatementItem"][];
             /** @description The sessions and legs on this page whose charge this company can still dispute. */
             disputable: string[];
-            /** @description False if this node's history does not reach back to the first block. */
+            /** @description False if this node's history does not reach back to the first block. With `export`, false only if claims of this statement may be missing. */
             complete: boolean;
             /**
              * Format: int64

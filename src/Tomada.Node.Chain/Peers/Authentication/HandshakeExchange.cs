@@ -15,13 +15,15 @@ namespace Tomada.Node.Peers.Authentication;
 /// <param name="links">How the ledger knows the others.</param>
 /// <param name="refusals">Counts and logs each rejection.</param>
 /// <param name="fence">Rejects stale copies.</param>
+/// <param name="keepsAllBlocks">Returns whether this node never prunes.</param>
 internal sealed class HandshakeExchange(
     SignedMember self,
     NodeKeys keys,
     Invitation invitation,
     PeerLinks links,
     RejectionLog refusals,
-    Fence fence)
+    Fence fence,
+    Func<bool> keepsAllBlocks)
 {
     /// <summary>Returns the peer, or null if either side rejected the handshake.</summary>
     public async Task<SignedMember?> RunAsync(PeerStream stream, CancellationToken ended)
@@ -36,6 +38,7 @@ internal sealed class HandshakeExchange(
             self,
             NewNonce());
         Handshake handshake = new(mine, stream.IsDialer, invitation, links.KnownAs);
+        stream.OwnProgram = NodeProgram.Own with { KeepsAllBlocks = keepsAllBlocks() };
         await stream.WriteAsync(mine, fence.OwnClaim, inTime.Token).ConfigureAwait(false);
         if (await ExpectAsync<Hello>(stream, "?", inTime.Token).ConfigureAwait(false)
             is not { } theirs)

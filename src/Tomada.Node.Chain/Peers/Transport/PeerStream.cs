@@ -41,6 +41,9 @@ internal sealed class PeerStream(
     /// <summary>What the other side says of its program, with its hello.</summary>
     public NodeProgram Program { get; private set; } = NodeProgram.First;
 
+    /// <summary>What this side's hello reports.</summary>
+    public NodeProgram OwnProgram { get; set; } = NodeProgram.Own;
+
     /// <summary>Whether the other side's hello accepts heartbeats with vitals.</summary>
     public bool AcceptsVitals { get; private set; }
 
@@ -117,7 +120,7 @@ internal sealed class PeerStream(
         new Frame
         {
             Content = UnsafeByteOperations.UnsafeWrap(HandshakeMessage.Codec.Encode(message)),
-            Program = message is Hello ? NodeProgram.Own.ToWire() : null,
+            Program = message is Hello ? OwnProgram.ToWire() : null,
             Claim = UnsafeByteOperations.UnsafeWrap(claim),
         },
         stop);

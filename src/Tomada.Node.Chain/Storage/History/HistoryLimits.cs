@@ -47,4 +47,10 @@ public static class HistoryLimits
 
     /// <summary>Interval between progress lines in the log.</summary>
     public static readonly TimeSpan SayPeriod = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// How far a history with a gap must reach back before a settlement period. With less, the node
+    /// issues no statement or invoice for that period.
+    /// </summary>
+    public const long PeriodLeadMs = 7L * 24 * 60 * 60 * 1_000;
 }

@@ -50,3 +50,22 @@ COMMENT ON COLUMN disputes.credit_energy_kwh IS 'The credit''s share of the ener
 COMMENT ON COLUMN payments.amount IS 'The amount. A partial set-off lowers it, and adds a payment for the part that was set off.';
 COMMENT ON COLUMN payments.state IS 'INSTRUCTED, REPORTED, CONFIRMED, OVERDUE, CONTESTED, RETURNED, WRITTEN_OFF or SET_OFF. No money moves for a payment that is SET_OFF.';
 COMMENT ON COLUMN payments.kind IS 'LOSS, COVER or KEPT if it follows from an unpaid payment. DIRECT if a former or overdue member pays its own creditor. Otherwise null.';
+
+-- Whether the tables have every line of a period. Use a period's totals only if they do.
+CREATE VIEW period_coverage (
+  period, -- The period.
+  complete -- True if the period is netted, the copy has caught up, and its history covers the period.
+) AS
+SELECT p.period, CASE
+  WHEN p.state NOT IN ('CLOSED', 'FINAL') OR s.height <> s.ledger_height THEN false
+  WHEN s.first_height = 1 THEN true
+  WHEN p.opened_at < (SELECT block_time FROM blocks WHERE height = s.first_height)
+    + interval '168 hours' THEN false
+  ELSE NOT EXISTS (
+    SELECT FROM (
+      SELECT company_id, currency, amount FROM positions WHERE period = p.period
+      UNION ALL SELECT debtor, currency, total FROM statement_lines WHERE period = p.period
+      UNION ALL SELECT creditor, currency, -total FROM statement_lines WHERE period = p.period
+    ) sums GROUP BY company_id, currency HAVING sum(amount) <> 0)
+  END
+FROM periods p, sync_status s;

@@ -1,6 +1,8 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
+using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -11,6 +13,8 @@ internal sealed class PruningFeature(
     NodeStore store,
     ReplicationLoop loop,
     PostgresFeature postgres,
+    PeerNetwork peers,
+    HealthSources health,
     Supervisor tasks,
     TimeProvider clock,
     ILogger<OldBlocks> logger) : NodeFeature
@@ -19,13 +23,20 @@ internal sealed class PruningFeature(
     {
         if (config.KeepBlocksFor is { } retention)
         {
+            LastCopyHold hold = new(HasOtherCopy, clock);
+            health.Add(hold.Check);
             OldBlocks old = new(loop.Desk, store, loop.Log, retention, clock, logger)
             {
                 FirstNeeded = () => postgres.FirstNeeded,
+                HoldsFirst = hold.Holds,
             };
             tasks.Add(old.CreateWorker());
         }
 
         return Task.CompletedTask;
     }
+
+    /// <summary>Once this node has pruned, a warning would come too late.</summary>
+    private bool HasOtherCopy() => store.Chain.KeptHeight > 1 || loop.Desk.State.Members.Keys.Any(
+        each => peers.ProgramOf(each) is { IsConnected: true, Program.KeepsAllBlocks: true });
 }
