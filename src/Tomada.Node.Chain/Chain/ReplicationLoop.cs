@@ -236,6 +236,10 @@ public sealed partial class ReplicationLoop
         tasks.Add(new HistoryFill(Desk, _store, _wall, _logger).CreateWorker());
     }
 
+    /// <inheritdoc cref="SnapshotKeeper.WriteAtStop"/>
+    internal void WriteSnapshotAtStop(long replayMin = NodeLimits.StopSnapshotEntriesMin) =>
+        _snapshots.WriteAtStop(_replicator.StartPoint, _wall, replayMin);
+
     private async Task RunAsync(CancellationToken stop)
     {
         try

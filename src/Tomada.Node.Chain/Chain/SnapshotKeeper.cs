@@ -18,6 +18,7 @@ internal sealed partial class SnapshotKeeper(
     private Task _writing = Task.CompletedTask;
     private long _size;
     private long _rows;
+    private long _writtenSize;
 
     /// <summary>Completes when the current snapshot write has finished or been abandoned.</summary>
     public Task Writing => _writing;
@@ -32,6 +33,7 @@ internal sealed partial class SnapshotKeeper(
             if (TryLoad(genesis, head, out StartPoint? standing, out string? why))
             {
                 (_size, _rows) = (standing.State.Size, head.Rows);
+                _writtenSize = _size;
                 return standing;
             }
 
@@ -54,7 +56,7 @@ internal sealed partial class SnapshotKeeper(
     /// <param name="stop">Abandons the snapshot after the current part.</param>
     public void Consider(Func<StartPoint?> standing, LedgerState state, CancellationToken stop)
     {
-        if (state.Size - _size >= Math.Max(entriesMin, _rows) && _writing.IsCompleted
+        if (state.Size - _size >= IntervalOf(_rows, entriesMin) && _writing.IsCompleted
             && state.CanBeStored && standing() is { } now)
         {
             (_size, _rows) = (state.Size, StatePart.RowsOf(state));
@@ -67,18 +69,44 @@ internal sealed partial class SnapshotKeeper(
         }
     }
 
+    /// <summary>Returns the log entries between two snapshots of a state.</summary>
+    internal static long IntervalOf(long rows, long entriesMin) => Math.Max(
+        Math.Max(entriesMin, Math.Min(rows, NodeLimits.SnapshotEntriesMax)),
+        rows / NodeLimits.SnapshotRecordsPerEntry);
+
+    /// <summary>
+    /// Writes a last snapshot if it saves the next start a long replay. Call it after the ledger
+    /// has stopped.
+    /// </summary>
+    public void WriteAtStop(
+        StartPoint? standing, TimeProvider clock,
+        long replayMin = NodeLimits.StopSnapshotEntriesMin)
+    {
+        if (standing is not { State: { CanBeStored: true } state }
+            || state.Height > store.Chain.TipHeight)
+        {
+            return;
+        }
+
+        long writeCost = StatePart.RowsOf(state) / NodeLimits.SnapshotRecordsPerEntry;
+        if (state.Size - _writtenSize >= Math.Max(replayMin, writeCost))
+        {
+            using CancellationTokenSource limit = new(NodeLimits.StopSnapshotTimeout, clock);
+            Write(standing, limit.Token);
+        }
+    }
+
     /// <summary>Writes a snapshot synchronously.</summary>
     public void Write(StartPoint standing) => Write(standing, CancellationToken.None);
 
     private void Write(StartPoint standing, CancellationToken stop)
     {
         long height = standing.State.Height;
+        Action step = Pace.BesideBlocks(store.Chain, stop);
         try
         {
             int parts = 0;
-            long seen = store.Chain.TipHeight;
-            Pace pace = Pace.OfThisThread(() => seen != (seen = store.Chain.TipHeight));
-            if (Invariants.FindStaleIndex(standing.State, pace.Step) is { } stale)
+            if (Invariants.FindStaleIndex(standing.State, step) is { } stale)
             {
                 LogStaleIndex(logger, height, stale);
                 return;
@@ -86,12 +114,6 @@ internal sealed partial class SnapshotKeeper(
 
             foreach (StatePart part in StatePart.Of(standing.State))
             {
-                if (stop.IsCancellationRequested)
-                {
-                    // Parts without a header are deleted when the file is next opened.
-                    return;
-                }
-
                 if (parts == ReplicationLimits.SnapshotPartsMax)
                 {
                     LogTooLarge(logger, height, parts);
@@ -100,7 +122,7 @@ internal sealed partial class SnapshotKeeper(
                 }
 
                 _snapshots.WritePart(height, parts++, StatePart.Codec.Encode(part));
-                pace.Step();
+                step();
             }
 
             // Startup replays only the blocks after the snapshot, so earlier data must be written.
@@ -110,12 +132,17 @@ internal sealed partial class SnapshotKeeper(
             if (_snapshots.WriteHead(new SnapshotHead(
                 height, standing.State.Tip, parts, rows, standing.Term, standing.Deciders)))
             {
+                _writtenSize = standing.State.Size;
                 LogWritten(logger, height, rows, parts);
             }
             else
             {
                 LogFailed(logger, height, "the file was damaged and has been replaced");
             }
+        }
+        catch (OperationCanceledException)
+        {
+            // Parts without a header are deleted when the file is next opened.
         }
         catch (Exception failed) when (failed
             is Microsoft.Data.Sqlite.SqliteException or InvalidOperationException)

@@ -84,6 +84,10 @@ internal sealed class FollowedChain
     /// <summary>Completes when no snapshot is being written.</summary>
     public Task SnapshotWriting => _snapshots.Writing;
 
+    /// <inheritdoc cref="SnapshotKeeper.WriteAtStop"/>
+    public void WriteSnapshotAtStop(TimeProvider clock) =>
+        _snapshots.WriteAtStop(_replicator.StartPoint, clock);
+
     /// <summary>Applies blocks up to the first invalid one, with one disk write.</summary>
     /// <exception cref="SourceException">A block is invalid. Those before it were applied.
     /// </exception>

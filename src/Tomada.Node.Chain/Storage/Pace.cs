@@ -25,6 +25,20 @@ internal sealed class Pace(Func<bool> mayRest, TimeProvider time, Action<TimeSpa
     public static Pace OfThisThread(Func<bool> mayRest) =>
         new(mayRest, TimeProvider.System, Thread.Sleep);
 
+    /// <summary>
+    /// Returns a step that rests while blocks are being decided, and throws once it is canceled.
+    /// </summary>
+    public static Action BesideBlocks(ChainStore chain, CancellationToken stop)
+    {
+        long seen = chain.TipHeight;
+        Pace pace = OfThisThread(() => seen != (seen = chain.TipHeight));
+        return () =>
+        {
+            stop.ThrowIfCancellationRequested();
+            pace.Step();
+        };
+    }
+
     /// <summary>A piece of the work is done; it may be as small as a row.</summary>
     public void Step()
     {

@@ -64,6 +64,24 @@ public static class NodeLimits
     public const long SnapshotEntriesMin = 10_000;
 
     /// <summary>
+    /// Maximum number of log entries between two snapshots, unless replaying them costs less than
+    /// writing the state.
+    /// </summary>
+    public const long SnapshotEntriesMax = 100_000;
+
+    /// <summary>State records that cost as much to write as one log entry costs to replay.
+    /// </summary>
+    public const int SnapshotRecordsPerEntry = 4;
+
+    /// <summary>
+    /// Log entries after the newest snapshot from which a clean stop writes another one.
+    /// </summary>
+    public const long StopSnapshotEntriesMin = 5_000;
+
+    /// <summary>How long a stop waits for its snapshot before it abandons it.</summary>
+    public static readonly TimeSpan StopSnapshotTimeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>
     /// Queued requests from peers for older blocks. A further request is dropped.
     /// </summary>
     public const int ChainRequestsMax = 64;

@@ -188,7 +188,16 @@ public static class NodeHost
             services.GetRequiredService<CounterTotals>();
             await services.StartFeaturesAsync(stop);
             started?.Invoke(services);
-            return await tasks.RunAsync(CancellationToken.None) ? directory.Endpoints : null;
+            if (await tasks.RunAsync(CancellationToken.None))
+            {
+                return directory.Endpoints;
+            }
+
+            // A handover must not wait for a snapshot.
+            ReplicationLoop loop = services.GetRequiredService<ReplicationLoop>();
+            directory.LastStep =
+                settings.Config.Standby is null ? () => loop.WriteSnapshotAtStop() : null;
+            return null;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

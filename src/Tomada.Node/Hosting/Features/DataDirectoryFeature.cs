@@ -23,6 +23,17 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
     /// <summary>The addresses that are bound so far.</summary>
     public NodeEndpoints Endpoints { get; private set; } = new(null, null, null, null);
 
+    /// <summary>Runs after all other features have stopped, while the databases are open.</summary>
+    public Action? LastStep { get; set; }
+
+    public override ValueTask DisposeAsync()
+    {
+        Action? step = LastStep;
+        LastStep = null;
+        step?.Invoke();
+        return base.DisposeAsync();
+    }
+
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         // The database holds the directory's lock, so this file is left from a killed process.

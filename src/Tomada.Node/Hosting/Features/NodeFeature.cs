@@ -24,7 +24,7 @@ internal abstract class ResourceOwner : IAsyncDisposable
 {
     private IAsyncDisposable? _resource;
 
-    public ValueTask DisposeAsync() => _resource?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public virtual ValueTask DisposeAsync() => _resource?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     protected TResource Own<TResource>(TResource resource)
         where TResource : IAsyncDisposable

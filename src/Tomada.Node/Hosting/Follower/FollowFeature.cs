@@ -77,6 +77,12 @@ internal sealed class FollowFeature(
         {
             // The database is closed next, so nothing may write to it any more.
             await Chain.SnapshotWriting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+            // A standby must be able to take over at once.
+            if (stop.IsCancellationRequested && !options.IsCompanyDirectory)
+            {
+                Chain.WriteSnapshotAtStop(clock);
+            }
         }
     }
 }
