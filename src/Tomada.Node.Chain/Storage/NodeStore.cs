@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.States;
@@ -165,6 +166,10 @@ public sealed class NodeStore : IDisposable
 
     /// <summary>A named single value; null when it was never set.</summary>
     public byte[]? ReadMeta(string key) => MetaRows.Read(_file, key);
+
+    /// <inheritdoc cref="StoreFile.CreateCheck"/>
+    internal Worker CreateCheck() =>
+        StoreFile.CreateCheck(DataDirectory, _file, () => Chain.TipHeight);
 
     public void Dispose()
     {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Storage;
@@ -18,19 +19,26 @@ public static class StoreFile
     /// <param name="dataDirectory">Held by this process.</param>
     /// <param name="extensions">Tables beside the chain's.</param>
     /// <param name="salvaged">What was recovered; null if the file was intact.</param>
+    /// <param name="checkedBytesMax">The largest file that is checked completely.</param>
     /// <exception cref="DataDirectoryException">A newer version wrote the file, or nothing can be
     /// recovered from it (see <see cref="Salvage"/>).</exception>
     internal static Database Open(
-        string dataDirectory, ImmutableArray<StoreExtension> extensions, out Salvaged? salvaged)
+        string dataDirectory, ImmutableArray<StoreExtension> extensions, out Salvaged? salvaged,
+        long checkedBytesMax = NodeLimits.CheckedStoreBytesMax)
     {
         string path = Path.Combine(dataDirectory, Name);
         string mark = Path.Combine(dataDirectory, Salvage.MarkName);
         UnfinishedCopy.Refuse(path);
         Salvage.Finish(dataDirectory);
-        bool isUnclean = File.Exists(path + "-wal") || File.Exists(mark);
         DatabaseSpec spec = StoreSchema.With(extensions) with
         {
-            CheckedBytesMax = isUnclean ? long.MaxValue : NodeLimits.CheckedStoreBytesMax,
+            CheckedBytesMax = File.Exists(mark) ? long.MaxValue : checkedBytesMax,
+
+            // After a crash, the votes are checked before any is cast. The chain can wait, because
+            // every row that is read from it has a checksum.
+            UncheckedTables = File.Exists(path + "-wal")
+                ? [BlockRows.Blocks, BlockRows.Certificates, BlockRows.Transactions]
+                : null,
             OnMalformed = found => NoteMalformed(path, mark, found),
         };
         salvaged = null;
@@ -62,6 +70,38 @@ public static class StoreFile
         }
     }
 
+    /// <summary>
+    /// Creates the worker that checks a file that was too large to check at the start. If the file
+    /// is malformed, <see cref="Database.Failed"/> stops the node, and the next start recovers it.
+    /// </summary>
+    internal static Worker CreateCheck(
+        string dataDirectory, Database file, Func<long> height,
+        long checkedBytesMax = NodeLimits.CheckedStoreBytesMax) => new("file check", async stop =>
+    {
+        string path = Path.Combine(dataDirectory, Name);
+        if (new FileInfo(path).Length <= checkedBytesMax)
+        {
+            return Due.Done;
+        }
+
+        long seen = height();
+        Pace pace = Pace.OfThisThread(() => seen != (seen = height())
+            && new FileInfo(path + "-wal")
+                is { Exists: true, Length: < NodeLimits.CheckWalBytesMax });
+        try
+        {
+            return await Database.RunLongAsync(() => file.Read(db =>
+            {
+                SqliteFiles.Check(db, pace.Step, stop);
+                return Due.Done;
+            }));
+        }
+        catch (StoreCorruptException)
+        {
+            return Due.Done;
+        }
+    });
+
     /// <summary>Tries to open the file. Returns why it is malformed, or null on success.</summary>
     private static string? TryOpen(string dataDirectory, DatabaseSpec spec, out Database? database)
     {
@@ -86,7 +126,7 @@ public static class StoreFile
         }
         catch (IOException)
         {
-            // A killed process leaves its log, and the next start checks the file because of that.
+            // The next run's check finds the damage again.
         }
 
         return $"{path} is malformed ({found.Message}). Start the node again. It will move the "

@@ -24,10 +24,16 @@ public static class NodeLimits
     public const int ReadRowsMax = 1_024;
 
     /// <summary>
-    /// Largest <c>node.db</c> that gets an integrity check at every start, which takes about 1 s
-    /// per GiB. A larger one is checked only after an unclean shutdown.
+    /// Largest <c>node.db</c> that gets an integrity check before every start, which takes about
+    /// 1 s per GiB. A larger one is checked in the background.
     /// </summary>
     public const long CheckedStoreBytesMax = 1L << 30;
+
+    /// <summary>
+    /// Size of the write-ahead log of <c>node.db</c> from which the background check stops pausing.
+    /// That log cannot shrink until the check ends.
+    /// </summary>
+    public const long CheckWalBytesMax = 256L << 20;
 
     /// <summary>
     /// Largest <c>cards.db</c>, <c>drivers.db</c>, <c>ocpi.db</c> or <c>staff.db</c> that gets an

@@ -58,6 +58,9 @@ public sealed record DatabaseSpec(
     /// <summary>The largest file that gets an integrity check when it is opened.</summary>
     public long CheckedBytesMax { get; init; } = NodeLimits.CheckedDatabaseBytesMax;
 
+    /// <summary>If set, a larger file still gets a check of all tables except these.</summary>
+    public IReadOnlyList<string>? UncheckedTables { get; init; }
+
     /// <summary>Tells the operator what to do with a damaged file.</summary>
     public string Advice { get; init; } = "Restore the file from a backup.";
 

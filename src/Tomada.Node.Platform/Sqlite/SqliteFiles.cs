@@ -20,7 +20,10 @@ internal static class SqliteFiles
             // Temporary files can hold card IDs and can be large. This setting is process-wide.
             string folder = Path.GetFullPath(dataDirectory);
             db.RunScript($"PRAGMA temp_store_directory = '{folder.Replace("'", "''")}'");
-            if (new FileInfo(path).Length <= spec.CheckedBytesMax && WhyMalformed(db) is { } why)
+            string? why = new FileInfo(path).Length <= spec.CheckedBytesMax ? WhyMalformed(db)
+                : spec.UncheckedTables is { } skipped ? WhyMalformed(db, skipped)
+                : null;
+            if (why is not null)
             {
                 throw Malformed(why);
             }
@@ -91,6 +94,46 @@ internal static class SqliteFiles
         db.Select("PRAGMA quick_check(1)", row => row.GetString(0))[0] is not "ok" and var found
             ? found.ReplaceLineEndings(" ")
             : null;
+
+    /// <summary>Checks a whole file, and calls back often, so that the caller can pause.</summary>
+    /// <exception cref="SqliteException">The file is malformed.</exception>
+    public static void Check(SqliteConnection db, Action step, CancellationToken stop)
+    {
+        const int instructionsPerStep = 100;
+        raw.sqlite3_progress_handler(db.Handle, instructionsPerStep, Progress, null);
+        try
+        {
+            if (WhyMalformed(db) is { } why)
+            {
+                throw Malformed(why);
+            }
+        }
+        catch (SqliteException) when (stop.IsCancellationRequested)
+        {
+            throw new OperationCanceledException(stop);
+        }
+        finally
+        {
+            raw.sqlite3_progress_handler(db.Handle, 0, null, null);
+        }
+
+        // An exception must not pass through SQLite.
+        int Progress(object _)
+        {
+            step();
+            return stop.IsCancellationRequested ? 1 : 0;
+        }
+    }
+
+    /// <summary>Checks all tables but some. The check of the schema includes the free pages.
+    /// </summary>
+    private static string? WhyMalformed(SqliteConnection db, IReadOnlyList<string> skipped) => db
+        .Select("SELECT name FROM sqlite_schema WHERE type = 'table'", row => row.GetString(0))
+        .Except(skipped)
+        .Prepend("sqlite_schema")
+        .Select(table => db.Select(
+            "SELECT * FROM pragma_quick_check(?1) LIMIT 1", row => row.GetString(0), table)[0])
+        .FirstOrDefault(found => found != "ok")?.ReplaceLineEndings(" ");
 
     public static SqliteException Malformed(string why) => new(why, raw.SQLITE_CORRUPT);
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
@@ -108,6 +109,49 @@ public sealed class SalvageTests
         DataDirectoryException refused = Assert.Throws<DataDirectoryException>(
             () => NodeStore.Open(directory.Path));
         Assert.Contains("disk is probably failing", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("blocks", false)]
+    [InlineData("votes", true)]
+    public async Task After_a_crash_a_large_chain_is_checked_behind_the_start(
+        string table, bool isFoundAtStart)
+    {
+        using TempDirectory directory = new();
+        Fill(directory.Path);
+        TornFile.BreakLeaf(directory.Path, table);
+        File.WriteAllBytes(Path.Combine(directory.Path, StoreFile.Name + "-wal"), []);
+
+        using (Database file = OpenLarge(out Salvaged? atStart))
+        {
+            Assert.Equal(isFoundAtStart, atStart is not null);
+            await StoreFile.CreateCheck(directory.Path, file, () => 0, checkedBytesMax: 0).RunAsync(
+                TimeProvider.System, NullLogger.Instance, TestContext.Current.CancellationToken);
+            Assert.Equal(!isFoundAtStart, file.Failed.IsFaulted);
+        }
+
+        using Database again = OpenLarge(out Salvaged? later);
+        Assert.Equal(!isFoundAtStart, later is not null);
+
+        Database OpenLarge(out Salvaged? salvaged) => StoreFile.Open(
+            directory.Path, [EvidenceStore.Extension, HeadStore.Extension, RestoreHolds.Extension],
+            out salvaged, checkedBytesMax: 0);
+    }
+
+    [Fact]
+    public void A_stop_interrupts_the_check_and_marks_nothing()
+    {
+        using TempDirectory directory = new();
+        Fill(directory.Path);
+        using NodeStore store = NodeStore.Open(directory.Path);
+        using CancellationTokenSource stop = new();
+
+        Assert.Throws<OperationCanceledException>(() => store.Read(db =>
+        {
+            SqliteFiles.Check(db, stop.Cancel, stop.Token);
+            return true;
+        }));
+        Assert.False(store.Failed.IsCompleted);
     }
 
     private static int Number(byte each) => each;

@@ -25,6 +25,7 @@ internal sealed class ConsensusFeature(
         actions.Runs(loop.Desk);
         loop.AddWorkers(tasks);
         tasks.AddQueue("writes to node.db", () => store.Database.Queues.All(each => each.IsIdle));
+        tasks.Add(store.CreateCheck());
         tasks.Watch(store.Failed);
         tasks.Watch(loop.FarAhead, restarts: true);
     }

@@ -54,6 +54,7 @@ internal sealed class FollowFeature(
         tasks.Add(downloads.CreateRepairWorker());
         tasks.Add(downloads.CreateForecastWorker(() => Loop.IsCurrent));
         tasks.Add(new HistoryFill(Client, store, clock, logger).CreateWorker());
+        tasks.Add(store.CreateCheck());
         tasks.Watch(store.Failed);
         if (options.KeepBlocksFor is { } retention)
         {
