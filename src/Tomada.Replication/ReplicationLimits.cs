@@ -106,6 +106,12 @@ public static class ReplicationLimits
     /// </summary>
     public const int PrunedChangesBytesMax = 3 * 1024 * 1024;
 
+    /// <summary>
+    /// A node that joins from a pruned peer omits one in this many of the peer's blocks, the oldest
+    /// ones. The peer could prune them before the node has fetched them.
+    /// </summary>
+    public const int JoinMarginDivisor = 8;
+
     /// <summary>Maximum size of an encoded snapshot part. A larger one is rejected.</summary>
     public const int SnapshotPartBytesMax = 4 * 1024 * 1024;
 

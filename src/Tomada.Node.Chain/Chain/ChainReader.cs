@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Tomada.Consensus;
+using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
-using Tomada.Primitives;
 using Tomada.Replication;
 using Tomada.Transparency;
 
@@ -37,33 +37,35 @@ internal sealed class ChainReader(NodeStore store, PublicLog log)
     {
         (CosignedHead? checkpoint, LogView view) = (log.Newest, log.View);
         if (store.Chain.Kept is not { } kept || checkpoint is null
-            || checkpoint.Height < kept.Height || checkpoint.Head.Size > view.Size
-            || _seals.ReadCertified(kept.Height) is not { } first)
+            || checkpoint.Height < kept.Height || checkpoint.Head.Size > view.Size)
         {
             return null;
         }
 
         // Two searches, so that the changes pass through the members that decided the snapshot.
         long middle = Math.Clamp(snapshot - 1, kept.Height, checkpoint.Height);
-        Digest root = first.Next!.Root();
-        if (_seals.FindChanges(root, kept.Height + 1, middle) is not { } before
+        long start = kept.Height + ((middle - kept.Height) / ReplicationLimits.JoinMarginDivisor);
+        if (_seals.FindChanges(kept.Governance, kept.Height, start - 1) is not { } skipped
+            || _seals.ReadCertified(start) is not { } first
+            || _seals.FindChanges(first.Next!.Root(), start + 1, middle) is not { } before
             || _seals.FindChanges(
-                before.LastOrDefault()?.Next!.Root() ?? root, middle + 1, checkpoint.Height)
-                is not { } after
-            || before.Length + after.Length > ReplicationLimits.SealsPerAnswerMax)
+                before.LastOrDefault(first).Next!.Root(), middle + 1, checkpoint.Height)
+                is not { } after)
         {
             return null;
         }
 
         try
         {
+            long size = ((Seal)Entry.Codec.Decode(first.Seal)).FirstIndex;
             PrunedChainProof proof = new(
-                kept.Changes ?? [], first, [.. before, .. after], kept.Before.Hashes,
-                MerkleTree.Consistency(kept.Index, checkpoint.Head.Size, view.Read),
+                [.. kept.Changes ?? [], .. skipped], first, [.. before, .. after],
+                view.EdgeAt(size), MerkleTree.Consistency(size, checkpoint.Head.Size, view.Read),
                 [.. checkpoint.Cosignatures.Values]);
-            return PrunedChainProof.Codec.Encode(proof).Length <= ReplicationLimits.AnswerBytesMax
-                ? proof
-                : null;
+            return proof.Changes.Length + proof.Later.Length <= ReplicationLimits.SealsPerAnswerMax
+                && PrunedChainProof.Codec.Encode(proof).Length <= ReplicationLimits.AnswerBytesMax
+                    ? proof
+                    : null;
         }
         catch (Exception lost) when (lost is NotKeptException or StoreCorruptException)
         {

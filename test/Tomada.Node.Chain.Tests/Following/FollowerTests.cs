@@ -331,7 +331,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         await pruned.ReachAsync(await members.GrowAsync());
         await using TestFollower late = await StartAsync(pruned.Url);
         await late.ReachAsync(await members.GrowAsync());
-        Assert.Equal(pruned.Store.Chain.KeptHeight, late.Store.Chain.KeptHeight);
+        Assert.InRange(late.Store.Chain.KeptHeight, pruned.Store.Chain.KeptHeight, long.MaxValue);
         Assert.True(late.Logged("No reachable node has all blocks"));
 
         await using TestFollower archive = await TestFollower.StartAsync(

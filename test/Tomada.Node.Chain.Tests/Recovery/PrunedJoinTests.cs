@@ -3,7 +3,6 @@ using Tomada.Ledger;
 using Tomada.Node.Chain.Tests.Storage;
 using Tomada.Node.Keys;
 using Tomada.Node.Statements;
-using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -33,7 +32,11 @@ public sealed class PrunedJoinTests
         // The chain is far shorter than this gap.
         ReplicationLoop loop = newcomer.Open(snapshotEntriesMin: 10);
         await loop.SyncAsync(ReplicationLimits.SnapshotGapMin, Stop);
-        Assert.Equal(kept, newcomer.Store.Chain.KeptHeight);
+        Assert.InRange(newcomer.Store.Chain.KeptHeight, kept + 1, newcomer.Desk.State.Height);
+        kept = newcomer.Store.Chain.KeptHeight;
+
+        // The peer prunes further before the newcomer has fetched anything.
+        Assert.Equal(kept, await OldBlocksTests.PruneAsync(founder, firstNeeded: kept));
         Assert.True(newcomer.Said($"history begins at block {kept}"));
         newcomer.Run(loop);
         await CatchUpAsync(founder, newcomer);
@@ -66,13 +69,10 @@ public sealed class PrunedJoinTests
     {
         using TempDirectory directory = new();
         await using LoneNode node = new(directory.Path);
-        long kept = await PruneAsync(node);
-        KeptFrom stored = node.Store.Chain.Kept!;
+        await PruneAsync(node);
         SnapshotFetch honest = Fetch(node, proof => proof);
-        Assert.Equal(stored.Before.Hashes, honest.Start!.Proof.Edge);
+        (long kept, Digest previous) = (honest.Start!.First.Height, honest.Start.First.Previous);
         Assert.Equal((2, 1), (honest.Start.Proof.Changes.Length, honest.Start.Proof.Later.Length));
-        Assert.Equal(
-            (kept, stored.Governance), (honest.Start.First.Height, honest.Start.Deciders));
         Assert.NotNull(honest.Taken);
 
         Rejects("neither the first blocks nor a proof", _ => null);
@@ -97,7 +97,7 @@ public sealed class PrunedJoinTests
         {
             Checkpoint = [x.Checkpoint[0] with { Head = x.Checkpoint[0].Head with { Size = 1 } }],
         });
-        Rejects("new invitation", x => x, new TrustAnchor(kept - 1, new(stored.Before.Tip)));
+        Rejects("new invitation", x => x, new TrustAnchor(kept - 1, previous));
         Rejects("not the one that the invitation names", x => x, new(kept, Digest.Zero));
         Rejects("its term", x => x, term: x => x with { Leader = LoneNode.Peer });
         Rejects("its term", x => x, term: x => x with
