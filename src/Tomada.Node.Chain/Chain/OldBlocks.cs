@@ -126,6 +126,9 @@ internal sealed partial class OldBlocks(
         long kept = store.Chain.KeptHeight;
         return Enum.GetValues<HistoryPart>()
             .Where(part => part != HistoryPart.Retired || kept == 1)
+
+            // The charge table is filled from records, and needs no blocks.
+            .Where(part => part != HistoryPart.Charges)
             .All(part => store.History.Hole(part, height, kept) is null);
     }
 

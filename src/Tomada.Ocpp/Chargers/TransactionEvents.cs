@@ -96,9 +96,21 @@ internal sealed class TransactionEvents(
             return true;
         }
 
-        return at != events.StartedAt && (known.IsOpen
-            ? events.SeqNo > 0 && at > events.NewestAt
-            : events.StartedAt is not null || at > events.NewestAt);
+        if (at == events.StartedAt)
+        {
+            return false;
+        }
+
+        if (!known.IsOpen)
+        {
+            return events.StartedAt is not null || at > events.NewestAt;
+        }
+
+        // An unanswered start can be sent again with a new timestamp, but not by another driver.
+        bool isOtherDriver = next.Token is { } token && events.StartedAt is not null
+            && !known.BelongsTo(token);
+        bool hasRebooted = known.Meter is { Reboots.IsEmpty: false };
+        return isOtherDriver || ((events.SeqNo > 0 || hasRebooted) && at > events.NewestAt);
     }
 
     private static bool IsAuthorizedAgain(OcppTransaction known, TransactionEvent next) =>
@@ -266,8 +278,13 @@ internal sealed class TransactionEvents(
     /// </summary>
     private bool IsHalted(OcppTransaction transaction, TransactionEvent next) => !next.IsCharging
         && (transaction.IsHalted || next.IsStopTrigger
-            || (flow.Orders.IsStopping(transaction.Number)
+            || (flow.Orders.IsStopping(transaction.Number) && !WasQueued(transaction, next)
                 && next.ChargingState is "EVConnected" or "Idle" or "SuspendedEVSE"));
+
+    /// <summary>An event from an outage is no response to a request to stop.</summary>
+    private bool WasQueued(OcppTransaction transaction, TransactionEvent next) => next.IsOffline
+        || transaction.Clock?.TimeOf(next.At, parts.Wall.GetUtcNow())
+            < parts.Contact.ConnectedAt - OcppLimits.ClockSlack;
 
     /// <summary>Returns the EVSE number that was named, or else the only possible one.</summary>
     private int? EvseOf(PendingTransaction pending)

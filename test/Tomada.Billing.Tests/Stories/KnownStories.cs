@@ -73,6 +73,27 @@ internal static class KnownStories
             {
                 Times = new() { [LosesLink] = 205 },
             }),
+        ["a queued pause is not the response to a later request to stop"] = Tell(
+            Protocol.Ocpp201,
+            Create([], LosesLink, CardBlockedAfter) with
+            {
+                Visits =
+                [
+                    new(1, 1, 0, [s_charging, s_declining, new(Use.Withheld, 160)], 0),
+                    new(2, 2, 130, [s_charging with { Wh = 900 }], 0),
+                ],
+                Times = new() { [LosesLink] = 75 },
+                Delay = 120,
+            }),
+        ["a clock that is set back does not show parking during an outage"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_charging], LeavesSilently),
+            Create([], RegainsLink, ClockJumps) with
+            {
+                Visits = [new(2, 2, 0, [s_declining, s_charging], 0)],
+                ClockJump = -90,
+                Times = new() { [ClockJumps] = 165, [RegainsLink] = 245 },
+            }),
         ["the next car does not continue the parking of one that left silently"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),
@@ -85,6 +106,22 @@ internal static class KnownStories
             Protocol.Ocpp16,
             Create([s_declining], ClockResets, CachedCard),
             Create([s_charging], ClockResets, CachedCard)),
+        ["the next driver does not continue a lost transaction with the same ID"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging], PowerCut, LosesStop, ReusesIds),
+            Create([], ReusesIds) with
+            {
+                Visits = [new(1, 2, 0, [s_charging with { Wh = 900 }], 0)],
+            }),
+        ["a status shows how long ago the queued readings of 1970 were"] = Tell(
+            Protocol.Ocpp16,
+            Create([s_declining, s_charging], RegainsLink, ClockResets) with
+            {
+                Times = new() { [RegainsLink] = 275 },
+            }) with
+        {
+            Prices = s_prices with { PerParkingHour = 600 },
+        },
         ["a start of 1970 with the time and ID of an earlier session is new"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], ClockResets, ReusesIds),
