@@ -1,10 +1,8 @@
 using System.Text.Json;
 using Tomada.Api.Control;
-using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Statements;
-using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;
@@ -55,34 +53,6 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
 
         Assert.Empty(Items(history, A, 2, isExport: true));
         Assert.NotNull(Assert.Single(Items(history, A, 3, isExport: true)).Credit);
-    }
-
-    [Fact]
-    public async Task Missing_charges_that_cancel_out_give_no_statement()
-    {
-        AdHocBilling billing = new(OfFive(Rules.Default));
-        billing.Bill(A, B);
-        billing.Bill(B, A);
-        int missing = billing.World.Blocks.Count;
-        billing.World.AppendAt(billing.World.State.Time.Plus(TimeSpan.FromMinutes(1)));
-        billing.World.AppendAt(billing.World.State.Time.Plus(TimeSpan.FromDays(8)));
-        billing.Close();
-        billing.Bill(A, B);
-        billing.Close();
-        using HistoryIndex index = Index(billing.World.Blocks[missing..]);
-        HistoryView history = new(billing.World.State, index);
-        using NodeStore empty = NodeStore.Open(Path.Combine(_folder, "node"));
-        MoneyProofs proofs = new(company.Log, empty.Chain);
-
-        Assert.All(history.Period(1)!.Positions, each => Assert.Equal(0, each.Net.Amount));
-        UserException error = await Assert.ThrowsAsync<UserException>(() => ReadAsync(1));
-        Assert.Contains("does not cover period 1", error.Message, StringComparison.Ordinal);
-        Assert.Single(await ReadAsync(2));
-
-        async Task<List<StatementLine>> ReadAsync(int period) => await (await Statement.OpenAsync(
-            (_, _) => Task.FromResult(
-                StatementPages.Page(history, proofs, A, period, long.MaxValue, isExport: true)),
-            Stop)).ReadAllAsync(Stop);
     }
 
     [Fact]

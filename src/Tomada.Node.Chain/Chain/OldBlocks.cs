@@ -73,7 +73,12 @@ internal sealed partial class OldBlocks(
     /// <summary>Deletes every block that is no longer kept.</summary>
     internal async Task RemoveAsync(CancellationToken stop)
     {
-        SortedSet<long> spared = [.. store.States.PeriodEnds];
+        // The time at which a gap in the history ended shows which periods it cannot affect.
+        SortedSet<long> spared =
+        [
+            .. store.States.PeriodEnds,
+            .. store.History.Holes(HistoryPart.Retired, store.Chain.KeptHeight).Select(x => x.To),
+        ];
         long above = 0;
         long began = wall.GetTimestamp();
         while (store.Chain.KeptHeight > 1

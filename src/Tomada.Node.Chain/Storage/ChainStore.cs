@@ -26,6 +26,9 @@ public sealed class ChainStore
     private readonly WaitingPlaces _waiting;
     private KeptFrom? _kept;
 
+    // Null until the first search for gaps, which reads the whole table.
+    private volatile IReadOnlyList<MissingBlocks>? _missing;
+
     internal ChainStore(Database file)
     {
         _file = file;
@@ -42,6 +45,10 @@ public sealed class ChainStore
 
     /// <summary>The first block that is kept; 1 when all are.</summary>
     public long KeptHeight => Kept?.Height ?? 1;
+
+    /// <summary>Returns whether there are blocks, and none is pruned or missing.</summary>
+    public bool HasAllBlocks() =>
+        TipHeight > 0 && KeptHeight == 1 && (_missing ?? ReadMissing()).Count == 0;
 
     /// <summary>Blocks from a height on, in order.</summary>
     /// <param name="fromHeight">The first height wanted; from 1.</param>
@@ -64,6 +71,13 @@ public sealed class ChainStore
     /// <summary>One block; null when the chain does not reach it.</summary>
     public StoredBlock? ReadBlock(long height) => _file.Read(connection => connection.Select(
         "SELECT height, first_index, bytes, sha256 FROM blocks WHERE height = ?1", ToBlock, height)
+        .SingleOrDefault());
+
+    /// <summary>Reads the newest stored block below a height; null if there is none.</summary>
+    public StoredBlock? ReadBlockBelow(long height) => _file.Read(connection => connection.Select(
+        "SELECT height, first_index, bytes, sha256 FROM blocks "
+        + "WHERE height < ?1 ORDER BY height DESC LIMIT 1",
+        ToBlock, height)
         .SingleOrDefault());
 
     /// <summary>
@@ -119,7 +133,7 @@ public sealed class ChainStore
     /// <summary>
     /// Heights that are kept and have no block, lowest first, up to the tip.
     /// </summary>
-    public IReadOnlyList<MissingBlocks> ReadMissing() => _file.Read(connection => connection.Select(
+    public IReadOnlyList<MissingBlocks> ReadMissing() => _missing = _file.Read(db => db.Select(
         """
         SELECT below + 1, height - 1 FROM (
             SELECT height, lag(height, 1, ?2) OVER (ORDER BY height) AS below
@@ -154,6 +168,7 @@ public sealed class ChainStore
         foreach (long height in heights)
         {
             WriteIndexed(connection => BlockRows.SetAside(connection, height));
+            _missing = null;
         }
 
         return [.. heights];
@@ -208,7 +223,7 @@ public sealed class ChainStore
 
             return true;
         });
-        TipHeight = block.Height;
+        (TipHeight, _missing) = (block.Height, null);
         Volatile.Write(ref _kept, kept ?? Kept);
     }
 

@@ -25,9 +25,9 @@ internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
         return size <= view.Size ? new LogHeadAnswer(size.Value, view.RootAt(size.Value)) : null;
     }
 
-    /// <summary>Returns whether this node has all of a company's claims in some periods.</summary>
-    public bool Covers(HistoryView history, CompanyId company, IEnumerable<Period> periods) =>
-        periods.All(each => new PeriodCoverage(history, chain).Covers(each, company));
+    /// <summary>Returns what this node's history has of a company's claims.</summary>
+    public PeriodCoverage CoverageOf(HistoryView history, CompanyId company) =>
+        new(history, chain, company);
 
     /// <summary>Log index of the entry that issued the CDR; null where it is not kept.</summary>
     /// <param name="cdr">The CDR.</param>

@@ -6,47 +6,77 @@ using Tomada.Primitives;
 namespace Tomada.Node.Statements;
 
 /// <summary>
-/// Decides whether a history with a gap has all of a company's charges in a period. Comparing the
+/// Decides whether a history with gaps has all of a company's charges in a period. Comparing the
 /// lines with the ledger is not enough, because missing charges can cancel out.
 /// </summary>
-internal sealed class PeriodCoverage(HistoryView history, ChainStore chain)
+internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, CompanyId company)
 {
-    public bool Covers(Period period, CompanyId company)
+    /// <summary>Returns whether one page of an export lacks nothing.</summary>
+    /// <param name="period">The period, or the newest one of a date range.</param>
+    /// <param name="earlier">The other periods of a date range; null for a single period.</param>
+    /// <param name="page">The sources that were read.</param>
+    public bool Covers(Period period, Period[]? earlier, ChargePage page)
     {
-        long entries = history.Index.From(HistoryPart.Entries);
-        long records = history.Index.From(HistoryPart.Retired);
-        return (entries <= 1 || BeganLater(period) || !WasMember(company, entries))
-            && (records <= entries || EndedFrom(period, records));
+        List<MissingBlocks> entries = Gaps(HistoryPart.Entries);
+        List<MissingBlocks> records = Gaps(HistoryPart.Retired);
+
+        // A date range does not compare the open period with the ledger, and that period can net a
+        // charge of any age.
+        if (earlier is not null && period.Until is null && entries.Count > 0)
+        {
+            return false;
+        }
+
+        return (earlier ?? []).Append(period).All(
+            each => HasEntries(each, entries) && HasRecords(each, records, page));
+    }
+
+    /// <summary>Lists the gaps that ended after the company's first admission.</summary>
+    private List<MissingBlocks> Gaps(HistoryPart part)
+    {
+        LedgerState state = history.State;
+        List<MissingBlocks> gaps = history.Holes(part);
+        if (!state.Genesis.Draft.Founders.Any(each => each.Member.Company == company))
+        {
+            gaps.RemoveAll(gap => !state.MemberHistory.Any(each =>
+                each.Key <= gap.To && each.Value.Change.Joining?.Member.Company == company));
+        }
+
+        return gaps;
     }
 
     /// <summary>A period also nets trips and sessions that began shortly before it.</summary>
-    private bool BeganLater(Period period) => history.Read(db => PairSpanRows.Cover(
-        db,
-        new Timestamp(period.From.UnixMs - HistoryLimits.PeriodLeadMs),
-        period.Until ?? history.State.Time));
+    private bool HasEntries(Period period, List<MissingBlocks> gaps) =>
+        gaps.TrueForAll(gap => EndedBefore(period, gap))
+        || history.Read(db => PairSpanRows.Cover(
+            db,
+            new Timestamp(period.From.UnixMs - HistoryLimits.PeriodLeadMs),
+            period.Until ?? history.State.Time));
 
     /// <summary>
-    /// A charge leaves the state only after its period has ended. Pruning spares that block.
+    /// A record that left the state during a gap is lost. If the period had ended before, the
+    /// charge table lists all its sources, so the loss shows.
     /// </summary>
-    private bool EndedFrom(Period period, long height) => period.Until is not { } until
-        || (chain.ReadBlocks(height, 1) is [var next] && BlockView.Of(next).Seal.Time <= until);
-
-    /// <summary>Returns true if the company was a member at a height, or if that is unknown.
-    /// </summary>
-    private bool WasMember(CompanyId company, long height)
+    private bool HasRecords(Period period, List<MissingBlocks> gaps, ChargePage page)
     {
-        if (height >= chain.KeptHeight)
-        {
-            return chain.ReadBlock(height) is not { } block
-                || chain.ReadGovernance(BlockView.Of(block).Seal.GovernanceRoot) is not { } members
-                || Has(members);
-        }
-
-        return chain.Kept?.Changes is not { } changes
-            || history.State.Genesis.Draft.Founders.Any(each => each.Member.Company == company)
-            || changes.Any(each => Entry.Codec.Decode(each.Seal) is Seal seal
-                && seal.Height <= height && Has(each.Next!));
-
-        bool Has(Governance governance) => governance.Members.Any(each => each.Company == company);
+        List<MissingBlocks> harmful = gaps.FindAll(gap => !StayedDuring(period, gap));
+        return harmful.Count == 0
+            || (harmful.TrueForAll(gap => EndedBefore(period, gap))
+                && !page.Sources.Any(each => IsLost(period, each)));
     }
+
+    private bool IsLost(Period period, ChargeSource source) =>
+        source is { Trip: null, Report: null }
+        && history.Read(db => ChargeRows.OfCompany(
+            db, company, period.Number, period.Number, source.Index + 1, 1)).Contains(source.Index);
+
+    /// <summary>Pruning spares the block that ended a period.</summary>
+    private bool EndedBefore(Period period, MissingBlocks gap) =>
+        chain.ReadBlockBelow(gap.From) is { } last && BlockView.Of(last).Seal.Time >= period.Until;
+
+    /// <summary>Returns whether the period's charges were in the state when the gap ended.
+    /// </summary>
+    private bool StayedDuring(Period period, MissingBlocks gap) => period.Until is not { } until
+        || (chain.ReadBlocks(gap.To, 1) is [var next]
+            && BlockView.Of(next).Seal.Time.UnixMs < until.UnixMs + LedgerLimits.EndedStaysMs);
 }

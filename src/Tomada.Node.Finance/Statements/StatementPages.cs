@@ -67,8 +67,9 @@ internal sealed class StatementPages(
             [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
             isExport ? [] : DisputableCharges.List(
                 history.State, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
-            history.Index.From(HistoryPart.Retired) <= 1
-                || (isExport && proofs.Covers(history, party, [period, .. earlier ?? []])),
+            isExport
+                ? proofs.CoverageOf(history, party).Covers(period, earlier, page)
+                : history.Index.From(HistoryPart.Retired) <= 1,
             page.Next,
             before == long.MaxValue ? earlier : null);
 

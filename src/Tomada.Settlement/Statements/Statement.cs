@@ -27,12 +27,13 @@ public sealed class Statement
 
     // Includes the lines outside the date range, to compare with the ledger.
     private readonly Dictionary<(int Period, Currency Currency), long> _positions = [];
+    private bool _lacksHistory;
 
     private Statement(
         Func<long?, CancellationToken, Task<StatementPageAnswer>> read, StatementPageAnswer first,
         DateRange range)
     {
-        (_read, _first, Range) = (read, first, range);
+        (_read, _first, Range, _lacksHistory) = (read, first, range, !first.Complete);
         Company = CompanyId.Parse(first.Company);
         Partners = new PartnerTotals(Company);
     }
@@ -104,6 +105,7 @@ public sealed class Statement
             }
 
             page = await _read(before, stop);
+            _lacksHistory |= !page.Complete;
             if (page.Period.Until != Period.Until)
             {
                 throw UserException.Failed(
@@ -127,7 +129,7 @@ public sealed class Statement
     /// <exception cref="UserException">They differ, or the node lacks history.</exception>
     public void RequireWhole()
     {
-        if (!_first.Complete)
+        if (_lacksHistory)
         {
             throw UserException.Failed(
                 $"this node's history does not cover {(SpansPeriods ? "all periods up to " : "")}"

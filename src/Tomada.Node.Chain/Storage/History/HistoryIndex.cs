@@ -140,6 +140,18 @@ public sealed class HistoryIndex : IDisposable
     internal MissingBlocks? Hole(HistoryPart part, long upTo, long from = 1) =>
         Read(connection => HistoryReach.Hole(connection, part, from, upTo));
 
+    /// <summary>Lists all gaps in a part up to a height, lowest first.</summary>
+    internal List<MissingBlocks> Holes(HistoryPart part, long upTo)
+    {
+        List<MissingBlocks> holes = [];
+        for (long from = 1; from <= upTo && Hole(part, upTo, from) is { } hole; from = hole.To + 1)
+        {
+            holes.Add(hole);
+        }
+
+        return holes;
+    }
+
     /// <summary>Adds blocks that were read again, in order and without gap.</summary>
     internal void Fill(IReadOnlyList<BlockView> blocks)
     {

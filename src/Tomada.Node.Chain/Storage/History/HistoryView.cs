@@ -56,6 +56,17 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
             ? query(connection)
             : null);
 
+    /// <summary>Lists the gaps in a part of the index, up to this state.</summary>
+    public List<MissingBlocks> Holes(HistoryPart part)
+    {
+        if (Index.Newest < State.Height)
+        {
+            Index.WaitUntilWritten();
+        }
+
+        return Index.Holes(part, State.Height);
+    }
+
     /// <summary>A settlement period; null when it never was.</summary>
     public Period? Period(int number) => State.Periods.GetValueOrDefault(number)
         ?? Retired(HistoryRows.Period, HistoryRows.KeyOf(number));
