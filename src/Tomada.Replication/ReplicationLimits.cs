@@ -162,6 +162,16 @@ public static class ReplicationLimits
     /// </summary>
     public const long FirstBlockWaitMs = 60_000;
 
+    /// <summary>
+    /// How long a new node waits for a peer with all blocks before it starts from a pruned one.
+    /// </summary>
+    public const long PrunedJoinWaitMs = 30_000;
+
+    /// <summary>
+    /// Additional time in which a new node retries a connected peer that reports all blocks.
+    /// </summary>
+    public const long FullPeerWaitMs = 300_000;
+
     /// <summary>Interval at which a running node that is far behind requests a snapshot.</summary>
     public const long SnapshotAskMs = 5_000;
 

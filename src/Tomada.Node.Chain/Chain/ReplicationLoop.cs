@@ -105,6 +105,9 @@ public sealed partial class ReplicationLoop
     /// <summary>The received votes and the detected equivocations.</summary>
     internal EvidenceStore Evidence { get; }
 
+    /// <inheritdoc cref="ReplicationLimits.PrunedJoinWaitMs"/>
+    internal long PrunedWaitMs { get; set; } = ReplicationLimits.PrunedJoinWaitMs;
+
     /// <summary>Completes when no snapshot is being written.</summary>
     internal Task SnapshotWriting => _snapshots.Writing;
 
@@ -209,7 +212,8 @@ public sealed partial class ReplicationLoop
 
         TrustAnchor? anchor = JoinInvitation.ReadFrom(_store)?.Anchor;
         StateSync sync = new(
-            _replicator, _store, _peers, _server, _snapshots, anchor, _wall, _logger, gapMin);
+            _replicator, _store, _peers, _server, _snapshots, anchor, _wall, _logger, gapMin,
+            PrunedWaitMs);
         await Together.RunAsync(stop, _server.RunAsync, sync.RunAsync);
         Note(_start.Keep(new ReplicatorInput.PeersReachable(sync.Reachable)));
         foreach (PeerEvent.Arrived each in sync.Kept)

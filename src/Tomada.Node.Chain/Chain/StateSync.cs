@@ -23,7 +23,8 @@ internal sealed partial class StateSync(
     TrustAnchor? anchor,
     TimeProvider wall,
     ILogger logger,
-    long gapMin)
+    long gapMin,
+    long prunedWaitMs)
 {
     private readonly SnapshotFetch _fetch = new(
         replicator.State,
@@ -36,7 +37,8 @@ internal sealed partial class StateSync(
         ReplicationLimits.SnapshotTransferMs,
         RecoveryStore.Read(store))
     {
-        PrunedFromMs = wall.MonotonicMs() + (long)NodeLimits.SyncPeersWait.TotalMilliseconds,
+        PrunedFromMs = wall.MonotonicMs() + prunedWaitMs,
+        KeepsAllBlocks = peers.KeepsAllBlocks,
     };
 
     private SnapshotHead? _said;

@@ -21,6 +21,9 @@ public interface IPeerChannel
     /// <summary>Members that do not answer.</summary>
     ImmutableSortedSet<CompanyId> Silent => [];
 
+    /// <summary>Returns whether a connected member reports that it keeps all blocks.</summary>
+    bool KeepsAllBlocks(CompanyId member) => false;
+
     /// <summary>
     /// Queues a message and returns at once; it may be lost, and is then sent again by its sender.
     /// </summary>

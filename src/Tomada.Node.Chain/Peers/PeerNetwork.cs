@@ -72,7 +72,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
             _links,
             new HandshakeExchange(
                 Self, keys, invitation, _links, _refusals, Fence,
-                () => config.KeepBlocksFor is null && store.Chain.KeptHeight == 1),
+                () => config.KeepBlocksFor is null && store.Chain.HasAllBlocks()),
             _discovery, _incoming, _founding.Writer, calls, Fence, wall, log, _stopping.Token);
         _readers = ReaderThreads.TryStart();
         _connector = new PeerConnector(
@@ -172,6 +172,12 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     /// not heard.
     /// </summary>
     public HeardProgram? ProgramOf(CompanyId company) => _links.ProgramOf(company);
+
+    /// <inheritdoc/>
+    /// <remarks>The first release reports nothing, but it cannot prune.</remarks>
+    public bool KeepsAllBlocks(CompanyId member) =>
+        ProgramOf(member) is { IsConnected: true, Program: var program }
+        && (program.KeepsAllBlocks || program == NodeProgram.First);
 
     /// <summary>Queues bytes for a company; false when it has no live stream.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The bytes are more than a frame may

@@ -32,7 +32,12 @@ public sealed record KeptFrom(
             start.First.Height - 1, start.First.FirstIndex, start.First.Previous.ToArray(),
             start.Proof.Edge),
         start.Deciders,
-        start.Proof.Changes);
+        [.. start.Proof.Changes.Select(Verified)]);
+
+    /// <summary>Ballot 0 needs no justification, so nothing has verified one.</summary>
+    private static SealLink Verified(SealLink link) => link.Proof is { Certificate.Ballot: 0 } proof
+        ? link with { Proof = proof with { Justification = null } }
+        : link;
 }
 
 /// <summary>What was asked for is older than what this node keeps.</summary>

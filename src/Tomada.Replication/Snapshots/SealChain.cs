@@ -32,7 +32,9 @@ public sealed class SealChain
     private readonly TrustAnchor? _anchor;
     private readonly RecoveryRecord _recovery;
     private Timestamp _time;
-    private bool _hasSkipped;
+
+    // The term after the newest seal, provided that its block was decided in ballot 0.
+    private LeaderTerm? _handover;
 
     /// <summary>Begins at a state that this node has executed, or at genesis.</summary>
     /// <param name="state">The state.</param>
@@ -64,8 +66,8 @@ public sealed class SealChain
     /// <summary>That seal; null at the beginning.</summary>
     public Seal? Newest { get; private set; }
 
-    /// <summary>Whose term it is after it. Only an estimate after <see cref="Skip"/>.</summary>
-    public LeaderTerm Term { get; private set; }
+    /// <summary>Whose term it is after it. Null after a gap, until the seals show it.</summary>
+    public LeaderTerm? Term { get; private set; }
 
     /// <summary>Who decided it; of the state at the beginning, who decides next.</summary>
     public Governance Deciders { get; private set; }
@@ -79,8 +81,9 @@ public sealed class SealChain
     /// <summary>Takes an answer wholly or not at all.</summary>
     public bool TryAdd(ImmutableArray<SealLink> links, [NotNullWhen(false)] out string? why)
     {
-        (long, Digest, LeaderTerm, Governance, Governance, ImmutableList<Governance>, Timestamp,
-            Seal?) before = (Height, Tip, Term, Deciders, Next, Governances, _time, Newest);
+        (long, Digest, LeaderTerm?, Governance, Governance, ImmutableList<Governance>, Timestamp,
+            Seal?, LeaderTerm?) before =
+            (Height, Tip, Term, Deciders, Next, Governances, _time, Newest, _handover);
         why = links is [.., { Proof: not null }] ? null : "the last block header is not certified";
         for (int i = 0; why is null && i < links.Length; i++)
         {
@@ -89,7 +92,7 @@ public sealed class SealChain
 
         if (why is not null)
         {
-            (Height, Tip, Term, Deciders, Next, Governances, _time, Newest) = before;
+            (Height, Tip, Term, Deciders, Next, Governances, _time, Newest, _handover) = before;
         }
 
         return why is null;
@@ -101,28 +104,56 @@ public sealed class SealChain
     /// </summary>
     /// <returns>The fault, after which this chain must be discarded; null if all are valid.
     /// </returns>
-    public string? Skip(IEnumerable<SealLink> links)
+    public string? Skip(IEnumerable<SealLink> links) =>
+        links.Select(each => Add(each, skips: true)).FirstOrDefault(why => why is not null);
+
+    /// <summary>Skips like <see cref="Skip"/>, and requires each header to change the members.
+    /// </summary>
+    public string? SkipChanges(ImmutableArray<SealLink> changes)
     {
-        _hasSkipped = true;
-        return links.Select(each => Add(each, skips: true)).FirstOrDefault(why => why is not null);
+        int expected = Governances.Count + changes.Length;
+        return Skip(changes)
+            ?? (Governances.Count == expected ? null : "a listed header changes no member");
     }
 
     /// <summary>
-    /// Returns whether a term can follow the newest seal. After a gap, its start is known only to
-    /// within one term. A wrong start can delay a decision, but cannot change it.
+    /// Returns whether a term is the one after the newest seal. A member with a wrong term would
+    /// disagree about the leader in every ballot, so a quorum that needs it would never form.
     /// </summary>
     public bool Allows(LeaderTerm term)
     {
-        if (!_hasSkipped || Newest is not { } seal)
+        if (Term is not null)
         {
             return term == Term;
         }
 
-        return term.Since <= seal.Time
-            && (term == After(term.Since) || term == After(seal.Time.Plus(-LeaderTerm.Length)));
+        // A sole member never hands over, and it decides everything else too.
+        return Next.Members is [var sole] && term.Leader == sole.Company
+            && term.Since <= _time && _time.Since(term.Since) < LeaderTerm.Length;
+    }
 
-        LeaderTerm After(Timestamp since) => new LeaderTerm(seal.Proposer, since)
-            .After(seal.Proposer, seal.Time, MemberSets.Of(Next));
+    private static bool FollowsBallotZero(Seal seal) => seal.Certificate is { } bytes
+        && Certificate.Codec.TryDecode(bytes, out Certificate? parent, out _)
+        && parent is { Ballot: 0, Recovery: null };
+
+    /// <summary>
+    /// Only the term's leader can propose in ballot 0. If it did not propose the block before, that
+    /// block began its term. A block's ballot is in the next seal.
+    /// </summary>
+    private void FollowTerm(Seal seal)
+    {
+        if (seal.Height != Height + 1)
+        {
+            (Term, _handover) = (null, null);
+            return;
+        }
+
+        MemberSet next = MemberSets.Of(Next);
+        LeaderTerm? before = Term ?? (FollowsBallotZero(seal) ? _handover : null);
+        Term = before?.After(seal.Proposer, seal.Time, next);
+        _handover = Term is null && Newest?.Proposer != seal.Proposer
+            ? new LeaderTerm(seal.Proposer, _time).After(seal.Proposer, seal.Time, next)
+            : null;
     }
 
     private string? Add(SealLink link, bool skips)
@@ -176,8 +207,8 @@ public sealed class SealChain
             Governances = Governances.Add(Next);
         }
 
+        FollowTerm(seal);
         (Height, Tip, _time, Newest) = (seal.Height, digest, seal.Time, seal);
-        Term = Term.After(seal.Proposer, seal.Time, MemberSets.Of(Next));
         return null;
     }
 }

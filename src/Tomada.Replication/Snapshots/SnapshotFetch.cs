@@ -51,12 +51,19 @@ public sealed class SnapshotFetch(
     private long _untilMs;
     private bool _isSkipping;
     private bool _canReplay;
+    private long _retryAtMs = long.MinValue;
+
+    // The last block that a verified proof would skip; 0 before there is such a proof.
+    private long _skippedTo;
 
     /// <summary>
     /// From when a node without blocks may start from a peer that has pruned; null for never. The
     /// node then never gets the older blocks, so it tries all other peers first. Monotonic.
     /// </summary>
     public long? PrunedFromMs { get; init; }
+
+    /// <summary>Returns whether a peer reports that it keeps all blocks.</summary>
+    public Func<CompanyId, bool> KeepsAllBlocks { get; init; } = _ => false;
 
     /// <summary>Where the chain below the snapshot begins; null if its peer has all of it.
     /// </summary>
@@ -82,10 +89,12 @@ public sealed class SnapshotFetch(
 
     /// <summary>When <see cref="Tick"/> is wanted; monotonic.</summary>
     public long WakeAtMs => IsOver ? long.MaxValue
-        : _peer is null ? (PrunedPeers.IsEmpty ? long.MaxValue : PrunedFromMs!.Value)
+        : _peer is null ? (PrunedPeers.IsEmpty ? long.MaxValue : SkipFromMs)
         : Math.Min(_askedAtMs + patienceMs + (Head is null ? 0 : transferMs), _untilMs);
 
     private bool MaySkip => PrunedFromMs is not null && state.Height == 0 && !_canReplay;
+
+    private long SkipFromMs => Math.Max(PrunedFromMs ?? long.MaxValue, _retryAtMs);
 
     private ImmutableSortedSet<CompanyId> PrunedPeers =>
         MaySkip ? _reachable.Intersect(_pruned) : [];
@@ -127,7 +136,7 @@ public sealed class SnapshotFetch(
             (SyncMessage.SealsAsked, SyncMessage.Seals answer) =>
                 OnSeals(answer.Links, nowMs),
             (SyncMessage.PrunedChainAsked, SyncMessage.PrunedChain answer) =>
-                Skip(answer.Proof) is { } why ? GiveUp(why, nowMs) : NextSeals(nowMs),
+                Skip(answer.Proof) is { } why ? GiveUp(why, nowMs) : OnSkipped(nowMs),
             (SyncMessage.PartAsked, SyncMessage.Part part) => OnPart(part, nowMs),
             _ => null,
         };
@@ -137,8 +146,9 @@ public sealed class SnapshotFetch(
     {
         (_peer, Head, _loader, _asked) = (null, null, null, null);
         (_seals, Start) = (_isSkipping ? null : _seals, null);
+        _isSkipping = _tried.IsSupersetOf(_reachable) && nowMs >= SkipFromMs
+            && !PrunedPeers.IsEmpty && !RetryFullPeers(nowMs);
         ImmutableSortedSet<CompanyId> untried = _reachable.Except(_tried);
-        _isSkipping = untried.IsEmpty && nowMs >= PrunedFromMs && !PrunedPeers.IsEmpty;
         foreach (CompanyId peer in _isSkipping ? PrunedPeers : untried)
         {
             _peer = peer;
@@ -152,6 +162,26 @@ public sealed class SnapshotFetch(
         return null;
     }
 
+    /// <summary>Asks the peers with all blocks again, but not forever, because they may lie.
+    /// </summary>
+    private bool RetryFullPeers(long nowMs)
+    {
+        if (_skippedTo == 0)
+        {
+            return false;
+        }
+
+        CompanyId[] full = [.. _reachable.Except(_pruned).Where(KeepsAllBlocks)];
+        if (full.Length == 0 || nowMs >= PrunedFromMs + ReplicationLimits.FullPeerWaitMs)
+        {
+            return false;
+        }
+
+        _tried.ExceptWith(full);
+        _retryAtMs = nowMs + ReplicationLimits.SnapshotAskMs;
+        return true;
+    }
+
     private SnapshotQuestion Ask(SyncMessage question, long nowMs)
     {
         (_asked, _askedAtMs) = (question, nowMs);
@@ -162,13 +192,12 @@ public sealed class SnapshotFetch(
     {
         if (offer is not { Head: { } head, Block: { } block })
         {
-            return Begin(nowMs);
+            return _skippedTo > 0 ? AskOldSeals(nowMs) : Begin(nowMs);
         }
 
         if (head.Height - state.Height < gapMin && !_isSkipping)
         {
-            // A short chain is replayed, but only if a peer still has its first block.
-            return MaySkip ? Ask(new SyncMessage.SealsAsked(1, 1), nowMs) : Begin(nowMs);
+            return AskOldSeals(nowMs);
         }
 
         Head = head;
@@ -193,6 +222,49 @@ public sealed class SnapshotFetch(
         return NextSeals(nowMs);
     }
 
+    /// <summary>Checks whether a peer without a usable snapshot has the first blocks.</summary>
+    private SnapshotQuestion? AskOldSeals(long nowMs)
+    {
+        if (!MaySkip || _isSkipping)
+        {
+            return Begin(nowMs);
+        }
+
+        _seals = new SealChain(state, term, verify, anchor, recovery);
+        return Ask(new SyncMessage.SealsAsked(1, Math.Max(1, _skippedTo)), nowMs);
+    }
+
+    /// <summary>The chain is replayed only if a peer has every header that would be skipped.
+    /// </summary>
+    private SnapshotQuestion? OnOldSeals(ImmutableArray<SealLink> links, long nowMs)
+    {
+        if (_skippedTo == 0 || !_seals!.TryAdd(links, out _))
+        {
+            return Begin(nowMs);
+        }
+
+        _untilMs += links.Length * ReplicationLimits.SnapshotSealMs;
+        _canReplay = _seals.Height >= _skippedTo;
+        return _canReplay || !IsFull(links)
+            ? Begin(nowMs)
+            : Ask(new SyncMessage.SealsAsked(_seals.Height + 1, _skippedTo), nowMs);
+    }
+
+    /// <summary>Gives the other peers a last turn, now that the missing blocks are known.</summary>
+    private SnapshotQuestion? OnSkipped(long nowMs)
+    {
+        ImmutableSortedSet<CompanyId> others = _reachable.Except(_pruned).Remove(_peer!.Value);
+        if (_skippedTo > 0 || others.IsEmpty)
+        {
+            return NextSeals(nowMs);
+        }
+
+        _skippedTo = Math.Max(1, Start!.First.Height - 1);
+        _pruned.Add(_peer.Value);
+        _tried.ExceptWith(others);
+        return Begin(nowMs);
+    }
+
     /// <summary>Follows the members from the genesis to the peer's first block.</summary>
     /// <returns>The fault in the proof; null if it is valid.</returns>
     private string? Skip(PrunedChainProof? proof)
@@ -202,9 +274,16 @@ public sealed class SnapshotFetch(
             return "it has neither the first blocks nor a proof that replaces them";
         }
 
+        if (PrunedChainProof.ChangesCodec.Encode(proof.Changes).Length
+            > ReplicationLimits.PrunedChangesBytesMax)
+        {
+            return "its list of member changes is too large";
+        }
+
         _seals = new SealChain(state, term, verify, anchor, recovery);
         SealChain later = new(state, term, verify, anchor, recovery);
-        if ((_seals.Skip([.. proof.Changes, proof.First])
+        if ((_seals.SkipChanges(proof.Changes)
+            ?? _seals.Skip([proof.First])
             ?? later.Skip([.. proof.Changes, proof.First, .. proof.Later])) is { } why)
         {
             return why;
@@ -245,8 +324,7 @@ public sealed class SnapshotFetch(
 
         if (Head is null)
         {
-            _canReplay |= new SealChain(state, term, verify, anchor, recovery).TryAdd(links, out _);
-            return Begin(nowMs);
+            return OnOldSeals(links, nowMs);
         }
 
         if (!_seals!.TryAdd(links, out string? why))
@@ -255,11 +333,13 @@ public sealed class SnapshotFetch(
         }
 
         _untilMs += links.Length * ReplicationLimits.SnapshotSealMs;
-        return _seals.Height < Head!.Height
-            && !SealReader.IsFull(links.Length, links.Sum(each => (long)each.Seal.Length))
-                ? GiveUp($"its block headers end at {_seals.Height}", nowMs)
-                : NextSeals(nowMs);
+        return _seals.Height < Head!.Height && !IsFull(links)
+            ? GiveUp($"its block headers end at {_seals.Height}", nowMs)
+            : NextSeals(nowMs);
     }
+
+    private static bool IsFull(ImmutableArray<SealLink> links) =>
+        SealReader.IsFull(links.Length, links.Sum(each => (long)each.Seal.Length));
 
     private SnapshotQuestion? NextSeals(long nowMs)
     {
@@ -270,8 +350,9 @@ public sealed class SnapshotFetch(
 
         string? why = _seals.Tip != Head.Tip ? "its block does not match the headers"
             : _seals.Deciders.Root() != Head.Deciders.Root() ? "its members differ from the headers"
-            : !_seals.Allows(Head.Term) ? "its term does not match the headers"
-            : null;
+            : _seals.Allows(Head.Term) ? null
+            : _seals.Term is null ? "its term cannot be derived from the headers that it keeps"
+            : "its term does not match the headers";
         return why is null ? NextPart(nowMs) : GiveUp(why, nowMs);
     }
 

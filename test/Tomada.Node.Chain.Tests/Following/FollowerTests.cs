@@ -303,14 +303,20 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
     [Fact]
     public async Task It_prunes_below_its_own_snapshots_and_restarts_from_them()
     {
-        FollowerOptions options =
-            new(members.NewDirectory(), [members.A.Url]) { SnapshotEntriesMin = 1 };
-        await members.GrowAsync();
+        // With several members, the kept blocks would have to span the end of a leader's term.
+        using TempDirectory directory = new();
+        await using LoneNode member = new(directory.Path);
+        member.Start(NodeLimits.SnapshotEntriesMin);
+        await using PublicApiHost api = await member.ServeAsync();
+        Uri url = new($"http://{api.Endpoint}");
+        FollowerOptions options = new(members.NewDirectory(), [url]) { SnapshotEntriesMin = 1 };
+        await GrowAsync();
         await using (TestFollower whole = await TestFollower.StartAsync(options))
         {
-            while (whole.Store.Snapshots.ReadHeads().Count < NodeLimits.SnapshotsKept)
+            while (whole.Store.Snapshots.ReadHeads().Count(each => each.Height > 2)
+                < NodeLimits.SnapshotsKept)
             {
-                await whole.ReachAsync(await members.GrowAsync());
+                await whole.ReachAsync(await GrowAsync());
             }
         }
 
@@ -328,16 +334,22 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         }
 
         await using TestFollower pruned = await TestFollower.StartAsync(options);
-        await pruned.ReachAsync(await members.GrowAsync());
+        await pruned.ReachAsync(await GrowAsync());
         await using TestFollower late = await StartAsync(pruned.Url);
-        await late.ReachAsync(await members.GrowAsync());
+        await late.ReachAsync(await GrowAsync());
         Assert.InRange(late.Store.Chain.KeptHeight, pruned.Store.Chain.KeptHeight, long.MaxValue);
         Assert.True(late.Logged("No reachable node has all blocks"));
 
         await using TestFollower archive = await TestFollower.StartAsync(
-            new(members.NewDirectory(), [pruned.Url, members.A.Url]));
-        await archive.ReachAsync(await members.GrowAsync());
+            new(members.NewDirectory(), [pruned.Url, url]));
+        await archive.ReachAsync(await GrowAsync());
         Assert.NotNull(archive.Store.Chain.ReadBlock(1));
+
+        async Task<long> GrowAsync()
+        {
+            await member.GrowAsync(member.Desk.State.Height + 1);
+            return member.Desk.State.Height;
+        }
     }
 
     private Task<TestFollower> StartAsync(Uri source) =>

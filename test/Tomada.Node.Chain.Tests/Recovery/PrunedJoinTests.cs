@@ -2,7 +2,7 @@ using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Tests.Storage;
 using Tomada.Node.Keys;
-using Tomada.Node.Statements;
+using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -12,8 +12,6 @@ namespace Tomada.Node.Chain.Tests.Recovery;
 /// <summary>A node without blocks starts from a peer that has pruned the first ones.</summary>
 public sealed class PrunedJoinTests
 {
-    private const long Never = long.MaxValue;
-
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -31,6 +29,7 @@ public sealed class PrunedJoinTests
 
         // The chain is far shorter than this gap.
         ReplicationLoop loop = newcomer.Open(snapshotEntriesMin: 10);
+        loop.PrunedWaitMs = 0;
         await loop.SyncAsync(ReplicationLimits.SnapshotGapMin, Stop);
         Assert.InRange(newcomer.Store.Chain.KeptHeight, kept + 1, newcomer.Desk.State.Height);
         kept = newcomer.Store.Chain.KeptHeight;
@@ -56,11 +55,15 @@ public sealed class PrunedJoinTests
 
         await CatchUpAsync(founder, newcomer);
 
-        // Only a company that joined after the history's first block has all its charges in it.
-        HistoryView history = new(newcomer.Desk.State, newcomer.Store.History);
-        PeriodCoverage coverage = new(history, newcomer.Store.Chain);
-        Assert.False(coverage.Covers(history.Period(1)!, LoneNode.Self));
-        Assert.True(coverage.Covers(history.Period(1)!, LoneNode.Peer));
+        // Statements need the time at which the history's gap ended.
+        long gapEnd = newcomer.Store.History.Holes(HistoryPart.Retired, long.MaxValue - 1)[0].To;
+        while (await OldBlocksTests.PruneAsync(newcomer) <= gapEnd)
+        {
+            await CatchUpAsync(founder, newcomer);
+        }
+
+        await CatchUpAsync(founder, newcomer);
+        Assert.NotNull(newcomer.Store.Chain.ReadBlock(gapEnd));
         Assert.NotNull(Fetch(newcomer, proof => proof).Taken);
     }
 
@@ -83,6 +86,14 @@ public sealed class PrunedJoinTests
         Rejects("lists different members", x => x with
         {
             Changes = x.Changes.SetItem(0, x.Changes[0] with { Next = x.Changes[1].Next }),
+        });
+        Rejects("changes no member", x => x with
+        {
+            Changes = x.Changes.Add(x.First with { Next = null }),
+        });
+        Rejects("too large", x => x with
+        {
+            Changes = [.. Enumerable.Repeat(x.First with { Seal = new byte[4_000] }, 1_000)],
         });
         Rejects("older than the snapshot's members", x => x with { Later = [] });
         Rejects("log hashes", x => x with { Edge = [(byte)(x.Edge[0] ^ 1), .. x.Edge[1..]] });
@@ -118,9 +129,15 @@ public sealed class PrunedJoinTests
     }
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(ReplicationLimits.SnapshotGapMin)]
-    public async Task A_peer_with_all_blocks_is_preferred_although_it_connects_later(long gapMin)
+    [InlineData("connects late", 1, false)]
+    [InlineData("connects late", ReplicationLimits.SnapshotGapMin, false)]
+    [InlineData("misses one timeout", 1, false)]
+    [InlineData("has no snapshot", 1, false)]
+    [InlineData("reports all blocks and recovers", 1, false)]
+    [InlineData("reports all blocks and stays silent", 1, true)]
+    [InlineData("has only block 1", ReplicationLimits.SnapshotGapMin, true)]
+    public async Task Blocks_are_skipped_only_if_no_peer_serves_them(
+        string peer, long gapMin, bool skips)
     {
         using TempDirectory directory = new();
         await using LoneNode node = new(directory.Path);
@@ -130,29 +147,76 @@ public sealed class PrunedJoinTests
         Assert.Equal(4, await OldBlocksTests.KeepLessAsync(node, firstNeeded: 4));
         ChainReader pruned = new(node.Store, node.Published);
         SealReader whole = new(
-            height => height is >= 1 and <= 3 ? old[height - 1] : node.Block(height), _ => null);
-        SnapshotFetch fetch = Begin(node, gapMin, null);
+            height => height > 1 && peer == "has only block 1" ? null
+                : height is >= 1 and <= 3 ? old[height - 1] : node.Block(height),
+            _ => null);
+        const long waitMs = ReplicationLimits.PrunedJoinWaitMs;
+        SnapshotFetch fetch = Begin(
+            node, gapMin, null, waitMs,
+            each => each == LoneNode.Third && peer.StartsWith("reports", StringComparison.Ordinal));
+        long nowMs = 0;
 
-        Run(fetch.Reach([LoneNode.Self], 0));
-        Assert.Equal((false, 1), (fetch.IsOver, fetch.WakeAtMs));
-        Run(fetch.Reach([LoneNode.Self, LoneNode.Third], 0));
+        Run(fetch.Reach([LoneNode.Self], nowMs));
+        Assert.Equal((false, waitMs), (fetch.IsOver, fetch.WakeAtMs));
+        nowMs = waitMs / 2;
+        Run(fetch.Reach([LoneNode.Self, LoneNode.Third], nowMs));
+        while (!fetch.IsOver)
+        {
+            Assert.InRange(nowMs, 0, 2 * ReplicationLimits.FullPeerWaitMs);
+            Run(fetch.Tick(nowMs = Math.Max(nowMs, fetch.WakeAtMs)));
+        }
 
-        Assert.True(fetch.IsOver);
-        Assert.Null(fetch.Start);
-        Assert.Equal(gapMin == 1, fetch.Taken is not null);
+        Assert.Equal(skips, fetch.Start is not null);
+        Assert.Equal(skips || (gapMin == 1 && peer != "has no snapshot"), fetch.Taken is not null);
 
         void Run(SnapshotQuestion? next)
         {
-            while (next is (var to, var request))
+            while (next is (var to, var request)
+                && (to == LoneNode.Third ? Respond(request) : pruned.Respond(request)) is { } sent)
             {
-                // A released version would not understand it.
-                Assert.IsNotType<SyncMessage.PrunedChainAsked>(request);
-                SyncMessage response = to == LoneNode.Third && request is SyncMessage.SealsAsked x
-                    ? whole.Read(x)
-                    : pruned.Respond(request)!;
-                next = fetch.Hear(to, response, 0);
+                next = fetch.Hear(to, sent, nowMs);
             }
         }
+
+        SyncMessage? Respond(SyncMessage request) => (peer, request) switch
+        {
+            (_, SyncMessage.PrunedChainAsked) => null,
+            ("misses one timeout", _) when nowMs < waitMs => null,
+            ("reports all blocks and recovers", _) when nowMs < 4 * waitMs => null,
+            ("reports all blocks and stays silent", _) => null,
+            ("has no snapshot", SyncMessage.SnapshotAsked) =>
+                new SyncMessage.SnapshotOffered(null, null),
+            (_, SyncMessage.SealsAsked asked) => whole.Read(asked),
+            _ => pruned.Respond(request),
+        };
+    }
+
+    [Fact]
+    public void A_justification_that_nothing_verified_is_not_kept()
+    {
+        AppliedBlock block = LedgerWorld.WithStations().Blocks[0];
+        BlockProof padded = new(
+            new Certificate(VoteType.Accept, 1, 0, Digest.Zero, []),
+            new Justification(1, 1, [], null));
+        SealLink link = new([1], padded, null);
+
+        KeptFrom kept = KeptFrom.Of(new(new([link], link, [], [], [], []), block.Seal, default));
+
+        Assert.Null(Assert.Single(kept.Changes!.Value).Proof!.Justification);
+    }
+
+    [Fact]
+    public void Only_a_chain_without_a_gap_has_all_blocks()
+    {
+        using TempDirectory directory = new();
+        using NodeStore store = NodeStore.Open(directory.Path);
+        Node.Storage.AppendedBlock first = new(1, 0, [1], [1], []);
+        Assert.False(store.Chain.HasAllBlocks());
+
+        store.Chain.Adopt(first, []);
+        Assert.True(store.Chain.HasAllBlocks());
+        store.Chain.Adopt(first with { Height = 3, FirstIndex = 1_000 }, []);
+        Assert.False(store.Chain.HasAllBlocks());
     }
 
     /// <summary>Changes the members twice in the pruned blocks, and once in the kept ones.
@@ -192,14 +256,17 @@ public sealed class PrunedJoinTests
         Assert.Equal(founder.Published.View.RootAt(size), newcomer.Published.View.RootAt(size));
     }
 
-    private static SnapshotFetch Begin(LoneNode peer, long gapMin, TrustAnchor? anchor)
+    private static SnapshotFetch Begin(
+        LoneNode peer, long gapMin, TrustAnchor? anchor, long prunedFromMs = 1,
+        Func<CompanyId, bool>? keepsAllBlocks = null)
     {
         LedgerState genesis = LedgerState.FromGenesis(peer.Genesis);
         return new(
             genesis, LeaderTerm.AtGenesis(MemberSets.Of(genesis), genesis.Time), Ed25519.Verify,
             anchor, gapMin, patienceMs: 1_000)
         {
-            PrunedFromMs = 1,
+            PrunedFromMs = prunedFromMs,
+            KeepsAllBlocks = keepsAllBlocks ?? (_ => false),
         };
     }
 
