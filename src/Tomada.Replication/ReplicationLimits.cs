@@ -100,6 +100,18 @@ public static class ReplicationLimits
     /// <summary>Size at which a response with block headers is full.</summary>
     public const int AnswerBytesMax = 4 * 1024 * 1024;
 
+    /// <summary>
+    /// Size of the changes of members that a node keeps from pruned blocks, so that they fit in one
+    /// response. With more, pruning stops.
+    /// </summary>
+    public const int PrunedChangesBytesMax = 3 * 1024 * 1024;
+
+    /// <summary>
+    /// A node that joins from a pruned peer omits one in this many of the peer's blocks, the oldest
+    /// ones. The peer could prune them before the node has fetched them.
+    /// </summary>
+    public const int JoinMarginDivisor = 8;
+
     /// <summary>Maximum size of an encoded snapshot part. A larger one is rejected.</summary>
     public const int SnapshotPartBytesMax = 4 * 1024 * 1024;
 
@@ -143,6 +155,22 @@ public static class ReplicationLimits
     /// higher than at startup because devices are briefly disconnected.
     /// </summary>
     public const long RunningSnapshotGapMin = 10 * SnapshotGapMin;
+
+    /// <summary>
+    /// How long a running node waits for block 1, which its peers may have pruned, before it
+    /// restarts its services to load a snapshot.
+    /// </summary>
+    public const long FirstBlockWaitMs = 60_000;
+
+    /// <summary>
+    /// How long a new node waits for a peer with all blocks before it starts from a pruned one.
+    /// </summary>
+    public const long PrunedJoinWaitMs = 30_000;
+
+    /// <summary>
+    /// Additional time in which a new node retries a connected peer that reports all blocks.
+    /// </summary>
+    public const long FullPeerWaitMs = 300_000;
 
     /// <summary>Interval at which a running node that is far behind requests a snapshot.</summary>
     public const long SnapshotAskMs = 5_000;

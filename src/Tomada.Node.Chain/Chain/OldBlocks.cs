@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
@@ -33,6 +34,9 @@ internal sealed partial class OldBlocks(
     /// <summary>Returns the first block that a reader of the database has yet to read.</summary>
     public Func<long> FirstNeeded { get; init; } = () => long.MaxValue;
 
+    /// <summary>Returns whether the first pruning must wait.</summary>
+    public Func<bool> HoldsFirst { get; init; } = () => false;
+
     public Worker CreateWorker() => new("pruning", async stop =>
     {
         await Task.Yield();
@@ -50,8 +54,13 @@ internal sealed partial class OldBlocks(
             return;
         }
 
-        _snapshot = heads[0].Height;
         long first = FirstYoung(store.Chain.KeptHeight, Math.Min(heads[^1].Height, FirstNeeded()));
+        if (first > 1 && store.Chain.KeptHeight == 1 && HoldsFirst())
+        {
+            return;
+        }
+
+        _snapshot = heads[0].Height;
         if (first > store.Chain.KeptHeight && heads.All(IsWhole) && HasHistory(first - 1)
             && Before(first) is { } from)
         {
@@ -64,7 +73,12 @@ internal sealed partial class OldBlocks(
     /// <summary>Deletes every block that is no longer kept.</summary>
     internal async Task RemoveAsync(CancellationToken stop)
     {
-        SortedSet<long> spared = [.. store.States.PeriodEnds];
+        // The time at which a gap in the history ended shows which periods it cannot affect.
+        SortedSet<long> spared =
+        [
+            .. store.States.PeriodEnds,
+            .. store.History.Holes(HistoryPart.Retired, store.Chain.KeptHeight).Select(x => x.To),
+        ];
         long above = 0;
         long began = wall.GetTimestamp();
         while (store.Chain.KeptHeight > 1
@@ -113,12 +127,17 @@ internal sealed partial class OldBlocks(
     {
         store.History.Sync();
 
-        // The charge table is filled from records, and needs no blocks.
-        return Enum.GetValues<HistoryPart>().Where(part => part != HistoryPart.Charges)
-            .All(part => store.History.Hole(part, height) is null);
+        // Once blocks are pruned, no replay can recover the records that left the state.
+        long kept = store.Chain.KeptHeight;
+        return Enum.GetValues<HistoryPart>()
+            .Where(part => part != HistoryPart.Retired || kept == 1)
+
+            // The charge table is filled from records, and needs no blocks.
+            .Where(part => part != HistoryPart.Charges)
+            .All(part => store.History.Hole(part, height, kept) is null);
     }
 
-    /// <summary>Returns the data to retain about the last pruned block.</summary>
+    /// <summary>Returns the data to retain about the pruned blocks.</summary>
     internal KeptFrom? Before(long height)
     {
         LogView view = log.View;
@@ -128,13 +147,32 @@ internal sealed partial class OldBlocks(
             return null;
         }
 
+        KeptFrom? kept = store.Chain.Kept;
+        SealReader headers = new(at => ChainRows.Read(store, at), store.Chain.ReadGovernance);
+        if (headers.FindChanges(
+            kept?.Governance ?? LedgerState.FromGenesis(desk.State.Genesis).GovernanceRoot,
+            store.Chain.KeptHeight, height - 1) is not { } found)
+        {
+            return null;
+        }
+
+        ImmutableArray<SealLink> changes = [.. kept?.Changes ?? [], .. found];
+        if (changes.Length > ReplicationLimits.SealsPerAnswerMax
+            || PrunedChainProof.ChangesCodec.Encode(changes).Length
+                > ReplicationLimits.PrunedChangesBytesMax)
+        {
+            LogTooManyChanges(logger, changes.Length);
+            return null;
+        }
+
         return new KeptFrom(
             new LogEdge(
                 height - 1,
                 first.FirstIndex,
                 first.Previous.ToArray(),
                 view.EdgeAt(first.FirstIndex)),
-            last.GovernanceRoot);
+            last.GovernanceRoot,
+            changes);
     }
 
     private Seal? ReadSeal(long height)
@@ -155,4 +193,10 @@ internal sealed partial class OldBlocks(
         Level = LogLevel.Information,
         Message = "Pruning the blocks before {Height} in the background.")]
     private static partial void LogKept(ILogger logger, long height);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Pruning has stopped, because a new node could not download the {Count} changes "
+            + "of members in the old blocks. Provide disk space for the blocks that follow.")]
+    private static partial void LogTooManyChanges(ILogger logger, int count);
 }

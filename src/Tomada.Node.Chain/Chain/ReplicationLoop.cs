@@ -72,7 +72,7 @@ public sealed partial class ReplicationLoop
     {
         _snapshots = snapshots;
         _start = start;
-        _server = new ChainServer(store, peers);
+        _server = new ChainServer(store, log, peers);
         _repair = new ChainRepair(store, peers, wall, logger, desk.State.Genesis);
         _replicator = replicator;
         _store = store;
@@ -104,6 +104,9 @@ public sealed partial class ReplicationLoop
 
     /// <summary>The received votes and the detected equivocations.</summary>
     internal EvidenceStore Evidence { get; }
+
+    /// <inheritdoc cref="ReplicationLimits.PrunedJoinWaitMs"/>
+    internal long PrunedWaitMs { get; set; } = ReplicationLimits.PrunedJoinWaitMs;
 
     /// <summary>Completes when no snapshot is being written.</summary>
     internal Task SnapshotWriting => _snapshots.Writing;
@@ -209,7 +212,8 @@ public sealed partial class ReplicationLoop
 
         TrustAnchor? anchor = JoinInvitation.ReadFrom(_store)?.Anchor;
         StateSync sync = new(
-            _replicator, _store, _peers, _server, _snapshots, anchor, _wall, _logger, gapMin);
+            _replicator, _store, _peers, _server, _snapshots, anchor, _wall, _logger, gapMin,
+            PrunedWaitMs);
         await Together.RunAsync(stop, _server.RunAsync, sync.RunAsync);
         Note(_start.Keep(new ReplicatorInput.PeersReachable(sync.Reachable)));
         foreach (PeerEvent.Arrived each in sync.Kept)
@@ -235,6 +239,10 @@ public sealed partial class ReplicationLoop
         tasks.Add(Worker.Loop("public log", Log.RunAsync, () => Log.IsIdle));
         tasks.Add(new HistoryFill(Desk, _store, _wall, _logger).CreateWorker());
     }
+
+    /// <inheritdoc cref="SnapshotKeeper.WriteAtStop"/>
+    internal void WriteSnapshotAtStop(long replayMin = NodeLimits.StopSnapshotEntriesMin) =>
+        _snapshots.WriteAtStop(_replicator.StartPoint, _wall, replayMin);
 
     private async Task RunAsync(CancellationToken stop)
     {

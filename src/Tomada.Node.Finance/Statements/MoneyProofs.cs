@@ -25,6 +25,10 @@ internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
         return size <= view.Size ? new LogHeadAnswer(size.Value, view.RootAt(size.Value)) : null;
     }
 
+    /// <summary>Returns what this node's history has of a company's claims.</summary>
+    public PeriodCoverage CoverageOf(HistoryView history, CompanyId company) =>
+        new(history, chain, company);
+
     /// <summary>Log index of the entry that issued the CDR; null where it is not kept.</summary>
     /// <param name="cdr">The CDR.</param>
     /// <param name="steps">Of its trip: they know where sessions ended, unless the rules ended one

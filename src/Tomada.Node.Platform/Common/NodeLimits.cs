@@ -24,10 +24,16 @@ public static class NodeLimits
     public const int ReadRowsMax = 1_024;
 
     /// <summary>
-    /// Largest <c>node.db</c> that gets an integrity check at every start, which takes about 1 s
-    /// per GiB. A larger one is checked only after an unclean shutdown.
+    /// Largest <c>node.db</c> that gets an integrity check before every start, which takes about
+    /// 1 s per GiB. A larger one is checked in the background.
     /// </summary>
     public const long CheckedStoreBytesMax = 1L << 30;
+
+    /// <summary>
+    /// Size of the write-ahead log of <c>node.db</c> from which the background check stops pausing.
+    /// That log cannot shrink until the check ends.
+    /// </summary>
+    public const long CheckWalBytesMax = 256L << 20;
 
     /// <summary>
     /// Largest <c>cards.db</c>, <c>drivers.db</c>, <c>ocpi.db</c> or <c>staff.db</c> that gets an
@@ -62,6 +68,24 @@ public static class NodeLimits
     /// state record, so the cost per entry stays constant.
     /// </summary>
     public const long SnapshotEntriesMin = 10_000;
+
+    /// <summary>
+    /// Maximum number of log entries between two snapshots, unless replaying them costs less than
+    /// writing the state.
+    /// </summary>
+    public const long SnapshotEntriesMax = 100_000;
+
+    /// <summary>State records that cost as much to write as one log entry costs to replay.
+    /// </summary>
+    public const int SnapshotRecordsPerEntry = 4;
+
+    /// <summary>
+    /// Log entries after the newest snapshot from which a clean stop writes another one.
+    /// </summary>
+    public const long StopSnapshotEntriesMin = 5_000;
+
+    /// <summary>How long a stop waits for its snapshot before it abandons it.</summary>
+    public static readonly TimeSpan StopSnapshotTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>
     /// Queued requests from peers for older blocks. A further request is dropped.
@@ -127,6 +151,12 @@ public static class NodeLimits
     /// offline need the recent blocks.
     /// </summary>
     public const int KeepBlocksDaysMin = 7;
+
+    /// <summary>
+    /// How long a member warns before it prunes for the first time, if no other member keeps all
+    /// blocks. A restart begins the delay again.
+    /// </summary>
+    public static readonly TimeSpan LastCopyDelay = TimeSpan.FromHours(24);
 
     /// <summary>Blocks that are pruned in one write. A pause follows each write.</summary>
     public const int OldBlocksMax = 16;

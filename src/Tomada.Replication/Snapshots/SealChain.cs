@@ -33,6 +33,9 @@ public sealed class SealChain
     private readonly RecoveryRecord _recovery;
     private Timestamp _time;
 
+    // The term after the newest seal, provided that its block was decided in ballot 0.
+    private LeaderTerm? _handover;
+
     /// <summary>Begins at a state that this node has executed, or at genesis.</summary>
     /// <param name="state">The state.</param>
     /// <param name="term">Whose term it is after it.</param>
@@ -60,8 +63,11 @@ public sealed class SealChain
     /// <summary>Its block's digest.</summary>
     public Digest Tip { get; private set; }
 
-    /// <summary>Whose term it is after it.</summary>
-    public LeaderTerm Term { get; private set; }
+    /// <summary>That seal; null at the beginning.</summary>
+    public Seal? Newest { get; private set; }
+
+    /// <summary>Whose term it is after it. Null after a gap, until the seals show it.</summary>
+    public LeaderTerm? Term { get; private set; }
 
     /// <summary>Who decided it; of the state at the beginning, who decides next.</summary>
     public Governance Deciders { get; private set; }
@@ -75,23 +81,82 @@ public sealed class SealChain
     /// <summary>Takes an answer wholly or not at all.</summary>
     public bool TryAdd(ImmutableArray<SealLink> links, [NotNullWhen(false)] out string? why)
     {
-        (long, Digest, LeaderTerm, Governance, Governance, ImmutableList<Governance>, Timestamp)
-            before = (Height, Tip, Term, Deciders, Next, Governances, _time);
+        (long, Digest, LeaderTerm?, Governance, Governance, ImmutableList<Governance>, Timestamp,
+            Seal?, LeaderTerm?) before =
+            (Height, Tip, Term, Deciders, Next, Governances, _time, Newest, _handover);
         why = links is [.., { Proof: not null }] ? null : "the last block header is not certified";
         for (int i = 0; why is null && i < links.Length; i++)
         {
-            why = Add(links[i]);
+            why = Add(links[i], skips: false);
         }
 
         if (why is not null)
         {
-            (Height, Tip, Term, Deciders, Next, Governances, _time) = before;
+            (Height, Tip, Term, Deciders, Next, Governances, _time, Newest, _handover) = before;
         }
 
         return why is null;
     }
 
-    private string? Add(SealLink link)
+    /// <summary>
+    /// Follows headers that have gaps between them, so each needs a certificate. Votes sign the
+    /// root of their members, so a header after an omitted change of members is rejected.
+    /// </summary>
+    /// <returns>The fault, after which this chain must be discarded; null if all are valid.
+    /// </returns>
+    public string? Skip(IEnumerable<SealLink> links) =>
+        links.Select(each => Add(each, skips: true)).FirstOrDefault(why => why is not null);
+
+    /// <summary>Skips like <see cref="Skip"/>, and requires each header to change the members.
+    /// </summary>
+    public string? SkipChanges(ImmutableArray<SealLink> changes)
+    {
+        int expected = Governances.Count + changes.Length;
+        return Skip(changes)
+            ?? (Governances.Count == expected ? null : "a listed header changes no member");
+    }
+
+    /// <summary>
+    /// Returns whether a term is the one after the newest seal. A member with a wrong term would
+    /// disagree about the leader in every ballot, so a quorum that needs it would never form.
+    /// </summary>
+    public bool Allows(LeaderTerm term)
+    {
+        if (Term is not null)
+        {
+            return term == Term;
+        }
+
+        // A sole member never hands over, and it decides everything else too.
+        return Next.Members is [var sole] && term.Leader == sole.Company
+            && term.Since <= _time && _time.Since(term.Since) < LeaderTerm.Length;
+    }
+
+    private static bool FollowsBallotZero(Seal seal) => seal.Certificate is { } bytes
+        && Certificate.Codec.TryDecode(bytes, out Certificate? parent, out _)
+        && parent is { Ballot: 0, Recovery: null };
+
+    /// <summary>
+    /// Only the term's leader can propose in ballot 0. If it did not propose the block before, that
+    /// block began its term. A block's ballot is in the next seal.
+    /// </summary>
+    private void FollowTerm(Seal seal)
+    {
+        if (seal.Height != Height + 1)
+        {
+            (Term, _handover) = (null, null);
+            return;
+        }
+
+        MemberSet next = MemberSets.Of(Next);
+        LeaderTerm? before = Term ?? (FollowsBallotZero(seal) ? _handover : null);
+        Term = before?.After(seal.Proposer, seal.Time, next);
+        _handover = Term is null && Newest?.Proposer != seal.Proposer
+            ? new LeaderTerm(seal.Proposer, _time).After(seal.Proposer, seal.Time, next)
+            : null;
+    }
+
+    private string? Add(SealLink link, bool skips)
     {
         if (!Entry.Codec.TryDecode(link.Seal, out Entry? entry, out string? why)
             || entry is not Seal seal)
@@ -102,14 +167,16 @@ public sealed class SealChain
         Digest digest = Digest.Of(link.Seal);
         bool changes = seal.GovernanceRoot != Next.Root();
         MemberSet members = MemberSets.Of(Next);
-        if (seal.Height != Height + 1 || seal.Previous != Tip || seal.Time <= _time)
+        bool follows = (skips && seal.Height > Height + 1)
+            || (seal.Height == Height + 1 && seal.Previous == Tip);
+        if (!follows || seal.Time <= _time)
         {
             return $"header {seal.Height} does not follow header {Height}";
         }
 
         if (link.Proof is { } proof
             ? !proof.Proves(digest, seal.Height, members, _verifier, _recovery.Accepted)
-            : changes)
+            : changes || skips)
         {
             return link.Proof?.Certificate.Recovery == RecoveryKind.Break
                 ? $"header {seal.Height} is a break that this node has not accepted"
@@ -140,8 +207,8 @@ public sealed class SealChain
             Governances = Governances.Add(Next);
         }
 
-        (Height, Tip, _time) = (seal.Height, digest, seal.Time);
-        Term = Term.After(seal.Proposer, seal.Time, MemberSets.Of(Next));
+        FollowTerm(seal);
+        (Height, Tip, _time, Newest) = (seal.Height, digest, seal.Time, seal);
         return null;
     }
 }

@@ -40,6 +40,7 @@ public sealed class SnapshotFetch(
     RecoveryRecord? recovery = null)
 {
     private readonly SortedSet<CompanyId> _tried = [];
+    private readonly SortedSet<CompanyId> _pruned = [];
     private readonly List<RefusedSnapshot> _refused = [];
     private ImmutableSortedSet<CompanyId> _reachable = [];
     private SealChain? _seals;
@@ -48,6 +49,25 @@ public sealed class SnapshotFetch(
     private SyncMessage? _asked;
     private long _askedAtMs;
     private long _untilMs;
+    private bool _isSkipping;
+    private bool _canReplay;
+    private long _retryAtMs = long.MinValue;
+
+    // The last block that a verified proof would skip; 0 before there is such a proof.
+    private long _skippedTo;
+
+    /// <summary>
+    /// From when a node without blocks may start from a peer that has pruned; null for never. The
+    /// node then never gets the older blocks, so it tries all other peers first. Monotonic.
+    /// </summary>
+    public long? PrunedFromMs { get; init; }
+
+    /// <summary>Returns whether a peer reports that it keeps all blocks.</summary>
+    public Func<CompanyId, bool> KeepsAllBlocks { get; init; } = _ => false;
+
+    /// <summary>Where the chain below the snapshot begins; null if its peer has all of it.
+    /// </summary>
+    public PrunedStart? Start { get; private set; }
 
     /// <summary>The snapshot that is under way: its peer's head; null before an offer.</summary>
     public SnapshotHead? Head { get; private set; }
@@ -68,9 +88,16 @@ public sealed class SnapshotFetch(
     public long? Rows => _loader?.Rows;
 
     /// <summary>When <see cref="Tick"/> is wanted; monotonic.</summary>
-    public long WakeAtMs => IsOver || _peer is null
-        ? long.MaxValue
+    public long WakeAtMs => IsOver ? long.MaxValue
+        : _peer is null ? (PrunedPeers.IsEmpty ? long.MaxValue : SkipFromMs)
         : Math.Min(_askedAtMs + patienceMs + (Head is null ? 0 : transferMs), _untilMs);
+
+    private bool MaySkip => PrunedFromMs is not null && state.Height == 0 && !_canReplay;
+
+    private long SkipFromMs => Math.Max(PrunedFromMs ?? long.MaxValue, _retryAtMs);
+
+    private ImmutableSortedSet<CompanyId> PrunedPeers =>
+        MaySkip ? _reachable.Intersect(_pruned) : [];
 
     /// <summary>Snapshots that were begun and not used, since the last call.</summary>
     public IReadOnlyList<RefusedSnapshot> TakeRefused()
@@ -108,6 +135,8 @@ public sealed class SnapshotFetch(
                 OnOffer(offer, nowMs),
             (SyncMessage.SealsAsked, SyncMessage.Seals answer) =>
                 OnSeals(answer.Links, nowMs),
+            (SyncMessage.PrunedChainAsked, SyncMessage.PrunedChain answer) =>
+                Skip(answer.Proof) is { } why ? GiveUp(why, nowMs) : OnSkipped(nowMs),
             (SyncMessage.PartAsked, SyncMessage.Part part) => OnPart(part, nowMs),
             _ => null,
         };
@@ -116,16 +145,41 @@ public sealed class SnapshotFetch(
     private SnapshotQuestion? Begin(long nowMs)
     {
         (_peer, Head, _loader, _asked) = (null, null, null, null);
-        foreach (CompanyId peer in _reachable.Except(_tried))
+        (_seals, Start) = (_isSkipping ? null : _seals, null);
+        _isSkipping = _tried.IsSupersetOf(_reachable) && nowMs >= SkipFromMs
+            && !PrunedPeers.IsEmpty && !RetryFullPeers(nowMs);
+        ImmutableSortedSet<CompanyId> untried = _reachable.Except(_tried);
+        foreach (CompanyId peer in _isSkipping ? PrunedPeers : untried)
         {
             _peer = peer;
             _tried.Add(peer);
+            _pruned.Remove(peer);
             _untilMs = nowMs + ReplicationLimits.SnapshotPeerMs;
             return Ask(new SyncMessage.SnapshotAsked(), nowMs);
         }
 
-        IsOver = _tried.Count > 0;
+        IsOver = _tried.Count > 0 && PrunedPeers.IsEmpty;
         return null;
+    }
+
+    /// <summary>Asks the peers with all blocks again, but not forever, because they may lie.
+    /// </summary>
+    private bool RetryFullPeers(long nowMs)
+    {
+        if (_skippedTo == 0)
+        {
+            return false;
+        }
+
+        CompanyId[] full = [.. _reachable.Except(_pruned).Where(KeepsAllBlocks)];
+        if (full.Length == 0 || nowMs >= PrunedFromMs + ReplicationLimits.FullPeerWaitMs)
+        {
+            return false;
+        }
+
+        _tried.ExceptWith(full);
+        _retryAtMs = nowMs + ReplicationLimits.SnapshotAskMs;
+        return true;
     }
 
     private SnapshotQuestion Ask(SyncMessage question, long nowMs)
@@ -136,10 +190,14 @@ public sealed class SnapshotFetch(
 
     private SnapshotQuestion? OnOffer(SyncMessage.SnapshotOffered offer, long nowMs)
     {
-        if (offer is not { Head: { } head, Block: { } block }
-            || head.Height - state.Height < gapMin)
+        if (offer is not { Head: { } head, Block: { } block })
         {
-            return Begin(nowMs);
+            return _skippedTo > 0 ? AskOldSeals(nowMs) : Begin(nowMs);
+        }
+
+        if (head.Height - state.Height < gapMin && !_isSkipping)
+        {
+            return AskOldSeals(nowMs);
         }
 
         Head = head;
@@ -150,6 +208,10 @@ public sealed class SnapshotFetch(
         }
 
         _loader = new SnapshotLoader(state.Genesis, head, block, verify);
+        if (_isSkipping)
+        {
+            return Ask(new SyncMessage.PrunedChainAsked(head.Height), nowMs);
+        }
 
         // What another peer has proven holds; only a snapshot below it begins anew.
         if (_seals is null || _seals.Height > head.Height)
@@ -160,23 +222,124 @@ public sealed class SnapshotFetch(
         return NextSeals(nowMs);
     }
 
+    /// <summary>Checks whether a peer without a usable snapshot has the first blocks.</summary>
+    private SnapshotQuestion? AskOldSeals(long nowMs)
+    {
+        if (!MaySkip || _isSkipping)
+        {
+            return Begin(nowMs);
+        }
+
+        _seals = new SealChain(state, term, verify, anchor, recovery);
+        return Ask(new SyncMessage.SealsAsked(1, Math.Max(1, _skippedTo)), nowMs);
+    }
+
+    /// <summary>The chain is replayed only if a peer has every header that would be skipped.
+    /// </summary>
+    private SnapshotQuestion? OnOldSeals(ImmutableArray<SealLink> links, long nowMs)
+    {
+        if (_skippedTo == 0 || !_seals!.TryAdd(links, out _))
+        {
+            return Begin(nowMs);
+        }
+
+        _untilMs += links.Length * ReplicationLimits.SnapshotSealMs;
+        _canReplay = _seals.Height >= _skippedTo;
+        return _canReplay || !IsFull(links)
+            ? Begin(nowMs)
+            : Ask(new SyncMessage.SealsAsked(_seals.Height + 1, _skippedTo), nowMs);
+    }
+
+    /// <summary>Gives the other peers a last turn, now that the missing blocks are known.</summary>
+    private SnapshotQuestion? OnSkipped(long nowMs)
+    {
+        ImmutableSortedSet<CompanyId> others = _reachable.Except(_pruned).Remove(_peer!.Value);
+        if (_skippedTo > 0 || others.IsEmpty)
+        {
+            return NextSeals(nowMs);
+        }
+
+        _skippedTo = Math.Max(1, Start!.First.Height - 1);
+        _pruned.Add(_peer.Value);
+        _tried.ExceptWith(others);
+        return Begin(nowMs);
+    }
+
+    /// <summary>Follows the members from the genesis to the peer's first block.</summary>
+    /// <returns>The fault in the proof; null if it is valid.</returns>
+    private string? Skip(PrunedChainProof? proof)
+    {
+        if (proof is null)
+        {
+            return "it has neither the first blocks nor a proof that replaces them";
+        }
+
+        if (PrunedChainProof.ChangesCodec.Encode(proof.Changes).Length
+            > ReplicationLimits.PrunedChangesBytesMax)
+        {
+            return "its list of member changes is too large";
+        }
+
+        _seals = new SealChain(state, term, verify, anchor, recovery);
+        SealChain later = new(state, term, verify, anchor, recovery);
+        if ((_seals.SkipChanges(proof.Changes)
+            ?? _seals.Skip([proof.First])
+            ?? later.Skip([.. proof.Changes, proof.First, .. proof.Later])) is { } why)
+        {
+            return why;
+        }
+
+        Seal first = _seals.Newest!;
+        if (anchor is { Height: > 0 } && anchor.Height < first.Height)
+        {
+            return $"it has pruned block {anchor.Height}, which the invitation names; ask a member "
+                + "for a new invitation";
+        }
+
+        if (recovery?.Signed?.Proposal.Height < first.Height)
+        {
+            return "it has pruned the block of the recovery that this node signed";
+        }
+
+        if (!later.Governances.Exists(each => each.Root() == Head!.Deciders.Root()))
+        {
+            return "its checkpoint is older than the snapshot's members";
+        }
+
+        Start = new PrunedStart(proof, first, _seals.Deciders.Root());
+        return proof.CheckLog(first.FirstIndex, later.Next, state.Network, verify);
+    }
+
     /// <summary>
     /// Who has a snapshot has all seals below it, and fills its answers. A liar that gives them out
     /// one by one, below a block that does not exist, would never end: the chain grows meanwhile.
     /// </summary>
     private SnapshotQuestion? OnSeals(ImmutableArray<SealLink> links, long nowMs)
     {
+        if (links.IsEmpty && MaySkip && !_isSkipping)
+        {
+            _pruned.Add(_peer!.Value);
+            return Begin(nowMs);
+        }
+
+        if (Head is null)
+        {
+            return OnOldSeals(links, nowMs);
+        }
+
         if (!_seals!.TryAdd(links, out string? why))
         {
             return GiveUp(why, nowMs);
         }
 
         _untilMs += links.Length * ReplicationLimits.SnapshotSealMs;
-        return _seals.Height < Head!.Height
-            && !SealReader.IsFull(links.Length, links.Sum(each => (long)each.Seal.Length))
-                ? GiveUp($"its block headers end at {_seals.Height}", nowMs)
-                : NextSeals(nowMs);
+        return _seals.Height < Head!.Height && !IsFull(links)
+            ? GiveUp($"its block headers end at {_seals.Height}", nowMs)
+            : NextSeals(nowMs);
     }
+
+    private static bool IsFull(ImmutableArray<SealLink> links) =>
+        SealReader.IsFull(links.Length, links.Sum(each => (long)each.Seal.Length));
 
     private SnapshotQuestion? NextSeals(long nowMs)
     {
@@ -187,8 +350,9 @@ public sealed class SnapshotFetch(
 
         string? why = _seals.Tip != Head.Tip ? "its block does not match the headers"
             : _seals.Deciders.Root() != Head.Deciders.Root() ? "its members differ from the headers"
-            : _seals.Term != Head.Term ? "its term does not match the headers"
-            : null;
+            : _seals.Allows(Head.Term) ? null
+            : _seals.Term is null ? "its term cannot be derived from the headers that it keeps"
+            : "its term does not match the headers";
         return why is null ? NextPart(nowMs) : GiveUp(why, nowMs);
     }
 
@@ -239,6 +403,8 @@ public sealed class SnapshotFetch(
     {
         SyncMessage.SealsAsked asked => $"the headers from {asked.From} did not arrive",
         SyncMessage.PartAsked asked => $"part {asked.Number} did not arrive",
+        SyncMessage.PrunedChainAsked =>
+            "it lacks the first blocks and sent no proof; it needs Tomada 1.2.0 or later",
         _ => "the peer did not respond",
     };
 }

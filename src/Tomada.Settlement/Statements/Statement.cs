@@ -27,12 +27,13 @@ public sealed class Statement
 
     // Includes the lines outside the date range, to compare with the ledger.
     private readonly Dictionary<(int Period, Currency Currency), long> _positions = [];
+    private bool _lacksHistory;
 
     private Statement(
         Func<long?, CancellationToken, Task<StatementPageAnswer>> read, StatementPageAnswer first,
         DateRange range)
     {
-        (_read, _first, Range) = (read, first, range);
+        (_read, _first, Range, _lacksHistory) = (read, first, range, !first.Complete);
         Company = CompanyId.Parse(first.Company);
         Partners = new PartnerTotals(Company);
     }
@@ -104,6 +105,7 @@ public sealed class Statement
             }
 
             page = await _read(before, stop);
+            _lacksHistory |= !page.Complete;
             if (page.Period.Until != Period.Until)
             {
                 throw UserException.Failed(
@@ -124,9 +126,18 @@ public sealed class Statement
     /// Checks that the lines of each period add up to the company's positions on the ledger. A
     /// statement of several periods checks only the closed ones, because the open one changes.
     /// </summary>
-    /// <exception cref="UserException">They differ.</exception>
+    /// <exception cref="UserException">They differ, or the node lacks history.</exception>
     public void RequireWhole()
     {
+        if (_lacksHistory)
+        {
+            throw UserException.Failed(
+                $"this node's history does not cover {(SpansPeriods ? "all periods up to " : "")}"
+                + $"period {Period.Number}, so charges may be missing. If the node is still "
+                + "fetching old blocks, try again later. Otherwise, ask a member that keeps all "
+                + $"blocks to export it with --company {Company}");
+        }
+
         foreach (Period each in _first.Earlier ?? [])
         {
             RequireWhole(each.Number, each.Positions);

@@ -7420,7 +7420,7 @@ export interface components {
             items: components["schemas"]["StatementItem"][];
             /** @description The sessions and legs on this page whose charge this company can still dispute. */
             disputable: string[];
-            /** @description False if this node's history does not reach back to the first block. */
+            /** @description False if this node's history does not reach back to the first block. With `export`, false only if claims of this statement may be missing. */
             complete: boolean;
             /**
              * Format: int64

@@ -54,6 +54,7 @@ internal sealed class FollowFeature(
         tasks.Add(downloads.CreateRepairWorker());
         tasks.Add(downloads.CreateForecastWorker(() => Loop.IsCurrent));
         tasks.Add(new HistoryFill(Client, store, clock, logger).CreateWorker());
+        tasks.Add(store.CreateCheck());
         tasks.Watch(store.Failed);
         if (options.KeepBlocksFor is { } retention)
         {
@@ -77,6 +78,12 @@ internal sealed class FollowFeature(
         {
             // The database is closed next, so nothing may write to it any more.
             await Chain.SnapshotWriting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+            // A standby must be able to take over at once.
+            if (stop.IsCancellationRequested && !options.IsCompanyDirectory)
+            {
+                Chain.WriteSnapshotAtStop(clock);
+            }
         }
     }
 }
