@@ -58,6 +58,8 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
             "How long a new identity key or first recovery key waits"),
         new("--validity", "validityMaxMs", "1m to 1d",
             "The longest time that a transaction can stay valid"),
+        new("--archive-threshold", "archiveThreshold", "0 to 100000000",
+            "How many finished sessions and trips stay in memory before the oldest are archived"),
         new("--clock-factor", "clockFactor", "1 to 7200",
             "The speed of the ledger clock in a simulated network"),
     ];
@@ -92,6 +94,7 @@ internal sealed partial record RuleOption(string Name, string Field, string Rang
     {
         null when Field == "reportMs" => Typed.Duration(rules.ReportTimeMs),
         null when Field == "keyDelayMs" => Typed.Duration(rules.KeyDelayTimeMs),
+        null when Field == "archiveThreshold" => $"{ArchiveLimits.ThresholdDefault}",
         null => Off,
         { } ms when IsDuration => Typed.Duration(ms),
         { } permille when IsShare =>

@@ -58,8 +58,10 @@ public static class BlockExecution
         RetiredRows retired = state.Edition.LetsGoOfWhatEnded
             ? RetiringRules.Run(state, parts)
             : RetiredRows.None;
+        retired = Archiving.Run(state, parts, retired);
         WaitServing waiting = new(state, parts);
         EditionUpgrade.Run(state, parts);
+        EarlyAcceptance.Run(state, parts);
         Sweeping.Run(state, parts);
         waiting.Run();
         TransactionBudget budget = new(state);
@@ -97,6 +99,8 @@ public static class BlockExecution
         RetiringIndex.Update(state);
         Footprints.Update(state);
         OverviewIndexes.Update(state);
+        ArchiveQueue.Update(state);
+        EarlyAcceptance.Update(state);
         Invariants.CheckChanged(state);
         (StateRows rows, StateTree tree) = state.Finish();
         LedgerState after = parent.With(rows, tree).With(cleanup(state));
@@ -282,6 +286,7 @@ public static class BlockExecution
         int before = state.Writes;
         TransactionContext context = new(transaction.Id, content.Company, verify);
         Outcome outcome = Quotas.Refuse(state, content.Company, content.Body)
+            ?? RestoreRules.RefuseArchived(state, content.Body)
             ?? Dispatch.Apply(state, context, content.Body);
         if (!outcome.IsApplied)
         {

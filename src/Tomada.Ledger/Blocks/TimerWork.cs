@@ -32,6 +32,10 @@ public enum TimerKind
 
     /// <summary>Upgrading open matters to a new edition; the ID is "all".</summary>
     EditionUpgrade = 9,
+    /// <summary>Archiving finished records; the ID is "all".</summary>
+    Archiving = 10,
+    /// <summary>Accepting CDRs early because too many wait; the ID is "all".</summary>
+    EarlyAcceptance = 11,
 }
 
 /// <summary>

@@ -29,10 +29,12 @@ internal static class ClearingInvariants
 
         Cdr[] standing = [.. rows.StandingCdrs];
         Dispute[] credits = [.. rows.Disputes.Values.SelectMany(each => each.Parts())];
+        int archivedUpTo =
+            state.Of(Tables.Archive).Values.SelectMany(x => x.Periods).DefaultIfEmpty().Max();
         foreach (Period period in rows.Periods.Values)
         {
             PeriodInvariants.Check(rows, period);
-            if (!MayHaveLeft(state, period))
+            if (!MayHaveLeft(state, period) && period.Number > archivedUpTo)
             {
                 Claim[] settled =
                 [
@@ -55,7 +57,7 @@ internal static class ClearingInvariants
 
         CheckNoOverlap(rows);
         CheckAccounts(rows.Accounts.Select(row => (row.Key, row.Value, 1)));
-        CheckBalances(rows);
+        CheckBalances(rows, DueCdrs.Claims(state.Of(Tables.ArchivedDue)));
         DueInvariants.Check(state);
         DebtInvariants.Check(state);
         Invariant.Require(
@@ -81,8 +83,7 @@ internal static class ClearingInvariants
         ImmutableArray<Cdr> cdrs = Changed(state.Cdrs);
         foreach (Cdr cdr in cdrs)
         {
-            state.Parent.Cdrs.TryGetValue(cdr.Session, out Cdr? before);
-            CheckCdr(rows, cdr, before);
+            CheckCdr(rows, cdr, Before(state, cdr));
         }
 
         foreach (Period period in Changed(state.Periods))
@@ -93,8 +94,7 @@ internal static class ClearingInvariants
         ImmutableArray<BrokenLeg> broken = Changed(state.Of(Tables.BrokenLegs));
         foreach (BrokenLeg each in broken)
         {
-            state.Parent.Of(Tables.BrokenLegs).TryGetValue(each.Leg, out BrokenLeg? before);
-            BrokenLegInvariants.Check(rows, each, before);
+            BrokenLegInvariants.Check(rows, each, Before(state, each));
         }
 
         ImmutableArray<Dispute> disputes = Changed(state.Of(Tables.Disputes));
@@ -104,6 +104,8 @@ internal static class ClearingInvariants
         }
 
         // What a block settles for a period never changes again.
+        cdrs = cdrs.RemoveAll(each => Before(state, each)?.SettledIn is not null);
+        broken = broken.RemoveAll(each => Before(state, each)?.SettledIn is not null);
         disputes = [.. disputes.SelectMany(each => NewParts(state, each))];
         SortedDictionary<int, Claim[]> cutOff = DueInvariants.CheckChanged(state);
         foreach (int number in cdrs.Select(cdr => cdr.SettledIn)
@@ -125,9 +127,25 @@ internal static class ClearingInvariants
 
     /// <summary>Lists the claims of a dispute that were not netted before this block.</summary>
     private static IEnumerable<Dispute> NewParts(Working state, Dispute dispute) =>
-        state.Parent.Of(Tables.Disputes).TryGetValue(dispute.Session, out Dispute? before)
+        Before(state, dispute) is { } before
             ? dispute.Parts().ExceptBy(before.Parts().Select(x => x.SettledIn), x => x.SettledIn)
             : dispute.Parts();
+
+    // A restored row counts as if it had been in the state before the block.
+    private static Cdr? Before(Working state, Cdr cdr) =>
+        state.Restored.TryGetValue(cdr.Session.Leg.Trip, out ArchivedRecord? record)
+            ? record.Cdrs.FirstOrDefault(each => each.Session == cdr.Session)
+            : state.Parent.Cdrs.GetValueOrDefault(cdr.Session);
+
+    private static BrokenLeg? Before(Working state, BrokenLeg broken) =>
+        state.Restored.TryGetValue(broken.Leg.Trip, out ArchivedRecord? record)
+            ? record.Broken.FirstOrDefault(each => each.Leg == broken.Leg)
+            : state.Parent.Of(Tables.BrokenLegs).GetValueOrDefault(broken.Leg);
+
+    private static Dispute? Before(Working state, Dispute dispute) =>
+        state.Restored.TryGetValue(dispute.Session.Leg.Trip, out ArchivedRecord? record)
+            ? record.Disputes.FirstOrDefault(each => each.Session == dispute.Session)
+            : state.Parent.Of(Tables.Disputes).GetValueOrDefault(dispute.Session);
 
     private static void CheckChangedAccounts(Working state)
     {
@@ -328,7 +346,7 @@ internal static class ClearingInvariants
         select (released, AccountKind.Suspense);
 
     /// <summary>Every balance is the sum of what the CDRs and payments in that stage say.</summary>
-    private static void CheckBalances(ClearingRows rows)
+    private static void CheckBalances(ClearingRows rows, IEnumerable<Claim> archived)
     {
         SortedDictionary<AccountId, long> expected = [];
         foreach (Cdr cdr in rows.StandingCdrs.Where(
@@ -347,6 +365,7 @@ internal static class ClearingInvariants
                 each.Claim, each.IsOpen ? AccountKind.Clearing : AccountKind.Suspense))
             .Concat(rows.Disputes.Values.Where(each => each.AwaitsNetting)
                 .Select(each => (each.Claim, AccountKind.Clearing)))
+            .Concat(archived.Select(each => (each, AccountKind.Clearing)))
             .Concat(ReleasedFromSuspense(rows)))
         {
             Add(claim.Creditor, kind, claim.Amount);

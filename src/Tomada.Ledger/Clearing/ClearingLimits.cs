@@ -33,7 +33,10 @@ public static class ClearingLimits
     /// Maximum number of sums (by debtor, creditor and currency) that are netted at a period's
     /// cut-off. CDRs that move no money can use half of them. Other CDRs are netted in later steps.
     /// </summary>
-    public const int DueSumsMax = 2_000;
+    public const int DueSumsMax = 2_800;
+
+    /// <summary><see cref="DueSumsMax"/> on edition 3.</summary>
+    public const int EarlierDueSumsMax = 2_000;
 
     /// <summary>
     /// Currencies in which one company's CDRs reserve a position in the open period. Its CDRs in

@@ -28,17 +28,19 @@ internal sealed record ClearingRows(
     /// <summary>Settled ones say so, whatever their rows say.</summary>
     public IEnumerable<Cdr> StandingCdrs => Cdrs.Values.Select(cdr => cdr.StandingIn(OpenPeriod));
 
-    public static ClearingRows Of(LedgerState state) => new(
-        state.Trips,
-        state.Tariffs,
-        state.OcpiTariffs,
+    public static ClearingRows Of(LedgerState state) => Of(state.Rows, state.OpenPeriodNumber);
+
+    public static ClearingRows Of(StateRows state, int openPeriod) => new(
+        state.Of(Tables.Trips),
+        state.Of(Tables.Tariffs),
+        state.Of(Tables.OcpiTariffs),
         state.Of(Tables.Readings),
         state.Of(Tables.CdrPrices),
-        state.Sessions,
+        state.Of(Tables.Sessions),
         state.Of(Tables.Reports),
-        state.Cdrs,
-        state.Accounts,
-        state.Periods,
+        state.Of(Tables.Cdrs),
+        state.Of(Tables.Accounts),
+        state.Of(Tables.Periods),
         state.Of(Tables.NewestSessions),
         state.Of(Tables.AcceptedCdrs),
         state.Of(Tables.UndatedCdrs),
@@ -47,7 +49,7 @@ internal sealed record ClearingRows(
         state.Of(Tables.OpenPenalties),
         state.Of(Tables.Disputes),
         state.Of(Tables.OpenCredits),
-        state.OpenPeriodNumber);
+        openPeriod);
 
     public static ClearingRows Of(Working state) => new(
         state.Trips.Rows,

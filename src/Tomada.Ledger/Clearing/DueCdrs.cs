@@ -21,6 +21,9 @@ public readonly record struct CdrSum(int Cdrs, long Amount, long Moved)
         long amount = more * claim.Amount.Amount;
         return new(Cdrs + more, Amount + amount, Moved + (claim.MovesMoney ? amount : 0));
     }
+
+    internal CdrSum Plus(CdrSum other) =>
+        new(Cdrs + other.Cdrs, Amount + other.Amount, Moved + other.Moved);
 }
 
 /// <summary>
@@ -55,14 +58,17 @@ internal static class DueCdrs
         ImmutableArray<Claim> claims = [.. Claims(state.Of(Tables.DueDebts).Rows)];
         Clear(state.Of(Tables.DueDebts));
         Clear(state.Of(Tables.DuePositions));
+        Clear(state.Of(Tables.ArchivedDue));
         return claims;
     }
 
     public static IEnumerable<Claim> Claims(IEnumerable<KeyValuePair<DebtId, CdrSum>> sums) =>
-        sums.Select(each => new Claim(
-            each.Key.Between.Debtor,
-            each.Key.Between.Creditor,
-            new Money(each.Value.Amount, each.Key.Currency)));
+        sums.Select(ClaimOf);
+
+    public static Claim ClaimOf(KeyValuePair<DebtId, CdrSum> sum) => new(
+        sum.Key.Between.Debtor,
+        sum.Key.Between.Creditor,
+        new Money(sum.Value.Amount, sum.Key.Currency));
 
     /// <summary>The clearing accounts that get a position by the claim.</summary>
     public static AccountId[] PositionsOf(Claim claim)
@@ -99,8 +105,10 @@ internal static class DueCdrs
             return sum.Plus(1, claim).Amount <= Money.AmountMax;
         }
 
-        return sums.Rows.Count
-            < (claim.MovesMoney ? ClearingLimits.DueSumsMax : ClearingLimits.DueSumsMax / 2);
+        int most = state.Edition.ArchivesRecords
+            ? ClearingLimits.DueSumsMax
+            : ClearingLimits.EarlierDueSumsMax;
+        return sums.Rows.Count < (claim.MovesMoney ? most : most / 2);
     }
 
     private static bool FitsPositions(Working state, Claim claim)
@@ -144,7 +152,7 @@ internal static class DueCdrs
         }
     }
 
-    private static void Change<TKey>(
+    public static void Change<TKey>(
         WorkingTable<TKey, CdrSum> sums, TKey key, Claim claim, int more)
         where TKey : notnull
     {

@@ -31,7 +31,8 @@ internal static class DueInvariants
         WorkingTable<DebtId, CdrSum> kept = state.Of(Tables.DueDebts);
         int first = state.Parent.OpenPeriodNumber;
         int open = DueCdrs.OpenNumber(state);
-        if (first == open && state.Cdrs.Changes.Length + kept.Changes.Length == 0)
+        if (first == open && state.ArchiveMoves.Count == 0
+            && state.Cdrs.Changes.Length + kept.Changes.Length == 0)
         {
             return cutOff;
         }
@@ -60,23 +61,22 @@ internal static class DueInvariants
     /// <summary>The CDRs that came to each period (1) and that left it (−1).</summary>
     private static ILookup<int, (Claim Claim, int More)> Moves(Working state, int firstOpen)
     {
-        List<(Cdr Cdr, int More)> moves = [];
+        List<(int Period, Claim Claim, int More)> moves = [.. state.ArchiveMoves];
         foreach (RowChange<SessionId, Cdr> row in state.Cdrs.Changes)
         {
             // A settled one that leaves the state stays in its period.
             if (row.Before is { DueIn: { } due } before && (row.IsNow || due >= firstOpen))
             {
-                moves.Add((before, -1));
+                moves.Add((due, PeriodRules.ClaimOf(before), -1));
             }
 
-            if (row.Now is { DueIn: not null } now)
+            if (row.Now is { DueIn: { } period } now)
             {
-                moves.Add((now, 1));
+                moves.Add((period, PeriodRules.ClaimOf(now), 1));
             }
         }
 
-        return moves.ToLookup(
-            each => each.Cdr.DueIn!.Value, each => (PeriodRules.ClaimOf(each.Cdr), each.More));
+        return moves.ToLookup(each => each.Period, each => (each.Claim, each.More));
     }
 
     private static ImmutableSortedDictionary<DebtId, CdrSum> After(

@@ -253,6 +253,11 @@ public readonly record struct Edition(int Number)
     public bool PricesQuarterHours => Number >= 4;
 
     /// <summary>
+    /// Whether finished sessions and trips leave a large state at once, and return with a proof.
+    /// </summary>
+    public bool ArchivesRecords => Number >= 4;
+
+    /// <summary>
     /// Versions of the time zones that an OCPI tariff may name when it is published; the newest
     /// last. Every program of the edition carries them (<see cref="ZoneData"/>), so a version of
     /// the zones is voted in with the edition that knows it.
@@ -307,7 +312,9 @@ public readonly record struct Edition(int Number)
 
     private static bool NeedsEdition4(Body body) => body switch
     {
-        SetRules each => each.Rules is { HeartbeatMs: not null } or { MonthEnd: not null },
+        RestoreRecord => true,
+        SetRules each => each.Rules is { HeartbeatMs: not null } or { MonthEnd: not null }
+            or { ArchiveThreshold: not null },
         DisputeCdr each => each.Reason == DisputeReason.WrongPrice,
         CreditCdr each => each.Owed is not null,
         ReportMeter each => each.Activity is not null,

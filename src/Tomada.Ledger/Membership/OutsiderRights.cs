@@ -38,7 +38,8 @@ internal sealed class OutsiderRights(Working state)
             return (null, $"company: {company} is suspended, so it cannot give up a claim");
         }
 
-        return Obligations.Has(state, company) || (body is ReportCharge && MayHaveVouchers(party))
+        return Obligations.Has(state, company)
+            || (body is ReportCharge or RestoreRecord && MayHaveVouchers(party))
             ? (party.Member, null)
             : (null, $"company: {company} is a member no more and has nothing open");
     }
@@ -63,6 +64,6 @@ internal sealed class OutsiderRights(Working state)
     private static bool EndsSomething(Body body) => body
         is AnswerLeg or AcceptLegs or BreakLeg or StartSession or ReportMeter or EndSession
         or AcknowledgeCdr or AcceptCdr or ReportPayment or ConfirmPayment or DenyPayment
-        or WithdrawPaymentReport or UseLeg or ReportLeg
+        or WithdrawPaymentReport or UseLeg or ReportLeg or RestoreRecord
         or DisputeCdr or WithdrawDispute or CreditCdr or UpholdCdr or ReportCharge or RevokeCharge;
 }

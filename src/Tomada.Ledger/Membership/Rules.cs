@@ -59,6 +59,9 @@ namespace Tomada.Ledger;
 /// <param name="MonthEnd">Whether a period also closes at the end of each month in UTC, unless a
 /// period length or calendar months are set. Members can still close it at any time. A vote that
 /// omits it keeps it. It needs edition 4.</param>
+/// <param name="ArchiveThreshold">How many finished sessions and trips stay in the state before
+/// the oldest are archived. If absent, 4,096 stay. A vote that omits it keeps it. It needs
+/// edition 4.</param>
 public sealed record Rules(
     int Version,
     long ValidityMaxMs,
@@ -82,7 +85,8 @@ public sealed record Rules(
     bool? RestrictedAudit = null,
     Auditors? Auditors = null,
     long? HeartbeatMs = null,
-    bool? MonthEnd = null)
+    bool? MonthEnd = null,
+    int? ArchiveThreshold = null)
 {
     /// <summary>The highest allowed value of <see cref="DecisionMaxMs"/>.</summary>
     public const long DecisionMostMs = 60 * MinuteMs;
@@ -131,7 +135,8 @@ public sealed record Rules(
         .OptionalValue(20, "restrictedAudit", x => x.RestrictedAudit, Codecs.Bool)
         .Optional(21, "auditors", x => x.Auditors, Ledger.Auditors.Codec)
         .OptionalValue(22, "heartbeatMs", x => x.HeartbeatMs, Codecs.Long(MinuteMs, 366 * DayMs))
-        .OptionalValue(23, "monthEnd", x => x.MonthEnd, Codecs.Bool);
+        .OptionalValue(23, "monthEnd", x => x.MonthEnd, Codecs.Bool)
+        .OptionalValue(24, "archiveThreshold", x => x.ArchiveThreshold, Codecs.Int(0, 100_000_000));
 
     /// <summary>The default rules, without those that act as time passes.</summary>
     public static Rules Default { get; } = new(

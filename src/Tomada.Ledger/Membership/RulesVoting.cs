@@ -14,6 +14,7 @@ internal static class RulesVoting
             ReverseCharge = body.Rules.ReverseCharge == true ? true : null,
             RestrictedAudit = body.Rules.RestrictedAudit == true ? true : null,
             HeartbeatMs = body.Rules.HeartbeatMs ?? state.Rules.HeartbeatMs,
+            ArchiveThreshold = body.Rules.ArchiveThreshold ?? state.Rules.ArchiveThreshold,
             MonthEnd = (body.Rules.MonthEnd ?? state.Rules.MonthEnd) == true ? true : null,
         };
         if (asked.Version != state.Rules.Version + 1)

@@ -390,4 +390,15 @@ public enum ReasonCode
     MostOutOfRange = 254,
     /// <summary>A standing voucher covers no more than its total.</summary>
     StandingVoucherUsedUp = 255,
+
+    // Archive.
+    /// <summary>An archived record must be restored before a transaction can name it.</summary>
+    RecordArchived = 260,
+    /// <summary>The batch has expired, or does not exist yet.</summary>
+    BatchUnknown = 261,
+    /// <summary>The record and its path do not lead to the root of the batch.</summary>
+    ArchiveProofWrong = 262,
+    /// <summary>A record is restored from each batch once, so an old version cannot return.
+    /// </summary>
+    RestoredBefore = 263,
 }

@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Rejections of vouchers and reports. Each has a sentence for exports, which never changes, its
-/// Portuguese translation, and a message for people.
+/// Rejections of vouchers, reports and restores. Each has a sentence for exports, which never
+/// changes, its Portuguese translation, and a message for people.
 /// </summary>
 internal static class VoucherReasons
 {
@@ -104,6 +104,26 @@ internal static class VoucherReasons
             "voucher: {total} é mais do que os {left} que restam no voucher permanente",
             "The session costs {total}, but the eMSP's standing voucher has only {left} left. Ask "
                 + "the eMSP for a voucher for this session."),
+        new(ReasonCode.RecordArchived, OutcomeCode.WrongState,
+            "record: it is archived at position {position} of batch {batch}",
+            "registro: está arquivado na posição {position} do lote {batch}",
+            "The trip or session is archived at position {position} of batch {batch}, and was "
+                + "not restored. Try again in a moment."),
+        new(ReasonCode.BatchUnknown, OutcomeCode.NotFound,
+            "batch: the archive has no batch {batch}",
+            "batch: o arquivo não tem o lote {batch}",
+            "The archive has no batch {batch}. If it has expired, its records can no longer "
+                + "be changed."),
+        new(ReasonCode.ArchiveProofWrong, OutcomeCode.OutOfRules,
+            "record: it is not the one at position {position} of batch {batch}",
+            "record: não é o da posição {position} do lote {batch}",
+            "The record or its proof does not match position {position} of batch {batch}. Get "
+                + "the record from another node."),
+        new(ReasonCode.RestoredBefore, OutcomeCode.AlreadyExists,
+            "record: position {position} of batch {batch} was restored before",
+            "record: a posição {position} do lote {batch} já foi restaurada",
+            "The record at position {position} of batch {batch} was already restored. Its "
+                + "current version is in the state or in a later batch."),
     ];
 
     public static FrozenDictionary<ReasonCode, ReasonForm> Forms { get; } = s_all

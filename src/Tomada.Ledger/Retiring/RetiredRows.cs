@@ -62,4 +62,13 @@ public sealed record RetiredRows(
     ImmutableArray<RetiredReport> Reports)
 {
     public static RetiredRows None { get; } = new([], [], [], [], []);
+
+    /// <summary>The batch that the block archived, if any.</summary>
+    public BatchContent? Batch { get; init; }
+
+    /// <summary>The records of that batch. Unlike the others, they can come back.</summary>
+    public ImmutableArray<ArchivedRecord> Archived { get; init; } = [];
+
+    /// <summary>The batches whose records have now left for good.</summary>
+    public ImmutableArray<int> ExpiredBatches { get; init; } = [];
 }

@@ -17,6 +17,7 @@ internal static class RetiringIndex
         Count(claims, state.Of(Tables.BrokenLegs), broken => broken.SettledIn);
         Count(claims, state.Of(Tables.Disputes), dispute => dispute.SettledIn);
 
+        CountBatches(claims, state);
         foreach ((int number, int more) in claims)
         {
             Add(state.Of(Tables.PeriodClaims), number, more);
@@ -121,8 +122,25 @@ internal static class RetiringIndex
         }
     }
 
+    private static void CountBatches(SortedDictionary<int, int> claims, Working state)
+    {
+        foreach (RowChange<int, ArchiveBatch> row in state.Of(Tables.Archive).Changes)
+        {
+            foreach (int period in row.Was == row.IsNow ? [] : (row.Now ?? row.Before)!.Periods)
+            {
+                claims[period] = claims.GetValueOrDefault(period) + (row.IsNow ? 1 : -1);
+            }
+        }
+    }
+
     private static void UpdateEvses(Working state)
     {
+        foreach (RowChange<EvseId, int> row in state.Of(Tables.ArchivedEvses).Changes)
+        {
+            Add<EvseId>(state.Of(Tables.EvseLegs), row.Key, CountOf(row));
+            UpdateEvse(state, row.Key);
+        }
+
         foreach (RowChange<EvseId, Evse> row in state.Evses.Changes)
         {
             UpdateEvse(state, row.Key);
@@ -154,6 +172,11 @@ internal static class RetiringIndex
         {
             Pin(state, row.Now?.Report.Tariff, 1);
             Pin(state, row.Before?.Report.Tariff, -1);
+        }
+
+        foreach (RowChange<Digest, int> row in state.Of(Tables.ArchivedTariffs).Changes)
+        {
+            Pin(state, row.Key, CountOf(row));
         }
 
         // A content that was published and replaced in this block never had a pin.
@@ -190,6 +213,9 @@ internal static class RetiringIndex
             }
         }
     }
+
+    private static int CountOf<TKey>(RowChange<TKey, int> row) =>
+        (row.IsNow ? 1 : 0) - (row.Was ? 1 : 0);
 
     private static void Pin(Working state, Digest? tariff, int more)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Ledger;
@@ -11,40 +12,32 @@ namespace Tomada.Ledger;
 internal static class RetiringQueues
 {
     public static Codec<ImmutableSortedSet<Retirement>> RowCodec { get; } =
-        Codecs.List(Retirement.Codec, 1, int.MaxValue)
-            .Convert<ImmutableSortedSet<Retirement>>(list => [.. list], queue => [.. queue]);
+        SortedSets.CodecOf(Retirement.Codec);
 
     public static void Add(Working state, int period, Retirement each) =>
-        state.Of(Tables.Retiring).Put(period, Of(state, period).Add(each));
+        SortedSets.Add(state.Of(Tables.Retiring), period, each);
 
-    public static void Remove(Working state, int period, Retirement each)
-    {
-        if (Of(state, period).Remove(each) is { IsEmpty: false } rest)
-        {
-            state.Of(Tables.Retiring).Put(period, rest);
-        }
-        else
-        {
-            state.Of(Tables.Retiring).Remove(period);
-        }
-    }
+    public static void Remove(Working state, int period, Retirement each) =>
+        SortedSets.Remove(state.Of(Tables.Retiring), period, each);
 
     /// <summary>All whose time has come, by period and then by time.</summary>
     public static IEnumerable<(int Period, Retirement Each)> Due(Working state)
     {
-        // An outage extends the time to report and to dispute, so the records must stay longer.
-        long nowMs = state.Time.UnixMs - Outages.TotalMs(state);
+        long nowMs = NowMs(state);
         return state.Of(Tables.Retiring).Rows
-            .TakeWhile(queue => queue.Key == 0
-                || (state.Periods.Get(queue.Key).Until is { } until
-                    && until.UnixMs + LedgerLimits.EndedStaysMs <= nowMs))
+            .TakeWhile(queue => IsOver(state, queue.Key, nowMs))
             .SelectMany(queue => queue.Value
                 .TakeWhile(each => each.At.UnixMs <= nowMs)
                 .Select(each => (queue.Key, each)));
     }
 
-    private static ImmutableSortedSet<Retirement> Of(Working state, int period) =>
-        state.Of(Tables.Retiring).TryGet(period, out ImmutableSortedSet<Retirement>? queue)
-            ? queue
-            : [];
+    /// <summary>Returns whether something may leave that waits for a period and a time.</summary>
+    public static bool IsDue(Working state, int period, Timestamp at) =>
+        NowMs(state) is var nowMs && at.UnixMs <= nowMs && IsOver(state, period, nowMs);
+
+    // An outage extends the time to report and to dispute, so the records must stay longer.
+    private static long NowMs(Working state) => state.Time.UnixMs - Outages.TotalMs(state);
+
+    private static bool IsOver(Working state, int period, long nowMs) => period == 0
+        || state.Periods.Get(period).Until?.UnixMs + LedgerLimits.EndedStaysMs <= nowMs;
 }

@@ -33,6 +33,7 @@ internal static class RetiringRules
             }
 
             RetiringQueues.Remove(state, queue, each);
+            state.Of(Tables.ArchiveDelays).Remove(each.Trip);
             if (each.Period != 0)
             {
                 periods.Add(state.Periods.Get(each.Period));

@@ -27,17 +27,13 @@ public sealed record Footprint(
         .Field(2, "tariffs", x => x.Tariffs, Codecs.Int(0, int.MaxValue))
         .Field(3, "evses", x => x.Evses, Codecs.Int(0, int.MaxValue))
         .Field(4, "legs", x => x.Legs, Codecs.Int(0, int.MaxValue))
-        .Field(5, "published", x => x.Published, SetOf(EvseId.Codec))
-        .Field(6, "openTrips", x => x.OpenTrips, SetOf(TripId.Codec))
+        .Field(5, "published", x => x.Published, SortedSets.CodecOf(EvseId.Codec))
+        .Field(6, "openTrips", x => x.OpenTrips, SortedSets.CodecOf(TripId.Codec))
         .Field(7, "reports", x => x.Reports, Codecs.Int(0, int.MaxValue));
 
     internal static Footprint None { get; } = new(0, 0, 0, 0, [], []);
 
     internal bool IsNone => Locations + Tariffs + Evses + Legs + Reports + OpenTrips.Count == 0;
-
-    private static Codec<ImmutableSortedSet<T>> SetOf<T>(Codec<T> item) =>
-        Codecs.List(item, 0, int.MaxValue)
-            .Convert<ImmutableSortedSet<T>>(list => [.. list], set => [.. set]);
 }
 
 /// <summary>Keeps the index of <see cref="Footprint"/>s, once at the end of each block.</summary>

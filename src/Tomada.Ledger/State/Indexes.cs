@@ -99,6 +99,7 @@ internal static class Indexes
             .Concat(rows.Of(Tables.BrokenLegs).Values.Select(broken => broken.SettledIn))
             .Concat(rows.Of(Tables.Disputes).Values.Select(dispute => dispute.SettledIn))
             .OfType<int>()
+            .Concat(rows.Of(Tables.Archive).Values.SelectMany(batch => batch.Periods))
             .CountBy(number => number);
 
     public static IEnumerable<KeyValuePair<Digest, int>> TariffPins(StateRows rows) =>
@@ -106,6 +107,7 @@ internal static class Indexes
             .SelectMany(trip => trip.Legs.Select(leg => leg.Request.Tariff))
             .Concat(rows.Of(Tables.Reports).Values.Select(reported => reported.Report.Tariff))
             .Concat(rows.Of(Tables.TariffHashes).Values)
+            .Concat(rows.Of(Tables.ArchivedTariffs).Keys)
             .CountBy(hash => hash);
 
     public static IEnumerable<KeyValuePair<Digest, bool>> LooseTariffs(StateRows rows)
@@ -119,6 +121,7 @@ internal static class Indexes
     public static IEnumerable<KeyValuePair<EvseId, int>> EvseLegs(StateRows rows) =>
         rows.Of(Tables.Trips).Values
             .SelectMany(trip => trip.Legs.Select(leg => leg.Request.Evse))
+            .Concat(rows.Of(Tables.ArchivedEvses).Keys)
             .CountBy(evse => evse);
 
     public static IEnumerable<KeyValuePair<EvseId, bool>> LooseEvses(StateRows rows)
@@ -142,13 +145,14 @@ internal static class Indexes
             .Select(number => KeyValuePair.Create(Tables.OnlyRow, number));
 
     public static IEnumerable<KeyValuePair<DebtId, CdrSum>> DueDebts(StateRows rows) =>
-        DueClaims(rows).AggregateBy(
-            Ledger.Debts.IdOf, default(CdrSum), (sum, claim) => sum.Plus(1, claim));
+        DueSums(rows).AggregateBy(
+            each => each.Key, default(CdrSum), (sum, each) => sum.Plus(each.Value));
 
     public static IEnumerable<KeyValuePair<AccountId, CdrSum>> DuePositions(StateRows rows) =>
-        DueClaims(rows)
-            .SelectMany(DueCdrs.PositionsOf, (claim, id) => (Claim: claim, Id: id))
-            .AggregateBy(each => each.Id, default(CdrSum), (sum, each) => sum.Plus(1, each.Claim));
+        DueSums(rows)
+            .SelectMany(
+                each => DueCdrs.PositionsOf(DueCdrs.ClaimOf(each)), (each, id) => (id, each.Value))
+            .AggregateBy(each => each.id, default(CdrSum), (sum, each) => sum.Plus(each.Value));
 
     public static IEnumerable<KeyValuePair<SessionId, bool>> AcceptedCdrs(StateRows rows) =>
         rows.Of(Tables.Cdrs).Values
@@ -183,11 +187,14 @@ internal static class Indexes
         return new StateRows(tables);
     }
 
-    private static IEnumerable<Claim> DueClaims(StateRows rows)
+    private static IEnumerable<KeyValuePair<DebtId, CdrSum>> DueSums(StateRows rows)
     {
         int open = rows.Of(Tables.Periods).Keys.LastOrDefault();
         return rows.Of(Tables.Cdrs).Values
-            .Where(cdr => cdr.DueIn == open).Select(PeriodRules.ClaimOf);
+            .Where(cdr => cdr.DueIn == open).Select(PeriodRules.ClaimOf)
+            .Select(claim =>
+                KeyValuePair.Create(Ledger.Debts.IdOf(claim), default(CdrSum).Plus(1, claim)))
+            .Concat(rows.Of(Tables.ArchivedDue));
     }
 
     private static bool IsNewer(Session session, Session other)

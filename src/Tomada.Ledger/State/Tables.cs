@@ -276,6 +276,38 @@ public static class Tables
     public static Table<int, ChargeId> NettingCursor { get; } =
         Proven("netting-cursor", Codecs.Int(0, 1), ChargeId.Codec);
 
+    // Archive.
+
+    /// <summary>Batches of archived records, until those would have left the state.</summary>
+    public static Table<int, ArchiveBatch> Archive { get; } = Proven(
+        "archive", ArchiveBatch.NumberCodec, ArchiveBatch.Codec,
+        row => (row.Periods.Length + row.Restored.Length) / 16);
+
+    /// <summary>One row, from the first batch on: the number of the newest.</summary>
+    public static Table<int, int> NewestBatch { get; } =
+        Proven("newest-batch", s_onlyRow, ArchiveBatch.NumberCodec);
+
+    /// <summary>The places of archived IDs: 2,048 rows for every 4,096 batches.</summary>
+    public static Table<int, byte[]> ArchivedIds { get; } = Proven(
+        "archived-ids", Codecs.Int(0, int.MaxValue), Ledger.ArchivedIds.RowCodec,
+        row => row.Length / 256);
+
+    /// <summary>The archived part of <see cref="DueDebts"/>.</summary>
+    public static Table<DebtId, CdrSum> ArchivedDue { get; } =
+        Proven("archived-due", DebtId.Codec, CdrSum.Codec);
+
+    /// <summary>The newest batch that names a tariff's content, until it expires.</summary>
+    public static Table<Digest, int> ArchivedTariffs { get; } =
+        Proven("archived-tariff", Digest.Codec, ArchiveBatch.NumberCodec);
+
+    /// <summary>The newest batch with a leg at an EVSE, until it expires.</summary>
+    public static Table<EvseId, int> ArchivedEvses { get; } =
+        Proven("archived-evse", EvseId.Codec, ArchiveBatch.NumberCodec);
+
+    /// <summary>At most one for each trip and voucher in the state.</summary>
+    public static Table<TripId, ArchiveDelay> ArchiveDelays { get; } =
+        Proven("archive-delay", TripId.Codec, ArchiveDelay.Codec);
+
     // Indexes, each with how it follows from the rows above.
 
     /// <summary>The trips that wait for an EVSE, who is next first; no row is empty.</summary>
@@ -377,7 +409,7 @@ public static class Tables
         Indexes.Retiring);
 
     /// <summary>
-    /// How many CDRs, penalties and credits of the state name a period; none is zero.
+    /// How many CDRs, penalties, credits and batches name a period; none is zero.
     /// </summary>
     public static Table<int, int> PeriodClaims { get; } = Index(
         "period-claims",
@@ -386,7 +418,7 @@ public static class Tables
         Indexes.PeriodClaims);
 
     /// <summary>
-    /// How many legs, reports and present price lists name a tariff's content; none is zero.
+    /// How many legs, reports, archive pins and tariffs name a content; none is zero.
     /// </summary>
     public static Table<Digest, int> TariffPins { get; } =
         Index("tariff-pins", Digest.Codec, Codecs.Int(1, int.MaxValue), Indexes.TariffPins);
@@ -395,7 +427,7 @@ public static class Tables
     public static Table<Digest, bool> LooseTariffs { get; } =
         Index("loose-tariff", Digest.Codec, Codecs.Bool, Indexes.LooseTariffs);
 
-    /// <summary>How many legs of <see cref="Trips"/> are at an EVSE; none is zero.</summary>
+    /// <summary>How many legs and archive pins name an EVSE; none is zero.</summary>
     public static Table<EvseId, int> EvseLegs { get; } =
         Index("evse-legs", EvseId.Codec, Codecs.Int(1, int.MaxValue), Indexes.EvseLegs);
 
@@ -428,6 +460,28 @@ public static class Tables
     public static Table<SessionId, bool> ActiveSessions { get; } =
         Index("active-session", SessionId.Codec, Codecs.Bool, OverviewIndexes.ActiveSessions);
 
+    /// <summary>One row: the records that can be archived, each with its earliest time.</summary>
+    public static Table<int, ImmutableSortedSet<Retirement>> Finished { get; } =
+        Index("finished", s_onlyRow, RetiringQueues.RowCodec, ArchiveQueue.Derive);
+
+    /// <summary>How many records in the state a member has restored; none is zero.</summary>
+    public static Table<CompanyId, long> RestoredCounts { get; } = Index(
+        "restored-count", CompanyId.Codec, Codecs.Long(1, long.MaxValue),
+        ArchiveQueue.DeriveRestored);
+
+    /// <summary><see cref="ArchivedTariffs"/> by batch.</summary>
+    public static Table<int, ImmutableSortedSet<Digest>> ArchivedTariffsByBatch { get; } =
+        ByBatch("batch-tariffs", ArchivedTariffs);
+
+    /// <summary><see cref="ArchivedEvses"/> by batch.</summary>
+    public static Table<int, ImmutableSortedSet<EvseId>> ArchivedEvsesByBatch { get; } =
+        ByBatch("batch-evses", ArchivedEvses);
+
+    /// <summary>The CDRs that each eMSP has yet to accept.</summary>
+    public static Table<CompanyId, ImmutableSortedSet<WaitingCdr>> WaitingCdrs { get; } = Index(
+        "waiting-cdr", CompanyId.Codec, SortedSets.CodecOf(WaitingCdr.Codec),
+        EarlyAcceptance.Derive);
+
     /// <summary>All of the above.</summary>
     public static IReadOnlyList<Table> All => s_all;
 
@@ -442,6 +496,12 @@ public static class Tables
         Codec<TValue> value,
         Func<StateRows, IEnumerable<KeyValuePair<TKey, TValue>>> derive)
         where TKey : notnull => Add(new Table<TKey, TValue>(name, s_all.Count, key, value, derive));
+
+    private static Table<int, ImmutableSortedSet<TKey>> ByBatch<TKey>(
+        string name, Table<TKey, int> pins)
+        where TKey : notnull => Index(
+            name, pins.Value, SortedSets.CodecOf(pins.Key),
+            rows => SortedSets.Of(rows.Of(pins).Select(row => (row.Value, row.Key))));
 
     private static Table<TKey, TValue> Add<TKey, TValue>(Table<TKey, TValue> table)
         where TKey : notnull

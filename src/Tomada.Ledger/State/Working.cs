@@ -118,6 +118,12 @@ public sealed class Working
     /// <summary>The cache of <see cref="MemberKeys"/>, and the rows it was made from.</summary>
     internal (object History, HashSet<PublicKey> Keys)? UsedVotingKeys { get; set; }
 
+    /// <summary>The records that this block restored, for its invariants.</summary>
+    internal Dictionary<TripId, ArchivedRecord> Restored { get; } = [];
+
+    /// <summary>The unnetted claims that this block archived (1) and restored (−1).</summary>
+    internal List<(int Period, Claim Claim, int More)> ArchiveMoves { get; } = [];
+
     /// <summary>Says in the log what a rule just did.</summary>
     public void Emit(Effect effect) => _effects.Add(effect);
 
@@ -187,21 +193,23 @@ public sealed class Working
         _effects.Clear();
     }
 
+    /// <summary>The rows as they are now.</summary>
+    internal StateRows ReadRows() =>
+        new([.. _tables.Select((table, index) => table?.Snapshot ?? _parent.Rows[index])]);
+
     /// <summary>The rows and their tree, once, when the block has run.</summary>
     internal (StateRows Rows, StateTree Tree) Finish()
     {
         int most = _tables.Sum(table => table?.ProvenTouched ?? 0);
         List<StateChange> changes = new(most);
         ImmutableArray<StateValue>.Builder values = ImmutableArray.CreateBuilder<StateValue>(most);
-        object[] rows = new object[_tables.Length];
-        for (int i = 0; i < rows.Length; i++)
+        foreach (WorkingTable? table in _tables)
         {
-            _tables[i]?.AddChangesTo(changes, values);
-            rows[i] = _tables[i]?.Snapshot ?? _parent.Rows[i];
+            table?.AddChangesTo(changes, values);
         }
 
         Written = values.DrainToImmutable();
 
-        return (new StateRows(rows), _parent.Tree.Apply(changes));
+        return (ReadRows(), _parent.Tree.Apply(changes));
     }
 }

@@ -42,6 +42,7 @@ public abstract record Body
         .Case(64, RevokeCharge.Codec)
         .Case(65, UseLeg.Codec)
         .Case(66, ReportLeg.Codec)
+        .Case(67, RestoreRecord.Codec)
         .Case(81, AcknowledgeCdr.Codec)
         .Case(82, AcceptCdr.Codec)
         .Case(87, ClosePeriod.Codec)

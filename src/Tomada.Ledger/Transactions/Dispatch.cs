@@ -39,6 +39,7 @@ internal static class Dispatch
         RevokeCharge each => ReportRules.Apply(state, context, each),
         UseLeg each => BackendSessionRules.Apply(state, context, each),
         ReportLeg each => BackendSessionRules.Apply(state, context, each),
+        RestoreRecord each => RestoreRules.Apply(state, context, each),
         AcknowledgeCdr each => CdrRules.Apply(state, context, each),
         AcceptCdr each => CdrRules.Apply(state, context, each),
         ClosePeriod each => PeriodRules.Apply(state, context, each),

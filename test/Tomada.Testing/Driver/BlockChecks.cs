@@ -86,7 +86,7 @@ internal static class BlockChecks
         return loaded;
     }
 
-    private static LedgerState Reload(LedgerState state, Seal seal)
+    public static LedgerState Reload(LedgerState state, Seal seal)
     {
         StateLoader loader = new(state.Genesis);
         string? why;

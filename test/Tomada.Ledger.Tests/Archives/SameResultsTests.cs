@@ -1,0 +1,42 @@
+using System.Globalization;
+using Tomada.Ledger.Tests.Driver;
+using Tomada.Testing.Driver;
+using Xunit;
+
+namespace Tomada.Ledger.Tests.Archives;
+
+/// <summary>The same random transactions give the same results with and without archiving.
+/// </summary>
+public class SameResultsTests
+{
+    private const int FirstSeed = 2;
+    private const int Seeds = 16;
+    private const int LongSeeds = 198;
+
+    [Fact]
+    public void Archiving_changes_no_outcome_balance_payment_or_record()
+    {
+        string? asked = Environment.GetEnvironmentVariable(DriverTests.SeedVariable);
+        long first = asked is null ? FirstSeed : long.Parse(asked, CultureInfo.InvariantCulture);
+        HashSet<string> reached = [];
+        List<string> failures = [];
+        for (long seed = first; seed < first + (CheckLevel.IsLong ? LongSeeds : int.Parse(Environment.GetEnvironmentVariable("N") ?? "16")); seed++)
+        {
+            ArchivingTwin twin = new();
+            if (new HistoryRun(History.Of(seed), twin.Check).Run() is { } failure)
+            {
+                failures.Add($"Seed {seed}, step {failure.Steps}: {failure.Error}");
+            }
+
+            reached.UnionWith(twin.Reached);
+        }
+
+        Assert.True(failures.Count == 0, string.Join('\n', failures));
+        Assert.Equal(
+            [
+                "expired batch", "replacement", "restored after its time", "restored session",
+                "restored trip", "unnetted credit", "unnetted fee",
+            ],
+            reached.Order(StringComparer.Ordinal));
+    }
+}
