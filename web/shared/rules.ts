@@ -20,6 +20,7 @@ const names: Record<string, [en: string, pt: string]> = {
   periodTimeZone: ['Calendar months in time zone', 'Meses civis no fuso horário'],
   monthEnd: ['Close at the end of each month (UTC)', 'Fechar no fim de cada mês (UTC)'],
   heartbeatMs: ['Longest time between blocks', 'Intervalo máximo entre blocos'],
+  archiveThreshold: ['Finished sessions kept in memory', 'Sessões encerradas mantidas na memória'],
   reverseCharge: ['Reverse charge across borders', 'Cobrança reversa de imposto entre países'],
   restrictedAudit: ['Restricted audit', 'Auditoria restrita'],
   auditors: ['Admitted auditors', 'Auditores admitidos'],

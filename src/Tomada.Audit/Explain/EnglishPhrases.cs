@@ -128,6 +128,8 @@ internal sealed class EnglishPhrases(TripId? about) : IPhrases
             "reported", "report",
             $"the session of {LegOf(each.Session.Leg)}, which ended at {Time(each.End)}"),
         RevokeCharge each => new("revoked", "revoke", $"the CDR for {SubjectOf(each.Session)}"),
+        RestoreRecord each => new(
+            "restored", "restore", $"the archived record {each.Id.Digest.ToShortString()}"),
         AcknowledgeCdr each => new(
             "acknowledged", "acknowledge", $"the CDR for {SubjectOf(each.Session)}"),
         AcceptCdr each => new("accepted", "accept", $"the CDR for {SubjectOf(each.Session)}"),

@@ -132,6 +132,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "informou", "informar",
             $"a sessão do trecho {IdOf(each.Session.Leg)}, encerrada em {Time(each.End)}"),
         RevokeCharge each => new("revogou", "revogar", $"o CDR {SubjectOf(each.Session)}"),
+        RestoreRecord each => new(
+            "restaurou", "restaurar", $"o registro arquivado {each.Id.Digest.ToShortString()}"),
         AcknowledgeCdr each => new(
             "acusou", "acusar", $"o recebimento do CDR {SubjectOf(each.Session)}"),
         AcceptCdr each => new("aceitou", "aceitar", $"o CDR {SubjectOf(each.Session)}"),

@@ -11,6 +11,9 @@ internal sealed partial class Execution(
     /// <summary>The state after the newest block that came out as the log has it.</summary>
     public LedgerState State { get; private set; } = LedgerState.FromGenesis(genesis);
 
+    /// <summary>The block that led to the state.</summary>
+    public AppliedBlock? Last { get; private set; }
+
     /// <summary>Whether a block did not come out so; nothing after it can be run.</summary>
     public bool HasStopped { get; private set; }
 
@@ -48,7 +51,7 @@ internal sealed partial class Execution(
                 return;
             }
 
-            State = own.After;
+            (State, Last) = (own.After, own);
             if (State.Height % AuditLimits.FullInvariantsEvery == 0)
             {
                 Invariants.Check(State);

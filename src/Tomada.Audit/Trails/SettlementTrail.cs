@@ -93,6 +93,7 @@ public static class SettlementTrail
             if (found.Closed is null && !execution.HasStopped)
             {
                 execution.Run(block);
+                found.TakeArchived(execution.Last);
                 found.Take(block, execution.State);
             }
             else if (block.IsWhole)
@@ -110,6 +111,9 @@ public static class SettlementTrail
         private readonly Dictionary<string, long> _places = new(StringComparer.Ordinal);
         private readonly SortedDictionary<int, SettledPayment> _payments = [];
 
+        /// <summary>The archived records that the period may net.</summary>
+        private readonly Dictionary<TripId, ArchivedRecord> _archived = [];
+
         public Period? Closed { get; private set; }
 
         public long ClosedAt { get; private set; }
@@ -120,6 +124,22 @@ public static class SettlementTrail
 
         /// <summary>Remembers what claims the block made, and whether it closed the period.
         /// </summary>
+        public void TakeArchived(AppliedBlock? block)
+        {
+            foreach (ChargeId changed in block?.Charges ?? [])
+            {
+                _archived.Remove(changed.Leg.Trip);
+            }
+
+            foreach (ArchivedRecord record in block?.Retired.Archived ?? [])
+            {
+                if (record.OpenPeriod >= number)
+                {
+                    _archived[record.Id] = record;
+                }
+            }
+        }
+
         public void Take(LogBlock block, LedgerState state)
         {
             for (int i = 0; i < block.Entries.Length; i++)
@@ -255,19 +275,24 @@ public static class SettlementTrail
 
         private ImmutableArray<SettledClaim> Netted(LedgerState state)
         {
+            ArchivedRecord[] archived =
+                [.. _archived.Values.Select(each => each.StandingIn(state.OpenPeriodNumber))];
             IEnumerable<SettledClaim> cdrs =
                 from each in state.Cdrs.Values.Select(state.Standing)
+                    .Concat(archived.SelectMany(x => x.Cdrs))
                 where each.SettledIn == number
                 select new SettledClaim(
                     new Claim(each.Home, each.Owner, each.Total), each, null, null,
                     _places[each.Session.ToString()], null);
             IEnumerable<SettledClaim> broken =
                 from each in state.Of(Tables.BrokenLegs).Values
+                    .Concat(archived.SelectMany(x => x.Broken))
                 where each.SettledIn == number
                 select new SettledClaim(
                     each.Claim, null, each, null, _places[each.Leg.ToString()], null);
             IEnumerable<SettledClaim> credits =
-                from each in state.Of(Tables.Disputes).Values.SelectMany(x => x.Parts())
+                from each in state.Of(Tables.Disputes).Values
+                    .Concat(archived.SelectMany(x => x.Disputes)).SelectMany(x => x.Parts())
                 where each.SettledIn == number
                 select new SettledClaim(
                     each.Claim, null, null, each, _places[CreditOf(each.Session)], null);

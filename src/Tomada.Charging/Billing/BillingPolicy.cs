@@ -85,7 +85,8 @@ public static class BillingPolicy
     };
 
     public static bool IsTemporary(Outcome outcome) => outcome.Reason?.Code
-        is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded;
+        is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded
+        or ReasonCode.RecordArchived;
 
     /// <summary>Returns how much longer a backend's session must wait, in wall time.</summary>
     public static TimeSpan WaitOf(LedgerState state, CpoSession session, Timestamp now)

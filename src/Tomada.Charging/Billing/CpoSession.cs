@@ -148,6 +148,9 @@ public sealed record CpoSession(
 
     public Voucher? Voucher => Grant?.Voucher?.Voucher;
 
+    /// <summary>The ID under which the ledger has its CDRs: its voucher's, or its leg.</summary>
+    public LegId? LedgerId => Voucher?.Leg ?? Leg;
+
     /// <summary>Present if staff have billed it.</summary>
     public Correction? Corrected => Decided is null ? null : Correction;
 

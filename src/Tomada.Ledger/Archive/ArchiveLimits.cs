@@ -13,9 +13,13 @@ public static class ArchiveLimits
     public const int BatchRecordsMax = 256;
 
     /// <summary>
-    /// Steps of work after which a batch is closed. A full block of reports archives faster.
+    /// Batches that have not expired, which is five times what a million sessions a day need.
+    /// Beyond it, records stay in the state and count against their members' quotas.
     /// </summary>
-    public const int BatchStepsMax = 21_000;
+    public const int BatchesMax = 1_000_000;
+
+    /// <summary>Steps of work in a block after which its batch is closed.</summary>
+    public const int BatchStepsMax = 23_000;
 
     /// <summary>
     /// Maximum size of an archived record. A larger one would not fit into the transaction that
@@ -29,14 +33,14 @@ public static class ArchiveLimits
     /// </summary>
     public const int IdsPerRowMax = 4_096;
 
-    /// <summary>Batches, tariffs, EVSEs and rows of IDs that one block releases, each.</summary>
-    public const int ExpiringMax = 32;
+    /// <summary>Expired rows of each table of the archive that one block removes.</summary>
+    public const int ExpiringMax = 64;
 
     /// <summary>
     /// Records that one member has restored and that are still in the state. A further restore is
     /// rejected until some are archived again.
     /// </summary>
-    public const int RestoredPerMemberMax = 20_000;
+    public const int RestoredPerMemberMax = 100_000;
 
     /// <summary>Time that a restored record stays in the state at least.</summary>
     public const long RestoredStaysMs = 10L * 60 * 1_000;

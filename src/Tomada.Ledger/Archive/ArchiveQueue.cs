@@ -20,6 +20,7 @@ internal static class ArchiveQueue
     /// <summary>Moves the entries of the records that a block changed.</summary>
     public static void Update(Working state)
     {
+        DelayTrips(state);
         WorkingTable<TripId, ArchiveDelay> delays = state.Of(Tables.ArchiveDelays);
         foreach (RowChange<TripId, ArchiveDelay> row in delays.Changes)
         {
@@ -70,6 +71,36 @@ internal static class ArchiveQueue
     public static IEnumerable<KeyValuePair<CompanyId, long>> DeriveRestored(StateRows rows) =>
         Sums.Of(rows.Of(Tables.ArchiveDelays).Values
             .Select(delay => delay.RestoredBy).OfType<CompanyId>().Select(each => (each, 1L)));
+
+    /// <summary>Keeps a record in the state until a time at least.</summary>
+    public static void Delay(Working state, TripId id, long untilMs)
+    {
+        state.Of(Tables.ArchiveDelays).TryGet(id, out ArchiveDelay? before);
+        if (!(before?.Until.UnixMs >= untilMs))
+        {
+            state.Of(Tables.ArchiveDelays).Put(id, new(new Timestamp(untilMs), before?.RestoredBy));
+        }
+    }
+
+    /// <summary>A trip records neither its cancellation nor a replacement that is undecided.
+    /// </summary>
+    private static void DelayTrips(Working state)
+    {
+        foreach (RowChange<TripId, Trip> row in
+            state.Edition.ArchivesRecords ? state.Trips.Changes : [])
+        {
+            if (row is { Was: true, Now.State: TripState.Canceled or TripState.Partial })
+            {
+                Delay(state, row.Key, state.Time.UnixMs + ArchiveLimits.TripStaysMs);
+            }
+
+            if (row.Now is { State: TripState.Waiting or TripState.Held, Replaces: { } replaced }
+                && state.Trips.Contains(replaced))
+            {
+                Delay(state, replaced, row.Now.DecideBy.UnixMs + ArchiveLimits.TripStaysMs);
+            }
+        }
+    }
 
     private static void CountRestored(Working state, ArchiveDelay? delay, int more)
     {

@@ -48,13 +48,6 @@ internal static class Archiving
         return expired.IsEmpty ? archived : archived with { ExpiredBatches = expired };
     }
 
-    /// <summary>Counts an archived claim that the open period nets, or stops counting it.</summary>
-    public static void CountDue(Working state, Claim claim, int more)
-    {
-        DueCdrs.Change(state.Of(Tables.ArchivedDue), Debts.IdOf(claim), claim, more);
-        state.ArchiveMoves.Add((DueCdrs.OpenNumber(state), claim, more));
-    }
-
     private static ImmutableSortedSet<Retirement> Queue(Working state) =>
         state.Parent.Of(Tables.Finished).GetValueOrDefault(Tables.OnlyRow, []);
 
@@ -62,7 +55,8 @@ internal static class Archiving
     {
         int threshold = state.Rules.ArchiveThreshold ?? ArchiveLimits.ThresholdDefault;
         return Queue(state) is var queue && queue.Count > threshold
-            && queue[threshold].At <= state.Time;
+            && queue[threshold].At <= state.Time
+            && state.Parent.Of(Tables.Archive).Count < ArchiveLimits.BatchesMax;
     }
 
     private static ImmutableArray<int> Expire(Working state)
@@ -82,6 +76,7 @@ internal static class Archiving
 
         int first = Batches(state).First;
         ArchivedIds.Release(state, first);
+        ArchivedDue.Release(state);
         TariffPins.Release(state, first);
         EvsePins.Release(state, first);
         return expired;
@@ -92,10 +87,10 @@ internal static class Archiving
         int number = Batches(state).Last + 1;
         ClearingRows rows = ClearingRows.Of(state.Parent);
         List<(ArchivedRecord Record, byte[] Bytes)> batch = [];
-        long endSteps = state.Work.Steps + ArchiveLimits.BatchStepsMax;
         foreach (Retirement entry in Queue(state).TakeWhile(each => each.At <= state.Time))
         {
-            if (batch.Count == ArchiveLimits.BatchRecordsMax || state.Work.Steps >= endSteps)
+            if (batch.Count == ArchiveLimits.BatchRecordsMax
+                || state.Work.Steps >= ArchiveLimits.BatchStepsMax)
             {
                 break;
             }
@@ -142,9 +137,7 @@ internal static class Archiving
         }
 
         state.RollBackTo(writes);
-        state.Of(Tables.ArchiveDelays).TryGet(record.Id, out ArchiveDelay? before);
-        state.Of(Tables.ArchiveDelays).Put(record.Id, new ArchiveDelay(
-            new Timestamp(state.Time.UnixMs + ArchiveLimits.PostponedMs), before?.RestoredBy));
+        ArchiveQueue.Delay(state, record.Id, state.Time.UnixMs + ArchiveLimits.PostponedMs);
         return null;
     }
 
@@ -198,7 +191,7 @@ internal static class Archiving
     {
         foreach (Claim claim in record.DueClaims)
         {
-            CountDue(state, claim, 1);
+            ArchivedDue.Count(state, claim, 1);
         }
 
         foreach (Session session in record.Sessions.Where(each => each.Backend is null))

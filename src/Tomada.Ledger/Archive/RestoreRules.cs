@@ -71,7 +71,7 @@ internal static class RestoreRules
 
         foreach (Claim claim in record.DueClaims)
         {
-            Archiving.CountDue(state, claim, -1);
+            ArchivedDue.Count(state, claim, -1);
         }
 
         record.PutInto(state);

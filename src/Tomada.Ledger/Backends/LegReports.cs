@@ -23,7 +23,8 @@ public static class LegReports
         Working working = new(state, now);
         return TripRules.FindLeg(working, use.Leg) is { } leg
             ? BackendSessionRules.Refuse(working, leg.Owner, use)
-            : Outcome.Refused(ReasonCode.SessionWithoutLeg);
+            : RestoreRules.RefuseArchived(working, use)
+                ?? Outcome.Refused(ReasonCode.SessionWithoutLeg);
     }
 
     /// <summary>Checks the transaction as if the leg's CPO sent it.</summary>
@@ -32,7 +33,8 @@ public static class LegReports
         Working working = new(state, now);
         if (TripRules.FindLeg(working, report.Session.Leg) is not { } leg)
         {
-            return Outcome.Refused(ReasonCode.LegNotUsed);
+            return RestoreRules.RefuseArchived(working, report)
+                ?? Outcome.Refused(ReasonCode.LegNotUsed);
         }
 
         TransactionContext context = new(default, leg.Owner, (_, _, _) => false);

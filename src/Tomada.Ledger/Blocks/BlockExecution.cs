@@ -61,7 +61,7 @@ public static class BlockExecution
         retired = Archiving.Run(state, parts, retired);
         WaitServing waiting = new(state, parts);
         EditionUpgrade.Run(state, parts);
-        EarlyAcceptance.Run(state, parts);
+        EarlyAcceptance.Run(state, parts, ArchiveLimits.UnacceptedMax);
         Sweeping.Run(state, parts);
         waiting.Run();
         TransactionBudget budget = new(state);

@@ -34,10 +34,10 @@ internal static class EarlyAcceptance
 {
     private const int BlockMax = 256;
 
-    public static void Run(Working state, BlockParts parts)
+    public static void Run(Working state, BlockParts parts, int waitingMax)
     {
         var waiting = state.Parent.Of(Tables.WaitingCdrs);
-        int excess = waiting.Values.Sum(each => each.Count) - ArchiveLimits.UnacceptedMax;
+        int excess = waiting.Values.Sum(each => each.Count) - waitingMax;
         if (!state.Edition.ArchivesRecords || excess <= 0
             || !parts.Begin(state, TimerWork.All(TimerKind.EarlyAcceptance)))
         {
@@ -51,6 +51,9 @@ internal static class EarlyAcceptance
             if (Deadlines.Find(state, DeadlineKind.CdrSilence, id) > state.Time)
             {
                 Deadlines.Set(state, DeadlineKind.CdrSilence, id, state.Time);
+
+                // An earlier outage would move it back again.
+                state.Of(Tables.ExtendedAt).Put(new(DeadlineKind.CdrSilence, id), state.Time);
             }
         }
 

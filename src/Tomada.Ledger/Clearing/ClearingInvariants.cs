@@ -29,12 +29,10 @@ internal static class ClearingInvariants
 
         Cdr[] standing = [.. rows.StandingCdrs];
         Dispute[] credits = [.. rows.Disputes.Values.SelectMany(each => each.Parts())];
-        int archivedUpTo =
-            state.Of(Tables.Archive).Values.SelectMany(x => x.Periods).DefaultIfEmpty().Max();
         foreach (Period period in rows.Periods.Values)
         {
             PeriodInvariants.Check(rows, period);
-            if (!MayHaveLeft(state, period) && period.Number > archivedUpTo)
+            if (!MayHaveLeft(state, period))
             {
                 Claim[] settled =
                 [
@@ -57,7 +55,7 @@ internal static class ClearingInvariants
 
         CheckNoOverlap(rows);
         CheckAccounts(rows.Accounts.Select(row => (row.Key, row.Value, 1)));
-        CheckBalances(rows, DueCdrs.Claims(state.Of(Tables.ArchivedDue)));
+        CheckBalances(rows, DueCdrs.Claims(ArchivedDue.Of(state.Rows)));
         DueInvariants.Check(state);
         DebtInvariants.Check(state);
         Invariant.Require(
@@ -165,9 +163,9 @@ internal static class ClearingInvariants
 
     /// <summary>Whether claims that the period settled, or it itself, may have left.</summary>
     private static bool MayHaveLeft(LedgerState state, Period period) =>
-        state.Edition.LetsGoOfWhatEnded
-        && period.Until is { } until
-        && until.UnixMs + LedgerLimits.EndedStaysMs <= state.Time.UnixMs;
+        Archive.NewestBatch(state) > 0 || (state.Edition.LetsGoOfWhatEnded
+            && period.Until is { } until
+            && until.UnixMs + LedgerLimits.EndedStaysMs <= state.Time.UnixMs);
 
     private static void CheckSession(ClearingRows rows, Session session)
     {

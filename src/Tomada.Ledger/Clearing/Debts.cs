@@ -62,7 +62,7 @@ internal static class Debts
                 .Where(cdr => cdr.StandingIn(open).State
                     is not (CdrState.Settled or CdrState.Credited))
                 .Select(PeriodRules.ClaimOf))
-            .Concat(DueCdrs.Claims(rows.Of(Tables.ArchivedDue)))
+            .Concat(DueCdrs.Claims(ArchivedDue.Of(rows)))
             .Concat(rows.Of(Tables.Disputes).Values.Select(DisputeBooks.DebtOf))
             .Concat(rows.Of(Tables.BrokenLegs).Values
                 .Where(broken => broken.IsOwed).Select(broken => broken.Claim))

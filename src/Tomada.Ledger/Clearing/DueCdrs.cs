@@ -58,7 +58,6 @@ internal static class DueCdrs
         ImmutableArray<Claim> claims = [.. Claims(state.Of(Tables.DueDebts).Rows)];
         Clear(state.Of(Tables.DueDebts));
         Clear(state.Of(Tables.DuePositions));
-        Clear(state.Of(Tables.ArchivedDue));
         return claims;
     }
 

@@ -69,6 +69,10 @@ public sealed record RetiredRows(
     /// <summary>The records of that batch. Unlike the others, they can come back.</summary>
     public ImmutableArray<ArchivedRecord> Archived { get; init; } = [];
 
+    /// <summary>The trips that left the state, for good or into the archive.</summary>
+    public IEnumerable<Trip> LeftTrips =>
+        Trips.Select(each => each.Trip).Concat(Archived.Select(each => each.Trip).OfType<Trip>());
+
     /// <summary>The batches whose records have now left for good.</summary>
     public ImmutableArray<int> ExpiredBatches { get; init; } = [];
 }

@@ -194,7 +194,7 @@ internal static class Indexes
             .Where(cdr => cdr.DueIn == open).Select(PeriodRules.ClaimOf)
             .Select(claim =>
                 KeyValuePair.Create(Ledger.Debts.IdOf(claim), default(CdrSum).Plus(1, claim)))
-            .Concat(rows.Of(Tables.ArchivedDue));
+            .Concat(ArchivedDue.Of(rows));
     }
 
     private static bool IsNewer(Session session, Session other)

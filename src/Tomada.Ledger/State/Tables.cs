@@ -292,9 +292,9 @@ public static class Tables
         "archived-ids", Codecs.Int(0, int.MaxValue), Ledger.ArchivedIds.RowCodec,
         row => row.Length / 256);
 
-    /// <summary>The archived part of <see cref="DueDebts"/>.</summary>
-    public static Table<DebtId, CdrSum> ArchivedDue { get; } =
-        Proven("archived-due", DebtId.Codec, CdrSum.Codec);
+    /// <summary>The archived part of <see cref="DueDebts"/>, by period.</summary>
+    public static Table<PeriodDebtId, CdrSum> ArchivedDue { get; } =
+        Proven("archived-due", PeriodDebtId.Codec, CdrSum.Codec);
 
     /// <summary>The newest batch that names a tariff's content, until it expires.</summary>
     public static Table<Digest, int> ArchivedTariffs { get; } =

@@ -54,6 +54,12 @@ internal static class TripAnswers
         HashSet<LegId> named = [];
         foreach (LegId id in body.Legs)
         {
+            if (RestoreRules.Find(state, id.Trip).Count > 0)
+            {
+                state.Emit(new LegPassedOver(id));
+                continue;
+            }
+
             // What the sender could have known refuses all; what happened meanwhile does not.
             if (TripRules.FindLeg(state, id) is not { } leg)
             {

@@ -94,7 +94,9 @@ public static class Vouchers
         LedgerState state, ReportCharge report, Timestamp now, VerifySignature verify)
     {
         TransactionContext context = new(default, report.Evse.Company, verify);
-        Outcome outcome = ReportRules.Apply(new Working(state, now), context, report);
+        Working working = new(state, now);
+        Outcome outcome = RestoreRules.RefuseArchived(working, report)
+            ?? ReportRules.Apply(working, context, report);
         return outcome.IsApplied ? null : outcome;
     }
 

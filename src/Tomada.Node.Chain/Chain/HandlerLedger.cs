@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Chain;
@@ -32,6 +33,17 @@ public sealed record HandlerLedger(
     /// <summary>Delivers the blocks that wait for their batch to all followers now.</summary>
     public Action WakeFollowers { get; init; } = () => { };
 
+    /// <summary>Reads the finished records that have left the state early.</summary>
+    public ArchiveReader Archive { get; init; } = ArchiveReader.None;
+
+    /// <summary>Returns the newest state with a trip or voucher in it, even if it is archived.
+    /// </summary>
+    public LedgerState StateWith(LegId? leg) => Archive.Include(State(), leg?.Trip);
+
+    /// <summary>Returns whether a record is archived in a batch that this node has yet to fetch.
+    /// Nothing may be decided about it until then.</summary>
+    public bool Lacks(LegId? leg) => Archive.TryInclude(State(), leg?.Trip) is null;
+
     /// <summary>Wraps the node's ledger client.</summary>
     public static HandlerLedger Of(LedgerClient client) => new(
         client.Self,
@@ -51,7 +63,7 @@ public sealed record HandlerLedger(
         },
         client.FollowAsync,
         client.Wall)
-    { WakeFollowers = client.Followers.Raise };
+    { WakeFollowers = client.Followers.Raise, Archive = client.Archive };
 
     /// <summary>Every effect of a block, in the log's order.</summary>
     public static IEnumerable<Effect> EffectsOf(AppliedBlock block) =>

@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -122,6 +123,13 @@ public sealed class LedgerClient
     /// <summary>Why the node accepts no transactions until its operator acts, or null.</summary>
     internal Func<string?> WhyPaused { get; set; } = () => null;
 
+    /// <summary>Reads the archived records that this node has.</summary>
+    internal ArchiveReader Archive { get; set; } = ArchiveReader.None;
+
+    /// <summary>Returns a batch of the archive, if necessary from a peer.</summary>
+    internal Func<int, CancellationToken, Task<BatchContent?>> GetBatchAsync { get; set; } =
+        (_, _) => Task.FromResult<BatchContent?>(null);
+
     /// <summary>Whether a caller waits for the result of a transaction.</summary>
     internal bool IsAwaited => Volatile.Read(ref _waitingCount) > 0;
 
@@ -170,7 +178,15 @@ public sealed class LedgerClient
     public Task<TransactionResult> SubmitUntilCertainAsync(Body body, CancellationToken stop) =>
         SubmitAsync(body, Timeout.InfiniteTimeSpan, stop);
 
-    private async Task<TransactionResult> SubmitAsync(
+    private Task<TransactionResult> SubmitAsync(
+        Body body, TimeSpan patience, CancellationToken stop) =>
+        Ledger.Archive.NamedBy(body) is { } id && State.Edition.ArchivesRecords
+            ? new RestoringSubmission(
+                () => State, batch => GetBatchAsync(batch, stop),
+                each => SubmitOneAsync(each, patience, stop)).SubmitAsync(body, id)
+            : SubmitOneAsync(body, patience, stop);
+
+    private async Task<TransactionResult> SubmitOneAsync(
         Body body, TimeSpan patience, CancellationToken stop)
     {
         if (WhyPaused() is { } why)

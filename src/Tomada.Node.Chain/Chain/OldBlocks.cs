@@ -132,8 +132,8 @@ internal sealed partial class OldBlocks(
         return Enum.GetValues<HistoryPart>()
             .Where(part => part != HistoryPart.Retired || kept == 1)
 
-            // The charge table is filled from records, and needs no blocks.
-            .Where(part => part != HistoryPart.Charges)
+            // The charge table is filled from records and the archive from peers, not from blocks.
+            .Where(part => part is not (HistoryPart.Charges or HistoryPart.Batches))
             .All(part => store.History.Hole(part, height, kept) is null);
     }
 

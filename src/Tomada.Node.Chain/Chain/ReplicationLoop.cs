@@ -11,6 +11,7 @@ using Tomada.Node.Peers;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -83,6 +84,7 @@ public sealed partial class ReplicationLoop
         Desk = desk;
         desk.WhyPaused = () =>
             recovery.Store.IsPaused(desk.State) ? RecoveryStore.RestoredText : null;
+        desk.Archive = new ArchiveReader(store.History);
         desk.IsHalted = () => replicator.Halt is not null;
         Evidence = new EvidenceStore(store, wall);
         (LostKey, Recovery, Log, Outlooks) = (lostKey, recovery, log, outlooks);

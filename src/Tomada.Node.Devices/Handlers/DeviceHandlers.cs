@@ -180,6 +180,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
         // The follower starts first, because the other workers need its first state.
         LedgerFollower follower = new(_ledger, ResetAsync, ApplyAsync);
         tasks.Add(Worker.Loop("blocks for devices", follower.RunAsync, follower.CheckCaughtUp));
+        ArchivedCharges archived =
+            new(_ledger, _options.Logger, _options.Emsp, _options.SignedValues);
+        tasks.Add(new ArchiveFollower(_ledger, _options.Store, archived.TakeAsync).CreateWorker());
         tasks.Add(Worker.Reader("device handlers", _inputs.Reader, (input, ct) =>
         {
             Handle(input, ct);

@@ -78,7 +78,7 @@ internal static class MoneyOverview
         Cdr[] cdrs = [.. page.Cdrs];
         return new CdrPageAnswer(
             cdrs,
-            DisputableCharges.List(history.State, company, cdrs, []),
+            DisputableCharges.List(history, company, cdrs, []),
             history.Index.From(HistoryPart.Retired) <= 1,
             page.Next,
             [.. page.Sources.SelectMany(each => each.Disputes)]);

@@ -27,9 +27,15 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
             return false;
         }
 
-        return (earlier ?? []).Append(period).All(
+        return HasBatches(earlier?.LastOrDefault() ?? period) && (earlier ?? []).Append(period).All(
             each => HasEntries(each, entries) && HasRecords(each, records, page));
     }
+
+    /// <summary>A batch that names a period can also hold earlier parts of its charges.</summary>
+    private bool HasBatches(Period oldest) => !history.Archive.ListMissing(history.State)
+        .SelectMany(gap => Enumerable.Range((int)gap.From, (int)gap.Count))
+        .Any(batch =>
+            history.State.Of(Tables.Archive)[batch].Periods.LastOrDefault() >= oldest.Number);
 
     /// <summary>Lists the gaps that ended after the company's first admission.</summary>
     private List<MissingBlocks> Gaps(HistoryPart part)
@@ -74,7 +80,7 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
     private bool EndedBefore(Period period, MissingBlocks gap) =>
         chain.ReadBlockBelow(gap.From) is { } last && BlockView.Of(last).Seal.Time >= period.Until;
 
-    /// <summary>Returns whether the period's charges were in the state when the gap ended.
+    /// <summary>Returns whether its charges were in the state or archive when the gap ended.
     /// </summary>
     private bool StayedDuring(Period period, MissingBlocks gap) => period.Until is not { } until
         || (chain.ReadBlocks(gap.To, 1) is [var next]

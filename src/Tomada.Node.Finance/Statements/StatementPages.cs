@@ -66,7 +66,7 @@ internal sealed class StatementPages(
             hasSums ? proofs.HeadOf(history, period) : null,
             [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
             isExport ? [] : DisputableCharges.List(
-                history.State, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
+                history, party, page.Cdrs, page.Sources.SelectMany(each => each.Broken)),
             isExport
                 ? proofs.CoverageOf(history, party).Covers(period, earlier, page)
                 : history.Index.From(HistoryPart.Retired) <= 1,

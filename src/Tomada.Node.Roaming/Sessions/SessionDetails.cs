@@ -153,7 +153,7 @@ internal sealed class SessionDetails(
             MaxPowerW = evse?.Published.Connectors.Max(each => each.MaxPowerW),
             AutomaticReason = AutomaticReasonOf(detail.Dispute),
             Disputable = DisputableCharges.List(
-                state, sources.Self, detail.Cdr is { } cdr ? [cdr] : [],
+                sources.History, sources.Self, detail.Cdr is { } cdr ? [cdr] : [],
                 detail.Fee is { } fee ? [fee] : []).Length > 0,
         };
     }

@@ -80,7 +80,8 @@ internal sealed partial class SignedValueEndpoints(SignedValueService service, L
 
         // The CPO may be reachable again by now.
         return session.Bundle is null
-            && ledger.State.Cdrs.TryGetValue(session.Session, out Cdr? cdr)
+            && ledger.Archive.Include(ledger.State, session.Session.Leg.Trip)
+                .Cdrs.TryGetValue(session.Session, out Cdr? cdr)
             && await service.FetchAsync(cdr, context.RequestAborted)
                 ? service.Store.Find(session.Session) ?? session
                 : session;

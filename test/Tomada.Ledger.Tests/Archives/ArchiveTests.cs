@@ -191,6 +191,20 @@ public class ArchiveTests
     }
 
     [Fact]
+    public void A_canceled_trip_stays_for_an_hour_and_a_late_answer_to_it_is_passed_over()
+    {
+        LegId leg = new(_world.Confirm(A, Leg(Evse(B), slot: 10)), 1);
+        Tick(minutes: 120);
+        _world.Apply(A, new CancelTrip(leg.Trip));
+        Tick(minutes: 59);
+        Assert.NotEmpty(_world.State.Trips);
+        Tick(minutes: 2);
+
+        Assert.Empty(_world.State.Trips);
+        Assert.Equal([new LegPassedOver(leg)], _world.Apply(B, new AcceptLegs([leg])).Effects);
+    }
+
+    [Fact]
     public void Edition_3_has_no_threshold() => Assert.False(new Edition(3).Reads(
         new SetRules(Rules.Default with { Edition = 3, ArchiveThreshold = 0 })));
 

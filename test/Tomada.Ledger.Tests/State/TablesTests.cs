@@ -16,7 +16,8 @@ public class TablesTests
             "payment-contest", "write-off-votes", "credit-limit", "dispute", "deadline",
             "free-for-waiting", "conduct", "pending-offer", "upgraded-to", "parked", "report",
             "outages", "extended-at", "earlier-report-time", "dispute-flood", "written-off-debt",
-            "netting-cursor",
+            "netting-cursor", "archive", "newest-batch", "archived-ids", "archived-due",
+            "archived-tariff", "archived-evse", "archive-delay",
         ],
         Tables.All.Where(table => table.IsProven).Select(table => table.Name));
 

@@ -174,7 +174,7 @@ public sealed class StaffTests : IAsyncLifetime
             "RotateKey", "Leave", "Ready", "ReportEquivocation", "ReportTwoHeads",
             "ProposeTrip", "AnswerLeg", "CancelTrip", "SnoozeTrip", "BreakLeg", "ExtendLeg",
             "AcceptLegs", "StartSession", "ReportMeter", "EndSession",
-            "ReportCharge", "RevokeCharge", "UseLeg", "ReportLeg", "MoveLeg",
+            "ReportCharge", "RevokeCharge", "UseLeg", "ReportLeg", "MoveLeg", "RestoreRecord",
         ];
         Assert.Equal(
             nodes.Order(),

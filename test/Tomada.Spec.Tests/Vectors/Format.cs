@@ -117,6 +117,8 @@ internal static class Format
         Of("ReportedPeriod", ReportedPeriod.Codec),
         Of("TariffContent", TariffContent.Codec),
         Of("RevokeCharge", RevokeCharge.Codec),
+        Of("RestoreRecord", RestoreRecord.Codec),
+        Of("ArchivedRecord", ArchivedRecord.Codec),
         Of("UseLeg", UseLeg.Codec),
         Of("ReportLeg", ReportLeg.Codec),
         Of("AcknowledgeCdr", AcknowledgeCdr.Codec),

@@ -209,6 +209,13 @@ internal sealed class StateVectors
         rows.Add(Tables.DisputeFloods, parties, at);
         rows.Add(Tables.WrittenOffDebts, new DebtId(parties, Currency.Brl), 1_100);
         rows.Add(Tables.NettingCursor, Tables.OnlyRow, (ChargeId)AdHoc.Report.Session);
+        rows.Add(Tables.Archive, 7, new ArchiveBatch(2, Digest.Of([7]), at, [1, 2], [1]));
+        rows.Add(Tables.NewestBatch, Tables.OnlyRow, 7);
+        rows.Add(Tables.ArchivedIds, 1_500, [0xab, 0xcd, 0xef, 0x01, 0x20, 0x07, 0x01]);
+        rows.Add(Tables.ArchivedDue, new(2, new(parties, Currency.Brl)), new(2, 900, 900));
+        rows.Add(Tables.ArchivedTariffs, AdHoc.Report.Tariff, 7);
+        rows.Add(Tables.ArchivedEvses, AdHoc.Report.Evse, 7);
+        rows.Add(Tables.ArchiveDelays, Sample.Leg.Trip, new ArchiveDelay(at, Sample.A));
     }
 
     private static PendingOffer Offer => new(

@@ -155,6 +155,7 @@ internal static class Bodies
             RestrictedAudit = true,
             Auditors = Auditors.Of([new("Auditoria Ipê", Signer.Identity(Sample.C).Public)]),
         })),
+        (Sample.A, new RestoreRecord(Sample.Leg.Trip, 7, 1, [1, 2, 3], [Sample.Text("sibling")])),
     ];
 
     private static KeyChange.RecoveryKey NextRecoveryKey()

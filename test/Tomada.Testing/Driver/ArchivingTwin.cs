@@ -68,8 +68,7 @@ internal sealed class ArchivingTwin
         Restore(setup, restoresInBlock ? [] : named);
         foreach (TripId id in named.Where(id => RestoreRules.IsInState(setup, id)))
         {
-            setup.Of(Tables.ArchiveDelays)
-                .Put(id, new ArchiveDelay(new Timestamp(block.Seal.Time.UnixMs + 1), null));
+            ArchiveQueue.Delay(setup, id, block.Seal.Time.UnixMs + 1);
         }
 
         parent = BlockExecution

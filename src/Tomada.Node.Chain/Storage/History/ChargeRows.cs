@@ -66,6 +66,23 @@ internal static class ChargeRows
             connection, source.Index,
             RowsOf(source.Cdrs, source.Broken, source.Disputes, openPeriod));
 
+    /// <summary>Adds the charges of an archived record, if the index has its entries.</summary>
+    public static void Write(SqliteConnection connection, ArchivedRecord record)
+    {
+        if (record.ToTrip() is { } trip && HistoryRows.FindTrip(connection, record.Id) is { } index)
+        {
+            Write(connection, new ChargeSource(index, trip, null), record.OpenPeriod);
+        }
+
+        foreach (RetiredReport report in record.ToReports())
+        {
+            if (ReportRows.Find(connection, report.Cdr.Session, long.MaxValue) is { } place)
+            {
+                Write(connection, new ChargeSource(place.Index, null, report), record.OpenPeriod);
+            }
+        }
+    }
+
     /// <summary>Lists the sources of one kind of charge in a period, newest first.</summary>
     public static List<long> OfKind(
         SqliteConnection connection, ChargeKind kind, int period, long below, int max) =>

@@ -7,12 +7,14 @@ namespace Tomada.Node.Storage.History;
 internal static class DisputableCharges
 {
     public static string[] List(
-        LedgerState state, CompanyId company, IEnumerable<Cdr> cdrs,
+        HistoryView history, CompanyId company, IEnumerable<Cdr> cdrs,
         IEnumerable<BrokenLeg> broken) =>
     [
         .. cdrs.Select(each => (Id: (ChargeId)each.Session, each.Total.Currency))
             .Concat(broken.Select(each => (Id: (ChargeId)each.Leg, each.Penalty.Currency)))
-            .Where(each => DisputeOffer.Stands(state, company, each.Id, each.Currency))
+            .Where(each => DisputeOffer.Stands(
+                history.Archive.Include(history.State, each.Id.Leg.Trip), company, each.Id,
+                each.Currency))
             .Select(each => each.Id.ToString()),
     ];
 }

@@ -23,6 +23,7 @@ public sealed class HistoryIndex : IDisposable
     private readonly List<AppliedBlock> _gathered = [];
     private TaskCompletionSource _moved = NewSignal();
     private long _newest;
+    private int _newestBatch;
 
     private HistoryIndex(DerivedFile file)
     {
@@ -34,6 +35,9 @@ public sealed class HistoryIndex : IDisposable
 
     /// <summary>Height up to which blocks were given to it and written.</summary>
     public long Newest => Volatile.Read(ref _newest);
+
+    /// <summary>A batch up to which none is still waiting to be written.</summary>
+    internal int NewestBatch => Volatile.Read(ref _newestBatch);
 
     /// <summary>Why nothing is written any more; null while all is well.</summary>
     public string? Failure => _writer.Failure;
@@ -48,7 +52,7 @@ public sealed class HistoryIndex : IDisposable
         Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
-        + ChargeRows.Table +
+        + ChargeRows.Table + ArchiveRows.Tables +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
@@ -82,6 +86,11 @@ public sealed class HistoryIndex : IDisposable
 
     /// <summary>Returns when everything given before can be read, or cannot be written.</summary>
     public void WaitUntilWritten() => _writer.Finish(() => { });
+
+    /// <summary>Returns when a batch of a published state is written, or is known to be missing.
+    /// </summary>
+    internal void WaitForBatch(int batch) => _writer.Finish(
+        () => Volatile.Write(ref _newestBatch, Math.Max(_newestBatch, batch)));
 
     /// <summary>Forgets everything, to be written again.</summary>
     public void Clear() => _writer.Finish(() => _file.Write(connection =>
@@ -141,10 +150,10 @@ public sealed class HistoryIndex : IDisposable
         Read(connection => HistoryReach.Hole(connection, part, from, upTo));
 
     /// <summary>Lists all gaps in a part up to a height, lowest first.</summary>
-    internal List<MissingBlocks> Holes(HistoryPart part, long upTo)
+    internal List<MissingBlocks> Holes(HistoryPart part, long upTo, long from = 1)
     {
         List<MissingBlocks> holes = [];
-        for (long from = 1; from <= upTo && Hole(part, upTo, from) is { } hole; from = hole.To + 1)
+        for (; from <= upTo && Hole(part, upTo, from) is { } hole; from = hole.To + 1)
         {
             holes.Add(hole);
         }
@@ -175,6 +184,14 @@ public sealed class HistoryIndex : IDisposable
         });
         MoveTo(heights.To);
     }
+
+    /// <summary>Adds a batch that was checked against its root.</summary>
+    internal void Fill(BatchContent batch) => _file.Write(connection =>
+    {
+        ArchivedRecord[] records = [.. batch.Records.Select((_, at) => batch.Read(at))];
+        ArchiveRows.Write(connection, batch, records);
+        Array.ForEach(records, each => ChargeRows.Write(connection, each));
+    });
 
     /// <summary>Adds the charges of trips and ad hoc sessions that were read again.</summary>
     internal void Fill(ChargePage page, int openPeriod) => _file.Write(connection =>
@@ -240,19 +257,34 @@ public sealed class HistoryIndex : IDisposable
         _file.Write(connection =>
         {
             Add(connection, blocks);
-            foreach (int at in Claim(connection, HistoryPart.Retired, blocks))
-            {
-                ReopenCharges(connection, blocks[at].Seal.Height);
-                HistoryRows.Write(connection, _gathered[at].Retired);
-            }
+            WriteRetired(connection, blocks);
 
             foreach (int at in Claim(connection, HistoryPart.Charges, blocks))
             {
                 ChargeRows.Write(connection, _gathered[at]);
             }
         });
+        Volatile.Write(ref _newestBatch, Archive.NewestBatch(_gathered[^1].After));
         _gathered.Clear();
         MoveTo(blocks[^1].Seal.Height);
+    }
+
+    private void WriteRetired(SqliteConnection connection, List<BlockView> blocks)
+    {
+        // The records of a batch that expires while it is missing are lost, as in any other gap.
+        int[] added = [.. _gathered.Select(each => each.Retired.Batch?.Number ?? 0)];
+        if (_gathered.SelectMany(each => each.Retired.ExpiredBatches)
+            .Any(batch => !added.Contains(batch) && !ArchiveRows.Has(connection, batch)))
+        {
+            _gathered.ForEach(each => HistoryRows.Write(connection, each.Retired));
+            return;
+        }
+
+        foreach (int at in Claim(connection, HistoryPart.Retired, blocks))
+        {
+            ReopenCharges(connection, blocks[at].Seal.Height);
+            HistoryRows.Write(connection, _gathered[at].Retired);
+        }
     }
 
     private static void Add(SqliteConnection connection, IReadOnlyList<BlockView> blocks)

@@ -29,6 +29,9 @@ internal enum HistoryPart
     /// <see cref="Retired"/>, so it needs no blocks.
     /// </summary>
     Charges = 6,
+
+    /// <summary>The batches of the archive. Its ranges are batch numbers, not heights.</summary>
+    Batches = 7,
 }
 
 /// <summary>

@@ -95,6 +95,11 @@ internal static class HistoryRows
     /// <summary>Adds what a block let go of.</summary>
     public static void Write(SqliteConnection connection, RetiredRows retired)
     {
+        if (retired.Batch is { } batch)
+        {
+            ArchiveRows.Write(connection, batch, retired.Archived);
+        }
+
         foreach (RetiredTrip each in retired.Trips)
         {
             Write(connection, Trip, each.Trip.Id.Digest.ToArray(), each);

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -13,6 +12,8 @@ namespace Tomada.Node.Storage.History;
 /// <param name="Index">May still lack the state's newest blocks.</param>
 internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
 {
+    public ArchiveReader Archive => new(Index);
+
     /// <summary>Queries the index, after it has written the blocks that it still holds.</summary>
     public T Read<T>(Func<SqliteConnection, T> query)
     {
@@ -28,9 +29,9 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
     /// A trip with all that hangs on it, as it stands or as it left the state; null when neither
     /// knows it.
     /// </summary>
-    public RetiredTrip? Trip(TripId id) => State.Trips.TryGetValue(id, out Trip? trip)
-        ? Standing(trip)
-        : Retired(HistoryRows.Trip, id.Digest.ToArray());
+    public RetiredTrip? Trip(TripId id) => State.Trips.ContainsKey(id)
+        ? ArchivedRecord.Of(State, id)!.StandingIn(State.OpenPeriodNumber).ToTrip()
+        : Past(id, each => each.ToTrip(), HistoryRows.Trip, id.Digest.ToArray());
 
     /// <summary>Returns an ad hoc session from the state or the past, or null.</summary>
     public RetiredReport? Report(SessionId id) =>
@@ -40,7 +41,11 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
     public RetiredReport? Report(ReportPlace place) =>
         StandingReport(place.Session) is { } standing && standing.Cdr.IssuedAt == place.IssuedAt
             ? standing
-            : Retired(HistoryRows.Report, HistoryRows.KeyOf(place.Session, place.IssuedAt));
+            : Past(
+                place.Session.Leg.Trip,
+                record => record.ToReports().FirstOrDefault(each =>
+                    (each.Cdr.Session, each.Cdr.IssuedAt) == (place.Session, place.IssuedAt)),
+                HistoryRows.Report, HistoryRows.KeyOf(place.Session, place.IssuedAt));
 
     /// <summary>Returns where an ad hoc session was reported, or null.</summary>
     public ReportPlace? PlaceOf(SessionId id) =>
@@ -119,6 +124,16 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
     public TransactionId? Closing(int period) => Read(
         connection => HistoryRows.ReadClosing(connection, period));
 
+    /// <summary>A record leaves the state from the archive, or directly after its last restore.
+    /// </summary>
+    private T? Past<T>(TripId id, Func<ArchivedRecord, T?> take, RetiredKind<T> kind, byte[] key)
+        where T : class
+    {
+        (ArchivedRecord? record, bool isPast) =
+            Archive.FindNewest(State, id, each => take(each) is not null);
+        return (isPast ? Retired(kind, key) : null) ?? (record is null ? null : take(record));
+    }
+
     private T? Retired<T>(RetiredKind<T> kind, byte[] key)
         where T : class => Read(connection => HistoryRows.Read(connection, kind, key));
 
@@ -130,32 +145,4 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
                 State.Of(Tables.CdrPrices).GetValueOrDefault(id),
                 State.Of(Tables.Disputes).GetValueOrDefault(id))
             : null;
-
-    private RetiredTrip Standing(Trip trip)
-    {
-        SessionId[] sessions =
-        [
-            .. trip.Legs.SelectMany(leg => Enumerable.Range(1, leg.Attempt)
-                .Select(attempt => new SessionId(new LegId(trip.Id, leg.Number), attempt))),
-        ];
-        IEnumerable<ChargeId> charges = trip.Legs
-            .Select(leg => (ChargeId)new LegId(trip.Id, leg.Number))
-            .Concat(sessions.Select(session => (ChargeId)session));
-        return new RetiredTrip(
-            trip,
-            Rows(Tables.Sessions, sessions),
-            [.. Rows(Tables.Cdrs, sessions).Select(State.Standing)],
-            Rows(Tables.CdrPrices, sessions),
-            Rows(Tables.BrokenLegs, trip.Legs.Select(leg => new LegId(trip.Id, leg.Number))),
-            Rows(Tables.Disputes, charges) is { IsEmpty: false } disputes ? disputes : null);
-    }
-
-    private ImmutableArray<TValue> Rows<TKey, TValue>(
-        Table<TKey, TValue> table, IEnumerable<TKey> keys)
-        where TKey : notnull
-        where TValue : class
-    {
-        ImmutableSortedDictionary<TKey, TValue> rows = State.Of(table);
-        return [.. keys.Select(key => rows.GetValueOrDefault(key)).OfType<TValue>()];
-    }
 }

@@ -1,6 +1,7 @@
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Primitives;
@@ -111,16 +112,28 @@ internal sealed partial class ClearingHandler(
         }
     }
 
+    /// <summary>Returns the dispute that admits the least, or null if the CDR gives no reason.
+    /// </summary>
+    /// <param name="state">The ledger.</param>
+    /// <param name="cdr">The CDR.</param>
+    /// <param name="powerW">The EVSE's power at the start; 0 if it is not known.</param>
+    /// <param name="bySignedValues">The dispute that its signed meter values support.</param>
+    public static DisputeCdr? FindDispute(
+        LedgerState state, Cdr cdr, int powerW, DisputeCdr? bySignedValues)
+    {
+        powerW = powerW > 0 ? powerW : EnergyCheck.PowerOf(state, cdr.Evse);
+        DisputeCdr?[] disputes = [bySignedValues, EnergyCheck.DisputeOf(state, cdr, powerW)];
+        return disputes.OfType<DisputeCdr>().MinBy(each => each.Admitted.Amount);
+    }
+
     /// <summary>Returns what to submit for a CDR, or null if nothing is left to do.</summary>
     private Body? NextStep(LedgerState state, Cdr cdr, DisputeCdr? bySignedValues)
     {
         DriverSession? adHoc = cdr.Voucher is null ? null : emsp?.Find(cdr.Session.Leg);
         int powerW = adHoc?.PowerW ?? _powerW.GetValueOrDefault(cdr.Session);
-        powerW = powerW > 0 ? powerW : EnergyCheck.PowerOf(state, cdr.Evse);
-        DisputeCdr?[] disputes = [bySignedValues, EnergyCheck.DisputeOf(state, cdr, powerW)];
 
         // Edition 1 has no disputes, and a CDR without an acknowledgement would never be paid.
-        if (disputes.OfType<DisputeCdr>().MinBy(each => each.Admitted.Amount) is { } dispute
+        if (FindDispute(state, cdr, powerW, bySignedValues) is { } dispute
             && state.Edition.Reads(dispute))
         {
             bool isPossible =
@@ -176,6 +189,7 @@ internal sealed partial class ClearingHandler(
     // Of two CDRs in one block, both are left.
     private string? WhyOverlaps(LedgerState state, Cdr cdr) =>
         cdr.Total.Amount > 0 && _overlaps.Find(state, cdr.Evse, cdr.Period, cdr.Session.Leg)
+            .Concat(ArchivedOverlaps.Find(ledger, cdr.Evse, cdr.Period, cdr.Session.Leg))
             .FirstOrDefault(each => each.IssuedAt <= cdr.IssuedAt) is { } other
             ? $"it overlaps CDR {other.Session} at the same EVSE"
             : null;
@@ -206,7 +220,7 @@ internal sealed partial class ClearingHandler(
         Level = LogLevel.Warning,
         Message = "Disputing the CDR of session {Session}: EVSE {Evse} cannot deliver {EnergyWh} "
             + "Wh during {Period}. The dispute admits {Admitted}")]
-    private static partial void LogDisputed(
+    internal static partial void LogDisputed(
         ILogger logger, SessionId session, EvseId evse, long energyWh, TimeWindow period,
         Money admitted);
 }

@@ -80,9 +80,9 @@ internal sealed class StationHandler(
 
     public void On(RetiredRows retired)
     {
-        foreach (RetiredTrip each in retired.Trips)
+        foreach (Trip each in retired.LeftTrips)
         {
-            Close(each.Trip.Id);
+            Close(each.Id);
         }
     }
 

@@ -53,7 +53,7 @@ internal sealed class OwnTrips(HandlerLedger ledger, DeviceStore store, EndSearc
         }
 
         List<(TripId, byte[])> left = [];
-        foreach (Trip trip in block.Retired.Trips.Select(each => each.Trip))
+        foreach (Trip trip in block.Retired.LeftTrips)
         {
             if (trip.Home == ledger.Self)
             {

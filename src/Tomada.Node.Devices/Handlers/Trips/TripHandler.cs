@@ -228,7 +228,7 @@ internal sealed class TripHandler(
     /// </summary>
     public void On(RetiredRows retired)
     {
-        foreach (Trip trip in retired.Trips.Select(each => each.Trip))
+        foreach (Trip trip in retired.LeftTrips)
         {
             Settle(trip);
             _refusals.Remove(trip.Id);

@@ -35,7 +35,13 @@ internal static class NoShowFees
         }
 
         LedgerState state = context.Ledger.State();
-        foreach (BrokenLeg fee in Find(state, charge, ChargePeriods.ToLedger(state, charge.Start)))
+        Timestamp start = ChargePeriods.ToLedger(state, charge.Start);
+
+        // A session can begin a lead time before its window.
+        TimeWindow near = new(start, new Timestamp(start.UnixMs + state.Rules.LeadMs + 1));
+        state = context.Ledger.Archive.FindAt(state, charge.Evse, near).View;
+        state = context.Ledger.Archive.Include(state, charge.LegKey?.Leg.Trip);
+        foreach (BrokenLeg fee in Find(state, charge, start))
         {
             string key = $"{Problem} {fee.Leg}";
             bool isCredited = state.Edition.CorrectsCharges

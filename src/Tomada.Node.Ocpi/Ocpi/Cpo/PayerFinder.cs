@@ -142,7 +142,8 @@ internal sealed class PayerFinder(
         DateTimeOffset.FromUnixTimeMilliseconds(context.Ledger.State().Clock.ToWall(time).UnixMs);
 
     private TimeWindow? FindWindow(Ticket ticket) =>
-        context.Ledger.State() is var state && state.FindLeg(ticket.LegKey?.Leg) is { } leg
+        context.Ledger.StateWith(ticket.LegKey?.Leg) is var state
+        && state.FindLeg(ticket.LegKey?.Leg) is { } leg
             ? LegReports.StartWindow(state.Rules, leg)
             : null;
 

@@ -161,6 +161,12 @@ internal sealed class SessionFollower(
 
         session = session with { Backend = use };
         HistoryView history = readHistory();
+        if (history.Archive.TryInclude(history.State, leg.Trip) is not { } state)
+        {
+            return db => SessionTables.Postpone(db, leg, now + OcpiLimits.RetryMax);
+        }
+
+        history = history with { State = state };
         SessionJson json = new(directory, history.State, connection, session, now);
         List<OwedCharge> charges = OwedCharge.OnLedger(history, session);
         OwedCharge? shown = charges.FindLast(each => !each.IsNoShow)

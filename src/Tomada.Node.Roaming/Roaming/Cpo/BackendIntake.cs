@@ -49,7 +49,7 @@ internal sealed class BackendIntake(
     /// </summary>
     public CpoSession Advance(CpoSession known)
     {
-        if (known.Next is not { } next || known.IsSubmitting)
+        if (known.Next is not { } next || known.IsSubmitting || ledger.Lacks(known.LedgerId))
         {
             return known;
         }
@@ -62,7 +62,7 @@ internal sealed class BackendIntake(
                 known.Backend! with { Stage = next.Stage, Cdr = next.Cdr, Terms = next.Terms },
             Next = null,
         };
-        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(ledger.State(), known);
+        (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(ledger.StateWith(known.LedgerId), known);
         if (next.Stage == BackendStage.Void && known.State == CpoState.Billed && cdr is null)
         {
             return session with

@@ -118,7 +118,8 @@ internal sealed class CpoService
         Session? reserved = state.Of(Tables.NewestSessions).TryGetValue(call.Evse, out SessionId id)
             ? state.Sessions.GetValueOrDefault(id)
             : null;
-        bool isReserved = adHoc is null || reserved?.Start.At > adHoc.Report.StartedAt;
+        bool isReserved = adHoc is null || reserved?.Start.At > adHoc.Report.StartedAt
+            || state.Of(Tables.ChargedUntil).GetValueOrDefault(call.Evse) > adHoc.Period.Until;
         if ((isReserved ? reserved?.Home : adHoc!.Home) != home)
         {
             return OrderResult.Rejected(

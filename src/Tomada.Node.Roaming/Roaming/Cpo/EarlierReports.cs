@@ -35,6 +35,7 @@ internal sealed class EarlierReports(HandlerLedger ledger)
 
             LegId? own = session.Leg ?? session.Voucher?.Leg;
             return _cdrs.Find(state, session.Report.Evse, session.Period, own)
+                .Concat(ArchivedOverlaps.Find(ledger, session.Report.Evse, session.Period, own))
                 .FirstOrDefault()?.Session;
         }
     }

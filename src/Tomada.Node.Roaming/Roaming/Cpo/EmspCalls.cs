@@ -89,7 +89,7 @@ internal sealed class EmspCalls(
     {
         PaymentRequest request = session.Request!;
         AuthorizeResult? result = await CallAsync(request.Home, RoamingCalls.Request, request, ct);
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(session.LedgerId);
         Grant grant = new(
             request.Authorization, request.Home, [request.Offer], request.TimeZone,
             request.Period.Until, result?.Voucher);
@@ -117,8 +117,8 @@ internal sealed class EmspCalls(
     /// <summary>Puts an ended session under its standing voucher if that is due.</summary>
     public async Task<bool> TryAdoptStandingAsync(CpoSession session)
     {
-        if (StandingPolicy.AdoptIfDue(ledger.State(), session, pricing, ledger.Now())
-            is not { } next)
+        if (StandingPolicy.AdoptIfDue(
+            ledger.StateWith(session.LedgerId), session, pricing, ledger.Now()) is not { } next)
         {
             return false;
         }
@@ -233,7 +233,8 @@ internal sealed class EmspCalls(
     private SignedVoucher? Higher(CpoSession session, SignedVoucher? offered)
     {
         Voucher held = session.Voucher!;
-        if (offered is null || !StandingPolicy.IsBetter(ledger.State(), session, offered.Voucher))
+        if (offered is null
+            || !StandingPolicy.IsBetter(ledger.StateWith(held.Leg), session, offered.Voucher))
         {
             return null;
         }

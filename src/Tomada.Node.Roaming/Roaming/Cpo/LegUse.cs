@@ -15,7 +15,7 @@ internal sealed class LegUse(
     /// <summary>Returns the session with the reservation as its payer.</summary>
     public CpoSession Claim(CpoSession session, LegSecret key, Grant? fallback)
     {
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(key.Leg);
         if (state.FindLeg(key.Leg) is not { } leg || session.Offer is not { } offer
             || !pricing.TryPin(state, leg.Request.Tariff))
         {
@@ -38,7 +38,7 @@ internal sealed class LegUse(
     public async Task<bool> UseAsync(CpoSession session, CancellationToken ct)
     {
         LegClaim claim = session.Backend!.Claim!;
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(claim.Key.Leg);
         Leg? before = state.FindLeg(claim.Key.Leg);
 
         // Attempts may have failed at a charging station before the leg came to the backend.

@@ -19,7 +19,7 @@ internal sealed class RequestWriter(
     public (CpoSession? Asking, Objection? Why) Write(
         CpoSession session, string cause, BillChanges changes, bool isEnergyGiven)
     {
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(session.LedgerId);
         ListedCard? card = changes.Card is null ? null : cards.Find(changes.Card);
         if (WhyNoPayer(state, session, changes, card) is { } nobody)
         {

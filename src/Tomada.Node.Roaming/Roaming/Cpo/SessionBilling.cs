@@ -29,7 +29,7 @@ internal sealed class SessionBilling(
     /// <summary>Returns the state that a session enters with its final report.</summary>
     public CpoSession End(CpoSession session)
     {
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(session.LedgerId);
         Timestamp oldest = new(ledger.Now().UnixMs - state.Rules.ReportTimeMs);
         EndChecks checks =
             new(() => _earlier.Find(state, session), checkSigned.Invoke, pricing.TariffOf)
@@ -80,7 +80,11 @@ internal sealed class SessionBilling(
 
     private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
     {
-        LedgerState state = ledger.State();
+        if (ledger.Archive.TryInclude(ledger.State(), session.LedgerId?.Trip) is not { } state)
+        {
+            return false;
+        }
+
         if (BillingPolicy.FindResult(state, session, ledger.Now()) is { } result)
         {
             return await FinishAsync(session, result);
@@ -133,7 +137,7 @@ internal sealed class SessionBilling(
             return false;
         }
 
-        return BillingPolicy.FindResult(state, ledger.State(), session, outcome)
+        return BillingPolicy.FindResult(state, ledger.StateWith(session.LedgerId), session, outcome)
             is not { } rejected || await FinishAsync(session, rejected);
     }
 

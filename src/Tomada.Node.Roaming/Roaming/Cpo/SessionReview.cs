@@ -34,7 +34,7 @@ internal sealed class SessionReview(
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
         ? null
-        : BillingPolicy.DeadlineOf(ledger.State(), session);
+        : BillingPolicy.DeadlineOf(ledger.StateWith(session.Leg), session);
 
     /// <summary>Bills a session. If it has a CDR, that is replaced.</summary>
     /// <param name="id">The session.</param>
@@ -51,7 +51,7 @@ internal sealed class SessionReview(
     public Task<ReviewResult> WriteOffAsync(Digest id, string? note) =>
         DecideAsync(id, note, session =>
         {
-            LedgerState state = ledger.State();
+            LedgerState state = ledger.StateWith(session.LedgerId);
             bool isLive = BillingPolicy.FindCdr(state, session).IsLive;
             ReviewResult? rejected = WhyUnchangeable(session);
             if (rejected is null && (isLive || session.State == CpoState.Billed))
@@ -73,7 +73,8 @@ internal sealed class SessionReview(
             }
 
             if (session.State == CpoState.Held
-                && BillingPolicy.FindCdr(ledger.State(), session) is ({ } cdr, true))
+                && BillingPolicy.FindCdr(ledger.StateWith(session.LedgerId), session)
+                    is ({ } cdr, true))
             {
                 // A correction failed, so the earlier CDR stands.
                 CpoSession billed = session with
@@ -152,7 +153,7 @@ internal sealed class SessionReview(
     private ReviewResult Bill(
         CpoSession session, long? energyWh, Timestamp? end, BillChanges changes)
     {
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(session.LedgerId);
         Cdr? cdr = BillingPolicy.FindCdr(state, session).Cdr;
         bool isOwn = session.IsOffLedger(ledger.Self);
 
@@ -233,7 +234,11 @@ internal sealed class SessionReview(
         ReviewResult? result = null;
         CpoSession? stored = await book.UpdateAsync(id, session =>
         {
-            result = decide(session!);
+            result = ledger.Lacks(session!.LedgerId)
+                ? new(
+                    session, "the node is still fetching its archived CDR. Try again later",
+                    "O nó ainda está buscando o CDR arquivado. Tente novamente mais tarde.")
+                : decide(session);
             return result.Why is null
                 ? result.Session with { Note = note ?? result.Session.Note }
                 : null;

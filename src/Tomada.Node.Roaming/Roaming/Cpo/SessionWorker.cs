@@ -40,6 +40,11 @@ internal sealed class SessionWorker(
                 return Due.Done;
             }
 
+            if (ledger.Lacks(session.LedgerId))
+            {
+                return Due.In(CpoLimits.RetryMin).Or(changed);
+            }
+
             TimeSpan wait = BillingPolicy.NextTask(session) switch
             {
                 SessionTask.Advance => await AdvanceAsync(),
@@ -229,7 +234,7 @@ internal sealed class SessionWorker(
             }
         }
 
-        (LedgerState state, Timestamp time) = (ledger.State(), ledger.Now());
+        (LedgerState state, Timestamp time) = (ledger.StateWith(session.Leg), ledger.Now());
         if (BillingPolicy.WaitOf(state, session, time) is var wait && wait > TimeSpan.Zero)
         {
             return Min(wait, session.IsEndSent ? CpoLimits.SilenceMax : _calls.Left);

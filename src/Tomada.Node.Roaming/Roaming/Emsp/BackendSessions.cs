@@ -87,11 +87,11 @@ internal sealed class BackendSessions(
     }
 
     private bool IsOwn(LegId leg) =>
-        ledger.State().Trips.GetValueOrDefault(leg.Trip)?.Home == ledger.Self;
+        ledger.StateWith(leg).Trips.GetValueOrDefault(leg.Trip)?.Home == ledger.Self;
 
     private bool Note(SessionRows rows, LegId id, EvseId? unusedAt)
     {
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(id);
         Timestamp now = ledger.Now();
         DriverSession? session = rows.Find(id);
         unusedAt ??= state.Of(Tables.BrokenLegs).ContainsKey(id)

@@ -367,7 +367,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     private bool Note(SessionRows rows, SessionId id)
     {
-        LedgerState state = _ledger.State();
+        LedgerState state = _ledger.StateWith(id.Leg);
         if (!state.Cdrs.TryGetValue(id, out Cdr? cdr))
         {
             return false;

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
@@ -10,7 +11,9 @@ internal sealed class ConsensusFeature(
     NodeStore store,
     ReplicationLoop loop,
     NetworkActions actions,
-    Supervisor tasks) : NodeFeature
+    PeerNetwork peers,
+    Supervisor tasks,
+    ILogger<ArchiveExchange> logger) : NodeFeature
 {
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
@@ -23,7 +26,12 @@ internal sealed class ConsensusFeature(
         // Otherwise that state would stay in memory for as long as the node runs.
         settings.Warm = null;
         actions.Runs(loop.Desk);
+        ArchiveExchange archive =
+            new(HandlerLedger.Of(loop.Desk), store.History, peers.Calls, logger);
+        archive.Serve();
+        loop.Desk.GetBatchAsync = archive.GetAsync;
         loop.AddWorkers(tasks);
+        tasks.Add(archive.CreateWorker());
         tasks.AddQueue("writes to node.db", () => store.Database.Queues.All(each => each.IsIdle));
         tasks.Add(store.CreateCheck());
         tasks.Watch(store.Failed);

@@ -17,6 +17,7 @@ export const t = texts({
   'kind.ReportLeg': ['Reserved session reported', 'Sessão reservada informada'],
   'kind.ReportCharge': ['Session without a reservation', 'Sessão sem reserva'],
   'kind.RevokeCharge': ['CDR revoked', 'CDR cancelado'],
+  'kind.RestoreRecord': ['Record restored', 'Registro restaurado'],
   'kind.AcknowledgeCdr': ['CDR received', 'CDR recebido'],
   'kind.AcceptCdr': ['CDR accepted', 'CDR aceito'],
   'kind.DisputeCdr': ['Dispute opened', 'Contestação aberta'],

@@ -195,6 +195,10 @@ export const t = texts({
     '{who} [revoked|tried to revoke] the CDR for {stop}',
     '{who} [cancelou|tentou cancelar] o CDR da {stop}',
   ],
+  restoreRecord: [
+    '{who} [restored|tried to restore] a record from archive batch {batch}',
+    '{who} [restaurou|tentou restaurar] um registro do lote {batch} do arquivo',
+  ],
   acknowledge: [
     '{who} [confirmed|tried to confirm] receipt of the CDR for {stop}',
     '{who} [confirmou|tentou confirmar] o recebimento do CDR da {stop}',

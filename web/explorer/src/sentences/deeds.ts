@@ -211,6 +211,10 @@ export const deeds: Record<string, Deed> = {
     (body, tell) => ['reportCharge', { place: tell.name(body.evse) }],
   ),
   RevokeCharge: ofBill('revokeCharge'),
+  RestoreRecord: deed(
+    part<Contract['LedgerRestoreRecord']>()({ batch: number }),
+    body => ['restoreRecord', { batch: String(body.batch) }],
+  ),
 
   AcknowledgeCdr: ofBill('acknowledge'),
   AcceptCdr: ofBill('acceptCdr'),
