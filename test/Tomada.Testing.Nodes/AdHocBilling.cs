@@ -7,6 +7,8 @@ namespace Tomada.Testing.Nodes;
 /// <summary>Bills ad hoc sessions at 1.00 per kWh plus 19% tax.</summary>
 internal sealed class AdHocBilling(LedgerWorld world)
 {
+    private const long PaymentMs = 5 * 86_400_000L;
+
     private static readonly TariffContent s_tariff = new(null, new OcpiTariff(
         Currency.Brl, TaxIncluded.No,
         [new OcpiElement([new OcpiPrice(PriceDimension.Energy, 1_000_000, 190_000, 1)], null)],
@@ -23,9 +25,10 @@ internal sealed class AdHocBilling(LedgerWorld world)
     /// Closes five periods with partial credits, disputes over a cut-off, a replacement, a set-off
     /// and a direct payment. Each CDR is 11.90 at first, and the open period has a refund.
     /// </summary>
-    public static LedgerWorld CreateCorrections()
+    public static LedgerWorld CreateCorrections(int? archiveThreshold = null)
     {
-        AdHocBilling billing = new(OfFive(Rules.Default with { PaymentMs = 5 * 86_400_000L }));
+        AdHocBilling billing = new(OfFive(
+            Rules.Default with { PaymentMs = PaymentMs, ArchiveThreshold = archiveThreshold }));
         SessionId credited = billing.Bill(A, B).Session;
         ReportCharge replaced = billing.Bill(C, B);
         SessionId disputed = billing.Bill(A, C, accepts: false).Session;
@@ -57,8 +60,20 @@ internal sealed class AdHocBilling(LedgerWorld world)
         return billing.World;
     }
 
-    public void Apply(CompanyId company, Body body) =>
-        Assert.Equal(Outcome.Applied, world.Submit(company, body).Outcome);
+    /// <summary>Applies a transaction, after restoring its record if that is archived.</summary>
+    public void Apply(CompanyId company, Body body)
+    {
+        Outcome outcome = world.Submit(company, body).Outcome;
+        if (outcome.Reason?.Code == ReasonCode.RecordArchived)
+        {
+            ArchivePlace place = Archive.Find(world.State, Archive.NamedBy(body)!.Value).Single();
+            Apply(company, world.Blocks.Select(each => each.Retired.Batch)
+                .Single(each => each?.Number == place.Batch)!.Prove(place.Position));
+            outcome = world.Submit(company, body).Outcome;
+        }
+
+        Assert.Equal(Outcome.Applied, outcome);
+    }
 
     public void Pass(TimeSpan time) => world.AppendAt(world.State.Time.Plus(time));
 

@@ -83,7 +83,7 @@ internal sealed class ClearingWorld
                         Digest.Of([(byte)i])),
                     s_signature)),
             ],
-            Rules.Default, s_founded, false);
+            Rules.Default with { ArchiveThreshold = ArchiveLimits.ThresholdMax }, s_founded, false);
         return new Genesis(draft, [.. _companies.Select(_ => s_signature)]);
     }
 

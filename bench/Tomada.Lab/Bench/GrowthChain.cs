@@ -32,7 +32,10 @@ internal abstract class GrowthChain : IDisposable
     /// <param name="first">The keys of the company whose node may store the chain.</param>
     /// <param name="start">When the network was created.</param>
     /// <param name="made">Receives each block.</param>
-    protected GrowthChain(int companies, NodeKeys first, Timestamp start, Action<AppliedBlock> made)
+    /// <param name="rules">The rules, if not the default ones.</param>
+    protected GrowthChain(
+        int companies, NodeKeys first, Timestamp start, Action<AppliedBlock> made,
+        Rules? rules = null)
     {
         (_first, _made, _numbers) = (first, made, new long[companies]);
         Ids = [.. Enumerable.Range(0, companies).Select(i => CompanyId.Parse($"br-{i:d3}"))];
@@ -43,7 +46,7 @@ internal abstract class GrowthChain : IDisposable
             first.SignedMember(Ids[0], "Company 0"),
             .. Enumerable.Range(1, companies - 1).Select(OtherFounder),
         ];
-        GenesisDraft draft = new("growth", [.. founders], Rules.Default, start, false);
+        GenesisDraft draft = new("growth", [.. founders], rules ?? Rules.Default, start, false);
         byte[] message = draft.SignedMessage();
         Genesis = new Genesis(
             draft,
@@ -166,12 +169,18 @@ internal abstract class GrowthChain : IDisposable
     }
 
     /// <summary>Makes a block, and returns the transactions that did not fit.</summary>
-    protected SignedTransaction[] Decide(Timestamp time, SignedTransaction[] all)
+    /// <param name="time">The block time.</param>
+    /// <param name="all">The transactions.</param>
+    /// <param name="pad">Writes synthetic rows. Such a block cannot be replayed.</param>
+    protected SignedTransaction[] Decide(
+        Timestamp time, SignedTransaction[] all, Action<Working>? pad = null)
     {
-        AppliedBlock block = BlockExecution.Build(
-            State,
+        Working state = new(State, time);
+        pad?.Invoke(state);
+        AppliedBlock block = BlockExecution.Run(
+            state,
+            new Ledger.BlockParts([]),
             all,
-            time,
             Ids[0],
             State.Height == 0 ? null : _certificate,
             (_, _, _) => ++SignatureChecks > 0);

@@ -3,7 +3,7 @@ using Tomada.Common;
 
 namespace Tomada.Lab.Bench;
 
-/// <summary><c>tomada bench growth</c>: the options, and which of the two parts run.</summary>
+/// <summary><c>tomada bench growth</c>: the options, and which parts run.</summary>
 internal static class GrowthCommand
 {
     public static Command Create()
@@ -23,9 +23,10 @@ internal static class GrowthCommand
             "--sessions", 12_000, 0, 200_000, "Sessions of each kind in that network");
         Option<string?> only = new("--only")
         {
-            Description = "Run only the year of trips, or only the sizes with 30 companies.",
+            Description = "Run only the year of trips, the sizes with 30 companies, or a node "
+                + "of a national network, which does not run by default.",
         };
-        only.AcceptOnlyFromAmong("year", "sizes");
+        only.AcceptOnlyFromAmong("year", "sizes", "national");
         Option<FileInfo?> json = BenchCommand.Json();
         json.Description += " It contains the year, or the sizes with --only sizes.";
         Command command = new(
@@ -37,6 +38,14 @@ internal static class GrowthCommand
             async () =>
             {
                 string? part = parsed.GetValue(only);
+                if (part == "national")
+                {
+                    await NationalBench.RunAsync(
+                        Math.Max(1_000, parsed.GetValue(evses)),
+                        Math.Max(1_000, parsed.GetValue(sessions)), stop);
+                    return ExitCodes.Passed;
+                }
+
                 FileInfo? file = parsed.GetValue(json);
                 int exitCode = part == "sizes" ? ExitCodes.Passed : await GrowthBench.RunAsync(
                     parsed.GetValue(trips), parsed.GetValue(days), parsed.GetValue(node), file,

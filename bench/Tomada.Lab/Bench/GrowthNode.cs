@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using Microsoft.Data.Sqlite;
 using Tomada.Api;
 using Tomada.Api.Public;
 using Tomada.Common;
@@ -10,6 +11,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
 using StoredBlock = Tomada.Node.Storage.AppendedBlock;
@@ -41,6 +43,8 @@ internal sealed class GrowthNode : IDisposable
         NodeKeys.Create(_folder.FullName, CompanyId.Parse("br-000"), TimeProvider.System);
 
     public NodeKeys Keys { get; }
+
+    public string Folder => _folder.FullName;
 
     /// <summary>Whether past states are written too, as a running node does.</summary>
     public bool KeepsStates { get; set; }
@@ -74,11 +78,11 @@ internal sealed class GrowthNode : IDisposable
         _term = _term!.After(block.Seal.Proposer, block.Seal.Time, next);
         _standing = new StartPoint(block.After, proof, Governance.Of(block.After.Members), _term);
         _members = next;
-        foreach (RetiredTrip trip in block.Retired.Trips)
+        foreach (Trip trip in block.Retired.LeftTrips)
         {
             if (_seen++ % 997 == 0)
             {
-                _trips.Add(trip.Trip.Id);
+                _trips.Add(trip.Id);
             }
         }
 
@@ -86,6 +90,18 @@ internal sealed class GrowthNode : IDisposable
         {
             Flush();
         }
+    }
+
+    /// <summary>Records synthetic batches as stored, so that the node does not miss them.</summary>
+    public void SkipBatches(int count)
+    {
+        Sync();
+        using SqliteConnection history =
+            new($"Data Source={Path.Combine(Folder, HistoryIndex.FileName)};Pooling=False");
+        history.Open();
+        using SqliteCommand insert = new("INSERT INTO reach VALUES (7, 1, $count)", history);
+        insert.Parameters.AddWithValue("$count", count);
+        insert.ExecuteNonQuery();
     }
 
     /// <summary>Returns when every block is in the files.</summary>
@@ -146,6 +162,9 @@ internal sealed class GrowthNode : IDisposable
     public async Task<RunningNode> StartAsync(CancellationToken stop)
     {
         (Configure(_world!) with { Postgres = Postgres }).Save(_folder.FullName);
+
+        // A node that was killed has left its addresses behind.
+        File.Delete(Path.Combine(Folder, NodeEndpoints.FileName));
         ChildProcess node = ChildProcess.Start(
             Path.Combine(_folder.FullName, "node.log"), "node", "--data", _folder.FullName);
         try

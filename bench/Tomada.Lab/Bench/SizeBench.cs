@@ -150,13 +150,16 @@ internal static class SizeBench
     {
         Timestamp start =
             new(TimeProvider.System.GetUtcNow().AddDays(-daysAgo).ToUnixTimeMilliseconds());
-        return node.Found(made => new SizeWorld(node.Keys, start, made, stop));
+
+        // It measures what a session costs while it is in the state.
+        Rules rules = Rules.Default with { ArchiveThreshold = ArchiveLimits.ThresholdMax };
+        return node.Found(made => new SizeWorld(node.Keys, start, rules, made, stop));
     }
 
-    private static long DiskBytes(GrowthNode node) =>
+    public static long DiskBytes(GrowthNode node) =>
         node.BytesOf("node.db") + node.BytesOf("history.db");
 
-    private static void Print(Dictionary<string, double>[] columns)
+    public static void Print(Dictionary<string, double>[] columns)
     {
         foreach (string row in columns[0].Keys)
         {

@@ -10,13 +10,14 @@ namespace Tomada.Lab.Bench;
 /// lasts 45 minutes, and has the transactions that real nodes submit for it.
 /// </summary>
 internal sealed class SizeWorld(
-    NodeKeys first, Timestamp start, Action<AppliedBlock> made, CancellationToken stop)
-    : GrowthChain(Companies, first, start, made)
+    NodeKeys first, Timestamp start, Rules rules, Action<AppliedBlock> made, CancellationToken stop)
+    : GrowthChain(Companies, first, start, made, rules)
 {
     public const int Companies = 30;
     public const int SessionMinutes = 45;
 
     private const int EvsesPerLocation = 4;
+    private const int WaveMax = 10_000;
     private const int MeterMinutes = 5;
     private const int WhPerMinute = 400;
     private const string Zone = "America/Bahia";
@@ -62,14 +63,15 @@ internal sealed class SizeWorld(
     /// <summary>Reports and accepts ad hoc sessions, one for each EVSE and hour.</summary>
     /// <param name="sessions">How many.</param>
     /// <param name="periods">The charging periods in each report.</param>
-    public void ChargeByCard(int sessions, int periods)
+    /// <param name="accepts">Whether the eMSPs accept the CDRs.</param>
+    public void ChargeByCard(int sessions, int periods, bool accepts = true)
     {
         foreach (int[] wave in Waves(sessions))
         {
             long hour = Hour + 1;
             ReportCharge[] reports = [.. wave.Select(evse => Report(hour, evse, periods))];
             Send(hour, 50, reports, each => (Ids.IndexOf(each.Evse.Company), each));
-            Accept(hour, [.. reports.Select(
+            Accept(hour, [.. reports.Where(_ => accepts).Select(
                 each => (Ids.IndexOf(each.Voucher.Voucher.Home), each.Session))]);
         }
     }
@@ -80,7 +82,7 @@ internal sealed class SizeWorld(
         foreach (int[] wave in Waves(trips))
         {
             long hour = Hour + 2;
-            Stop[] stops = Reserve(hour, wave);
+            Stop[] stops = Reserve(hour - 1, hour, wave);
             Timestamp from = new(hour * HourMs);
             Send(hour, 1, stops, each => (OwnerOf(each.Evse), new StartSession(
                 new SessionStart(each.Session, EvseOf(each.Evse), each.Secret, from, 0),
@@ -118,6 +120,39 @@ internal sealed class SizeWorld(
         return days;
     }
 
+    /// <summary>Confirms trips whose windows begin some days from now.</summary>
+    public void ReserveAhead(int trips, int days)
+    {
+        foreach (int[] wave in Waves(trips))
+        {
+            Reserve(Hour + 1, Hour + (24 * days), wave);
+        }
+    }
+
+    /// <summary>Restores and credits a hundredth of some archived CDRs, and disputes a tenth of
+    /// those first.</summary>
+    public void Correct(IEnumerable<BatchContent> batches)
+    {
+        long hour = Hour + 1;
+        (RestoreRecord Restore, Cdr Cdr)[] all =
+        [
+            .. batches.SelectMany(batch => batch.Records.Select((_, at) => (batch, at)))
+                .Where((_, i) => i % 100 == 0)
+                .Select(each => (each.batch.Prove(each.at), each.batch.Read(each.at).Cdrs[0])),
+        ];
+        Money owed = s_cap with { Amount = 1 };
+        Send(hour, 1, all, each => (Ids.IndexOf(each.Cdr.Owner), each.Restore));
+        Send(hour, 2, all.Where((_, i) => i % 10 == 0), each => (
+            Ids.IndexOf(each.Cdr.Home),
+            new DisputeCdr(each.Cdr.Session, DisputeReason.LessEnergy, default, owed)));
+        Send(hour, 3, all, x => (Ids.IndexOf(x.Cdr.Owner), new CreditCdr(x.Cdr.Session, owed)));
+    }
+
+    /// <summary>Writes the rows that so many archived records leave in the state.</summary>
+    public void PadArchive(int records) => Decide(
+        State.Time.Plus(TimeSpan.FromSeconds(1)), [], state =>
+            ArchivePadding.Write(state, records, Enumerable.Range(0, _evses).Select(EvseOf)));
+
     private static int OwnerOf(int evse) => evse / EvsesPerLocation % Companies;
 
     private static Body Reading(SessionId session, Timestamp from, int minute)
@@ -131,7 +166,8 @@ internal sealed class SizeWorld(
     }
 
     private IEnumerable<int[]> Waves(int sessions) =>
-        Enumerable.Range(0, sessions).Select(i => i % _evses).Chunk(_evses);
+        Enumerable.Range((int)_sessions, sessions).Select(i => i % _evses)
+            .Chunk(Math.Min(_evses, WaveMax));
 
     /// <summary>Returns the next session's eMSP, which is never the CPO, and a unique ID.</summary>
     private (int Home, Digest Id) NextSession(int evse) => (
@@ -158,10 +194,10 @@ internal sealed class SizeWorld(
             from.Plus(TimeSpan.FromMinutes(SessionMinutes)), ChargeWitness.Gateway);
     }
 
-    private Stop[] Reserve(long hour, int[] evses)
+    private Stop[] Reserve(long askedHour, long hour, int[] evses)
     {
         TimeWindow window = new(new(hour * HourMs), new((hour + 1) * HourMs));
-        Timestamp asking = new((hour - 1) * HourMs);
+        Timestamp asking = new(askedHour * HourMs);
         List<Stop> stops = [];
         List<SignedTransaction> proposals = [];
         foreach (int evse in evses)
@@ -177,7 +213,7 @@ internal sealed class SizeWorld(
         }
 
         Append(asking, proposals);
-        Send(hour - 1, 0, stops, each => (
+        Send(askedHour, 0, stops, each => (
             OwnerOf(each.Evse), new AnswerLeg(each.Session.Leg, null)));
         return [.. stops];
     }

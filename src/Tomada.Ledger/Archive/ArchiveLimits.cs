@@ -9,6 +9,9 @@ public static class ArchiveLimits
     /// </summary>
     public const int ThresholdDefault = 4_096;
 
+    /// <summary>The highest threshold that the rules can set.</summary>
+    public const int ThresholdMax = 100_000_000;
+
     /// <summary>Maximum number of records in one batch. A block archives one batch.</summary>
     public const int BatchRecordsMax = 256;
 
@@ -52,8 +55,8 @@ public static class ArchiveLimits
     public const long PostponedMs = 6L * 60 * 60 * 1_000;
 
     /// <summary>
-    /// CDRs in the network that can wait for acceptance. Beyond it, the oldest ones of the eMSP
-    /// with the most are accepted early. They can still be disputed.
+    /// CDRs in the network that can wait for acceptance, unless the archive threshold is higher.
+    /// Beyond it, the oldest ones of the eMSP with the most are accepted early.
     /// </summary>
     public const int UnacceptedMax = 50_000;
 }

@@ -14,10 +14,11 @@ internal static class ArchivedIds
     public const int EntryBytes = 7;
 
     /// <summary>Batches that share their rows. The rows leave with the last of them.</summary>
-    private const int GroupBatches = 4_096;
+    public const int GroupBatches = 4_096;
+
+    public const int GroupRows = 1 << RowBits;
 
     private const int RowBits = 11;
-    private const int GroupRows = 1 << RowBits;
     private const int PlaceBits = 20;
     private const int FingerprintBits = (8 * EntryBytes) - PlaceBits;
 

@@ -61,7 +61,8 @@ public static class BlockExecution
         retired = Archiving.Run(state, parts, retired);
         WaitServing waiting = new(state, parts);
         EditionUpgrade.Run(state, parts);
-        EarlyAcceptance.Run(state, parts, ArchiveLimits.UnacceptedMax);
+        EarlyAcceptance.Run(
+            state, parts, Math.Max(ArchiveLimits.UnacceptedMax, state.Rules.ArchiveThreshold ?? 0));
         Sweeping.Run(state, parts);
         waiting.Run();
         TransactionBudget budget = new(state);

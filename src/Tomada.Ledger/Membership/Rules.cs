@@ -136,7 +136,9 @@ public sealed record Rules(
         .Optional(21, "auditors", x => x.Auditors, Ledger.Auditors.Codec)
         .OptionalValue(22, "heartbeatMs", x => x.HeartbeatMs, Codecs.Long(MinuteMs, 366 * DayMs))
         .OptionalValue(23, "monthEnd", x => x.MonthEnd, Codecs.Bool)
-        .OptionalValue(24, "archiveThreshold", x => x.ArchiveThreshold, Codecs.Int(0, 100_000_000));
+        .OptionalValue(
+            24, "archiveThreshold", x => x.ArchiveThreshold,
+            Codecs.Int(0, ArchiveLimits.ThresholdMax));
 
     /// <summary>The default rules, without those that act as time passes.</summary>
     public static Rules Default { get; } = new(

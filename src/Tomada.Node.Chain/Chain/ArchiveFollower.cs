@@ -28,7 +28,7 @@ internal sealed class ArchiveFollower(
         Retry = new Backoff(HistoryLimits.FillPeriod, HistoryLimits.SayPeriod),
     };
 
-    private async Task<Due> StepAsync(CancellationToken ct)
+    internal async Task<Due> StepAsync(CancellationToken ct)
     {
         await FinishAsync();
         LedgerState state = ledger.State();

@@ -212,7 +212,7 @@ export const deeds: Record<string, Deed> = {
   ),
   RevokeCharge: ofBill('revokeCharge'),
   RestoreRecord: deed(
-    part<Contract['LedgerRestoreRecord']>()({ batch: number }),
+    part<Contract['LedgerRestoreRecord']>()({ batch: integer }),
     body => ['restoreRecord', { batch: String(body.batch) }],
   ),
 
