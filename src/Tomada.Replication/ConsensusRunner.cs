@@ -25,7 +25,7 @@ internal sealed class ConsensusRunner
     private readonly VotingKeys _votingKeys;
     private readonly EquivocationWatch _guilt;
     private readonly AmnesiaCheck _awakening;
-    private readonly EarlyAcceptances _early;
+    private readonly BlockDelay _delay;
     private readonly FaultLog _faults;
     private readonly Quarantine _quarantine;
     private Replica? _replica;
@@ -51,7 +51,7 @@ internal sealed class ConsensusRunner
         _pending = pending;
         _intake = intake;
         _catchUp = catchUp;
-        _early = new EarlyAcceptances(pending, clock);
+        _delay = new BlockDelay(pending, clock);
         _complaints = new Complaints(options.Self);
         _votingKeys = new VotingKeys(options, signatures);
         _values = new LedgerValues(pending, options.Self, signatures.Verify, faults, quarantine);
@@ -76,7 +76,7 @@ internal sealed class ConsensusRunner
     /// <summary>When a tick is wanted at the latest; monotonic milliseconds.</summary>
     public long WakeAtMs => Math.Min(
         Math.Min(Started.WakeAtMs, _awakening.WakeAtMs),
-        Math.Min(_clock.DeadlineWakeAtMs(State), _early.WakeAtMs));
+        Math.Min(_clock.DeadlineWakeAtMs(State), _delay.WakeAtMs));
 
     /// <summary>The height at which this node has signed a recovery, and casts no vote.</summary>
     public long? SignedHeight { get; set; }
@@ -182,7 +182,7 @@ internal sealed class ConsensusRunner
     /// <summary>How long messages take.</summary>
     public void Measure(ReplicatorInput.RoundTrips trips, OutputBuilder output)
     {
-        _early.RoundTripsMs = trips.Ms;
+        _delay.RoundTripsMs = trips.Ms;
         if (trips.OfQuorum(Tip.Members) is { } ms)
         {
             Drive(new Input.RoundTrip(ms), output);
@@ -302,7 +302,7 @@ internal sealed class ConsensusRunner
     /// A transaction waits that may be in a block, or a deadline has been due for a while.
     /// </summary>
     private bool HasWork() =>
-        (_intake.HasWork(State, _clock.NextBlock(State)) && !_early.MayWait(State))
+        (_intake.HasWork(State, _clock.NextBlock(State)) && !_delay.MayWait(State, Leads))
         || _clock.IsDeadlineDue(State);
 
     /// <summary>Gives consensus an input, and every decision its next height.</summary>
@@ -338,7 +338,7 @@ internal sealed class ConsensusRunner
         StandAt(Tip.After(value.Applied, proof), Tip.Members);
         effects.Append.Add(new AppendedBlock(value.Applied, proof));
         _intake.Forget(value.Applied, effects);
-        _early.OnBlock();
+        _delay.OnBlock(value.Applied);
         _faults.OnBlock();
         if (StandsStill)
         {

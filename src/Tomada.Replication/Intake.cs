@@ -34,10 +34,11 @@ internal sealed class Intake(
     /// itself only when it still waits at the next round (<see cref="SendOwn"/>) or change of
     /// leader (<see cref="SendWithheld"/>).
     /// </param>
+    /// <param name="mayWaitSinceMs">The present time, if nobody waits for its result.</param>
     /// <param name="output">Takes the effects.</param>
     public void Submit(
         SignedTransaction transaction, LedgerState state, Timestamp blockTime, bool leads,
-        OutputBuilder output)
+        long? mayWaitSinceMs, OutputBuilder output)
     {
         // What waits already may still be decided, whatever the clock says by now.
         if (pending.Contains(transaction.Id))
@@ -70,7 +71,7 @@ internal sealed class Intake(
         }
         else
         {
-            pending.Add(transaction);
+            Add(transaction, state, mayWaitSinceMs);
             output.PendingAdded.Add(transaction);
             if (leads)
             {
@@ -86,7 +87,7 @@ internal sealed class Intake(
     /// <summary>A transaction that a peer passed on; kept when it may enter a block.</summary>
     public void Hear(
         CompanyId from, byte[] bytes, LedgerState state, Timestamp blockTime, bool leads,
-        OutputBuilder output)
+        long? mayWaitSinceMs, OutputBuilder output)
     {
         if (!budget.Allows(from))
         {
@@ -111,7 +112,7 @@ internal sealed class Intake(
             else if (!quarantine.Holds(heard, leads))
             {
                 // In memory only: its own company keeps it, and sends it again until its end.
-                pending.Add(heard);
+                Add(heard, state, mayWaitSinceMs);
             }
         }
     }
@@ -257,6 +258,15 @@ internal sealed class Intake(
             new LaneId(transaction.Content.Company, transaction.Content.Lane), out Lane? lane)
         && !lane.IsFree(transaction.Content.Number);
 
+    private void Add(SignedTransaction transaction, LedgerState state, long? mayWaitSinceMs)
+    {
+        pending.Add(transaction);
+        if (mayWaitSinceMs is { } since && RoutineTransactions.MayWait(state, transaction))
+        {
+            pending.MarkRoutine(transaction.Id, since);
+        }
+    }
+
     private void Removed(SignedTransaction transaction, OutputBuilder output)
     {
         if (transaction.Content.Company == self)
@@ -269,13 +279,15 @@ internal sealed class Intake(
         SignedTransaction transaction, TransactionEnd end, string why, OutputBuilder output) =>
         output.Ended.Add(new EndedTransaction(transaction.Id, end, why));
 
-    private static void Send(ImmutableArray<SignedTransaction> transactions, OutputBuilder output)
+    private void Send(ImmutableArray<SignedTransaction> transactions, OutputBuilder output)
     {
-        foreach (SignedTransaction[] chunk in
-            transactions.Chunk(ReplicationLimits.GossipTransactionsMax))
+        foreach (SignedTransaction[] chunk in transactions.GroupBy(pending.IsRoutine)
+            .SelectMany(alike => alike.Chunk(ReplicationLimits.GossipTransactionsMax)))
         {
-            output.Send.Add(new OutgoingMessage(
-                null, new PeerMessage.Gossip([.. chunk.Select(each => each.Encoded)])));
+            ImmutableArray<byte[]> encoded = [.. chunk.Select(each => each.Encoded)];
+            output.Send.Add(new OutgoingMessage(null, pending.IsRoutine(chunk[0])
+                ? new PeerMessage.RoutineGossip(encoded)
+                : new PeerMessage.Gossip(encoded)));
         }
     }
 }

@@ -19,6 +19,7 @@ public abstract record PeerMessage
         .Case(3, BlockRequest.Codec)
         .Case(4, BlockAnswer.Codec)
         .Case(5, Failing.Codec)
+        .Case(6, RoutineGossip.Codec)
         .Case(20, HeldVotes.Codec)
         .Case(21, GuiltFound.Codec)
         .Case(22, NewestVoteAsked.Codec)
@@ -57,6 +58,19 @@ public abstract record PeerMessage
     public sealed record Gossip(ImmutableArray<byte[]> Transactions) : PeerMessage
     {
         public static new Codec<Gossip> Codec { get; } = RecordCodec<Gossip>.Versioned(1)
+            .Field(1, "transactions", each => each.Transactions, Codecs.List(
+                Codecs.Bytes(1, LedgerLimits.TransactionBytesMax),
+                1,
+                ReplicationLimits.GossipTransactionsMax));
+    }
+
+    /// <summary>
+    /// The same for transactions that may wait to share a block. It is sent from edition 4 on.
+    /// </summary>
+    public sealed record RoutineGossip(ImmutableArray<byte[]> Transactions) : PeerMessage
+    {
+        public static new Codec<RoutineGossip> Codec { get; } =
+            RecordCodec<RoutineGossip>.Versioned(1)
             .Field(1, "transactions", each => each.Transactions, Codecs.List(
                 Codecs.Bytes(1, LedgerLimits.TransactionBytesMax),
                 1,

@@ -19,17 +19,30 @@ internal sealed class PendingQueue
     private readonly Dictionary<TransactionId, LinkedListNode<Waiting>> _byId = [];
     private readonly SortedList<CompanyId, int> _counts = [];
     private readonly Dictionary<Digest, SignedTransaction> _byBytes = [];
+    private readonly Dictionary<TransactionId, long> _routineSinceMs = [];
 
     // Arrivals and removals so far. It orders them without a clock.
     private long _events;
 
     public int Count => _byId.Count;
 
+    /// <summary>How many of them may wait to share a block.</summary>
+    public int RoutineCount => _routineSinceMs.Count;
+
+    /// <summary>When the oldest of those arrived; monotonic milliseconds.</summary>
+    public long OldestRoutineMs => _routineSinceMs.Values.Min();
+
+    public bool IsRoutine(SignedTransaction transaction) =>
+        _routineSinceMs.ContainsKey(transaction.Id);
+
     public bool Contains(TransactionId id) => _byId.ContainsKey(id);
 
     public bool IsFullFor(CompanyId company) =>
         Count >= ReplicationLimits.PendingMax
         || _counts.GetValueOrDefault(company) >= ReplicationLimits.PendingPerCompanyMax;
+
+    /// <summary>Lets a pending transaction wait to share a block.</summary>
+    public void MarkRoutine(TransactionId id, long nowMs) => _routineSinceMs.Add(id, nowMs);
 
     public void Add(SignedTransaction transaction)
     {
@@ -66,6 +79,7 @@ internal sealed class PendingQueue
         line.Remove(node);
         line.ServedAt = ++_events;
         _byBytes.Remove(node.Value.Bytes);
+        _routineSinceMs.Remove(id);
         return true;
     }
 

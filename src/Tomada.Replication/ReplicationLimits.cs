@@ -38,6 +38,24 @@ public static class ReplicationLimits
     /// </summary>
     public const int EarlyAcceptancesMax = 15;
 
+    /// <summary>
+    /// How long reports, CDR acceptances and meter readings can wait to share a block, in ledger
+    /// time. With the node's next tick, the wait stays below a second.
+    /// </summary>
+    public const long RoutineWaitMs = 900;
+
+    /// <summary>
+    /// Blocks of such transactions that a quiet network decides without a wait. That is enough for
+    /// one session's last reading, report, acknowledgement and acceptance.
+    /// </summary>
+    public const int RoutineBurstBlocks = 4;
+
+    /// <summary>
+    /// Such transactions that start a block immediately. A node submits more than that at once, so
+    /// the wait does not slow down a backlog.
+    /// </summary>
+    public const int RoutineBatchMin = 64;
+
     // The leader does not wait for a fuller batch: waiting 15 or 40 ms confirms no more trips.
     /// <summary>
     /// Total size of the transactions that a leader puts into one block, if its uplink is fast

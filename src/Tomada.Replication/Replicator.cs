@@ -174,12 +174,7 @@ public sealed class Replicator
                 OnReceived(received);
                 break;
             case ReplicatorInput.Submitted submitted:
-                foreach (SignedTransaction transaction in submitted.Transactions)
-                {
-                    _intake.Submit(
-                        transaction, State, _clock.NextBlock(State), _consensus.Leads, _output);
-                }
-
+                OnSubmitted(submitted);
                 break;
             case ReplicatorInput.Recalled recalled:
                 _consensus.Recall(recalled, _output);
@@ -289,7 +284,10 @@ public sealed class Replicator
                 _output.Outlooks.Add(new OutlookInput(from, message));
                 break;
             case PeerMessage.Gossip gossip:
-                OnGossip(from, gossip);
+                OnGossip(from, gossip.Transactions, mayWaitSinceMs: null);
+                break;
+            case PeerMessage.RoutineGossip gossip:
+                OnGossip(from, gossip.Transactions, _clock.NowMs);
                 break;
             case PeerMessage.Failing failing:
                 _quarantine.Hear(from, failing, State);
@@ -309,16 +307,28 @@ public sealed class Replicator
         }
     }
 
-    private void OnGossip(CompanyId from, PeerMessage.Gossip gossip)
+    private void OnSubmitted(ReplicatorInput.Submitted submitted)
+    {
+        foreach (SignedTransaction transaction in submitted.Transactions)
+        {
+            _intake.Submit(
+                transaction, State, _clock.NextBlock(State), _consensus.Leads,
+                submitted.MayWait ? _clock.NowMs : null, _output);
+        }
+    }
+
+    private void OnGossip(CompanyId from, ImmutableArray<byte[]> transactions, long? mayWaitSinceMs)
     {
         if (NetworkHeight - State.Height > ReplicationLimits.FarBehindMin)
         {
             return;
         }
 
-        foreach (byte[] bytes in gossip.Transactions)
+        foreach (byte[] bytes in transactions)
         {
-            _intake.Hear(from, bytes, State, _clock.NextBlock(State), _consensus.Leads, _output);
+            _intake.Hear(
+                from, bytes, State, _clock.NextBlock(State), _consensus.Leads, mayWaitSinceMs,
+                _output);
         }
     }
 

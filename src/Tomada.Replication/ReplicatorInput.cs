@@ -24,7 +24,13 @@ public abstract record ReplicatorInput
     /// This company's own transactions; those that are taken in together are proposed together.
     /// </summary>
     public sealed record Submitted(params ImmutableArray<SignedTransaction> Transactions)
-        : ReplicatorInput;
+        : ReplicatorInput
+    {
+        /// <summary>
+        /// Whether the <see cref="RoutineTransactions"/> among them may wait to share a block.
+        /// </summary>
+        public bool MayWait { get; init; }
+    }
 
     /// <summary>What the store kept of a late vote's height.</summary>
     public sealed record Recalled(LateVote Late, HeardHeight Kept) : ReplicatorInput;

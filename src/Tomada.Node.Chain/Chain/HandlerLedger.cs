@@ -43,7 +43,7 @@ public sealed record HandlerLedger(
             // is read from the state again, and done again where it is still owed.
             TransactionResult end = await (body is ProposeTrip or ExtendLeg
                 ? client.SubmitUntilCertainAsync(body, ct)
-                : client.SubmitAsync(body, ct)).ConfigureAwait(false);
+                : client.SubmitAutomaticAsync(body, ct)).ConfigureAwait(false);
             return new Submission(end.Id, end.Outcome, end.IsApplied ? null : end.Explain())
             {
                 HasFailed = end.HasFailed,

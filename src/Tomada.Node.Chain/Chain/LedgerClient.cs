@@ -37,6 +37,9 @@ public sealed class LedgerClient
     /// </summary>
     public static readonly TimeSpan Patience = Validity + TimeSpan.FromSeconds(5);
 
+    /// <summary>The age from which a meter reading no longer waits to share a block.</summary>
+    internal static readonly TimeSpan LateReading = TimeSpan.FromSeconds(3);
+
     internal const int Lane = 0;
 
     private const string UndecidedText =
@@ -122,6 +125,9 @@ public sealed class LedgerClient
     /// <summary>Why the node accepts no transactions until its operator acts, or null.</summary>
     internal Func<string?> WhyPaused { get; set; } = () => null;
 
+    /// <summary>Whether the node's routine transactions may wait to share a block.</summary>
+    internal bool SharesBlocks { get; set; }
+
     /// <summary>Whether a caller waits for the result of a transaction.</summary>
     internal bool IsAwaited => Volatile.Read(ref _waitingCount) > 0;
 
@@ -161,17 +167,28 @@ public sealed class LedgerClient
     /// <param name="body">The transaction's content.</param>
     /// <param name="stop">Stops waiting; the transaction may still be decided.</param>
     public Task<TransactionResult> SubmitAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Patience, stop);
+        SubmitAsync(body, Patience, mayWait: false, stop);
+
+    /// <summary>
+    /// Submits a transaction that the node makes by itself. Nobody waits for a routine one, so it
+    /// may wait to share a block.
+    /// </summary>
+    internal Task<TransactionResult> SubmitAutomaticAsync(Body body, CancellationToken stop) =>
+        SubmitAsync(body, Patience, MayWait(body), stop);
 
     /// <summary>
     /// Submits without a timeout, for callers that must not report failure while success is
     /// possible.
     /// </summary>
     public Task<TransactionResult> SubmitUntilCertainAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Timeout.InfiniteTimeSpan, stop);
+        SubmitAsync(body, Timeout.InfiniteTimeSpan, mayWait: false, stop);
+
+    // A session's readings are submitted one after another, so a backlog of them must not wait.
+    private bool MayWait(Body body) => SharesBlocks && RoutineTransactions.Includes(body)
+        && !(body is ReportMeter meter && Now().Since(meter.Reading.At) > LateReading);
 
     private async Task<TransactionResult> SubmitAsync(
-        Body body, TimeSpan patience, CancellationToken stop)
+        Body body, TimeSpan patience, bool mayWait, CancellationToken stop)
     {
         if (WhyPaused() is { } why)
         {
@@ -195,7 +212,7 @@ public sealed class LedgerClient
         long begun = _wall.GetTimestamp();
         try
         {
-            await _inputs.WriteAsync(new OwnInput.Unsigned(transaction), stop);
+            await _inputs.WriteAsync(new OwnInput.Unsigned(transaction, mayWait), stop);
             TransactionResult result = await end.Task.WaitAsync(patience, _wall, stop);
             if (result.End is TransactionEnd.Decided or TransactionEnd.Expired)
             {

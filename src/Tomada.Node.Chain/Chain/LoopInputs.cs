@@ -65,14 +65,16 @@ internal sealed class LoopInputs(
         }
 
         List<UnsignedTransaction> together = [first.Transaction];
+        bool mayWait = first.MayWait;
         while (together.Count < SubmittedTogetherMax
             && own.TryPeek(out next) && next is OwnInput.Unsigned more)
         {
             own.TryRead(out _);
             together.Add(more.Transaction);
+            mayWait &= more.MayWait;
         }
 
-        input = new ReplicatorInput.Submitted(sign(together));
+        input = new ReplicatorInput.Submitted(sign(together)) { MayWait = mayWait };
         return true;
     }
 

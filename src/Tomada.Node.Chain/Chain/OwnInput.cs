@@ -18,5 +18,7 @@ internal abstract record OwnInput
     /// <summary>
     /// A transaction that is signed when its turn comes, with those that wait beside it.
     /// </summary>
-    public sealed record Unsigned(UnsignedTransaction Transaction) : OwnInput;
+    /// <param name="Transaction">The transaction.</param>
+    /// <param name="MayWait">Whether it may wait to share a block.</param>
+    public sealed record Unsigned(UnsignedTransaction Transaction, bool MayWait = false) : OwnInput;
 }

@@ -122,6 +122,29 @@ public sealed class LedgerClientTests : IDisposable
         await Task.WhenAll(waiting).ContinueWith(_ => { }, TestContext.Current.CancellationToken);
     }
 
+    [Theory]
+    [InlineData(true, 0, true)]
+    [InlineData(true, 60, false)]
+    [InlineData(false, 0, false)]
+    public void Only_a_fresh_automatic_reading_may_wait(bool isAutomatic, int ageS, bool mayWait)
+    {
+        FakeTimeProvider wall = new(DateTimeOffset.Parse("2026-11-23T12:00:00Z", null));
+        LedgerClient desk = Desk(Founded(), wall, out ChannelReader<OwnInput> submitted);
+        desk.SharesBlocks = true;
+        SessionId session = new(new LegId(new TripId(Digest.Zero), 1), 1);
+        Timestamp at = desk.Now().Plus(TimeSpan.FromSeconds(-ageS));
+        ReportMeter body = new(new MeterReading(session, 1, at, 0), new byte[64]);
+        CancellationToken stop = TestContext.Current.CancellationToken;
+
+        _ = isAutomatic
+            ? HandlerLedger.Of(desk).Submit(body, stop)
+            : (Task)desk.SubmitAsync(body, stop);
+
+        LoopInputs inputs = new(submitted, new IncomingQueues(), desk.Sign);
+        Assert.True(inputs.TryTake(out ReplicatorInput? input));
+        Assert.Equal(mayWait, Assert.IsType<ReplicatorInput.Submitted>(input).MayWait);
+    }
+
     [Fact]
     public async Task One_too_many_is_busy_and_takes_no_number()
     {

@@ -13,16 +13,25 @@ internal static class ClusterCensor
     /// <summary>The message without the censored company's transactions; null: nothing.</summary>
     public static byte[]? LeftOf(byte[] bytes, ClusterPlan plan, FaultTable met)
     {
-        if (PeerMessage.Codec.Decode(bytes) is not PeerMessage.Gossip gossip)
+        PeerMessage message = PeerMessage.Codec.Decode(bytes);
+        ImmutableArray<byte[]> all = message switch
+        {
+            PeerMessage.Gossip gossip => gossip.Transactions,
+            PeerMessage.RoutineGossip routine => routine.Transactions,
+            _ => [],
+        };
+        if (all.IsEmpty)
         {
             return bytes;
         }
 
         CompanyId censored = ClusterCompanies.Company(plan.Censored);
-        ImmutableArray<byte[]> left = [.. gossip.Transactions.Where(each =>
+        ImmutableArray<byte[]> left = [.. all.Where(each =>
             !SignedTransaction.TryDecode(each, out SignedTransaction? one, out _)
             || one!.Content.Company != censored)];
-        met.Met(ClusterFaults.Censored, gossip.Transactions.Length - left.Length);
-        return left.IsEmpty ? null : PeerMessage.Codec.Encode(new PeerMessage.Gossip(left));
+        met.Met(ClusterFaults.Censored, all.Length - left.Length);
+        return left.IsEmpty ? null : PeerMessage.Codec.Encode(message is PeerMessage.Gossip
+            ? new PeerMessage.Gossip(left)
+            : new PeerMessage.RoutineGossip(left));
     }
 }

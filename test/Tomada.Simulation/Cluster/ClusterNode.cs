@@ -172,7 +172,7 @@ internal sealed class ClusterNode
     }
 
     public void Submit(SignedTransaction transaction) =>
-        Step(new ReplicatorInput.Submitted(transaction));
+        Step(new ReplicatorInput.Submitted(transaction) { MayWait = true });
 
     /// <summary>Lets the desks do what they owe.</summary>
     public void Work()

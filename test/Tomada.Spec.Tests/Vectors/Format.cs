@@ -299,6 +299,7 @@ internal static class Format
         Of("PeerMessage", PeerMessage.Codec),
         Of("Voting", PeerMessage.Voting.Codec),
         Of("Gossip", PeerMessage.Gossip.Codec),
+        Of("RoutineGossip", PeerMessage.RoutineGossip.Codec),
         Of("Failing", PeerMessage.Failing.Codec),
         Of("BlockRequest", PeerMessage.BlockRequest.Codec),
         Of("BlockAnswer", PeerMessage.BlockAnswer.Codec),

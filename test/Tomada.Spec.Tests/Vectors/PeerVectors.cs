@@ -46,6 +46,7 @@ internal static class PeerVectors
                 Sample.Network, Outlook(), Signer.Identity(Sample.A).Sign)),
             new PeerMessage.OutlookAsked([new EvseId(Sample.A, "plaza-1")]),
             new PeerMessage.Failing(2, [Sample.TripTransaction.Bytes.ToArray()]),
+            new PeerMessage.RoutineGossip([Sample.TripTransaction.Bytes.ToArray()]),
         ];
         foreach (PeerMessage each in messages)
         {

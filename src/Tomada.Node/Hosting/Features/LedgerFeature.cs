@@ -37,6 +37,9 @@ internal sealed class LedgerFeature(
             look: settings.Look.InNetworkOf(age, clock), warm: settings.Warm);
         LedgerClient client = loop.Desk;
         client.ExpectFollowers(BlockFollowers);
+
+        // Any other clock may stand still, and the wait would then never end.
+        client.SharesBlocks = clock == TimeProvider.System;
         client.RestrictedAt = RestrictionRecord.Read(store);
         peers.EnterNetwork(genesis.NetworkId, () => client.State, client.RestrictedAt);
         return Task.FromResult(loop);
