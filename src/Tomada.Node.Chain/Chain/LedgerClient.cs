@@ -167,28 +167,34 @@ public sealed class LedgerClient
     /// <param name="body">The transaction's content.</param>
     /// <param name="stop">Stops waiting; the transaction may still be decided.</param>
     public Task<TransactionResult> SubmitAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Patience, mayWait: false, stop);
+        SubmitAsync(body, Patience, mayWait: false, null, stop);
+
+    /// <summary>The same, and passes the transaction's ID before it is queued.</summary>
+    internal Task<TransactionResult> SubmitAsync(
+        Body body, Action<TransactionId> beforeQueued, CancellationToken stop) =>
+        SubmitAsync(body, Patience, mayWait: false, beforeQueued, stop);
 
     /// <summary>
     /// Submits a transaction that the node makes by itself. Nobody waits for a routine one, so it
     /// may wait to share a block.
     /// </summary>
     internal Task<TransactionResult> SubmitAutomaticAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Patience, MayWait(body), stop);
+        SubmitAsync(body, Patience, MayWait(body), null, stop);
 
     /// <summary>
     /// Submits without a timeout, for callers that must not report failure while success is
     /// possible.
     /// </summary>
     public Task<TransactionResult> SubmitUntilCertainAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Timeout.InfiniteTimeSpan, mayWait: false, stop);
+        SubmitAsync(body, Timeout.InfiniteTimeSpan, mayWait: false, null, stop);
 
     // A session's readings are submitted one after another, so a backlog of them must not wait.
     private bool MayWait(Body body) => SharesBlocks && RoutineTransactions.Includes(body)
         && !(body is ReportMeter meter && Now().Since(meter.Reading.At) > LateReading);
 
     private async Task<TransactionResult> SubmitAsync(
-        Body body, TimeSpan patience, bool mayWait, CancellationToken stop)
+        Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,
+        CancellationToken stop)
     {
         if (WhyPaused() is { } why)
         {
@@ -207,6 +213,7 @@ public sealed class LedgerClient
         TaskCompletionSource<TransactionResult> end =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         UnsignedTransaction transaction = Make(body);
+        beforeQueued?.Invoke(transaction.Id);
         _waiting[transaction.Id] = end;
         Interlocked.Increment(ref _waitingCount);
         long begun = _wall.GetTimestamp();

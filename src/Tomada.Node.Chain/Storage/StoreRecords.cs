@@ -36,6 +36,9 @@ public sealed record StoreBatch
     /// <summary>Statements whose effect a power cut may undo, so they need no sync.</summary>
     public Action<SqliteConnection>? Expendable { get; init; }
 
+    /// <summary>The encoded <see cref="RequestNotes"/> of a record of the vote log.</summary>
+    internal byte[] Notes { get; init; } = [];
+
     public bool IsEmpty => !HasLoggedRows && Also is null && Expendable is null && Meta.IsEmpty;
 
     /// <summary>Whether it changes votes, blocks or pending transactions.</summary>

@@ -26,7 +26,11 @@ internal sealed class VoteLog : IDisposable
         _path = Path.Combine(dataDirectory, VoteLogFile.Name);
         (_database, _chain) = (database, chain);
         _encoder = new BinaryWriter(_record);
+        Notes = new RequestNotes(database);
     }
+
+    /// <summary>They go into the next record, or into the database when the log closes.</summary>
+    public RequestNotes Notes { get; }
 
     /// <summary>The size of the file. Tests choose a small one before the first append.</summary>
     public int FileBytes { get; set; } = VoteLogLimits.FileBytes;
@@ -38,6 +42,11 @@ internal sealed class VoteLog : IDisposable
     /// <exception cref="StoreFailedException">The disk failed, and the node must stop.</exception>
     public bool TryAppend(StoreBatch batch)
     {
+        if (batch.HasLoggedRows && Notes.TakeNew() is { Length: > 0 } notes)
+        {
+            batch = batch with { Notes = notes };
+        }
+
         long size = VoteLogRecord.SizeOf(batch);
         if (batch.Also is not null || !batch.Meta.IsEmpty || size > VoteLogLimits.RecordBytesMax)
         {
@@ -88,6 +97,7 @@ internal sealed class VoteLog : IDisposable
                 new VoteLogMark(_file!.Stamp, 0, _chain.TipHeight).Write(db);
             }
 
+            RequestNotes.Write(db, Notes.List());
             work?.Invoke(db);
             return true;
         },

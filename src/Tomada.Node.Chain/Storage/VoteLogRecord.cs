@@ -25,7 +25,7 @@ internal static class VoteLogRecord
             size += Digest.Size + Count + pending.Bytes.Length;
         }
 
-        return size;
+        return size + batch.Notes.Length;
     }
 
     public static void Write(BinaryWriter to, StoreBatch batch)
@@ -61,6 +61,9 @@ internal static class VoteLogRecord
         {
             WriteId(to, id);
         }
+
+        // They fill the rest of the record, which earlier releases do not read.
+        to.Write(batch.Notes);
     }
 
     /// <summary>Decodes a record with valid checksums. Its blocks list no transactions.</summary>
@@ -76,6 +79,7 @@ internal static class VoteLogRecord
                 from.ReadInt64(), from.ReadInt64(), Bytes(), Bytes(), []))],
             PendingAdded = [.. Many(() => new PendingTransaction(Id(), Bytes()))],
             PendingRemoved = [.. Many(Id)],
+            Notes = record[(int)from.BaseStream.Position..],
         };
 
         byte[] Bytes() => from.ReadBytes(from.ReadInt32());

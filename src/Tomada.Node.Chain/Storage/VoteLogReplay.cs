@@ -77,8 +77,14 @@ internal static class VoteLogReplay
         long tip = chain.TipHeight + missing.Length;
         long expected = logged is [.., var newest] ? newest.Height : mark.Height;
         problem ??= tip == expected ? null : $"ends at block {expected}, but node.db at {tip}";
+        string[] notes =
+        [
+            .. RequestNotes.Read(file)
+                .Union(batches.SelectMany(each => RequestNotes.Decode(each.Notes))),
+        ];
         file.Write(db =>
         {
+            RequestNotes.Write(db, notes);
             LoggedRows rows = new(db);
             batches.ForEach(rows.Apply);
             rows.Write(db);

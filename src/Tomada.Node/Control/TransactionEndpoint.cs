@@ -17,7 +17,8 @@ internal sealed class TransactionEndpoint(LedgerClient ledger)
         new("/transactions", "submitTransaction",
             StaffRole.Operate | StaffRole.Money | StaffRole.Govern,
             "Sign and submit a transaction, and wait for its result. The role depends on `kind`.",
-            s_noAuditors),
+            s_noAuditors)
+        { OnlySubmits = true },
         (Body body, HttpContext context) =>
         {
             StaffGuard.SetLogSubject(context, body.Kind);

@@ -54,6 +54,30 @@ public sealed class VoteLogTests : IDisposable
         }
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_kill_keeps_the_notes_that_preceded_a_transaction(bool bypassesLog)
+    {
+        _store.VoteLog.Notes.Add("released");
+        _store.VoteLog.Notes.Add("older");
+        _store.Append(Vote(1, 0));
+        _store.VoteLog.Notes.Release(["released"]);
+        _store.VoteLog.Close();
+        _store.VoteLog.Notes.Add("newer");
+
+        _store.Append(new StoreBatch
+        {
+            PendingAdded = [Pending(1)],
+            Meta = bypassesLog ? [new MetaRecord("other", [1])] : [],
+        });
+
+        CopyDatabase();
+        CopyLog();
+        using NodeStore replayed = Open(_copy);
+        Assert.Equal(["newer", "older"], replayed.VoteLog.Notes.List().Order());
+    }
+
     [Fact]
     public void A_vote_does_not_write_to_the_database()
     {

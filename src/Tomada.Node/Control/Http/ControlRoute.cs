@@ -10,7 +10,14 @@ namespace Tomada.Node.Control.Http;
 /// <param name="Parameters">Its path and query parameters.</param>
 internal sealed record ControlRoute(
     string Path, string Name, StaffRole Roles, string Summary,
-    params ControlParameter[] Parameters);
+    params ControlParameter[] Parameters)
+{
+    /// <summary>
+    /// Whether it changes nothing except by one transaction. Its audit entry then shares that
+    /// transaction's sync.
+    /// </summary>
+    public bool OnlySubmits { get; init; }
+}
 
 /// <summary>The body types of a route, taken from its handler's signature.</summary>
 /// <param name="Request">The type of the request body; null if there is none,

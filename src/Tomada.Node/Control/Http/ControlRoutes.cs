@@ -85,9 +85,10 @@ internal sealed class ControlRoutes(
             {
                 LedgerClient ledger = Resolve<LedgerClient>();
                 Body body = await create(await ReadAsync<TRequest>(context), context);
-                StaffGuard.SetLogSubject(context, body.Kind);
-                TransactionResult result = await ledger.SubmitAsync(body, context.RequestAborted);
-                StaffGuard.SetLogSubject(context, $"{body.Kind} {result.Id}", isLast: true);
+                StaffGuard.SetLogSubject(context, body.Kind, isLast: true);
+                TransactionResult result = await ledger.SubmitAsync(
+                    body, id => StaffGuard.LogTransaction(context, $"{body.Kind} {id}"),
+                    context.RequestAborted);
                 context.Response.StatusCode =
                     result.IsApplied ? StatusCodes.Status200OK : StatusCodes.Status409Conflict;
                 await WriteAsync(context, new SubmitAnswer(

@@ -29,6 +29,10 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
     public static void SetLogSubject(HttpContext context, string subject, bool isLast = false) =>
         context.Features.Get<AuditLog.Entry>()?.SetSubject(subject, isLast);
 
+    /// <summary>Names a request's transaction. Call it before the transaction is queued.</summary>
+    public static void LogTransaction(HttpContext context, string subject) =>
+        context.Features.Get<AuditLog.Entry>()?.SetTransaction(subject);
+
     /// <summary>Removes the subject of this request from every entry of the audit log.</summary>
     public static Task EraseLogSubjectAsync(HttpContext context) =>
         context.Features.Get<AuditLog.Entry>()!.EraseSubjectAsync();
@@ -146,7 +150,7 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
             Throttle($"{caller.Actor} {route.Name}", "such requests");
         }
 
-        AuditLog.Entry entry = await staff.Audit.BeginAsync(context, caller, route.Name);
+        AuditLog.Entry entry = await staff.Audit.BeginAsync(context, caller, route);
         context.Features.Set(entry);
         // The result is stored before the client can see it.
         context.Response.OnStarting(() => entry.FinishAsync(context.Response.StatusCode));

@@ -62,6 +62,15 @@ public static class StaffLimits
     /// <summary>Entries of the audit log. At the limit, the oldest are deleted early.</summary>
     public const int AuditEntriesMax = 5_000_000;
 
+    /// <summary>
+    /// Audit entries of transactions that share one sync of staff.db. Until then, the vote log or
+    /// node.db keeps a copy.
+    /// </summary>
+    public const int AuditEntriesPerSync = 256;
+
+    /// <summary>Such copies. At the limit, each further entry is synced by itself.</summary>
+    public const int AuditNotesMax = 4_096;
+
     /// <summary>Entries in one page of the audit log.</summary>
     public const int AuditPageMax = 200;
 

@@ -2,6 +2,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
@@ -16,6 +17,7 @@ internal sealed class LedgerFeature(
     NodeMetrics metrics,
     PeerNetwork peers,
     Genesis genesis,
+    StaffServices staff,
     TimeProvider clock,
     ILogger<ReplicationLoop> logger) : NodeFeature<ReplicationLoop>
 {
@@ -29,8 +31,9 @@ internal sealed class LedgerFeature(
         .AddRoutes<TransactionEndpoint>(TransactionEndpoint.Map)
         .AddRoutes<LedgerClient>(RulesEndpoint.Map);
 
-    public override Task<ReplicationLoop> StartAsync(CancellationToken cancellationToken)
+    public override async Task<ReplicationLoop> StartAsync(CancellationToken cancellationToken)
     {
+        await staff.Audit.UseNotesAsync(store.VoteLog.Notes);
         TimeSpan age = clock.GetUtcNow() - genesis.Draft.Time.ToDateTimeOffset();
         ReplicationLoop loop = ReplicationLoop.Open(
             genesis, settings.Config.Company, keys, store, peers, clock, logger, metrics,
@@ -42,6 +45,6 @@ internal sealed class LedgerFeature(
         client.SharesBlocks = clock == TimeProvider.System;
         client.RestrictedAt = RestrictionRecord.Read(store);
         peers.EnterNetwork(genesis.NetworkId, () => client.State, client.RestrictedAt);
-        return Task.FromResult(loop);
+        return loop;
     }
 }
