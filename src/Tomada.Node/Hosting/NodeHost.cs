@@ -102,6 +102,8 @@ public static class NodeHost
         }
     }
 
+    internal static bool IsMachineClock(TimeProvider clock) => clock == TimeProvider.System;
+
     /// <summary>Opens the node's database with the tables of all features.</summary>
     internal static NodeStore OpenStore(string dataDirectory) =>
         NodeStore.Open(dataDirectory, Extensions);

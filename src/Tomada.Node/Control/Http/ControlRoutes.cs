@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Mime;
+using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.Api.Control;
 using Tomada.Ledger;
@@ -91,7 +92,7 @@ internal sealed class ControlRoutes(
                     context.RequestAborted);
                 context.Response.StatusCode =
                     result.IsApplied ? StatusCodes.Status200OK : StatusCodes.Status409Conflict;
-                await WriteAsync(context, new SubmitAnswer(
+                await WriteSmallAsync(context, new SubmitAnswer(
                     result.Id.ToString(), result.End.ToString(), result.Outcome?.Code.ToString(),
                     result.Height, result.Index, result.Explain(),
                     RejectionText.Of(result, RequestLanguage.IsPortuguese(context))));
@@ -147,6 +148,15 @@ internal sealed class ControlRoutes(
 
     private static Task WriteAsync<T>(HttpContext context, T response) =>
         context.Response.WriteAsJsonAsync(response, TypeInfoOf<T>());
+
+    /// <summary>With its length, a response needs one packet. Chunks need a second one.</summary>
+    private static ValueTask WriteSmallAsync<T>(HttpContext context, T response)
+    {
+        byte[] bytes = JsonSerializer.SerializeToUtf8Bytes(response, TypeInfoOf<T>());
+        context.Response.ContentType = Json + "; charset=utf-8";
+        context.Response.ContentLength = bytes.Length;
+        return context.Response.Body.WriteAsync(bytes);
+    }
 
     private static JsonTypeInfo<T> TypeInfoOf<T>() =>
         (JsonTypeInfo<T>)ControlJson.Default.GetTypeInfo(typeof(T))!;

@@ -166,8 +166,11 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         public void SetSubject(string subject, bool isLast = false)
         {
             // A subject can quote a request, which must not forge lines in a log or a terminal.
-            string text = string.Concat(subject.EnumerateRunes().Take(StaffLimits.SubjectLengthMax)
-                .Select(each => Rune.IsControl(each) ? " " : each.ToString()));
+            bool isPlain = subject.Length <= StaffLimits.SubjectLengthMax
+                && !subject.AsSpan().ContainsAnyExceptInRange(' ', '~');
+            string text = isPlain ? subject : string.Concat(
+                subject.EnumerateRunes().Take(StaffLimits.SubjectLengthMax)
+                    .Select(each => Rune.IsControl(each) ? " " : each.ToString()));
             bool isNew = text != Subject;
             Subject = text;
             if (isNew && !isLast && draft is null)

@@ -42,7 +42,7 @@ internal sealed class LedgerFeature(
         client.ExpectFollowers(BlockFollowers);
 
         // Any other clock may stand still, and the wait would then never end.
-        client.SharesBlocks = clock == TimeProvider.System;
+        client.SharesBlocks = NodeHost.IsMachineClock(clock);
         client.RestrictedAt = RestrictionRecord.Read(store);
         peers.EnterNetwork(genesis.NetworkId, () => client.State, client.RestrictedAt);
         return loop;
