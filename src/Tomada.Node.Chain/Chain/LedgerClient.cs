@@ -38,6 +38,9 @@ public sealed class LedgerClient
     /// </summary>
     public static readonly TimeSpan Patience = Validity + TimeSpan.FromSeconds(5);
 
+    /// <summary>The age from which a meter reading no longer waits to share a block.</summary>
+    internal static readonly TimeSpan LateReading = TimeSpan.FromSeconds(3);
+
     internal const int Lane = 0;
 
     private const string UndecidedText =
@@ -130,6 +133,9 @@ public sealed class LedgerClient
     internal Func<int, CancellationToken, Task<BatchContent?>> GetBatchAsync { get; set; } =
         (_, _) => Task.FromResult<BatchContent?>(null);
 
+    /// <summary>Whether the node's routine transactions may wait to share a block.</summary>
+    internal bool SharesBlocks { get; set; }
+
     /// <summary>Whether a caller waits for the result of a transaction.</summary>
     internal bool IsAwaited => Volatile.Read(ref _waitingCount) > 0;
 
@@ -169,25 +175,50 @@ public sealed class LedgerClient
     /// <param name="body">The transaction's content.</param>
     /// <param name="stop">Stops waiting; the transaction may still be decided.</param>
     public Task<TransactionResult> SubmitAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Patience, stop);
+        SubmitAsync(body, Patience, mayWait: false, null, stop);
+
+    /// <summary>The same, and passes the transaction's ID before it is queued.</summary>
+    internal Task<TransactionResult> SubmitAsync(
+        Body body, Action<TransactionId> beforeQueued, CancellationToken stop) =>
+        SubmitAsync(body, Patience, mayWait: false, beforeQueued, stop);
+
+    /// <summary>
+    /// Submits a transaction that the node makes by itself. Nobody waits for a routine one, so it
+    /// may wait to share a block.
+    /// </summary>
+    internal Task<TransactionResult> SubmitAutomaticAsync(Body body, CancellationToken stop) =>
+        SubmitAsync(body, Patience, MayWait(body), null, stop);
 
     /// <summary>
     /// Submits without a timeout, for callers that must not report failure while success is
     /// possible.
     /// </summary>
     public Task<TransactionResult> SubmitUntilCertainAsync(Body body, CancellationToken stop) =>
-        SubmitAsync(body, Timeout.InfiniteTimeSpan, stop);
+        SubmitAsync(body, Timeout.InfiniteTimeSpan, mayWait: false, null, stop);
+
+    // A session's readings are submitted one after another, so a backlog of them must not wait.
+    private bool MayWait(Body body) => SharesBlocks && RoutineTransactions.Includes(body)
+        && !(body is ReportMeter meter && Now().Since(meter.Reading.At) > LateReading);
 
     private Task<TransactionResult> SubmitAsync(
-        Body body, TimeSpan patience, CancellationToken stop) =>
-        Ledger.Archive.NamedBy(body) is { } id && State.Edition.ArchivesRecords
-            ? new RestoringSubmission(
-                () => State, batch => GetBatchAsync(batch, stop),
-                each => SubmitOneAsync(each, patience, stop)).SubmitAsync(body, id)
-            : SubmitOneAsync(body, patience, stop);
+        Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,
+        CancellationToken stop)
+    {
+        if (Ledger.Archive.NamedBy(body) is not { } id || !State.Edition.ArchivesRecords)
+        {
+            return SubmitOneAsync(body, patience, mayWait, beforeQueued, stop);
+        }
+
+        RestoringSubmission submission = new(
+            () => State, batch => GetBatchAsync(batch, stop),
+            restore => SubmitOneAsync(restore, Patience, mayWait: false, null, stop));
+        return submission.SubmitAsync(
+            id, () => SubmitOneAsync(body, patience, mayWait, beforeQueued, stop));
+    }
 
     private async Task<TransactionResult> SubmitOneAsync(
-        Body body, TimeSpan patience, CancellationToken stop)
+        Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,
+        CancellationToken stop)
     {
         if (WhyPaused() is { } why)
         {
@@ -206,12 +237,13 @@ public sealed class LedgerClient
         TaskCompletionSource<TransactionResult> end =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
         UnsignedTransaction transaction = Make(body);
+        beforeQueued?.Invoke(transaction.Id);
         _waiting[transaction.Id] = end;
         Interlocked.Increment(ref _waitingCount);
         long begun = _wall.GetTimestamp();
         try
         {
-            await _inputs.WriteAsync(new OwnInput.Unsigned(transaction), stop);
+            await _inputs.WriteAsync(new OwnInput.Unsigned(transaction, mayWait), stop);
             TransactionResult result = await end.Task.WaitAsync(patience, _wall, stop);
             if (result.End is TransactionEnd.Decided or TransactionEnd.Expired)
             {

@@ -10,15 +10,16 @@ namespace Tomada.Node.Chain;
 /// </summary>
 /// <param name="state">Returns the newest state.</param>
 /// <param name="getBatch">Returns a batch, or null if it is not available.</param>
-/// <param name="submit">Submits one transaction and waits for its end.</param>
+/// <param name="restore">Submits a restore and waits for its end.</param>
 internal sealed class RestoringSubmission(
     Func<LedgerState> state, Func<int, Task<BatchContent?>> getBatch,
-    Func<Body, Task<TransactionResult>> submit)
+    Func<RestoreRecord, Task<TransactionResult>> restore)
 {
     /// <summary>The block of a transaction can archive its record just before it runs.</summary>
     private const int TriesMax = 3;
 
-    public async Task<TransactionResult> SubmitAsync(Body body, TripId id)
+    public async Task<TransactionResult> SubmitAsync(
+        TripId id, Func<Task<TransactionResult>> submit)
     {
         for (int tries = 1; ; tries++)
         {
@@ -27,7 +28,7 @@ internal sealed class RestoringSubmission(
                 return failure;
             }
 
-            TransactionResult result = await submit(body);
+            TransactionResult result = await submit();
             if (tries == TriesMax || result.Outcome?.Reason?.Code != ReasonCode.RecordArchived)
             {
                 return result;
@@ -41,7 +42,7 @@ internal sealed class RestoringSubmission(
         foreach (ArchivePlace place in Archive.Find(state(), id))
         {
             string? why = await getBatch(place.Batch) is { } batch
-                ? (await submit(batch.Prove(place.Position))).Explain()
+                ? (await restore(batch.Prove(place.Position))).Explain()
                 : $"neither this node nor a reachable member has archive batch {place.Batch}";
 
             // Another member may have restored it, or it may have expired.
