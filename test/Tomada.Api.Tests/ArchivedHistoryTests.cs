@@ -99,15 +99,18 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
         _billing.Close();
         _billing.Pass(TimeSpan.FromDays(40));
         AppliedBlock missed = World.Blocks.Single(each => each.Retired.Batch is not null);
+        HistoryIndex index = Open(World.Blocks.Except([missed])).History;
 
-        Assert.Equal(1, Open(World.Blocks).History.From(HistoryPart.Retired));
-        Assert.True(
-            Open(World.Blocks.Except([missed])).History.From(HistoryPart.Retired)
-                > World.Blocks.Single(each => !each.Retired.ExpiredBatches.IsEmpty).Seal.Height);
+        Assert.Empty(Open(World.Blocks).History.LostRecords(World.State));
+        Assert.Equal(
+            [missed.Seal.Height, World.State.Height],
+            index.LostRecords(World.State).Select(each => each.To));
+        index.Fill(new MissingBlocks(missed.Seal.Height, missed.Seal.Height), [missed.Retired]);
+        Assert.Empty(index.LostRecords(World.State));
     }
 
     [Fact]
-    public void An_archived_cdr_overlaps_until_it_is_revoked()
+    public void An_archived_or_restored_cdr_overlaps_until_it_is_revoked()
     {
         ReportCharge report = _billing.Bill(A, B);
         _billing.Pass(TimeSpan.FromMinutes(1));
@@ -116,6 +119,8 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
         Assert.Equal(report.Session, Assert.Single(Find(Evse(B), time)).Session);
         Assert.Empty(Find(Evse(B, 2), time));
         Assert.Empty(Find(Evse(B), new(time.Until, World.State.Time)));
+        _billing.Apply(B, new CreditCdr(report.Session, AdHocBilling.Brl(100)));
+        Assert.Single(Find(Evse(B), time));
         _billing.Apply(B, new RevokeCharge(report.Session));
         _billing.Pass(TimeSpan.FromHours(1));
         Assert.Empty(World.State.Cdrs);

@@ -142,8 +142,10 @@ public sealed class OwnTripsTests : IAsyncLifetime
         Assert.Equal(51, desk.Looks);
     }
 
-    [Fact]
-    public void What_a_station_says_of_a_trip_that_left_is_not_brought_to_the_ledger()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void What_a_station_says_of_a_trip_that_left_is_not_brought_to_the_ledger(bool archives)
     {
         using Node.Keys.Ed25519Key station = new(Digest.Of([10]).ToArray());
         EvseId evse = EvseId.Parse("br-aaa/dc-2");
@@ -164,7 +166,14 @@ public sealed class OwnTripsTests : IAsyncLifetime
         waiting.Start([said]);
         Assert.Equal(1, waiting.Count);
 
-        LetGo();
+        if (archives)
+        {
+            Archive(trip);
+        }
+        else
+        {
+            LetGo();
+        }
 
         waiting.Work(Stop);
         ChargingHandler next = new(_ledger.Desk, Submitter(submitted), null!, TimeProvider.System);
@@ -173,6 +182,15 @@ public sealed class OwnTripsTests : IAsyncLifetime
         next.Work(Stop);
         Assert.Equal((0, 0), (waiting.Count, next.Count));
         Assert.Empty(submitted);
+    }
+
+    private void Archive(TripId trip)
+    {
+        _ledger.Submit(new CancelTrip(trip));
+        _ledger.Submit(new SetRules(Rules.Default with { Version = 2, ArchiveThreshold = 0 }));
+        _ledger.Pass(TimeSpan.FromHours(2));
+        _ledger.Submit(new ClosePeriod(1));
+        Assert.Single(Ledger.Archive.Find(_ledger.State, trip));
     }
 
     private string EndOf(OwnTrips own, KeptReservation kept)

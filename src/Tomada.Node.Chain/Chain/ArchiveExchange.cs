@@ -42,6 +42,7 @@ internal sealed partial class ArchiveExchange(
     private static readonly TimeSpan s_callTimeout = TimeSpan.FromSeconds(10);
 
     private CompanyId? _lastSource;
+    private int _failed;
 
     public void Serve() => calls.Handle(BatchRequest.Call, (_, request, ct) => Task.Run(
         () =>
@@ -66,23 +67,33 @@ internal sealed partial class ArchiveExchange(
     })
     { Retry = new Backoff(HistoryLimits.FillPeriod, HistoryLimits.SayPeriod) };
 
-    /// <summary>Fetches the missing batches. Each gap ends at the first that no peer has.</summary>
+    /// <summary>Fetches missing batches until one fails. The next call continues after it.
+    /// </summary>
     public async Task FillAsync(CancellationToken ct)
     {
-        foreach (MissingBlocks gap in ledger.Archive.ListMissing(ledger.State()))
+        List<MissingBlocks> gaps = ledger.Archive.ListMissing(ledger.State());
+        _failed = gaps is [.., var last] && _failed < last.To ? _failed : 0;
+        foreach (int batch in gaps
+            .SelectMany(gap => Enumerable.Range((int)gap.From, (int)gap.Count))
+            .Where(batch => batch > _failed && index.Failure is null))
         {
-            for (long batch = gap.From; batch <= gap.To && index.Failure is null; batch++)
+            long began = ledger.Wall.GetTimestamp();
+            foreach (int wanted in TakeWanted())
             {
-                long began = ledger.Wall.GetTimestamp();
-                if (await GetAsync((int)batch, ct) is null)
-                {
-                    break;
-                }
-
-                // Votes are synced to the same disk.
-                await Task.Delay(ledger.Wall.GetElapsedTime(began), ledger.Wall, ct);
+                await GetAsync(wanted, ct);
             }
+
+            if (await GetAsync(batch, ct) is null)
+            {
+                _failed = batch;
+                return;
+            }
+
+            // Votes are synced to the same disk.
+            await Task.Delay(ledger.Wall.GetElapsedTime(began), ledger.Wall, ct);
         }
+
+        _failed = 0;
     }
 
     /// <summary>Returns a batch from this node or a peer; null if it has expired or none has it.
@@ -112,6 +123,17 @@ internal sealed partial class ArchiveExchange(
         }
 
         return null;
+    }
+
+    private HashSet<int> TakeWanted()
+    {
+        HashSet<int> wanted = [];
+        while (index.WantedBatches.Reader.TryRead(out int batch))
+        {
+            wanted.Add(batch);
+        }
+
+        return wanted;
     }
 
     private async Task<BatchContent?> FetchAsync(

@@ -77,7 +77,7 @@ internal sealed partial class OldBlocks(
         SortedSet<long> spared =
         [
             .. store.States.PeriodEnds,
-            .. store.History.Holes(HistoryPart.Retired, store.Chain.KeptHeight).Select(x => x.To),
+            .. store.History.LostRecords(desk.State).Select(x => x.To),
         ];
         long above = 0;
         long began = wall.GetTimestamp();
@@ -133,7 +133,7 @@ internal sealed partial class OldBlocks(
             .Where(part => part != HistoryPart.Retired || kept == 1)
 
             // The charge table is filled from records and the archive from peers, not from blocks.
-            .Where(part => part is not (HistoryPart.Charges or HistoryPart.Batches))
+            .Where(part => part < HistoryPart.Charges)
             .All(part => store.History.Hole(part, height, kept) is null);
     }
 

@@ -93,7 +93,7 @@ public static class HandlerLimits
 
     /// <summary>
     /// How long a session's messages are kept for a trip that this node has not seen, in ledger
-    /// time. A finished trip stays in the state much longer.
+    /// time. A finished trip stays in the state or the archive much longer.
     /// </summary>
     public static TimeSpan TripAwaited { get; } = TimeSpan.FromDays(1);
 

@@ -24,6 +24,7 @@ public sealed class ArchiveReader(HistoryIndex? index)
         {
             if (Read(place.Batch, db => ArchiveRows.Read(db, place)) is not { } record)
             {
+                index?.WantedBatches.Writer.TryWrite(place.Batch);
                 return null;
             }
 
@@ -42,11 +43,23 @@ public sealed class ArchiveReader(HistoryIndex? index)
     public (LedgerState View, ArchivedRecord[] Records) FindAt(
         LedgerState state, EvseId evse, TimeWindow time)
     {
-        var found = state.Of(Tables.Archive).IsEmpty
-            ? null
-            : Read(Archive.NewestBatch(state), db => ArchiveRows.ReadAt(db, evse, time));
-        return Include(state, found ?? []);
+        if (state.Of(Tables.Archive).IsEmpty
+            || Read(Archive.NewestBatch(state), db => ArchiveRows.ReadAt(db, evse, time))
+                is not [_, ..] found)
+        {
+            return (state, []);
+        }
+
+        // A restored record is listed too, because no effect tells its readers that it is back.
+        LedgerState view = Archive.View(state, found);
+        return (view, [
+            .. found.Select(each => each.Record.Id).Distinct()
+                .Select(id => ArchivedRecord.Of(view, id)).OfType<ArchivedRecord>()]);
     }
+
+    /// <summary>Returns whether batches are missing, so that <see cref="FindAt"/> can miss records.
+    /// </summary>
+    public bool HasGaps(LedgerState state) => ListMissing(state).Count > 0;
 
     /// <summary>Returns a batch, or null if this node lacks it.</summary>
     public BatchContent? ReadBatch(int batch) =>
@@ -89,16 +102,6 @@ public sealed class ArchiveReader(HistoryIndex? index)
     private static bool IsCurrent(LedgerState state, ArchivePlace place) =>
         state.Of(Tables.Archive).GetValueOrDefault(place.Batch)?.Restored.Contains(place.Position)
             == false;
-
-    private static (LedgerState, ArchivedRecord[]) Include(
-        LedgerState state, List<(ArchivePlace Place, ArchivedRecord Record)> found)
-    {
-        found.RemoveAll(each => !IsCurrent(state, each.Place));
-        LedgerState view = found.Count == 0 ? state : Archive.View(state, found);
-        return (
-            view,
-            [.. found.Select(x => ArchivedRecord.Of(view, x.Record.Id)).OfType<ArchivedRecord>()]);
-    }
 
     private T? Read<T>(int batch, Func<SqliteConnection, T?> query)
         where T : class

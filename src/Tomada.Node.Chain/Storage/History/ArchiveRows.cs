@@ -55,6 +55,32 @@ internal static class ArchiveRows
         }
     }
 
+    /// <summary>Notes that records are lost if a block let a missing batch expire.</summary>
+    public static void NoteLost(SqliteConnection connection, AppliedBlock block)
+    {
+        if (block.Retired.ExpiredBatches.Any(batch => !Has(connection, batch)))
+        {
+            connection.Execute(
+                """
+                INSERT OR REPLACE INTO reach
+                SELECT ?1, ifnull(min(first), ?2), max(ifnull(max(last), ?2), ?2)
+                FROM reach WHERE part = ?1
+                """,
+                (int)HistoryPart.LostBatches, block.Seal.Height);
+        }
+    }
+
+    /// <summary>Lists when missing batches expired, unless a replay has recovered them all.
+    /// </summary>
+    public static List<MissingBlocks> ReadLost(SqliteConnection connection, int expired) =>
+        connection.Select(
+            """
+            SELECT first, last FROM reach WHERE part = ?1
+            AND NOT EXISTS (SELECT 1 FROM reach WHERE part = ?2 AND first = 1 AND last >= ?3)
+            """,
+            row => new MissingBlocks(row.GetInt64(0), row.GetInt64(1)),
+            (int)HistoryPart.LostBatches, (int)HistoryPart.Batches, expired);
+
     /// <summary>Returns a batch, or null if this node lacks it.</summary>
     public static BatchContent? ReadBatch(SqliteConnection connection, int batch) =>
         connection.Select(

@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Node.Sqlite;
@@ -35,6 +36,11 @@ public sealed class HistoryIndex : IDisposable
 
     /// <summary>Height up to which blocks were given to it and written.</summary>
     public long Newest => Volatile.Read(ref _newest);
+
+    /// <summary>Missing batches that a reader waits for. It asks again if its wish is dropped.
+    /// </summary>
+    internal Channel<int> WantedBatches { get; } =
+        Channel.CreateBounded<int>(HistoryLimits.WantedBatchesMax);
 
     /// <summary>A batch up to which none is still waiting to be written.</summary>
     internal int NewestBatch => Volatile.Read(ref _newestBatch);
@@ -161,6 +167,14 @@ public sealed class HistoryIndex : IDisposable
         return holes;
     }
 
+    /// <summary>Lists the heights at which records left without the index getting them.</summary>
+    internal List<MissingBlocks> LostRecords(LedgerState state) =>
+    [
+        .. Holes(HistoryPart.Retired, state.Height),
+        .. Read(db => ArchiveRows.ReadLost(
+            db, Archive.NewestBatch(state) - state.Of(Tables.Archive).Count)),
+    ];
+
     /// <summary>Adds blocks that were read again, in order and without gap.</summary>
     internal void Fill(IReadOnlyList<BlockView> blocks)
     {
@@ -271,19 +285,11 @@ public sealed class HistoryIndex : IDisposable
 
     private void WriteRetired(SqliteConnection connection, List<BlockView> blocks)
     {
-        // The records of a batch that expires while it is missing are lost, as in any other gap.
-        int[] added = [.. _gathered.Select(each => each.Retired.Batch?.Number ?? 0)];
-        if (_gathered.SelectMany(each => each.Retired.ExpiredBatches)
-            .Any(batch => !added.Contains(batch) && !ArchiveRows.Has(connection, batch)))
-        {
-            _gathered.ForEach(each => HistoryRows.Write(connection, each.Retired));
-            return;
-        }
-
         foreach (int at in Claim(connection, HistoryPart.Retired, blocks))
         {
             ReopenCharges(connection, blocks[at].Seal.Height);
             HistoryRows.Write(connection, _gathered[at].Retired);
+            ArchiveRows.NoteLost(connection, _gathered[at]);
         }
     }
 

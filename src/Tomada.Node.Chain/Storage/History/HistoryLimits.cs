@@ -53,4 +53,7 @@ public static class HistoryLimits
     /// issues no statement or invoice for that period.
     /// </summary>
     public const long PeriodLeadMs = 7L * 24 * 60 * 60 * 1_000;
+
+    /// <summary>Missing batches of the archive that are fetched ahead of the others.</summary>
+    public const int WantedBatchesMax = 256;
 }

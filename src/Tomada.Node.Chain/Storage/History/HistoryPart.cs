@@ -32,6 +32,10 @@ internal enum HistoryPart
 
     /// <summary>The batches of the archive. Its ranges are batch numbers, not heights.</summary>
     Batches = 7,
+
+    /// <summary>One range, from the first to the last block in which a missing batch expired.
+    /// </summary>
+    LostBatches = 8,
 }
 
 /// <summary>

@@ -69,7 +69,9 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
             Index.WaitUntilWritten();
         }
 
-        return Index.Holes(part, State.Height);
+        return part == HistoryPart.Retired
+            ? Index.LostRecords(State)
+            : Index.Holes(part, State.Height);
     }
 
     /// <summary>A settlement period; null when it never was.</summary>

@@ -133,7 +133,7 @@ internal sealed class ChargingHandler(
     /// <summary>Whether a message ends a session that the ledger closed without it.</summary>
     public bool IsLate(SessionBody end) =>
         end is { Event: SessionEvent.Ended, FailedAttempt: not true }
-        && ledger.State() is var state
+        && ledger.StateWith(end.Session.Leg) is var state
         && IsOver(state, end.Session, end.Evse)
         && FindBilled(state, end) != end.MeterWh;
 
@@ -145,7 +145,7 @@ internal sealed class ChargingHandler(
     /// <param name="end">A message of the session.</param>
     public SessionBody MarkIfLate(SessionBody? start, SessionBody end)
     {
-        LedgerState state = ledger.State();
+        LedgerState state = ledger.StateWith(end.Session.Leg);
         long? billed = FindBilled(state, end) ?? start?.MeterWh;
         if (!IsLate(end) || billed is not { } meterWh || meterWh >= end.MeterWh)
         {
@@ -236,7 +236,9 @@ internal sealed class ChargingHandler(
     private static bool IsOver(LedgerState state, SessionId id) =>
         state.Sessions.TryGetValue(id, out Session? known)
             ? known.State == SessionState.Completed
-            : state.FindLeg(id.Leg) is { } leg && !MayStart(state, leg, id.Attempt);
+            : state.FindLeg(id.Leg) is { } leg
+                ? !MayStart(state, leg, id.Attempt)
+                : Archive.Find(state, id.Leg.Trip).Count > 0;
 
     /// <summary>A session at another EVSE is also over once its leg can no longer move.</summary>
     private static bool IsOver(LedgerState state, SessionId id, EvseId evse) => IsOver(state, id)

@@ -70,6 +70,7 @@ internal sealed partial class ClearingHandler(
     public void Work(CancellationToken ct)
     {
         LedgerState state = ledger.State();
+        bool? hasGaps = null;
         foreach (SessionId session in _open.ToArray())
         {
             Cdr? cdr = state.Cdrs.GetValueOrDefault(session) is { } found && IsOpen(found)
@@ -79,6 +80,12 @@ internal sealed partial class ClearingHandler(
             // Deciding reads the disk, and this runs after every input.
             if (_submitted.TryGetValue(session, out var last) && ReferenceEquals(last.Cdr, cdr)
                 && (submitter.IsRunning(last.Key) || submitter.Rests(last.Key)))
+            {
+                continue;
+            }
+
+            // An overlapping CDR may be in a batch that the node is still fetching.
+            if (cdr?.State == CdrState.Acknowledged && (hasGaps ??= ledger.Archive.HasGaps(state)))
             {
                 continue;
             }

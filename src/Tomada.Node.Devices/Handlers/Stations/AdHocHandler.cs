@@ -120,7 +120,8 @@ internal sealed class AdHocHandler : ICpoStations
             LedgerState state = _ledger.State();
             foreach ((SessionId id, _) in _store.ReadSessions())
             {
-                await (state.Trips.ContainsKey(id.Leg.Trip)
+                TripId trip = id.Leg.Trip;
+                await (state.Trips.ContainsKey(trip) || Archive.Find(state, trip).Count > 0
                     ? NoteDoubtAsync(id)
                     : Task.CompletedTask);
             }

@@ -100,4 +100,10 @@ internal static class CpoLimits
 
     /// <summary>How often expired sessions and authorizations are removed.</summary>
     public static TimeSpan PruneInterval { get; } = TimeSpan.FromHours(1);
+
+    /// <summary>
+    /// How long after a start an earlier session waits for missing batches of the archive, which
+    /// may contain its CDR. After that it is held for review.
+    /// </summary>
+    public static readonly TimeSpan ArchiveWait = TimeSpan.FromHours(1);
 }

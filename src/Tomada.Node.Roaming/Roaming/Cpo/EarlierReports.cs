@@ -16,6 +16,13 @@ internal sealed class EarlierReports(HandlerLedger ledger)
     private Overlaps? _cdrs;
     private Timestamp _readAt;
 
+    /// <summary>Whether it is too early to give up on batches of the archive.</summary>
+    public bool MayWait => ledger.Now().Since(_startedAt) < CpoLimits.ArchiveWait;
+
+    /// <summary>Returns whether its CDR could be in a batch that this node lacks.</summary>
+    public bool MayMiss(CpoSession session) =>
+        session.Start <= _startedAt && ledger.Archive.HasGaps(ledger.State());
+
     /// <summary>Finds a CDR that stands and overlaps the session.</summary>
     public SessionId? Find(LedgerState state, CpoSession session)
     {

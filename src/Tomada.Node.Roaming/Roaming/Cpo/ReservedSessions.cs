@@ -107,7 +107,8 @@ internal sealed class ReservedSessions(
             : new CpoSession(id, report, CpoState.Reserved, wall.Now())
             {
                 Reservation = end.Session,
-                Home = ledger.State().Trips.GetValueOrDefault(end.Session.Leg.Trip)?.Home,
+                Home = ledger.StateWith(end.Session.Leg)
+                    .Trips.GetValueOrDefault(end.Session.Leg.Trip)?.Home,
                 Review = $"only the certain energy is billed: {end.Doubt!.Why}",
             });
     }

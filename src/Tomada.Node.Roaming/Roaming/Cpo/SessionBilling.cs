@@ -26,6 +26,12 @@ internal sealed class SessionBilling(
 {
     private readonly EarlierReports _earlier = new(ledger);
 
+    /// <summary>Returns whether the session's next step needs a batch that is being fetched.
+    /// </summary>
+    public bool AwaitsArchive(CpoSession session) => ledger.Lacks(session.LedgerId)
+        || (BillingPolicy.NextTask(session) == SessionTask.End
+            && _earlier.MayWait && _earlier.MayMiss(session));
+
     /// <summary>Returns the state that a session enters with its final report.</summary>
     public CpoSession End(CpoSession session)
     {
@@ -39,6 +45,15 @@ internal sealed class SessionBilling(
             };
         CpoSession ended =
             EndPolicy.Decide(state, ledger.Self, session, checks, ledger.Now());
+        if (ended is { State: CpoState.Reporting, Cdr: null } && _earlier.MayMiss(session))
+        {
+            ended = ended with
+            {
+                State = CpoState.Held,
+                Review = "this node lacks part of the archive, so it may be billed already",
+            };
+        }
+
         if (ended.State != CpoState.Reporting && ended.Report.SignedValues is { } values)
         {
             // It has no CDR, so 'tomada meter show' finds the values by the session's own id.

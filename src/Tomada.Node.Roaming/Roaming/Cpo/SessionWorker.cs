@@ -40,7 +40,7 @@ internal sealed class SessionWorker(
                 return Due.Done;
             }
 
-            if (ledger.Lacks(session.LedgerId))
+            if (billing.AwaitsArchive(session))
             {
                 return Due.In(CpoLimits.RetryMin).Or(changed);
             }
