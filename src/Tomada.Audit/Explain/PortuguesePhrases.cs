@@ -46,6 +46,8 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "estendeu", "estender", $"o trecho {IdOf(each.Leg)} até {Time(each.Until)}"),
         MoveLeg each => new(
             "transferiu", "transferir", $"o trecho {IdOf(each.Leg)} para {each.Evse}"),
+        RestoreRecord each => new(
+            "restaurou", "restaurar", $"o registro arquivado {each.Id.Digest.ToShortString()}"),
         BreakLeg { Break: { Reason: BreakReason.NotUsed } each } => new(
             "liberou", "liberar",
             $"{each.Evse}, porque o motorista não compareceu ao trecho {IdOf(each.Leg)}"),
@@ -132,8 +134,6 @@ internal sealed class PortuguesePhrases(TripId? about) : IPhrases
             "informou", "informar",
             $"a sessão do trecho {IdOf(each.Session.Leg)}, encerrada em {Time(each.End)}"),
         RevokeCharge each => new("revogou", "revogar", $"o CDR {SubjectOf(each.Session)}"),
-        RestoreRecord each => new(
-            "restaurou", "restaurar", $"o registro arquivado {each.Id.Digest.ToShortString()}"),
         AcknowledgeCdr each => new(
             "acusou", "acusar", $"o recebimento do CDR {SubjectOf(each.Session)}"),
         AcceptCdr each => new("aceitou", "aceitar", $"o CDR {SubjectOf(each.Session)}"),

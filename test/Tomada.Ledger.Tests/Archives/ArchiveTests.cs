@@ -179,6 +179,22 @@ public class ArchiveTests
     }
 
     [Fact]
+    public void A_record_whose_time_is_over_does_not_return_although_its_batch_stays()
+    {
+        _world.Vote(rules => rules with { ArchiveThreshold = 1 });
+        SessionId old = _world.Owes(A, B, 100);
+        _world.CloseOpen();
+        _world.PassDays(30);
+        _world.Owes(A, B, 200);
+        Tick();
+        _world.PassDays(10);
+        _world.Apply(B, Prove(old));
+
+        Assert.Empty(_world.State.Cdrs);
+        Assert.Equal(ReasonCode.NothingToCredit, _world.ReasonOf(B, new CreditCdr(old)));
+    }
+
+    [Fact]
     public void A_view_shows_an_archived_record_and_changes_nothing()
     {
         SessionId id = _world.Owes(A, B, 4_000);

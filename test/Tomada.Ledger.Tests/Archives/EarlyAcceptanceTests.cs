@@ -22,6 +22,9 @@ public class EarlyAcceptanceTests
         Assert.Equal(outageHours == 0, world.State.Of(Tables.Outages).IsEmpty);
 
         Working state = new(world.State, world.State.Time.Plus(TimeSpan.FromSeconds(1)));
+        Working parked = new(world.State, state.Time);
+        EarlyAcceptance.Run(parked, new([TimerWork.All(TimerKind.EarlyAcceptance)]), waitingMax: 3);
+        Assert.Empty(Deadlines.Due(parked));
         BlockParts parts = new([]);
         EarlyAcceptance.Run(state, parts, waitingMax: 3);
         LedgerState after = BlockExecution.Run(state, parts, [], A, [1], Verify).After;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Tomada.Ledger.Tests.Clearing;
 using Tomada.Primitives;
 using static Tomada.Testing.LedgerWorld;
 
@@ -29,6 +30,7 @@ internal sealed record DueWork(
             Empty(), TimerWork.All(kind), state => state.Of(Tables.Parked).IsEmpty),
         TimerKind.EditionUpgrade => Next(
             Empty(), TimerWork.All(kind), state => !state.Of(Tables.UpgradedTo).IsEmpty),
+        TimerKind.Archiving => Archiving(WithStations(Rules.Default with { ArchiveThreshold = 0 })),
         _ => throw new UnreachableException(kind.ToString()),
     };
 
@@ -66,6 +68,12 @@ internal sealed record DueWork(
             new TimerWork(TimerKind.MemberChange, id.ToString()),
             state => !state.Members.ContainsKey(C),
             world.Transaction(B, ready));
+    }
+
+    private static DueWork Archiving(LedgerWorld world)
+    {
+        world.Owes(A, B, 100);
+        return Next(world, TimerWork.All(TimerKind.Archiving), state => state.Cdrs.IsEmpty);
     }
 
     /// <summary>Builds the block, and parks whatever fails.</summary>

@@ -7,7 +7,9 @@ namespace Tomada.Ledger.Tests.Blocks;
 /// <summary>How a program without the bug treats work that other programs have parked.</summary>
 public class ParkedWorkTests
 {
-    public static TheoryData<TimerKind> Kinds => [.. Enum.GetValues<TimerKind>()];
+    // Early acceptance needs 50,000 CDRs, so its own test parks it with a lower limit.
+    public static TheoryData<TimerKind> Kinds =>
+        [.. Enum.GetValues<TimerKind>().Except([TimerKind.EarlyAcceptance])];
 
     [Theory]
     [MemberData(nameof(Kinds))]

@@ -85,13 +85,16 @@ public class PositionRoomTests
         Assert.Equal(1, DueCdrs.Add(state, new Claim(Company(0), Company(7), One(0))));
     }
 
-    [Fact]
-    public void The_cut_off_nets_a_bounded_number_of_sums_and_free_sessions_get_half()
+    [Theory]
+    [InlineData(3, 2_000)]
+    [InlineData(4, 2_800)]
+    public void The_cut_off_nets_a_bounded_number_of_sums_and_free_sessions_get_half(
+        int edition, int most)
     {
-        Working state = StateOf(3);
+        Working state = StateOf(edition);
         Claim[] pairs =
         [
-            .. from debtor in Enumerable.Range(0, 70)
+            .. from debtor in Enumerable.Range(0, 80)
                from creditor in Enumerable.Range(0, debtor)
                select new Claim(Company(debtor), Company(creditor), One(0)),
         ];
@@ -100,8 +103,7 @@ public class PositionRoomTests
             DueCdrs.Add(state, pair with { Amount = Money.Zero(Currency.Brl) }) is not null);
         int moving = pairs.Count(pair => DueCdrs.Add(state, pair) is not null);
 
-        Assert.Equal(
-            (ClearingLimits.DueSumsMax / 2, ClearingLimits.DueSumsMax), (free, free + moving));
+        Assert.Equal((most / 2, most), (free, free + moving));
     }
 
     private static Working StateOf(int edition) =>

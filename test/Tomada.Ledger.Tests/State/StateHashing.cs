@@ -36,6 +36,7 @@ internal static class StateHashing
         Add(leaves, state, Tables.PendingOffers);
         Add(leaves, state, Tables.UpgradedTo);
         Add(leaves, state, Tables.Parked);
+        Add(leaves, state, Tables.ArchiveDelays);
         return StateTree.Empty.Apply(leaves).Root;
     }
 

@@ -20,6 +20,7 @@ public partial class LimitReferenceTests
         ("Dashboard and EVSE history", "Node.Devices", "EvseLimits"),
         ("Ledger", "Ledger", "LedgerLimits"),
         ("Clearing", "Ledger", "ClearingLimits"),
+        ("Archive", "Ledger", "ArchiveLimits"),
         ("Bank files and accounts", "Settlement", "BankFileLimits"),
         ("Bank journal", "Settlement", "BankJournalLimits"),
         ("Keys", "Ledger", "KeyLimits"),

@@ -95,11 +95,7 @@ internal sealed class SessionBilling(
 
     private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
     {
-        if (ledger.Archive.TryInclude(ledger.State(), session.LedgerId?.Trip) is not { } state)
-        {
-            return false;
-        }
-
+        LedgerState state = ledger.StateWith(session.LedgerId);
         if (BillingPolicy.FindResult(state, session, ledger.Now()) is { } result)
         {
             return await FinishAsync(session, result);
