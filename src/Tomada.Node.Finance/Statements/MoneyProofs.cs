@@ -86,11 +86,12 @@ internal sealed class MoneyProofs(PublicLog log, ChainStore chain)
                 return null;
             }
 
-            BlockView block = BlockView.Of(stored);
-            switch (block.Seal.Time.CompareTo(time))
+            // Decoding every entry of each block on the way would dominate a statement.
+            Seal seal = (Seal)Entry.Codec.Decode(stored.Decode().Entries[^1]);
+            switch (seal.Time.CompareTo(time))
             {
                 case 0:
-                    return block;
+                    return BlockView.Of(stored);
                 case < 0:
                     low = middle + 1;
                     break;
