@@ -100,8 +100,8 @@ internal static class ReceivedObjects
             INSERT INTO cpo_objects VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, NULL, 0, ?7)
             ON CONFLICT DO UPDATE SET connection = ?4, json = ?5, is_applied = 0, changed_at = ?7
             """,
-            given.Party.ToString(), given.IsCdr, given.Id, given.Connection, given.Bytes,
-            CardTables.OrNull(given.Credits), nowMs);
+            given.Party.ToString(), given.IsCdr, given.Id, given.Connection,
+            PackedBlob.Pack(given.Bytes), CardTables.OrNull(given.Credits), nowMs);
         return Find(db, given.Party, given.IsCdr, given.Id)!;
     }
 
@@ -110,9 +110,10 @@ internal static class ReceivedObjects
             "UPDATE cpo_objects SET charge = ?2 WHERE number = ?1", stored.Number, $"{charge}");
 
     /// <summary>Marks an object as applied. Returns false if it was, or has changed.</summary>
-    public static bool MarkApplied(SqliteConnection db, ReceivedObject stored) => db.Execute(
-        "UPDATE cpo_objects SET is_applied = 1 WHERE number = ?1 AND json = ?2 AND is_applied = 0",
-        stored.Number, stored.Bytes) > 0;
+    public static bool MarkApplied(SqliteConnection db, ReceivedObject stored) =>
+        db.Select(Select + "number = ?1 AND is_applied = 0", Read, stored.Number) is [var now]
+        && now.Bytes.AsSpan().SequenceEqual(stored.Bytes)
+        && db.Execute("UPDATE cpo_objects SET is_applied = 1 WHERE number = ?1", now.Number) > 0;
 
     public static List<ReceivedObject> CreditsOf(SqliteConnection db, ReceivedObject cdr) =>
         db.Select(Select + "party = ?1 AND credits = ?2", Read, cdr.Party.ToString(), cdr.Id);
@@ -135,7 +136,7 @@ internal static class ReceivedObjects
 
     private static ReceivedObject Read(SqliteDataReader row) => new(
         OcpiParty.Parse(row.GetString(0)), row.GetBoolean(1), row.GetString(2), row.GetString(3),
-        row.Blob(4), row.TextOrNull(5),
+        PackedBlob.Unpack(row.Blob(4)), row.TextOrNull(5),
         row.TextOrNull(6) is { } charge ? MessageId.Parse(charge) : null, row.GetBoolean(7),
         row.GetInt64(8));
 }

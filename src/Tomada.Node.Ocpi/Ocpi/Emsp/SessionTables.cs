@@ -54,7 +54,8 @@ internal static class SessionTables
         """,
     ]);
 
-    public static JsonObject Parse(byte[] body) => OcpiJson.Parse(body)!.AsObject();
+    public static JsonObject Parse(byte[] body) =>
+        OcpiJson.Parse(PackedBlob.Unpack(body))!.AsObject();
 
     public static FollowedSession? Find(SqliteConnection db, LegId leg) => db.Select(
         "SELECT use, body, updated_at FROM emsp_sessions WHERE leg = ?1",
@@ -98,7 +99,7 @@ internal static class SessionTables
             session.Leg.ToString(), row.Use.Connection, session.Owner.Value,
             SessionJson.IdOf(session), BackendUse.Codec.Encode(row.Use), evse.ToString(),
             CardTables.OrNull(session.Describe()?.StartedAt.UnixMs),
-            CardTables.OrNull(row.Body is null ? null : OcpiJson.ToBytes(row.Body)),
+            CardTables.OrNull(row.Body is null ? null : Pack(row.Body)),
             row.UpdatedAt.ToUnixTimeMilliseconds(), due.ToUnixTimeMilliseconds());
     }
 
@@ -107,7 +108,7 @@ internal static class SessionTables
         db.Execute(
             "INSERT INTO emsp_cdrs VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8)",
             session.Leg.ToString(), session.Backend!.Connection, session.Owner.Value, cdr.Id,
-            cdr.Charge, cdr.IsCredit, now.ToUnixTimeMilliseconds(), OcpiJson.ToBytes(cdr.Body));
+            cdr.Charge, cdr.IsCredit, now.ToUnixTimeMilliseconds(), Pack(cdr.Body));
 
     public static void Postpone(SqliteConnection db, LegId leg, DateTimeOffset due) => db.Execute(
         "UPDATE emsp_sessions SET due = ?2 WHERE leg = ?1",
@@ -118,4 +119,6 @@ internal static class SessionTables
         db.Execute("DELETE FROM emsp_cdrs WHERE leg = ?1", leg.ToString());
         db.Execute("DELETE FROM emsp_sessions WHERE leg = ?1", leg.ToString());
     }
+
+    private static byte[] Pack(JsonObject body) => PackedBlob.Pack(OcpiJson.ToBytes(body));
 }

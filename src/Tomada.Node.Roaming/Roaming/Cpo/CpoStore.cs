@@ -91,7 +91,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     {
         string id = session.Id.ToString();
         object grant = (object?)session.Grant?.Id.ToString() ?? DBNull.Value;
-        byte[] bytes = CpoSession.Codec.Encode(session);
+        byte[] bytes = PackedBlob.Pack(CpoSession.Codec.Encode(session));
         bool isRecorded = session is { State: CpoState.Recorded, IsBillable: true };
         Money? owed = session.Grant is null ? null : session.CappedCost;
         connection.Execute(
@@ -246,8 +246,8 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         }
     }
 
-    private static T Decode<T>(string table, Codec<T> codec, SqliteDataReader row) =>
-        codec.Decode(RowHash.Check(table, row.GetString(0), row.Blob(1), row.Blob(2)));
+    private static T Decode<T>(string table, Codec<T> codec, SqliteDataReader row) => codec.Decode(
+        PackedBlob.Unpack(RowHash.Check(table, row.GetString(0), row.Blob(1), row.Blob(2))));
 
     private List<T> Read<T>(string table, Codec<T> codec, string where, params object[] values) =>
         store.Read(connection => connection.Select(
