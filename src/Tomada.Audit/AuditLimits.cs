@@ -26,8 +26,14 @@ public static class AuditLimits
     /// </summary>
     public const int SessionsAheadMax = 100_000;
 
-    /// <summary>Number of blocks between two checks of the whole state during a replay.</summary>
+    /// <summary>Fewest blocks between two checks of the whole state during a replay.</summary>
     public const int FullInvariantsEvery = 4_096;
+
+    /// <summary>
+    /// State records that those checks read for each block, on average. A larger state is checked
+    /// less often. The last state is always checked.
+    /// </summary>
+    public const int RecordsCheckedPerBlock = 4;
 
     /// <summary>
     /// Heights after a fork that are searched for conflicting votes. Later heights are ignored.

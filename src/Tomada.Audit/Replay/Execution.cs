@@ -8,6 +8,8 @@ namespace Tomada.Audit;
 internal sealed partial class Execution(
     Genesis genesis, VerifySignature verify, FindingList findings)
 {
+    private long _nextFullCheck = AuditLimits.FullInvariantsEvery;
+
     /// <summary>The state after the newest block that came out as the log has it.</summary>
     public LedgerState State { get; private set; } = LedgerState.FromGenesis(genesis);
 
@@ -49,9 +51,10 @@ internal sealed partial class Execution(
             }
 
             State = own.After;
-            if (State.Height % AuditLimits.FullInvariantsEvery == 0)
+            if (State.Height >= _nextFullCheck)
             {
                 Invariants.Check(State);
+                _nextFullCheck = State.Height + BlocksUntilFullCheck(StatePart.RowsOf(State));
             }
         }
         catch (InvariantBrokenException broken)
@@ -78,6 +81,10 @@ internal sealed partial class Execution(
                 State.Size - 1));
         }
     }
+
+    /// <summary>Spaces the full checks, so that their cost per block does not grow.</summary>
+    internal static long BlocksUntilFullCheck(long records) =>
+        Math.Max(AuditLimits.FullInvariantsEvery, records / AuditLimits.RecordsCheckedPerBlock);
 
     private static string? IdIn(string message) =>
         InvariantId().Match(message) is { Success: true } found ? found.Value : null;
