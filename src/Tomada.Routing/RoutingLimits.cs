@@ -45,6 +45,12 @@ public static class RoutingLimits
     /// <summary>Maximum number of locations that the planner accepts.</summary>
     public const int SitesMax = 20_000;
 
+    /// <summary>
+    /// Smallest side of the areas over which a node spreads the locations that it plans with, if
+    /// it has too many. It is about 22 km.
+    /// </summary>
+    public const int SiteAreaMicrodegrees = 200_000;
+
     /// <summary>Maximum number of EVSEs per location.</summary>
     public const int EvsesPerSiteMax = 200;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Locations;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Primitives;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Tomada.Ledger;
-using Tomada.Node.PublicApi.Stations;
+using Tomada.Node.Chain.Locations;
 using Tomada.Primitives;
 
 namespace Tomada.Api.Tests;
@@ -13,7 +13,7 @@ public sealed class LocationRouteTests(OneCompany shared)
     {
         await using OneCompany company = new();
         await company.InitializeAsync();
-        using LocationCatalog catalog = new(company.Desk);
+        LocationCatalog catalog = company.Desk.Locations;
         IndexedLocation salvador = catalog.Read().Index.ById[OneCompany.Location];
         LocationId maceio = new(OneCompany.Company, "maceio");
         PutEvse evse = salvador.Evses[0] with
@@ -43,6 +43,13 @@ public sealed class LocationRouteTests(OneCompany shared)
         Assert.Equal(
             """[{"count":1,"coordinates":{"latitude":"-9.650000","longitude":"-35.730000"}}]""",
             $"{view.GetProperty("clusters")}");
+
+        Tariff free = new(Currency.Brl, [new([new(TariffDimension.Energy, 1, 1)])]);
+        await company.ApplyAsync(new PutTariff(new(OneCompany.Company, "zero"), free));
+        List<string> tariffs = [.. await FindAsync("tariffs")];
+        Assert.Equal(tariffs, await FindAsync("tariffs?limit=1"));
+        Assert.Equal(["zero"], await FindAsync("tariffs?id=br-abc/zero,br-abc/none"));
+        Assert.Equal(["zero"], await FindAsync($"tariffs?hash={free.Hash()}"));
 
         await company.ApplyAsync(evse with { Label = "B8" });
         Assert.Empty(await FindAsync("locations?code=a7"));

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Time.Testing;
 using Tomada.Api.Public;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.PublicApi.Network;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -141,7 +144,8 @@ public sealed class StatisticsTests(OneCompany company)
         using (OutageLog log = new(directory.FullName))
         {
             first = await CheckAsync(log, new Timestamp(0), StatusSource.Nobody);
-            EvseUptime uptime = new UptimeReport(log, company.Wall).ByEvse(history, 365)[s_evse];
+            EvseUptime uptime =
+                new UptimeReport(log, company.Wall).Read(history, 365).Evses[s_evse];
             Assert.Equal(uptime.OfferedMs, uptime.OutageMs);
         }
 
@@ -149,12 +153,57 @@ public sealed class StatisticsTests(OneCompany company)
         {
             await CheckAsync(log, first, StatusSource.Offline);
             Timestamp back = await CheckAsync(log, first, StatusSource.Station);
-            Assert.Equal(
-                [new Outage(s_evse, 0, back.UnixMs)],
-                log.Read(new Timestamp(0)).Where(each => each.Evse == s_evse));
+            Assert.Equal([new Outage(s_evse, 0, back.UnixMs)], log.Read(s_evse, new Timestamp(0)));
         }
 
         directory.Delete(recursive: true);
+    }
+
+    [Fact]
+    public void A_flapping_EVSE_keeps_its_downtime_in_a_bounded_log_for_a_year()
+    {
+        using Unpacked directory = new();
+        using OutageLog log = new(directory.Path);
+        const int Count = OutageLimits.OutagesPerEvseMax + 20;
+        for (int i = 0; i < Count; i++)
+        {
+            log.Record([s_evse], _ => false, new(i * 1_000), new(i * 1_000));
+            log.Record([], _ => false, default, new((i * 1_000) + 300));
+        }
+
+        List<Outage> kept = log.Read(s_evse, default);
+        Assert.Equal(OutageLimits.OutagesPerEvseMax, kept.Count);
+        Assert.Equal(Count * 300, kept.Sum(each => each.UntilMs - each.FromMs));
+
+        log.Record([s_evse], _ => false, new(Days(366)), new(Days(366)));
+        Assert.Single(log.Read(s_evse, default));
+    }
+
+    [Fact]
+    public void Uptime_of_many_outages_is_not_computed_again_after_each_new_one()
+    {
+        using Unpacked directory = new();
+        HistoryView history = new(company.Desk.State, company.Store.History);
+        new OutageLog(directory.Path).Dispose();
+        using (SqliteConnection db = new(
+            $"Pooling=false;Data Source={Path.Combine(directory.Path, OutageLog.FileName)}"))
+        {
+            db.Open();
+            db.Execute(
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 6000) "
+                    + "INSERT INTO outages SELECT i, ?1, ?2 - i, ?2 - i FROM n",
+                s_evse.ToString(), history.State.Time.UnixMs);
+        }
+
+        using OutageLog log = new(directory.Path);
+        FakeTimeProvider wall = new(company.Wall.GetUtcNow());
+        UptimeReport report = new(log, wall);
+        UptimeFigures first = report.Read(history, 30);
+
+        log.Record([s_evse], _ => false, history.State.Time, history.State.Time);
+        Assert.Same(first, report.Read(history, 30));
+        wall.Advance(OutageLimits.UptimeCachedPerRow * 3 * 6_000);
+        Assert.NotSame(first, report.Read(history, 30));
     }
 
     private Task<Timestamp> CheckAsync(OutageLog log, Timestamp previous, StatusSource source)
@@ -168,7 +217,9 @@ public sealed class StatisticsTests(OneCompany company)
 
     private static UptimeAnswer[] Year(
         OfferChange[] offers, Timestamp now, params Outage[] outages) => Uptime.ByCompany(
-        Uptime.ByEvse(offers, outages, new Timestamp(now.UnixMs - Days(365)), now));
+        Uptime.ByEvse(
+            offers, evse => [.. outages.Where(each => each.Evse == evse)],
+            new Timestamp(now.UnixMs - Days(365)), now));
 
     private static OfferChange Word(int day, Availability? said, int until = 10_000) =>
         new(s_evse, At(day), said, At(until));

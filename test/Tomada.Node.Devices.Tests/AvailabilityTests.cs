@@ -37,8 +37,9 @@ public sealed class AvailabilityTests : IDisposable
                 },
             },
             (_, _) => ValueTask.CompletedTask);
-        _desk = new AvailabilityHandler(
-            _ledger.Desk, submitter, () => [s_evse], _ => _shown, _wall);
+        DueEvses due = new();
+        due.Add(s_evse);
+        _desk = new AvailabilityHandler(_ledger.Desk, submitter, due, _ => _shown, _wall);
     }
 
     private Availability OnLedger => _ledger.State.Evses[s_evse].Availability;

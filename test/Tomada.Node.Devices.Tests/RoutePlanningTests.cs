@@ -317,11 +317,55 @@ public sealed class RoutePlanningTests : IDisposable
         Assert.IsType<PlanResult.Found>(small.Plan(Query, World()));
         HealthFinding finding = Assert.Single(small.CheckHealth());
         Assert.Equal(HealthCodes.PlannerLimit, finding.Code);
-        Assert.Contains("1 location(s), from br-aaa/up", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("only 1 of 2 locations", finding.Message, StringComparison.Ordinal);
 
         Submit(second with { LatitudeE6 = 50_000_000 });
         small.Plan(Query, World());
         Assert.Empty(small.CheckHealth());
+    }
+
+    [Fact]
+    public void Too_many_locations_are_thinned_out_in_the_city_and_not_on_the_highway()
+    {
+        ChargingSite[] city = [.. Enumerable.Range(0, 50).Select(i => Site(i, 0, 100_000 + i))];
+        ChargingSite[] highway = [.. Enumerable.Range(50, 8).Select(i => Site(i, i - 49, 50_000))];
+
+        Assert.Equal([.. city[^2..], .. highway], SiteSelection.Choose([.. city, .. highway], 10));
+
+        static ChargingSite Site(int number, int latitude, int powerW) => new(
+            LocationId.Parse($"br-aaa/s{number:d2}"), "s", default, new(latitude * 1_000_000, 0),
+            [new(s_evse, s_tariff, [new(ConnectorStandard.Chademo, PowerType.Dc, powerW)])]);
+    }
+
+    [Fact]
+    public void The_planner_is_rebuilt_for_a_new_connector_but_not_for_a_new_availability()
+    {
+        RoadGraph roads = ShortJourney.Roads();
+        SiteCatalog catalog = new(new LegCache(roads), new RoadSnap(roads), sitesMax: 10);
+        TripPlanner? first = catalog.PlannerOf(_ledger.State, out _);
+
+        Offer(Availability.OutOfOrder);
+        Assert.Same(first, catalog.PlannerOf(_ledger.State, out _));
+
+        Submit(_ledger.State.Evses[s_evse].Published with
+        {
+            Connectors = [new(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 90_000)],
+        });
+        Assert.NotSame(first, catalog.PlannerOf(_ledger.State, out _));
+    }
+
+    [Fact]
+    public void A_plan_is_not_reused_after_an_offer_has_ended()
+    {
+        PlanWorld now = World();
+        Timestamp end = _ledger.State.Evses[s_evse].AvailableUntil;
+
+        Assert.True(At(end.UnixMs - 1).IsSameFor(now));
+        Assert.False(At(end.UnixMs).IsSameFor(now));
+        Assert.True(At(end.UnixMs).IsSameFor(At(end.UnixMs + 1)));
+        Assert.False(now.IsSameFor(At(end.UnixMs)));
+
+        PlanWorld At(long ms) => now with { Now = new(ms) };
     }
 
     [Fact]

@@ -55,6 +55,40 @@ public sealed class StationStateTests : IDisposable
     }
 
     [Fact]
+    public void The_list_of_stations_is_the_same_object_until_a_status_changes_or_expires()
+    {
+        Live(bs: 1);
+        IReadOnlyList<StationShown> first = _desk.Describe();
+        _wall.Advance(DeviceLimits.HeartbeatInterval);
+        Assert.Same(first, _desk.Describe());
+
+        _wall.Advance(3 * DeviceLimits.HeartbeatInterval);
+        Assert.Equal(StatusSource.Silence, _desk.Describe()[0].Evses[0].Shown.Source);
+        Say(new UpTopic.Heartbeat(), 1, 9, new HeartbeatBody());
+        Assert.Equal(EvseStatus.Available, _desk.Describe()[0].Evses[0].Shown.Status);
+    }
+
+    [Fact]
+    public void A_tick_checks_the_changed_EVSEs_and_a_fixed_share_of_the_others()
+    {
+        EvseId[] many = [.. Enumerable.Range(0, 2_000).Select(i => EvseId.Parse($"br-aaa/e{i}"))];
+        _desk.OnBoot(
+            new(BrokerWorld.Company, DeviceKind.Station, "many"), new("model", "1.0", [.. many]));
+        _desk.Tick();
+        HashSet<EvseId> seen = [];
+        for (int tick = 0; tick < _desk.Due.Round / HandlerLimits.Tick; tick++)
+        {
+            Live(bs: tick + 1);
+            _desk.Tick();
+            Assert.Contains(s_evse, _desk.Due.Now);
+            Assert.InRange(_desk.Due.Now.Count, 1, HandlerLimits.EvsesPerTick + 1);
+            seen.UnionWith(_desk.Due.Now);
+        }
+
+        Assert.Superset(many.ToHashSet(), seen);
+    }
+
+    [Fact]
     public void A_will_makes_it_UNKNOWN_at_once()
     {
         Live(bs: 1);

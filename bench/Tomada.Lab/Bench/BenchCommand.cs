@@ -40,7 +40,7 @@ internal static class BenchCommand
         Option<int> devices = Number(
             "--devices", 1_000, 1, 5_000, "Stations that are connected during the load test");
         Option<int> sustained = Number(
-            "--sustained", 10_000, 0, 10_000, "Stations that stay connected for 30 s");
+            "--sustained", 10_000, 0, 40_000, "Stations that stay connected for 30 s");
         Option<int> rounds = Number("--rounds", 3, 1, 20, "Rounds for each broker");
         Option<int> seconds = Number(
             "--seconds", 10, 1, BenchOptions.SecondsMax, "Seconds measured per round");
@@ -63,7 +63,7 @@ internal static class BenchCommand
     private static Command BrokerHost()
     {
         Option<DirectoryInfo> data = Options.Data();
-        Option<int> devices = Number("--devices", 1_000, 1, 10_000, "Stations to enroll");
+        Option<int> devices = Number("--devices", 1_000, 1, 40_000, "Stations to enroll");
         Command command = new("broker-host", "Run the broker under test.") { data, devices };
         command.Hidden = true;
         command.SetAction((parsed, stop) => BrokerBenchHost.RunAsync(

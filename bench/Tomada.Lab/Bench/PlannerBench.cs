@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Text.Json;
 using Spectre.Console;
 using Tomada.Common;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -32,6 +33,7 @@ internal static class PlannerBench
         [
             new("generated-100000/1000", () => PlannerWorlds.Generated(100_000), 1_000, 60, null),
             new("generated-100000/5000", () => PlannerWorlds.Generated(100_000), 5_000, 300, null),
+            new("national", () => PlannerWorlds.Generated(100_000), 50_000, 300, null),
         ];
         if (places is null)
         {
@@ -72,6 +74,9 @@ internal static class PlannerBench
         RoadGraph roads = world.MakeRoads();
         (ImmutableArray<ChargingSite> sites, BusyWindows busy) =
             PlannerWorlds.SitesOn(roads, world.Sites, s_departure);
+        sites = sites.Length > TripPlanLimits.SitesUsedMax
+            ? SiteSelection.Choose(sites, TripPlanLimits.SitesUsedMax)
+            : sites;
         LegCache legs = new(roads, (parts, run) => Parallel.For(0, parts, run));
         if (!TripPlanner.TryCreate(legs, sites, out TripPlanner? planner, out string? why))
         {

@@ -8,8 +8,17 @@ namespace Tomada.Api.Control;
 /// <param name="Locations">The locations, in the order of their IDs.</param>
 /// <param name="Evses">The EVSEs that are not withdrawn, in the order of their IDs.</param>
 /// <param name="Page">The address of the company's public page, for printed QR codes.</param>
+/// <param name="Next">The value of `after` for the next page. Absent on the last page.</param>
+/// <param name="LocationCount">With `limit`: the number of all of the company's locations.</param>
+/// <param name="EvseCount">With `limit`: the number of all of its EVSEs.</param>
 public sealed record EvseListAnswer(
-    LocationSummaryAnswer[] Locations, EvseSummaryAnswer[] Evses, string? Page);
+    LocationSummaryAnswer[] Locations,
+    EvseSummaryAnswer[] Evses,
+    string? Page,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Next = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    int? LocationCount = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? EvseCount = null);
 
 /// <summary>A location of this company.</summary>
 /// <param name="Id">Its ID, as COMPANY/LOCATION.</param>

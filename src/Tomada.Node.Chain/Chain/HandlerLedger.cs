@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Locations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Chain;
@@ -32,6 +33,10 @@ public sealed record HandlerLedger(
     /// <summary>Delivers the blocks that wait for their batch to all followers now.</summary>
     public Action WakeFollowers { get; init; } = () => { };
 
+    /// <summary>Returns an index of a state's locations, or of a newer state's.</summary>
+    internal Func<LedgerState, LocationIndex> Locations { get; init; } =
+        state => LocationIndex.Of(state.Locations, state.Evses);
+
     /// <summary>Wraps the node's ledger client.</summary>
     public static HandlerLedger Of(LedgerClient client) => new(
         client.Self,
@@ -51,7 +56,7 @@ public sealed record HandlerLedger(
         },
         client.FollowAsync,
         client.Wall)
-    { WakeFollowers = client.Followers.Raise };
+    { WakeFollowers = client.Followers.Raise, Locations = _ => client.Locations.Read().Index };
 
     /// <summary>Every effect of a block, in the log's order.</summary>
     public static IEnumerable<Effect> EffectsOf(AppliedBlock block) =>
@@ -64,6 +69,17 @@ public sealed record HandlerLedger(
         RuleEntry rules => rules.Effects,
         _ => [],
     };
+
+    /// <summary>Lists the EVSEs whose record a block may have changed.</summary>
+    public static IEnumerable<EvseId> ListChangedEvses(AppliedBlock block) => block.Transactions
+        .Select(each => each?.Content.Body switch
+        {
+            PutEvse body => body.Evse,
+            SetEvseAvailability body => body.Evse,
+            WithdrawEvse body => body.Evse,
+            _ => (EvseId?)null,
+        })
+        .OfType<EvseId>();
 
     /// <summary>Lists the trips that a block changed, also if it then retired them.</summary>
     public static IEnumerable<Trip> ListChangedTrips(AppliedBlock block) =>

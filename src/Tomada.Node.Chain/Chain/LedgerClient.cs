@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Locations;
 using Tomada.Node.Common;
 using Tomada.Primitives;
 using Tomada.Replication;
@@ -71,6 +72,7 @@ public sealed class LedgerClient
         _inputs = inputs;
         _wall = wall;
         _state = state;
+        Locations = new LocationCatalog(this);
         _lastNumber = lastNumber;
         MovedAtMs = wall.MonotonicMs();
         Times = new DecisionTimes(wall);
@@ -82,6 +84,9 @@ public sealed class LedgerClient
     /// it may only take notes. Anything else belongs in a <see cref="LedgerFollower"/>.
     /// </summary>
     internal event Action<AppliedBlock>? Publishing;
+
+    /// <summary>The locations with their EVSEs, by id and by position.</summary>
+    internal LocationCatalog Locations { get; }
 
     /// <summary>The company whose node this is.</summary>
     public CompanyId Self { get; }

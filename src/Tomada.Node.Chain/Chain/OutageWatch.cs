@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Ledger;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Storage.Outages;
 using Tomada.Primitives;
@@ -20,6 +21,8 @@ internal sealed class OutageWatch(
     Func<OutlookView?> others,
     TimeProvider wall)
 {
+    private readonly OwnEvses _own = new(ledger.Self);
+
     public Worker CreateWorker()
     {
         Timestamp previous = Now();
@@ -34,17 +37,23 @@ internal sealed class OutageWatch(
     /// <summary>Checks all EVSEs once, and returns the time of the check.</summary>
     internal async Task<Timestamp> CheckAsync(Timestamp previous, CancellationToken stop)
     {
-        HashSet<EvseId> working =
-        [
-            .. (await stationsAsync(stop)).SelectMany(station => station.Evses)
-                .Where(each => each.Shown is { Source: StatusSource.Station, IsOut: false })
-                .Select(each => each.Evse),
-        ];
+        IReadOnlyList<StationShown> stations = await stationsAsync(stop);
+        LedgerState state = ledger.State;
+        _own.Update(state.Evses, state.Calendar, stations);
+        IEnumerable<EvseId> down = _own.Published
+            .Where(each => each.Shown is not { Source: StatusSource.Station, IsOut: false })
+            .Select(each => each.Id);
         OutlookView? reported = others();
+        if (reported is (var book, var atMs))
+        {
+            down = down.Concat(
+                book.ListDown(state.Evses.Keys.Where(each => each.Company != ledger.Self), atMs));
+        }
+
         Timestamp now = new(Math.Max(Now().UnixMs, previous.UnixMs));
         try
         {
-            log.Record(ledger.State.Evses.Keys.ToDictionary(each => each, IsUp), previous, now);
+            log.Record(down, IsUnchecked, previous, now);
         }
         catch (SqliteException)
         {
@@ -54,9 +63,8 @@ internal sealed class OutageWatch(
         return now;
 
         // A node without peers must not count its own isolation against other companies.
-        bool? IsUp(EvseId evse) => evse.Company == ledger.Self ? working.Contains(evse)
-            : reported is { } view ? view.Of(evse).Condition == EvseCondition.Working
-            : null;
+        bool IsUnchecked(EvseId evse) =>
+            reported is null && evse.Company != ledger.Self && state.Evses.ContainsKey(evse);
     }
 
     private Timestamp Now() =>

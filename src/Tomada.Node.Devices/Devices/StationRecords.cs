@@ -23,6 +23,10 @@ internal sealed class StationRecord(DeviceAddress address)
 
     public long HeardMs { get; set; }
 
+    /// <summary>Its last description, and the wall time at which that ends. Null after a change.
+    /// </summary>
+    public (StationShown Shown, long UntilMs)? Described { get; set; }
+
     public SortedDictionary<EvseId, EvseShown> Shown { get; } = [];
 
     public SortedDictionary<EvseId, (long Bs, long Seq)> ShownAt { get; } = [];

@@ -25,6 +25,9 @@ public static class EvseLimits
     /// <summary>Reservations in a list, earliest first. Filter by EVSE to see the rest.</summary>
     public const int ReservationsMax = 5_000;
 
+    /// <summary>Characters in a search for locations. A longer one gets status 400.</summary>
+    public const int SearchTextMax = 200;
+
     /// <summary>Days of the dashboard if you name none, and of each EVSE's uptime.</summary>
     public const int DaysDefault = 30;
 

@@ -1,4 +1,5 @@
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Storage;
@@ -13,15 +14,32 @@ internal sealed class EvseMonitor(
     NodeStore store,
     Func<CancellationToken, Task<IReadOnlyList<StationShown>>> stationsAsync) : IAsyncDisposable
 {
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly OwnEvses _own = new(company);
+    private HashSet<EvseId>? _unrecorded;
+
     public StatusHistory History { get; } = new(store.DataDirectory);
 
     /// <summary>The database with the messages of devices.</summary>
     public NodeStore Store => store;
 
-    public async Task<EvseSnapshot> ReadAsync(CancellationToken stop)
+    /// <summary>Calls a function with the current EVSEs. It must not keep them.</summary>
+    public async Task<T> ReadAsync<T>(Func<EvseSnapshot, T> read, CancellationToken stop)
     {
-        IReadOnlyList<StationShown> stations = await stationsAsync(stop);
-        return new EvseSnapshot(company, ledger.State, ledger.Now(), stations);
+        await _turn.WaitAsync(stop);
+        try
+        {
+            IReadOnlyList<StationShown> stations = await stationsAsync(stop);
+            LedgerState state = ledger.State;
+            HashSet<OwnEvse> changed = _own.Update(state.Evses, state.Calendar, stations);
+            _unrecorded ??= [.. History.Names.Select(name => new EvseId(company, name))];
+            _unrecorded.UnionWith(changed.Select(each => each.Id));
+            return read(new EvseSnapshot(company, state, ledger.Now(), _own));
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
     public Worker CreateWorker() => Worker.Every(
@@ -31,13 +49,19 @@ internal sealed class EvseMonitor(
     public ValueTask DisposeAsync()
     {
         History.Dispose();
+        _turn.Dispose();
         return ValueTask.CompletedTask;
     }
 
-    private async Task RecordAsync(CancellationToken stop)
-    {
-        EvseSnapshot seen = await ReadAsync(stop);
-        History.Record(
-            seen.Evses.ToDictionary(each => each.Published.Evse.Name, seen.StatusOf), seen.Now);
-    }
+    private Task RecordAsync(CancellationToken stop) => ReadAsync(
+        seen =>
+        {
+            History.Record(
+                _unrecorded!.ToDictionary(
+                    id => id.Name,
+                    id => seen.Find(id) is { } evse ? EvseSnapshot.StatusOf(evse) : null),
+                seen.Now);
+            return _unrecorded = [];
+        },
+        stop);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -9,30 +10,34 @@ namespace Tomada.Node.Evses;
 
 /// <summary>This company's EVSEs at one moment: the ledger, and what stations report.</summary>
 internal sealed class EvseSnapshot(
-    CompanyId company, LedgerState state, Timestamp now, IReadOnlyList<StationShown> stations)
+    CompanyId company, LedgerState state, Timestamp now, OwnEvses own)
 {
     public const string Faulted = "FAULTED";
     public const string Offline = "OFFLINE";
     public const string SwitchedOff = "SWITCHED_OFF";
     public const string OutOfService = "OUT_OF_SERVICE";
 
-    private readonly Dictionary<EvseId, (string Station, EvseStatus Status)> _reported = stations
-        .SelectMany(station => station.Evses, (station, evse) => (station.Id, evse))
-        .ToDictionary(each => each.evse.Evse, each => (each.Id, each.evse.Shown.Status));
+    /// <summary>The statuses in which drivers cannot use an EVSE, most urgent first.</summary>
+    public static ImmutableArray<string> Problems { get; } =
+        [Faulted, Offline, SwitchedOff, OutOfService];
 
     public LedgerState State => state;
 
     /// <summary>The ledger clock.</summary>
     public Timestamp Now => now;
 
-    public IEnumerable<Evse> Evses => EvsesOf(state, company);
+    /// <summary>The EVSEs that are not withdrawn, in the order of their IDs.</summary>
+    public IEnumerable<OwnEvse> Evses => own.Published.Where(each => !each.Record!.IsWithdrawn);
 
-    public IEnumerable<PutLocation> Locations =>
-        state.Locations.Values.Where(each => each.Location.Company == company);
+    public IEnumerable<PutLocation> Locations => state.Locations
+        .SkipWhile(each => each.Key.Company != company)
+        .TakeWhile(each => each.Key.Company == company).Select(each => each.Value);
 
     /// <summary>Lists a company's EVSEs that are not withdrawn.</summary>
     public static IEnumerable<Evse> EvsesOf(LedgerState state, CompanyId company) => state.Evses
-        .Values.Where(each => each.Published.Evse.Company == company && !each.IsWithdrawn);
+        .SkipWhile(each => each.Key.Company != company)
+        .TakeWhile(each => each.Key.Company == company)
+        .Select(each => each.Value).Where(each => !each.IsWithdrawn);
 
     /// <summary>Combines the published availability with the station's report.</summary>
     public static string StatusOf(Availability published, EvseStatus reported) =>
@@ -48,21 +53,21 @@ internal sealed class EvseSnapshot(
             _ => SwitchedOff,
         };
 
-    public string StatusOf(Evse evse) => StatusOf(
-        evse.Availability,
-        _reported.TryGetValue(evse.Published.Evse, out (string, EvseStatus Status) found)
-            ? found.Status
-            : EvseStatus.Unknown);
+    public static string StatusOf(OwnEvse evse) => StatusOf(evse.Record!.Availability, evse.Status);
 
-    public string? StationOf(EvseId evse) => _reported.GetValueOrDefault(evse).Station;
+    public static bool HasStation(OwnEvse evse) =>
+        evse.Station is not null || evse.Record!.Published.StationKey != StationKeys.None;
 
-    public bool HasStation(Evse evse) =>
-        evse.Published.StationKey != StationKeys.None
-        || _reported.ContainsKey(evse.Published.Evse);
+    /// <summary>Finds an EVSE that is published and not withdrawn.</summary>
+    public OwnEvse? Find(EvseId id) =>
+        own.Find(id) is { Record.IsWithdrawn: false } evse ? evse : null;
 
-    public EvseSummaryAnswer Describe(Evse evse, StatusHistory history, int? uptimePermille)
+    public int CountPending(OwnEvse evse) =>
+        evse.Bookings is null ? 0 : Reservations.CountPending(state, evse.Id, now);
+
+    public EvseSummaryAnswer Describe(OwnEvse evse, StatusHistory history, int? uptimePermille)
     {
-        PutEvse published = evse.Published;
+        PutEvse published = evse.Record!.Published;
         string status = StatusOf(evse);
         return new EvseSummaryAnswer(
             published.Evse.ToString(),
@@ -72,15 +77,15 @@ internal sealed class EvseSnapshot(
             published.Connectors.Max(each => each.MaxPowerW),
             status,
             history.Since(published.Evse, status),
-            OfferOf(evse),
-            evse.AvailableUntil,
-            Reservations.CountPending(state, published.Evse, now),
+            OfferOf(evse.Record),
+            evse.Record.AvailableUntil,
+            CountPending(evse),
             uptimePermille,
             HasStation(evse),
             published.Guarantee.ToString().ToUpperInvariant());
     }
 
-    private string OfferOf(Evse evse) => evse switch
+    public string OfferOf(Evse evse) => evse switch
     {
         { Availability: Availability.Inoperative } => "CLOSED",
         _ when evse.AvailableUntil <= now => "EXPIRED",

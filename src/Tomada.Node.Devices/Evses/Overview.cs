@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Cpo;
@@ -12,53 +13,18 @@ namespace Tomada.Node.Evses;
 internal sealed class Overview(
     UptimeReport report, HistoryReader history, CpoService cpo, LedgerClient ledger)
 {
-    /// <summary>The statuses in which drivers cannot use an EVSE, most urgent first.</summary>
-    private static readonly string[] s_problems =
-    [
-        EvseSnapshot.Faulted, EvseSnapshot.Offline, EvseSnapshot.SwitchedOff,
-        EvseSnapshot.OutOfService,
-    ];
-
-    public OverviewAnswer Of(EvseSnapshot seen, StatusHistory statuses, int days)
+    public async Task<OverviewAnswer> ReadAsync(
+        EvseMonitor monitor, int days, CancellationToken stop)
     {
-        IReadOnlyDictionary<EvseId, EvseUptime> uptime = UptimeOf(days);
-        (Evse Evse, string Status, int Reservations)[] all =
-        [
-            .. seen.Evses.Select(each => (
-                each, seen.StatusOf(each),
-                Reservations.CountPending(seen.State, each.Published.Evse, seen.Now))),
-        ];
-        Timestamp[] offers =
-        [
-            .. all.Where(each => each.Evse.Availability != Availability.Inoperative)
-                .Select(each => each.Evse.AvailableUntil),
-        ];
-        Timestamp soon = seen.Now.Plus(EvseLimits.OfferWarning);
-        EvseUptime[] own =
-            [.. uptime.Where(each => each.Key.Company == ledger.Self).Select(x => x.Value)];
-        return new OverviewAnswer(
-            ReadDays(DayRows.DayOf(seen.Now), 2 * days),
-            Permille(new(own.Sum(each => each.OfferedMs), own.Sum(each => each.OutageMs))),
-            seen.Locations.Count(),
-            [.. all.CountBy(each => each.Status).Select(x => new EvseCountAnswer(x.Key, x.Value))],
-            all.Sum(each => each.Reservations),
-            offers.Count(until => seen.Now < until && until < soon),
-            offers.Count(until => until <= seen.Now),
-            [
-                .. all.Where(each => s_problems.Contains(each.Status))
-                    .Where(each => seen.HasStation(each.Evse) || each.Reservations > 0)
-                    .OrderByDescending(each => each.Reservations > 0)
-                    .ThenBy(each => Array.IndexOf(s_problems, each.Status))
-                    .Take(EvseLimits.ProblemsMax)
-                    .Select(each => new EvseProblemAnswer(
-                        seen.Describe(each.Evse, statuses, null),
-                        seen.State.Locations[each.Evse.Published.Location].Name)),
-            ],
-            all.Count(each => !seen.HasStation(each.Evse) && each.Reservations == 0));
+        UptimeAnswer? own = Array.Find(
+            report.Read(history.Current, days).Companies, each => each.Company == ledger.Self);
+        int? uptime = Permille(new(own?.OfferedMs ?? 0, own?.OutageMs ?? 0));
+        OverviewDayAnswer[] sums = ReadDays(DayRows.DayOf(ledger.Now()), 2 * days);
+        return await monitor.ReadAsync(seen => Describe(seen, monitor.History, sums, uptime), stop);
     }
 
     public IReadOnlyDictionary<EvseId, EvseUptime> UptimeOf(int days) =>
-        report.ByEvse(history.Current, days);
+        report.Read(history.Current, days).Evses;
 
     /// <summary>Rounds down, so that any outage shows.</summary>
     public static int? Permille(EvseUptime time) => time.OfferedMs == 0
@@ -92,6 +58,40 @@ internal sealed class Overview(
         IEnumerable<Money> Amounts(int day, DayMeasure measure) =>
             sums[(day, measure)].Select(each => new Money(each.Value, Currency.Parse(each.Unit)));
     }
+
+    private static OverviewAnswer Describe(
+        EvseSnapshot seen, StatusHistory statuses, OverviewDayAnswer[] days, int? uptime)
+    {
+        IEnumerable<Timestamp> offers = seen.Evses.Select(each => each.Record!)
+            .Where(each => each.Availability != Availability.Inoperative)
+            .Select(each => each.AvailableUntil);
+        Dictionary<OwnEvse, int> reserved = seen.Evses.Where(each => each.Bookings is not null)
+            .Select(each => (each, Count: seen.CountPending(each)))
+            .Where(each => each.Count > 0).ToDictionary();
+        Timestamp soon = seen.Now.Plus(EvseLimits.OfferWarning);
+        IEnumerable<OwnEvse> problems = ListProblems(reserved.Keys).Concat(ListProblems(
+            seen.Evses.Where(x => EvseSnapshot.HasStation(x) && !reserved.ContainsKey(x))));
+        return new OverviewAnswer(
+            days,
+            uptime,
+            seen.Locations.Count(),
+            [
+                .. seen.Evses.CountBy(EvseSnapshot.StatusOf)
+                    .Select(each => new EvseCountAnswer(each.Key, each.Value)),
+            ],
+            reserved.Values.Sum(),
+            offers.Count(until => seen.Now < until && until < soon),
+            offers.Count(until => until <= seen.Now),
+            [
+                .. problems.Take(EvseLimits.ProblemsMax).Select(each => new EvseProblemAnswer(
+                    seen.Describe(each, statuses, null),
+                    seen.State.Locations[each.Record!.Published.Location].Name)),
+            ],
+            seen.Evses.Count(x => !EvseSnapshot.HasStation(x) && !reserved.ContainsKey(x)));
+    }
+
+    private static IEnumerable<OwnEvse> ListProblems(IEnumerable<OwnEvse> evses) => EvseSnapshot
+        .Problems.SelectMany(status => evses.Where(each => EvseSnapshot.StatusOf(each) == status));
 
     private OverviewDayAnswer[] ReadDays(int today, int count)
     {

@@ -32,6 +32,9 @@ internal sealed class StatusHistory : IDisposable
                 new Change(row.GetInt64(1), new Timestamp(row.GetInt64(2)), row.GetString(3))))));
     }
 
+    /// <summary>The names of the EVSEs that have a history.</summary>
+    public IEnumerable<string> Names => _newest.Keys;
+
     /// <summary>Returns when an EVSE got this status, or null if that is not recorded yet.
     /// </summary>
     public Timestamp? Since(EvseId evse, string status) =>
@@ -47,18 +50,19 @@ internal sealed class StatusHistory : IDisposable
     ];
 
     /// <summary>Stores what has changed, and deletes the history of EVSEs that are gone.</summary>
-    /// <param name="statuses">The status of every EVSE, by its name.</param>
+    /// <param name="statuses">Statuses by the EVSE's name. Null for an EVSE that is gone.</param>
     /// <param name="now">The ledger clock.</param>
-    public void Record(IReadOnlyDictionary<string, string> statuses, Timestamp now)
+    public void Record(IReadOnlyDictionary<string, string?> statuses, Timestamp now)
     {
         (string Evse, Change Change)[] changes =
         [
             .. from each in statuses
                let last = _newest.GetValueOrDefault(each.Key)
-               where last?.Status != each.Value
-               select (each.Key, new Change((last?.Number ?? 0) + 1, now, each.Value)),
+               where each.Value is not null && last?.Status != each.Value
+               select (each.Key, new Change((last?.Number ?? 0) + 1, now, each.Value!)),
         ];
-        string[] gone = [.. _newest.Keys.Where(evse => !statuses.ContainsKey(evse))];
+        string[] gone =
+            [.. statuses.Keys.Where(evse => statuses[evse] is null && _newest.ContainsKey(evse))];
         if (changes.Length + gone.Length == 0)
         {
             return;

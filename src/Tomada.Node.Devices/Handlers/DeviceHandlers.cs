@@ -70,7 +70,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _submitter = new Submitter(_ledger, _inputs.Writer.WriteAsync);
         _stations = new StationHandler(_ledger, broker, _submitter, options.Wall);
         _availability = new AvailabilityHandler(
-            _ledger, _submitter, () => _stations.Evses, evse => _stations.Shown(evse).Status,
+            _ledger, _submitter, _stations.Due, evse => _stations.Shown(evse).Status,
             options.Wall);
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
         _conflicts = new ConflictHandler(
@@ -357,6 +357,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _own.Start(state, ct);
         _stations.Start(state);
         _conflicts.Start(state);
+        _news.Check(state.Calendar.Keys);
         _clearing.Start(state);
         _drivers?.Start(state, ct);
     }
@@ -367,6 +368,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _own.On(block);
         _drivers?.On(block);
         _trips.Look(block.After);
+        _stations.Check(HandlerLedger.ListChangedEvses(block));
+        _news.Check(HandlerLedger.ListChangedEvses(block));
         foreach (Effect effect in HandlerLedger.EffectsOf(block))
         {
             _stations.On(effect);

@@ -48,6 +48,12 @@ public static class HandlerLimits
     public const int EndsSearchTicks = 2_400;
 
     /// <summary>
+    /// Unchanged EVSEs of charging stations that one tick checks, in turn. An EVSE that has
+    /// changed, or whose reservation is near, is always checked.
+    /// </summary>
+    public const int EvsesPerTick = 100;
+
+    /// <summary>
     /// Length of one tick: the interval at which the handlers check their timers.
     /// </summary>
     public static TimeSpan Tick { get; } = TimeSpan.FromMilliseconds(250);

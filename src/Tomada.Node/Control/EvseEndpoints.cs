@@ -28,6 +28,23 @@ internal sealed class EvseEndpoints(
     private static readonly ControlParameter s_evse = new(
         "evse", typeof(string), "Only this EVSE, as COMPANY/EVSE.");
 
+    private static readonly ControlParameter s_text = new(
+        "text", typeof(string),
+        "Only locations whose name, address, city, ID, and EVSE labels and IDs contain all of "
+        + "these words. Case and accents are ignored.");
+
+    private static readonly ControlParameter s_status = new(
+        "status", typeof(string),
+        $"Only locations with an EVSE that is one of: {string.Join(", ", EvseSearch.Filters)}.");
+
+    private static readonly ControlParameter s_limit = new(
+        "limit", typeof(int),
+        "End the page once it has this many locations and EVSEs together. A location comes with "
+        + "all of its EVSEs. Default: no limit.");
+
+    private static readonly ControlParameter s_after = new(
+        "after", typeof(string), "The `next` field of the previous page. Omit it for the first.");
+
     private static readonly ControlParameter s_days = new(
         "days", typeof(int),
         $"The number of days, 1 to {EvseLimits.DaysMax}. Default: {EvseLimits.DaysDefault}.");
@@ -44,7 +61,8 @@ internal sealed class EvseEndpoints(
         routes.Map(
             HttpMethods.Get,
             new("/evses", "listEvses", StaffRole.Look,
-                "List this company's locations and EVSEs with their live status.", s_location),
+                "List this company's locations and EVSEs with their live status.", s_location,
+                s_text, s_status, s_limit, s_after),
             new ControlBodies(null, typeof(EvseListAnswer), MediaTypeNames.Application.Json),
             async context => await WriteCompressedAsync(context, await self().ListAsync(context)));
         routes.Get(
@@ -76,8 +94,8 @@ internal sealed class EvseEndpoints(
                 + "Confira o ID.");
     }
 
-    private async Task<OverviewAnswer> OverviewAsync(HttpContext context) => overview.Of(
-        await monitor.ReadAsync(context.RequestAborted), monitor.History, DaysOf(context));
+    private Task<OverviewAnswer> OverviewAsync(HttpContext context) =>
+        overview.ReadAsync(monitor, DaysOf(context), context.RequestAborted);
 
     private static int DaysOf(HttpContext context) => s_days.Number(context) switch
     {
@@ -86,33 +104,47 @@ internal sealed class EvseEndpoints(
         var days => throw ControlProblem.Invalid("days", $"{days}", $"1 to {EvseLimits.DaysMax}"),
     };
 
-    private Func<Evse, EvseSummaryAnswer> Describer(EvseSnapshot seen)
+    private static EvseSearch SearchOf(HttpContext context) => new(
+        s_location.Text(context),
+        s_text.Text(context) is { Length: > EvseLimits.SearchTextMax } text
+            ? throw ControlProblem.Invalid(
+                "text", text, $"at most {EvseLimits.SearchTextMax} characters")
+            : s_text.Text(context),
+        s_status.Text(context) is { } status && !EvseSearch.Filters.Contains(status)
+            ? throw ControlProblem.Invalid("status", status, string.Join(", ", EvseSearch.Filters))
+            : s_status.Text(context),
+        s_after.Parse(context, LocationId.Parse, "the `next` field of the previous page"),
+        s_limit.Number(context) is < 1 and var limit
+            ? throw ControlProblem.Invalid("limit", $"{limit}", "1 or more")
+            : s_limit.Number(context));
+
+    private Func<EvseSnapshot, OwnEvse, EvseSummaryAnswer> Describer()
     {
         IReadOnlyDictionary<EvseId, EvseUptime> uptime =
             overview.UptimeOf(EvseLimits.DaysDefault);
-        StatusHistory history = monitor.History;
-        return evse => seen.Describe(
-            evse, history, Overview.Permille(uptime.GetValueOrDefault(evse.Published.Evse)));
+        return (seen, evse) => seen.Describe(
+            evse, monitor.History, Overview.Permille(uptime.GetValueOrDefault(evse.Id)));
     }
 
-    private async Task<EvseListAnswer> ListAsync(HttpContext context)
+    private Task<EvseListAnswer> ListAsync(HttpContext context)
     {
-        EvseSnapshot seen = await monitor.ReadAsync(context.RequestAborted);
-        string? only = s_location.Text(context);
-        return new EvseListAnswer(
-            [
-                .. seen.Locations.Where(each => IsListed(each.Location))
-                    .Select(each => Describe(each, OcpiViews.SitesOf(ocpi))),
-            ],
-            [
-                .. seen.Evses.Where(each => IsListed(each.Published.Location))
-                    .Select(Describer(seen)),
-            ],
-            seen.State.Of(Tables.Pages).TryGetValue(ledger.Self, out var page)
-                ? page.ToString()
-                : site.Explorer.ToString());
+        EvseSearch search = SearchOf(context);
+        Func<EvseSnapshot, OwnEvse, EvseSummaryAnswer> describe = Describer();
+        return monitor.ReadAsync(List, context.RequestAborted);
 
-        bool IsListed(LocationId location) => only is null || location.ToString() == only;
+        EvseListAnswer List(EvseSnapshot seen)
+        {
+            (List<PutLocation> locations, List<OwnEvse> evses, bool hasMore) = search.Run(seen);
+            return new EvseListAnswer(
+                [.. locations.Select(each => Describe(each, OcpiViews.SitesOf(ocpi)))],
+                [.. evses.Select(each => describe(seen, each))],
+                seen.State.Of(Tables.Pages).TryGetValue(ledger.Self, out var page)
+                    ? page.ToString()
+                    : site.Explorer.ToString(),
+                hasMore ? locations[^1].Location.ToString() : null,
+                search.Limit is null ? null : seen.Locations.Count(),
+                search.Limit is null ? null : seen.Evses.Count());
+        }
     }
 
     /// <summary>10,000 locations are several megabytes of JSON, and a tenth of that with gzip.
@@ -137,15 +169,23 @@ internal sealed class EvseEndpoints(
 
     private async Task<EvseDetailAnswer> DescribeAsync(HttpContext context)
     {
-        EvseSnapshot seen = await monitor.ReadAsync(context.RequestAborted);
-        Evse evse = Require(seen.State, ledger.Self, context);
-        EvseId id = evse.Published.Evse;
+        Func<EvseSnapshot, OwnEvse, EvseSummaryAnswer> describe = Describer();
+        (EvseSummaryAnswer summary, PutLocation location, PutEvse published, string? station) =
+            await monitor.ReadAsync(
+                seen =>
+                {
+                    PutEvse found = Require(seen.State, ledger.Self, context).Published;
+                    OwnEvse evse = seen.Find(found.Evse)!;
+                    PutLocation place = seen.State.Locations[found.Location];
+                    return (describe(seen, evse), place, found, evse.Station);
+                },
+                context.RequestAborted);
+        EvseId id = published.Evse;
         return new EvseDetailAnswer(
-            Describer(seen)(evse),
-            Describe(
-                seen.State.Locations[evse.Published.Location], OcpiViews.SitesOf(ocpi)),
-            evse.Published,
-            seen.StationOf(id),
+            summary,
+            Describe(location, OcpiViews.SitesOf(ocpi)),
+            published,
+            station,
             FindCharger(monitor.Store.DataDirectory, id)?.Charger,
             monitor.History.Read(id));
     }

@@ -18,6 +18,9 @@ internal sealed class StatusEndpoints(
     Started<ReplicationLoop> replication,
     Started<CompanyDevices> companyDevices)
 {
+    private static readonly ControlParameter s_station = new(
+        "id", typeof(string), "Only this charging station. To page through EVSEs, use /evses.");
+
     private long _checkedBlocks;
 
     public static void Map(ControlRoutes routes, Func<StatusEndpoints> self)
@@ -30,8 +33,8 @@ internal sealed class StatusEndpoints(
             _ => self().DescribeHealth());
         routes.Get(
             new("/stations", "listStations", StaffRole.Look,
-                "List this company's charging stations with their live status."),
-            context => self().ListStationsAsync(context.RequestAborted));
+                "List this company's charging stations with their live status.", s_station),
+            context => self().ListStationsAsync(s_station.Text(context), context.RequestAborted));
         routes.Get(
             new("/chain", "verifyChain", StaffRole.Operate,
                 "Verify every stored block. This takes as long as executing them."),
@@ -54,16 +57,17 @@ internal sealed class StatusEndpoints(
 
     private HealthAnswer DescribeHealth() => health.Describe();
 
-    private async Task<StationAnswer[]> ListStationsAsync(CancellationToken stop) =>
+    private async Task<StationAnswer[]> ListStationsAsync(string? id, CancellationToken stop) =>
         companyDevices.Current is not { } devices ? []
-            : [.. (await devices.StationsAsync(stop)).Select(station => new StationAnswer(
-                station.Id,
-                station.IsOnline,
-                [.. station.Evses.Select(evse => new StationEvseAnswer(
-                    evse.Evse.Name,
-                    EnumNames.UpperSnake(evse.Shown.Status.ToString()),
-                    evse.Shown.Reservation?.ToString(),
-                    [.. evse.Acknowledged.Select(leg => leg.ToString())]))]))];
+            : [.. (await devices.StationsAsync(stop)).Where(each => each.Id == (id ?? each.Id))
+            .Select(station => new StationAnswer(
+                    station.Id,
+                    station.IsOnline,
+                    [.. station.Evses.Select(evse => new StationEvseAnswer(
+                        evse.Evse.Name,
+                        EnumNames.UpperSnake(evse.Shown.Status.ToString()),
+                        evse.Shown.Reservation?.ToString(),
+                        [.. evse.Acknowledged.Select(leg => leg.ToString())]))]))];
 
     private ChainProgressAnswer DescribeProgress() =>
         new(Volatile.Read(ref _checkedBlocks), replication.Current?.Desk.State.Height ?? 0);

@@ -97,8 +97,6 @@ public sealed class PublicApiHost : IAsyncDisposable
         CancellationToken stopping = application.Lifetime.ApplicationStopping;
         LongReads reads = new();
         application.Lifetime.ApplicationStopped.Register(reads.Dispose);
-        LocationCatalog locations = new(desk);
-        application.Lifetime.ApplicationStopped.Register(locations.Dispose);
         new PublicRoutes(
             desk,
             chronicle,
@@ -113,7 +111,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             new PlaceEndpoints(desk, drivers?.Roads),
             new ConsensusEndpoints(desk, log, heardOf),
             new FollowEndpoints(desk, log, store, reads, follow ?? new(), wall, stopping),
-            new LocationEndpoints(desk, locations, live)).Map(application);
+            new LocationEndpoints(desk, live)).Map(application);
         RequestDelegate map =
             new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);

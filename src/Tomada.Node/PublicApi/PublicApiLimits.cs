@@ -150,13 +150,15 @@ public static class PublicApiLimits
     /// </summary>
     public static readonly TimeSpan GiveWay = TimeSpan.FromMilliseconds(12);
 
-    /// <summary>Maximum `limit` of a page of locations. A larger one gets status 400.</summary>
+    /// <summary>Maximum `limit` of a page of locations or tariffs. A larger one gets status 400.
+    /// </summary>
     public const int LocationPageMax = 500;
 
     /// <summary>A page of locations with a `limit` ends once it has this many EVSEs.</summary>
     public const int LocationPageEvsesMax = 2_000;
 
-    /// <summary>Maximum number of IDs in one request for locations. More get status 400.</summary>
+    /// <summary>Maximum number of IDs in one request for locations or tariffs. More get status
+    /// 400.</summary>
     public const int LocationIdsMax = 50;
 
     /// <summary>
@@ -166,12 +168,6 @@ public static class PublicApiLimits
 
     /// <summary>Grid cells that fit along the longer side of a rectangle of clusters.</summary>
     public const int ClusterCellsMax = 48;
-
-    /// <summary>
-    /// Changes to locations that are noted between two requests. After more, the next request
-    /// rebuilds the index of locations.
-    /// </summary>
-    public const int LocationChangesMax = 100_000;
 
     /// <summary>Maximum number of results of a place search.</summary>
     public const int PlacesFoundMax = 10;

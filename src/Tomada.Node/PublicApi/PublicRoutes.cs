@@ -91,8 +91,10 @@ internal sealed class PublicRoutes(
             consensus.Read);
         MapLocations(routes);
         routes.Json(
-            Open("/v1/tariffs", "listTariffs", "List all current tariffs, ordered by id."),
-            network.Tariffs);
+            Open("/v1/tariffs", "listTariffs",
+                "List current tariffs, ordered by id. Without parameters, returns all.",
+                TariffEndpoints.Parameters),
+            new TariffEndpoints(desk).List);
         routes.Json(
             Open("/v1/places", "listPlaces",
                 "Find places on this company's road map. A search by name returns the best match "

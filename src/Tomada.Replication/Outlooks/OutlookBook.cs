@@ -64,6 +64,7 @@ public sealed class OutlookBook
         Draft draft = new(_kept.ToBuilder(), _expiries.ToBuilder());
         bool isChanged = nowMs >= EndsMs && draft.Prune(evses, nowMs);
         Kept? last = null;
+        SortedList<long, int> expiries = [];
         foreach (EvseOutlook each in content.Evses)
         {
             // After a CPO's clock jumps back, it is believed again once its old forecast expires.
@@ -78,9 +79,18 @@ public sealed class OutlookBook
                 && last.Outlook.Taken.AsSpan().SequenceEqual(each.Taken);
             last = isAlike ? last! : new(each, content.Slots, content.At, nowMs + content.ValidMs);
             isChanged = isChanged || held is null || !last.SaysTheSame(held);
-            draft.Count(held, -1);
-            draft.Count(last, 1);
+            expiries[last.UntilMs] = expiries.GetValueOrDefault(last.UntilMs) + 1;
+            if (held is not null)
+            {
+                expiries[held.UntilMs] = expiries.GetValueOrDefault(held.UntilMs) - 1;
+            }
+
             draft.Forecasts[id] = last;
+        }
+
+        foreach ((long untilMs, int change) in expiries)
+        {
+            draft.Count(untilMs, change);
         }
 
         isChanged |= draft.Forecasts.Count > evses.Count && draft.Prune(evses, nowMs);
@@ -96,6 +106,28 @@ public sealed class OutlookBook
         _kept.TryGetValue(evse, out Kept? held) && nowMs < held.UntilMs
             ? new Believed(held.Outlook.Condition, held.Outlook.Windows(held.Slots))
             : s_silent;
+
+    /// <summary>Lists the EVSEs that are not known to work, in one pass without lookups.</summary>
+    /// <param name="evses">The EVSEs to check, in ascending order.</param>
+    /// <param name="nowMs">As in <see cref="With"/>.</param>
+    public IEnumerable<EvseId> ListDown(IEnumerable<EvseId> evses, long nowMs)
+    {
+        using IEnumerator<KeyValuePair<EvseId, Kept>> kept = _kept.AsEnumerable().GetEnumerator();
+        bool hasMore = kept.MoveNext();
+        foreach (EvseId evse in evses)
+        {
+            while (hasMore && kept.Current.Key != evse && kept.Current.Key < evse)
+            {
+                hasMore = kept.MoveNext();
+            }
+
+            if (!hasMore || kept.Current.Key != evse || nowMs >= kept.Current.Value.UntilMs
+                || kept.Current.Value.Outlook.Condition != EvseCondition.Working)
+            {
+                yield return evse;
+            }
+        }
+    }
 
     private sealed record Draft(
         ImmutableSortedDictionary<EvseId, Kept>.Builder Forecasts,
@@ -113,27 +145,22 @@ public sealed class OutlookBook
             foreach ((EvseId evse, Kept forecast) in gone)
             {
                 Forecasts.Remove(evse);
-                Count(forecast, -1);
+                Count(forecast.UntilMs, -1);
             }
 
             return gone.Length > 0;
         }
 
-        public void Count(Kept? forecast, int change)
+        public void Count(long untilMs, int change)
         {
-            if (forecast is null)
-            {
-                return;
-            }
-
-            int count = Expiries.GetValueOrDefault(forecast.UntilMs) + change;
+            int count = Expiries.GetValueOrDefault(untilMs) + change;
             if (count == 0)
             {
-                Expiries.Remove(forecast.UntilMs);
+                Expiries.Remove(untilMs);
             }
             else
             {
-                Expiries[forecast.UntilMs] = count;
+                Expiries[untilMs] = count;
             }
         }
     }
@@ -143,7 +170,10 @@ public sealed class OutlookBook
         /// <summary>Returns whether both agree about the time that lies ahead.</summary>
         public bool SaysTheSame(Kept earlier) =>
             Outlook.Condition == earlier.Outlook.Condition
-            && Outlook.Windows(Slots).SequenceEqual(earlier.Outlook.Windows(earlier.Slots)
+            && (Outlook.Taken.Length + earlier.Outlook.Taken.Length == 0 || HasSameTimes(earlier));
+
+        private bool HasSameTimes(Kept earlier) =>
+            Outlook.Windows(Slots).SequenceEqual(earlier.Outlook.Windows(earlier.Slots)
                 .Where(each => each.Until > Slots.From)
                 .Select(each => each.From < Slots.From
                     ? each with { From = Slots.From }

@@ -55,6 +55,37 @@ public sealed class EvseRouteTests
     }
 
     [Fact]
+    public async Task The_list_is_searched_and_paged_by_whole_locations()
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        await SubmitAsync(node, new PutLocation(
+            LocationId.Parse("br-aaa/b"), "Farol", "Rua B", "Maceió", 1, 1, "America/Bahia"));
+
+        Assert.Equal("a b, 2 EVSE", await ListAsync(""));
+        Assert.Equal("a, 1 EVSE br-aaa/a", await ListAsync("limit=1"));
+        Assert.Equal("b, 1 EVSE", await ListAsync("limit=1&after=br-aaa/a"));
+        Assert.Equal("b, 1 EVSE", await ListAsync("text=MACEIO%20farol"));
+        Assert.Equal("a, 1 EVSE", await ListAsync("text=a-1&status=PROBLEM&limit=1"));
+        Assert.Equal(", 0 EVSE", await ListAsync("status=CHARGING"));
+        JsonElement page = await node.CallAsync("GET /evses?limit=1");
+        Assert.Equal(2, page.GetProperty("locationCount").GetInt32());
+        Assert.Equal(3, (await node.CallAsync("GET /evses")).EnumerateObject().Count());
+        await node.CallAsync("GET /evses?limit=0", null, 400);
+        await node.CallAsync("GET /evses?status=BROKEN", null, 400);
+        await node.CallAsync("GET /evses?after=x", null, 400);
+
+        async Task<string> ListAsync(string query)
+        {
+            JsonElement list = await node.CallAsync($"GET /evses?{query}");
+            IEnumerable<string> names = list.GetProperty("locations").EnumerateArray()
+                .Select(each => LocationId.Parse(Text(each, "id")).Name);
+            return $"{string.Join(' ', names)}, {list.GetProperty("evses").GetArrayLength()} EVSE"
+                + (list.TryGetProperty("next", out JsonElement next) ? $" {next}" : "");
+        }
+    }
+
+    [Fact]
     public void Out_of_service_needs_every_reservation_confirmed_and_a_pause_needs_none()
     {
         (LedgerState state, EvseReservationAnswer reservation) = (
@@ -111,10 +142,10 @@ public sealed class EvseRouteTests
         Assert.Equal(EvseLimits.HistoryMax, history.Read(s_evse).Length);
         Assert.Equal(new(new Timestamp(1), "AVAILABLE"), history.Read(s_evse)[^1]);
 
-        history.Record(new Dictionary<string, string>(), new Timestamp(9_001));
+        history.Record(Statuses(null), new Timestamp(9_001));
         Assert.Empty(history.Read(s_evse));
 
-        static Dictionary<string, string> Statuses(string status) =>
+        static Dictionary<string, string?> Statuses(string? status) =>
             new() { [s_evse.Name] = status };
     }
 

@@ -41,6 +41,9 @@ public sealed class OwnForecastTests
         _shown[7] = Showing(_shown[7].Evse, EvseStatus.OUTOFORDER);
         Assert.Equal(1, Check());
         Assert.Equal(EvseCondition.Unusable, ConditionOf(_shown[7].Evse));
+        Assert.Equal([_shown[7].Evse], _book.ListDown(_evses.Keys, _nowMs));
+        Assert.Equal([_shown[7].Evse], _book.ListDown(_evses.Keys.Skip(5), _nowMs));
+        Assert.Equal(_evses.Keys, _book.ListDown(_evses.Keys, _nowMs + 90_000));
         Assert.Equal(0, Enumerable.Range(0, 27).Sum(_ => Check()));
         Assert.Equal(1, Check());
     }
@@ -58,8 +61,8 @@ public sealed class OwnForecastTests
                 .Select(each => Showing(new EvseId(s_cpo, $"e{each}"), EvseStatus.Available)),
         ];
 
-        // Forecasts use only the ids.
-        _evses = _shown.ToImmutableSortedDictionary(each => each.Evse, _ => (Evse)null!);
+        _evses = _shown.ToImmutableSortedDictionary(
+            each => each.Evse, each => OwnEvsesTests.Publish(each.Evse, 0));
     }
 
     /// <summary>Lets a second pass, delivers what is due, and counts the messages.</summary>

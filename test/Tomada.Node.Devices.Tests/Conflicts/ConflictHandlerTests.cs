@@ -412,6 +412,24 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
             "command/stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Among_many_EVSEs_one_with_a_near_reservation_is_checked_in_every_tick()
+    {
+        _stations.OnBoot(
+            new(BrokerWorld.Company, DeviceKind.Station, "many"),
+            new("m", "1", [.. Enumerable.Range(0, 900).Select(i => EvseId.Parse($"br-aaa/{i}"))]));
+        Confirm(minutesAhead: 10);
+
+        for (int tick = 0; tick < 5; tick++)
+        {
+            _stations.Tick();
+            Assert.Contains(s_evse, _stations.Due.Now);
+            Work();
+        }
+
+        Assert.DoesNotContain(s_near, _stations.Due.Now);
+    }
+
     private void StartHandlers()
     {
         Submitter submitter = new(

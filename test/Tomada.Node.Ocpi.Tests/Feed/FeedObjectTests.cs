@@ -171,7 +171,7 @@ public sealed class FeedObjectTests
     {
         using LocalLedger ledger = new(Aratu, Rules.Default);
         const int Count = FeedLimits.ChangesPerCallMax + 2;
-        OwnStatuses statuses = new();
+        OwnStatuses statuses = new(Aratu);
         StationEvseShown[] evses =
             [.. Enumerable.Range(1, Count).Select(each => Show(each, EvseStatus.Available))];
         statuses.Update([new("s", true, evses)], ledger.State, default, isFull: false);

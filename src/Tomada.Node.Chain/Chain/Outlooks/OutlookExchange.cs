@@ -44,6 +44,7 @@ internal sealed partial class OutlookExchange
     private readonly TimeProvider _wall;
     private readonly ILogger _logger;
     private readonly OwnForecast _own;
+    private readonly OwnEvses _asked;
     private readonly Wakeup _wakeup = new();
     private readonly SortedDictionary<CompanyId, PeerSecond> _seconds = [];
     private readonly Channel<OutlookInput> _inputs = Channel.CreateBounded<OutlookInput>(
@@ -61,6 +62,7 @@ internal sealed partial class OutlookExchange
     {
         (_desk, _sign, _peers) = (desk, sign, peers);
         (_wall, _logger, _own) = (wall, logger, new OwnForecast(desk.Self));
+        _asked = new OwnEvses(desk.Self);
         Recent = new RecentForecasts(wall);
     }
 
@@ -244,14 +246,12 @@ internal sealed partial class OutlookExchange
     {
         LedgerState state = _desk.State;
         OutlookMaker maker = new(state.Calendar, _desk.Now(), state.Rules.GridMs);
-        ILookup<EvseId, EvseShown> shown = stations.SelectMany(station => station.Evses)
-            .Where(each => asked.Contains(each.Evse))
-            .ToLookup(each => each.Evse, each => each.Shown);
+        _asked.Update(stations);
         EvseOutlook[] own =
         [
             .. from evse in asked.Order()
                where evse.Company == _desk.Self && state.Evses.ContainsKey(evse)
-               select maker.Of(evse, shown[evse].LastOrDefault()),
+               select maker.Of(evse, _asked.Find(evse)?.Shown),
         ];
         if (own.Length > 0)
         {

@@ -11,9 +11,15 @@ namespace Tomada.Node.Chain.Outlooks;
 /// <param name="now">The ledger clock.</param>
 /// <param name="slotMs">The length of a time slot.</param>
 internal sealed class OutlookMaker(
-    IReadOnlyDictionary<EvseId, ImmutableArray<Booking>> calendar, Timestamp now, long slotMs)
+    ImmutableSortedDictionary<EvseId, ImmutableArray<Booking>> calendar, Timestamp now, long slotMs)
 {
     public SlotGrid Slots { get; } = SlotGrid.At(now, slotMs);
+
+    /// <summary>The slots from the last one that a car without a reservation takes.</summary>
+    public SlotGrid WalkInSlots { get; } =
+        SlotGrid.At(new(now.Plus(OutlookExchange.WalkInMax).UnixMs - 1), slotMs);
+
+    public ImmutableSortedDictionary<EvseId, ImmutableArray<Booking>> Calendar => calendar;
 
     /// <summary>Builds the forecast of one of this company's EVSEs.</summary>
     /// <param name="evse">The EVSE.</param>
@@ -38,7 +44,7 @@ internal sealed class OutlookMaker(
     };
 
     /// <summary>Returns whether a car without a reservation occupies the EVSE.</summary>
-    private static bool IsWalkIn(EvseShown? shown) =>
+    public static bool IsWalkIn(EvseShown? shown) =>
         shown is { Status: EvseStatus.Charging or EvseStatus.Blocked, Reservation: null };
 
     /// <summary>Such a car is assumed to stay, at most until the next reservation.</summary>

@@ -19,40 +19,44 @@ internal sealed class OwnForecast(CompanyId self)
     private static readonly int s_checksPerRound =
         (int)(OutlookExchange.TellPeriod / OutlookExchange.LookPeriod);
 
-    private readonly Dictionary<EvseId, EvseShown> _shown = [];
-    private ImmutableSortedDictionary<EvseId, Evse>? _ledgerEvses;
-    private List<Entry> _entries = [];
+    private readonly OwnEvses _own = new(self);
+    private readonly Dictionary<OwnEvse, EvseOutlook> _sent = [];
+    private readonly SortedSet<EvseId> _changed = [];
+    private (SlotGrid, SlotGrid) _slots;
     private long _roundMs = long.MinValue / 2;
     private int _next = int.MaxValue;
 
     /// <summary>Returns the forecasts to send now, ascending, and notes them as sent.</summary>
     public List<EvseOutlook> TakeDue(
-        ImmutableSortedDictionary<EvseId, Evse> evses, IEnumerable<StationShown> stations,
+        ImmutableSortedDictionary<EvseId, Evse> evses, IReadOnlyList<StationShown> stations,
         OutlookMaker maker, long nowMs)
     {
-        Follow(evses);
-        _shown.Clear();
-        foreach (StationEvseShown each in stations.SelectMany(station => station.Evses))
+        NoteChanges(_own.Update(evses, maker.Calendar, stations), maker);
+        (int from, int until) = NextRepeated(nowMs);
+        List<EvseOutlook> due = [];
+        for (int i = from; i < until; i++)
         {
-            _shown[each.Evse] = each.Shown;
+            Take(_own.Published[i], isRepeated: true);
         }
 
-        (int from, int until) = NextRepeated(nowMs);
-        int room = EvsesPerCheckMax - (until - from);
-        List<EvseOutlook> due = [];
-        for (int i = 0; i < _entries.Count; i++)
+        while (_changed.Count > 0 && due.Count < EvsesPerCheckMax)
         {
-            Entry entry = _entries[i];
-            EvseOutlook current =
-                maker.Of(entry.Evse, _shown.GetValueOrDefault(entry.Evse), entry.Sent);
-            if ((i >= from && i < until) || (!IsSame(current, entry.Sent) && room-- > 0))
+            Take(_own.Find(_changed.Min)!, isRepeated: false);
+        }
+
+        due.Sort((one, other) => one.Evse.CompareTo(other.Evse));
+        return due;
+
+        void Take(OwnEvse evse, bool isRepeated)
+        {
+            _changed.Remove(evse.Id);
+            EvseOutlook? sent = _sent.GetValueOrDefault(evse);
+            EvseOutlook current = maker.Of(evse.Id, evse.Shown, sent);
+            if (isRepeated || !IsSame(current, sent))
             {
-                entry.Sent = current;
-                due.Add(current);
+                due.Add(_sent[evse] = current);
             }
         }
-
-        return due;
     }
 
     private static bool IsSame(EvseOutlook one, EvseOutlook? other) =>
@@ -61,37 +65,41 @@ internal sealed class OwnForecast(CompanyId self)
     /// <summary>Returns the range of entries to repeat now, in full messages.</summary>
     private (int From, int Until) NextRepeated(long nowMs)
     {
-        if (_next >= _entries.Count
+        if (_next >= _own.Published.Count
             && nowMs - _roundMs >= OutlookExchange.TellPeriod.TotalMilliseconds)
         {
             (_roundMs, _next) = (nowMs, 0);
         }
 
-        int messages = 1 + (_entries.Count / OutlookLimits.EvsesPerWordMax / s_checksPerRound);
+        int count = _own.Published.Count;
+        int messages = 1 + (count / OutlookLimits.EvsesPerWordMax / s_checksPerRound);
         int share = Math.Min(messages * OutlookLimits.EvsesPerWordMax, EvsesPerCheckMax);
-        int from = Math.Min(_next, _entries.Count);
-        _next = Math.Min(from + share, _entries.Count);
+        int from = Math.Min(_next, count);
+        _next = Math.Min(from + share, count);
         return (from, _next);
     }
 
-    private void Follow(ImmutableSortedDictionary<EvseId, Evse> evses)
+    private void NoteChanges(HashSet<OwnEvse> changed, OutlookMaker maker)
     {
-        if (ReferenceEquals(evses, _ledgerEvses))
+        // The taken slots count from now, and a car is assumed to stay for a fixed time.
+        if (_slots != (maker.Slots, maker.WalkInSlots))
         {
-            return;
+            _slots = (maker.Slots, maker.WalkInSlots);
+            changed.UnionWith(_own.Published.Where(
+                each => each.Bookings is not null || OutlookMaker.IsWalkIn(each.Shown)));
         }
 
-        _ledgerEvses = evses;
-        List<EvseId> own = [.. evses.Keys.Where(each => each.Company == self)];
-        if (!own.SequenceEqual(_entries.Select(each => each.Evse)))
+        foreach (OwnEvse each in changed)
         {
-            Dictionary<EvseId, Entry> known = _entries.ToDictionary(each => each.Evse);
-            _entries = own.ConvertAll(each => known.GetValueOrDefault(each) ?? new Entry(each));
+            if (each.Record is null)
+            {
+                _changed.Remove(each.Id);
+                _sent.Remove(each);
+            }
+            else
+            {
+                _changed.Add(each.Id);
+            }
         }
-    }
-
-    private sealed record Entry(EvseId Evse)
-    {
-        public EvseOutlook? Sent { get; set; }
     }
 }

@@ -13,9 +13,24 @@ public static class OutageLimits
     /// </summary>
     public static readonly TimeSpan StartGrace = TimeSpan.FromSeconds(30);
 
-    /// <summary>Outages in the log. Beyond it, the oldest finished ones are deleted.</summary>
-    public const int OutagesMax = 500_000;
+    /// <summary>
+    /// Outages of one EVSE in the log, which covers a year. Beyond it, the two closest ones are
+    /// joined into one of their total length.
+    /// </summary>
+    public const int OutagesPerEvseMax = 200;
 
     /// <summary>How long computed uptime is cached while no outage starts or ends.</summary>
     public static readonly TimeSpan UptimeCachedFor = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// Offers and outages up to which uptime is computed again after each outage. With more, it is
+    /// computed in the background, as often as <c>UptimeCachedPerRow</c> allows.
+    /// </summary>
+    public const int LiveUptimeRowsMax = 5_000;
+
+    /// <summary>How long such uptime is cached, for each offer and outage that it counts.</summary>
+    public static readonly TimeSpan UptimeCachedPerRow = TimeSpan.FromMilliseconds(5);
+
+    /// <summary>Time ranges whose uptime is cached. The least recently read is dropped.</summary>
+    public const int UptimeRangesMax = 4;
 }

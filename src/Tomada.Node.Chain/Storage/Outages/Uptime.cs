@@ -21,17 +21,17 @@ internal static class Uptime
 
     /// <summary>Returns the uptime of each EVSE that was offered in a time range.</summary>
     /// <param name="offers">The published availability, in order for each EVSE.</param>
-    /// <param name="outages">The observed outages, in order and without overlap per EVSE.</param>
+    /// <param name="outages">Returns an EVSE's observed outages, in order and without overlap.
+    /// </param>
     /// <param name="from">The start of the range.</param>
     /// <param name="until">The end of the range.</param>
     public static Dictionary<EvseId, EvseUptime> ByEvse(
-        IEnumerable<OfferChange> offers, IEnumerable<Outage> outages, Timestamp from,
+        IEnumerable<OfferChange> offers, Func<EvseId, List<Outage>> outages, Timestamp from,
         Timestamp until)
     {
-        ILookup<EvseId, Outage> observed = outages.ToLookup(each => each.Evse);
         return offers.GroupBy(each => each.Evse)
             .Select(evse => (evse.Key, Time: Sum(
-                Offered(evse, from.UnixMs, until.UnixMs), [.. observed[evse.Key]])))
+                Offered(evse, from.UnixMs, until.UnixMs), [.. outages(evse.Key)])))
             .Where(each => each.Time.OfferedMs > 0)
             .ToDictionary(each => each.Key, each => each.Time);
     }

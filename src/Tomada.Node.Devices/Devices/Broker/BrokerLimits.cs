@@ -27,7 +27,7 @@ public static class BrokerLimits
     /// <summary>
     /// Maximum number of connected devices. A further one is rejected with "server busy".
     /// </summary>
-    public const int SessionsMax = 10_000;
+    public const int SessionsMax = 40_000;
 
     /// <summary>Subscriptions per MQTT session. A further one is rejected.</summary>
     public const int SubscriptionsMax = 16;

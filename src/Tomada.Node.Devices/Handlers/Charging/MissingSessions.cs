@@ -24,7 +24,7 @@ internal sealed class MissingSessions(
         LedgerState state = ledger.State();
         Timestamp now = ledger.Now();
         SortedSet<LegId> seen = [];
-        foreach (EvseId evse in stations.Evses)
+        foreach (EvseId evse in stations.Due.Now)
         {
             EvseShown shown = stations.Shown(evse);
             if (shown.Source != StatusSource.Station)

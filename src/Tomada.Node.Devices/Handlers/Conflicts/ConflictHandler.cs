@@ -96,7 +96,8 @@ internal sealed class ConflictHandler(
     {
         LedgerState state = ledger.State();
         Timestamp now = ledger.Now();
-        foreach (EvseId evse in stations.WatchedEvses)
+        long roundMs = (long)stations.Due.Round.TotalMilliseconds * state.Clock.Factor;
+        foreach (EvseId evse in stations.Due.Now)
         {
             if (state.Evses.GetValueOrDefault(evse)?.Published.IsAtBackend == true
                 && stations.StationOf(evse) is null)
@@ -108,7 +109,13 @@ internal sealed class ConflictHandler(
             Watch watch = Look(evse, shown);
             foreach (Booking booking in state.Calendar.GetValueOrDefault(evse, []))
             {
-                if (booking.Window.From.UnixMs - state.Rules.LeadMs > now.UnixMs)
+                long waitMs = booking.Window.From.UnixMs - state.Rules.LeadMs - now.UnixMs;
+                if (waitMs <= 2 * roundMs)
+                {
+                    stations.Due.Keep(evse);
+                }
+
+                if (waitMs > 0)
                 {
                     break;
                 }
@@ -177,11 +184,19 @@ internal sealed class ConflictHandler(
         return seen;
     }
 
-    private IEnumerable<SpareEvse> ListSpares(LedgerState state, EvseId evse) =>
-        from other in stations.Evses
-        where other != evse && state.Evses.GetValueOrDefault(other)?.Published.Location
-            == state.Evses[evse].Published.Location
-        select new SpareEvse(other, stations.Shown(other).Status);
+    private IEnumerable<SpareEvse> ListSpares(LedgerState state, EvseId evse)
+    {
+        LocationId location = state.Evses[evse].Published.Location;
+        foreach (PutEvse each in
+            ledger.Locations(state).ById.GetValueOrDefault(location)?.Evses ?? [])
+        {
+            if (each.Evse != evse && stations.StationOf(each.Evse) is not null
+                && state.Evses.GetValueOrDefault(each.Evse)?.Published.Location == location)
+            {
+                yield return new SpareEvse(each.Evse, stations.Shown(each.Evse).Status);
+            }
+        }
+    }
 
     /// <summary>Returns the reason with which an unused leg ends now, or null.</summary>
     private BreakReason? FindEnding(LedgerState state, LegId id, Leg leg, EvseShown shown)
@@ -283,7 +298,7 @@ internal sealed class ConflictHandler(
             RequestOf(state, broken.Leg).Evse,
             EnumNames.UpperSnake(broken.Reason.ToString()),
             broken.Penalty,
-            Offers.Of(state, broken.Leg, now));
+            Offers.Of(ledger, state, broken.Leg, now));
         return broker.TrySend(car!, new DownTopic.LegBrokenEvent(), broker.NewId(), body);
     }
 

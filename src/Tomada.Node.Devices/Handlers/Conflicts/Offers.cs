@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chain.Locations;
 using Tomada.Primitives;
 using Tomada.Routing;
 
@@ -10,7 +12,8 @@ namespace Tomada.Node.Handlers.Conflicts;
 internal static class Offers
 {
     /// <summary>Free now; nothing is held by showing it.</summary>
-    public static ImmutableArray<AlternativeBody> Of(LedgerState state, LegId broken, Timestamp now)
+    public static ImmutableArray<AlternativeBody> Of(
+        HandlerLedger ledger, LedgerState state, LegId broken, Timestamp now)
     {
         Trip trip = state.Trips[broken.Trip];
         LegRequest request = trip.Legs[broken.Number - 1].Request;
@@ -25,7 +28,9 @@ internal static class Offers
                 .Where(leg => leg.State == LegState.Confirmed)
                 .Select(leg => (Timestamp?)leg.Request.Window.From).FirstOrDefault(),
         };
-        IEnumerable<AlternativeEvse> all = state.Evses.Values
+        IEnumerable<AlternativeEvse> all = ledger.Locations(state).Tree.Within(Around(query.From))
+            .SelectMany(location => location.Evses)
+            .Select(each => state.Evses.GetValueOrDefault(each.Evse)).OfType<Evse>()
             .Where(evse => state.IsOffered(evse, now) && evse.Published.Evse != request.Evse)
             .Select(evse => new AlternativeEvse(
                 evse.Published.Evse, evse.Published.Location, PlaceOf(state, evse.Published),
@@ -37,6 +42,19 @@ internal static class Offers
                     each.Evse, each.Location, each.DistanceM, each.Window, request.EnergyWh,
                     TariffBook.Estimate(state, each.Evse, each.Charging, request.EnergyWh))),
         ];
+    }
+
+    /// <summary>Returns a rectangle that contains every alternative for a position.</summary>
+    private static GeoBox Around(GeoPoint at)
+    {
+        // A degree of latitude has a little more than 110 km.
+        const int High = (int)(RoutingLimits.AlternativeDistanceMaxM * 1e6 / 110_000);
+        (int latitude, int longitude) = at;
+        double wide = High / Math.Cos(double.DegreesToRadians((Math.Abs(latitude) + High) / 1e6));
+        GeoBox band = GeoBox.World with { South = latitude - High, North = latitude + High };
+        return wide < 0 || Math.Abs(longitude) + wide >= band.East
+            ? band
+            : band with { West = longitude - (int)wide, East = longitude + (int)wide };
     }
 
     private static GeoPoint PlaceOf(LedgerState state, PutEvse evse)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -21,6 +22,9 @@ public sealed record PlanWorld(
     CompanyId Self,
     ImmutableSortedDictionary<EvseId, EvseStatus> Shown)
 {
+    // For each version of the table of EVSEs, a time in which none of its offers ends.
+    private static readonly ConditionalWeakTable<object, Calm> s_calm = [];
+
     /// <summary>Windows that are not to be planned with, beside the calendar.</summary>
     public ImmutableArray<(EvseId Evse, TimeWindow Window)> Removed { get; init; } = [];
 
@@ -79,14 +83,30 @@ public sealed record PlanWorld(
         && ReferenceEquals(State.Tariffs, other.State.Tariffs)
         && ReferenceEquals(State.OcpiTariffs, other.State.OcpiTariffs)
         && Removed.SequenceEqual(other.Removed)
-        && Shown.SequenceEqual(other.Shown)
+        && (Shown == other.Shown || Shown.SequenceEqual(other.Shown))
         && (Told is { } told && other.Told is { } before
             ? told.IsSameAs(before)
             : Told is null && other.Told is null)
         && Silent.SetEquals(other.Silent)
         && Away.SetEquals(other.Away)
-        && (Now == other.Now || (!Shown.Values.Any(IsOccupied)
-            && State.Evses.Values.All(evse => evse.IsOffered(Now) == evse.IsOffered(other.Now))));
+        && (Now == other.Now || (!Shown.Values.Any(IsOccupied) && HasSameOffersAt(other.Now)));
+
+    private bool HasSameOffersAt(Timestamp other)
+    {
+        long from = Math.Min(Now.UnixMs, other.UnixMs);
+        if (!s_calm.TryGetValue(State.Evses, out Calm? calm)
+            || from < calm.FromMs || from >= calm.UntilMs)
+        {
+            Timestamp at = new(from);
+            calm = new Calm(
+                from,
+                State.Evses.Values.Where(evse => evse.IsOffered(at))
+                    .Select(evse => evse.AvailableUntil.UnixMs).Append(long.MaxValue).Min());
+            s_calm.AddOrUpdate(State.Evses, calm);
+        }
+
+        return Math.Max(Now.UnixMs, other.UnixMs) < calm.UntilMs;
+    }
 
     private static bool IsOccupied(EvseStatus status) =>
         status is EvseStatus.Charging or EvseStatus.Blocked;
@@ -174,4 +194,6 @@ public sealed record PlanWorld(
         decimal minorPerUnit = tariff.Currency.Exponent switch { 0 => 1, 2 => 100, _ => 1_000 };
         return tariff.Elements.Length == 1 ? micros * minorPerUnit / 1_000_000 : 0;
     }
+
+    private sealed record Calm(long FromMs, long UntilMs);
 }

@@ -18,12 +18,12 @@ public sealed class RoutePlanning
     private readonly SiteCatalog _sites;
 
     /// <summary>Creates a planner that computes its tables of drives on all cores.</summary>
-    public RoutePlanning(RoadGraph roads, int sitesMax = RoutingLimits.SitesMax)
+    public RoutePlanning(RoadGraph roads, int sitesMax = TripPlanLimits.SitesUsedMax)
         : this(new LegCache(roads, (parts, run) => Parallel.For(0, parts, run)), sitesMax)
     {
     }
 
-    public RoutePlanning(LegCache legs, int sitesMax = RoutingLimits.SitesMax)
+    public RoutePlanning(LegCache legs, int sitesMax = TripPlanLimits.SitesUsedMax)
     {
         _roads = legs.Roads;
         _snap = new RoadSnap(_roads);

@@ -7,8 +7,8 @@ using Tomada.Routing;
 namespace Tomada.Node.Handlers.Plans;
 
 /// <summary>
-/// The ledger's locations and EVSEs as the planner's sites, made again when either changed. Every
-/// EVSE is in it, offered or not, so that an offer that ends changes no drive between sites.
+/// The ledger's locations and EVSEs as the planner's sites, rebuilt when their published data
+/// changes. Every EVSE is in it, offered or not, so that an offer that ends changes no drive.
 /// EVSEs that never take reservations are left out, or they would use up the planner's limits.
 /// </summary>
 /// <param name="legs">The drives between sites.</param>
@@ -17,7 +17,7 @@ namespace Tomada.Node.Handlers.Plans;
 internal sealed class SiteCatalog(LegCache legs, RoadSnap snap, int sitesMax)
 {
     private object? _locations;
-    private object? _evses;
+    private ImmutableSortedDictionary<EvseId, Evse>? _evses;
     private TripPlanner? _planner;
     private volatile HealthFinding[] _findings = [];
 
@@ -34,17 +34,23 @@ internal sealed class SiteCatalog(LegCache legs, RoadSnap snap, int sitesMax)
     {
         why = null;
         if (_planner is null || !ReferenceEquals(_locations, state.Locations)
-            || !ReferenceEquals(_evses, state.Evses))
+            || !HasSamePublished(state.Evses))
         {
             _planner = TripPlanner.TryCreate(legs, SitesOf(state), out TripPlanner? made, out why)
                 ? made
                 : null;
             _locations = state.Locations;
-            _evses = state.Evses;
         }
 
+        _evses = state.Evses;
         return _planner;
     }
+
+    /// <summary>Most changes are of availability, which the sites do not contain.</summary>
+    private bool HasSamePublished(ImmutableSortedDictionary<EvseId, Evse> evses) => evses == _evses
+        || (evses.Count == _evses?.Count && evses.Values.Zip(_evses.Values).All(
+            each => ReferenceEquals(each.First, each.Second)
+                || ReferenceEquals(each.First.Published, each.Second.Published)));
 
     private ImmutableArray<ChargingSite> SitesOf(LedgerState state)
     {
@@ -52,7 +58,6 @@ internal sealed class SiteCatalog(LegCache legs, RoadSnap snap, int sitesMax)
             .Where(evse => evse.Published.Guarantee != ReservationGuarantee.None)
             .ToLookup(evse => evse.Published.Location);
         List<ChargingSite> sites = [];
-        List<LocationId> ignored = [];
         List<HealthFinding> findings = [];
         foreach (PutLocation location in state.Locations.Values
             .Where(each => byLocation.Contains(each.Location)
@@ -61,12 +66,6 @@ internal sealed class SiteCatalog(LegCache legs, RoadSnap snap, int sitesMax)
             GeoPoint at = new(location.LatitudeE6, location.LongitudeE6);
             if (snap.Nearest(at, TripPlanLimits.SiteDistanceMaxM) is not { } place)
             {
-                continue;
-            }
-
-            if (sites.Count == sitesMax)
-            {
-                ignored.Add(location.Location);
                 continue;
             }
 
@@ -83,16 +82,16 @@ internal sealed class SiteCatalog(LegCache legs, RoadSnap snap, int sitesMax)
             }
         }
 
-        if (ignored.Count > 0)
+        if (sites.Count > sitesMax)
         {
             findings.Insert(0, new(
                 HealthCodes.PlannerLimit, "",
-                $"The trip planner ignores {ignored.Count} location(s), from {ignored[0]} on, "
-                + $"because it uses at most {sitesMax}. Import a road map of a smaller region."));
+                $"The trip planner uses only {sitesMax} of {sites.Count} locations: the most "
+                + "powerful ones in each area. To use all, import a smaller road map."));
         }
 
         _findings = [.. findings];
-        return [.. sites];
+        return sites.Count > sitesMax ? SiteSelection.Choose(sites, sitesMax) : [.. sites];
     }
 
     private static PlannerEvse PlannerEvseOf(Evse evse) => new(

@@ -9,6 +9,11 @@ public static class TripPlanLimits
     /// </summary>
     public const double SiteDistanceMaxM = 60_000;
 
+    /// <summary>
+    /// Locations that a node plans with. Of more, it uses the most powerful ones in each area.
+    /// </summary>
+    public const int SitesUsedMax = 5_000;
+
     /// <summary>Points in the paths of one plan. With more, the paths are simplified.</summary>
     public const int PathPointsMax = 1_500;
 

@@ -11,17 +11,17 @@ namespace Tomada.Node.Handlers.Stations;
 /// which the operator sets, or the end of the offer.
 /// </summary>
 internal sealed class AvailabilityHandler(
-    HandlerLedger ledger, Submitter submitter, Func<IEnumerable<EvseId>> evses,
+    HandlerLedger ledger, Submitter submitter, DueEvses due,
     Func<EvseId, EvseStatus> shown, TimeProvider wall)
 {
     private readonly SortedDictionary<EvseId, (FaultTimer Timer, int Changes)> _timers = [];
     private readonly long _startedAt = wall.GetTimestamp();
 
-    /// <summary>Looks at every EVSE; called once in a while.</summary>
+    /// <summary>Checks the EVSEs that are due in this tick.</summary>
     public void Work(CancellationToken ct)
     {
         LedgerState state = ledger.State();
-        foreach (EvseId id in evses())
+        foreach (EvseId id in due.Now)
         {
             if (FaultTimer.Classify(shown(id), Capabilities.Station) is { } isFault
                 && state.Evses.TryGetValue(id, out Evse? evse)
@@ -38,8 +38,15 @@ internal sealed class AvailabilityHandler(
         (FaultTimer timer, int changes) = _timers.GetValueOrDefault(id);
         timer = timer.See(isFault, Capabilities.Station, now);
         bool isPublished = evse.Availability == Availability.OutOfOrder;
-        bool isDue = evse.Availability != Availability.Inoperative
-            && timer.FindDueTime(isPublished, Capabilities.Station) <= now;
+        TimeSpan? dueAt = evse.Availability == Availability.Inoperative
+            ? null
+            : timer.FindDueTime(isPublished, Capabilities.Station);
+        if (dueAt is not null)
+        {
+            due.Keep(id);
+        }
+
+        bool isDue = dueAt <= now;
         _timers[id] = isDue ? (timer with { PublishedAt = now }, changes + 1) : (timer, changes);
         if (isDue)
         {

@@ -12,6 +12,10 @@ namespace Tomada.Node.Handlers.Stations;
 /// </summary>
 internal sealed class EvseStatuses(HandlerLedger ledger, StationHandler stations)
 {
+    private readonly OwnEvses _own = new(ledger.Self);
+    private ImmutableSortedDictionary<EvseId, EvseStatus> _forPlans =
+        ImmutableSortedDictionary<EvseId, EvseStatus>.Empty;
+
     /// <summary>
     /// Describes the backends, without the given EVSEs of stations. Null while OCPI is off. Any
     /// thread may set it.
@@ -24,19 +28,26 @@ internal sealed class EvseStatuses(HandlerLedger ledger, StationHandler stations
 
     /// <summary>Lists the stations, and then each backend as one station.</summary>
     public IReadOnlyList<StationShown> Describe() =>
-        [.. stations.Describe(), .. DescribeBackends()];
+        stations.Describe().AddRange(Backends?.Invoke(stations.Evses) ?? []);
 
     /// <summary>Returns the statuses of the EVSEs that a plan can use.</summary>
     public ImmutableSortedDictionary<EvseId, EvseStatus> ForPlans()
     {
         (LedgerState state, Timestamp now) = (ledger.State(), ledger.Now());
-        return DescribeBackends().SelectMany(backend => backend.Evses)
-            .Where(each => state.Evses.GetValueOrDefault(each.Evse)?.IsOffered(now) == true)
-            .Select(each => (each.Evse, each.Shown.Status))
-            .Concat(stations.Evses.Select(evse => (Evse: evse, stations.Shown(evse).Status)))
-            .ToImmutableSortedDictionary(each => each.Evse, each => each.Status);
-    }
+        ImmutableSortedDictionary<EvseId, EvseStatus>.Builder all = _forPlans.ToBuilder();
+        foreach (OwnEvse each in _own.Update(state.Evses, state.Calendar, Describe()))
+        {
+            if (each.Shown is not null
+                && (stations.StationOf(each.Id) is not null || each.Record?.IsOffered(now) == true))
+            {
+                all[each.Id] = each.Status;
+            }
+            else
+            {
+                all.Remove(each.Id);
+            }
+        }
 
-    private IReadOnlyList<StationShown> DescribeBackends() =>
-        Backends?.Invoke(stations.Evses) ?? [];
+        return _forPlans = all.ToImmutable();
+    }
 }

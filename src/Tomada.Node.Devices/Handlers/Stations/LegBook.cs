@@ -21,7 +21,8 @@ internal sealed class LegBook(TimeProvider wall)
     /// <summary>Trips of which it has legs, in no order.</summary>
     public IEnumerable<TripId> Trips => _legs.Keys.Select(leg => leg.Trip).Distinct();
 
-    public IEnumerable<EvseId> Evses => _byEvse.Keys;
+    /// <summary>The EVSEs whose legs have changed. Its reader clears it.</summary>
+    public HashSet<EvseId> Changed { get; } = [];
 
     public int Count => _legs.Count;
 
@@ -40,6 +41,7 @@ internal sealed class LegBook(TimeProvider wall)
             }
 
             there.Add(id);
+            Changed.Add(evse);
         }
 
         return work;
@@ -110,6 +112,7 @@ internal sealed class LegBook(TimeProvider wall)
 
     private void Drop(LegWork work)
     {
+        Changed.Add(work.Evse);
         if (work.Command is { } command)
         {
             _byCommand.Remove(command.Id);

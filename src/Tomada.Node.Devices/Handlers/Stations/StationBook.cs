@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
@@ -11,6 +12,7 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
     private readonly SortedDictionary<string, StationRecord> _stations =
         new(StringComparer.Ordinal);
     private readonly SortedDictionary<EvseId, StationRecord> _byEvse = [];
+    private ImmutableList<StationShown> _described = [];
 
     /// <summary>Every EVSE that a station has said is its own.</summary>
     public IEnumerable<EvseId> Evses => _byEvse.Keys;
@@ -20,6 +22,7 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
     /// <summary>The station that has said that the EVSE is its own; null when none has.</summary>
     public StationRecord? Of(EvseId evse) => _byEvse.GetValueOrDefault(evse);
 
+    /// <summary>Returns the record of a station, which the caller may change.</summary>
     public StationRecord Record(DeviceAddress address)
     {
         if (!_stations.TryGetValue(address.User, out StationRecord? station))
@@ -27,6 +30,7 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
             _stations[address.User] = station = new StationRecord(address);
         }
 
+        station.Described = null;
         return station;
     }
 
@@ -41,6 +45,7 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
                 && other != station && IsAlive(other);
             if (evse.Company == ledger.Self && !isTaken)
             {
+                other?.Described = null;
                 _byEvse[evse] = station;
                 station.Claimed.Add(evse);
             }
@@ -69,20 +74,45 @@ internal sealed class StationBook(HandlerLedger ledger, TimeProvider wall)
             };
     }
 
-    /// <summary>Every station in the order of their names.</summary>
+    /// <summary>Lists the stations by name. Only those that changed are new objects.</summary>
     /// <param name="acknowledged">The legs that the station of an EVSE keeps it for.</param>
-    public IReadOnlyList<StationShown> Describe(Func<EvseId, List<LegId>> acknowledged)
+    public ImmutableList<StationShown> Describe(Func<EvseId, List<LegId>> acknowledged)
     {
-        ILookup<StationRecord, EvseId> evses =
-            _byEvse.ToLookup(pair => pair.Value, pair => pair.Key);
-        return
+        bool hasNew = _described.Count != _stations.Count;
+        ImmutableList<StationShown>.Builder all = (hasNew ? [] : _described).ToBuilder();
+        (int at, long nowMs) = (0, WallMs);
+        foreach (StationRecord station in _stations.Values)
+        {
+            bool isCurrent = nowMs < station.Described?.UntilMs;
+            station.Described = isCurrent ? station.Described : Describe(station, acknowledged);
+            if (hasNew)
+            {
+                all.Add(station.Described!.Value.Shown);
+            }
+            else if (!isCurrent)
+            {
+                all[at] = station.Described!.Value.Shown;
+            }
+
+            at++;
+        }
+
+        return _described = all.ToImmutable();
+    }
+
+    private (StationShown, long) Describe(
+        StationRecord station, Func<EvseId, List<LegId>> acknowledged)
+    {
+        bool isAlive = IsAlive(station);
+        StationEvseShown[] evses =
         [
-            .. _stations.Values.Select(station => new StationShown(
-                station.Address.Id,
-                IsAlive(station),
-                [.. evses[station].Select(evse => new StationEvseShown(
-                    evse, Shown(evse), acknowledged(evse)))])),
+            .. station.Claimed.Where(evse => Of(evse) == station)
+                .Select(evse => new StationEvseShown(evse, Shown(evse), acknowledged(evse))),
         ];
+        long untilMs = evses.Where(each => each.Shown.Source == StatusSource.Station)
+            .Select(each => each.Shown.ValidUntil.UnixMs)
+            .Append(isAlive ? SilentFromMs(station) : long.MaxValue).Min();
+        return (new StationShown(station.Address.Id, isAlive, evses), untilMs);
     }
 
     private EvseShown Unknown(StatusSource source) => new(

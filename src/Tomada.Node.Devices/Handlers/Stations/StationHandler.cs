@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -40,6 +41,9 @@ internal sealed class StationHandler(
     /// </summary>
     public bool HasBackends { get; set; }
 
+    /// <summary>The EVSEs of stations and of open legs that this tick checks.</summary>
+    public DueEvses Due { get; } = new();
+
     private long WallMs => wall.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>
@@ -65,6 +69,8 @@ internal sealed class StationHandler(
                 _moved.AddAll(state, id, leg);
             }
         }
+
+        NoteChangedLegs();
     }
 
     public void On(Effect effect)
@@ -100,9 +106,11 @@ internal sealed class StationHandler(
         {
             case UpTopic.State when message.TryRead(out StateBody? state):
                 station.Take(message.Envelope, state.Online);
+                Check(station.Claimed);
                 break;
             case UpTopic.EvseState at when message.TryRead(out EvseStateBody? shown):
                 station.Take(message.Envelope, new EvseId(ledger.Self, at.Evse), shown);
+                Check([new EvseId(ledger.Self, at.Evse)]);
                 break;
             case UpTopic.Ack ack when message.TryRead(out Reply? reply):
                 OnAck(ack.Op, reply);
@@ -126,6 +134,7 @@ internal sealed class StationHandler(
         _stations.Record(from).IsAdHoc = boot.AdHoc == true;
         foreach (EvseId evse in _stations.Claim(from, boot.Evses ?? []))
         {
+            Due.Add(evse);
             foreach ((LegId id, LegWork work) in _legs.At(evse))
             {
                 _legs.Forget(work);
@@ -152,9 +161,14 @@ internal sealed class StationHandler(
     /// <summary>Every EVSE that a station has said is its own.</summary>
     public IEnumerable<EvseId> Evses => _stations.Evses;
 
-    /// <summary>The same, and the EVSEs with open legs whose station has not connected.</summary>
-    public IEnumerable<EvseId> WatchedEvses =>
-        Evses.Concat(_legs.Evses.Where(evse => _stations.Of(evse) is null));
+    /// <summary>Has the next tick check those of some changed EVSEs that have a station.</summary>
+    public void Check(IEnumerable<EvseId> evses)
+    {
+        foreach (EvseId evse in evses.Where(each => _stations.Of(each) is not null))
+        {
+            Due.Add(evse);
+        }
+    }
 
     /// <summary>
     /// Releases a leg that was canceled late. Returns whether its station has acknowledged that.
@@ -174,7 +188,22 @@ internal sealed class StationHandler(
     /// <summary>
     /// Every station that ever spoke since the node started, in the order of their names.
     /// </summary>
-    public IReadOnlyList<StationShown> Describe() => _stations.Describe(AcknowledgedOn);
+    public ImmutableList<StationShown> Describe()
+    {
+        NoteChangedLegs();
+        return _stations.Describe(AcknowledgedOn);
+    }
+
+    private void NoteChangedLegs()
+    {
+        foreach (EvseId evse in _legs.Changed)
+        {
+            _stations.Of(evse)?.Described = null;
+            Due.Add(evse);
+        }
+
+        _legs.Changed.Clear();
+    }
 
     private List<LegId> AcknowledgedOn(EvseId evse) => [.. _legs.At(evse)
         .Where(leg => leg.Work.Acknowledged.GetValueOrDefault(CommandOp.Reserve) == ReplyCode.Ok)
@@ -197,6 +226,8 @@ internal sealed class StationHandler(
     /// </summary>
     public void Tick()
     {
+        NoteChangedLegs();
+        Due.Tick();
         _trips.UnionWith(_held);
         foreach (EvseId evse in _unanswered.ToArray())
         {
@@ -229,6 +260,7 @@ internal sealed class StationHandler(
             foreach (Leg leg in trip.Legs.Where(leg => leg.Owner == ledger.Self))
             {
                 isOwed |= Work(state, trip, leg, ct);
+                Check([leg.Request.Evse]);
             }
 
             if (trip.State == TripState.Held)
@@ -242,6 +274,7 @@ internal sealed class StationHandler(
         }
 
         _trips.Clear();
+        NoteChangedLegs();
         _moved.Send(_stations, state, ledger.Now());
         _answers.Send(state, ct);
     }

@@ -40,7 +40,7 @@ internal sealed class StationOrders(
     public void Work()
     {
         LedgerState state = ledger.State();
-        foreach (EvseId evse in stations.Evses)
+        foreach (EvseId evse in stations.Due.Now.Where(x => stations.StationOf(x) is not null))
         {
             bool isOff = ShouldBeOff(
                 state, evse, _switches.GetValueOrDefault(evse)?.IsOff
@@ -52,8 +52,13 @@ internal sealed class StationOrders(
                 _switches[evse] = last = new Switch(isOff, broker.NewId()) { IsDone = isSo };
             }
 
-            if (!last.IsDone
-                && (last.SentAt is not { } sent
+            if (last.IsDone)
+            {
+                continue;
+            }
+
+            stations.Due.Keep(evse);
+            if ((last.SentAt is not { } sent
                     || wall.GetElapsedTime(sent) >= HandlerLimits.CommandRetry)
                 && Tell(
                     evse, CommandOp.Availability, last.Id, new AvailabilityCommand(evse, !isOff)))

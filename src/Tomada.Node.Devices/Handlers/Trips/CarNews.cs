@@ -19,8 +19,21 @@ internal sealed class CarNews(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, TripHandler trips)
 {
     private readonly AwaitedOwners _awaited = new(ledger, broker, trips.FindWaiting);
+
+    // The EVSEs that may be down while they have reservations.
+    private readonly SortedSet<EvseId> _suspects = [];
     private ImmutableSortedSet<LegId> _advised = [];
     private object? _seen;
+
+    /// <summary>Has the next <see cref="Work"/> check EVSEs that have changed.</summary>
+    public void Check(IEnumerable<EvseId> evses)
+    {
+        foreach (EvseId evse in evses)
+        {
+            _suspects.Add(evse);
+            _seen = null;
+        }
+    }
 
     public void On(Effect effect)
     {
@@ -47,13 +60,15 @@ internal sealed class CarNews(
         }
 
         Timestamp now = ledger.Now();
+        _suspects.RemoveWhere(id => !state.Calendar.ContainsKey(id)
+            || state.Evses.GetValueOrDefault(id)
+                is not { Availability: not Availability.Available, IsWithdrawn: false });
         (Evse Evse, LegId Leg)[] down =
         [
-            .. from evse in state.Evses.Values
-               where evse.Availability != Availability.Available && !evse.IsWithdrawn
-               from booking in state.Calendar.GetValueOrDefault(evse.Published.Evse, [])
+            .. from id in _suspects
+               from booking in state.Calendar[id]
                where booking.Window.Until > now && IsOurs(state, booking.Leg)
-               select (evse, booking.Leg),
+               select (state.Evses[id], booking.Leg),
         ];
         _advised = _advised.Intersect(down.Select(each => each.Leg));
         bool areAllTold = true;
@@ -85,7 +100,7 @@ internal sealed class CarNews(
                 leg,
                 evse.Published.Evse,
                 EnumNames.UpperSnake(evse.Availability.ToString()),
-                Offers.Of(state, leg, now)));
+                Offers.Of(ledger, state, leg, now)));
 
     /// <summary>Null when the trip came from no device of this node.</summary>
     private DeviceAddress? CarOf(TripId trip) =>

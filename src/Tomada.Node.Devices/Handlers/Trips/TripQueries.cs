@@ -90,7 +90,7 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
             isUsable ? code : null,
             leg.GivenUpAt,
             TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg) : null,
-            NeedsAlternative(state, leg, now) ? Offers.Of(state, id, now) : null,
+            NeedsAlternative(state, leg, now) ? Offers.Of(ledger, state, id, now) : null,
             ended is { Reason: BreakReason.NotUsed } ? ended.DriverTotal : null,
             leg.MovedFrom);
     }

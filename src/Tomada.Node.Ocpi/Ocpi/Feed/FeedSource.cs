@@ -18,7 +18,7 @@ namespace Tomada.Node.Ocpi.Feed;
 internal sealed class FeedSource
 {
     private readonly Lock _gate = new();
-    private readonly OwnStatuses _statuses = new();
+    private readonly OwnStatuses _statuses;
     private readonly ConcurrentDictionary<CompanyId, TokenBucket> _rates = [];
     private readonly long _epoch =
         (BitConverter.ToInt64(RandomNumberGenerator.GetBytes(sizeof(long))) & long.MaxValue) | 1;
@@ -29,11 +29,9 @@ internal sealed class FeedSource
     private Task? _check;
     private long _checkedAt;
     private long _fullyCheckedAt;
-    private object? _evses;
-    private object? _calendar;
 
     private FeedSource(HandlerLedger ledger, ReadStations stations, Database? database) =>
-        (_ledger, _stations, _database) = (ledger, stations, database);
+        (_ledger, _stations, _database, _statuses) = (ledger, stations, database, new(ledger.Self));
 
     /// <summary>Starts to handle the calls, in place of any earlier source. The database with the
     /// details is null while OCPI is off.</summary>
@@ -137,9 +135,8 @@ internal sealed class FeedSource
         LedgerState state = _ledger.State();
         lock (_gate)
         {
-            bool isFull = _evses != state.Evses || _calendar != state.Calendar
-                || _ledger.Wall.GetElapsedTime(_fullyCheckedAt) >= FeedLimits.FullCheckInterval;
-            (_evses, _calendar) = (state.Evses, state.Calendar);
+            bool isFull =
+                _ledger.Wall.GetElapsedTime(_fullyCheckedAt) >= FeedLimits.FullCheckInterval;
             _fullyCheckedAt = isFull ? _checkedAt : _fullyCheckedAt;
             _statuses.Update(stations, state, _ledger.Now(), isFull);
         }

@@ -9,11 +9,12 @@ namespace Tomada.Node.Ocpi.Feed;
 /// The statuses of the company's EVSEs as other members' drivers should see them, with numbered
 /// changes. Not thread-safe.
 /// </summary>
-internal sealed class OwnStatuses
+internal sealed class OwnStatuses(CompanyId self)
 {
+    private readonly OwnEvses _own = new(self);
     private readonly Dictionary<EvseId, LinkedListNode<Entry>> _entries = [];
     private readonly LinkedList<Entry> _byNumber = [];
-    private long _round;
+    private Timestamp _checkedAt;
 
     /// <summary>The number of the last change.</summary>
     public long Last { get; private set; }
@@ -22,37 +23,31 @@ internal sealed class OwnStatuses
     /// <param name="stations">What the stations and backends report.</param>
     /// <param name="state">The ledger.</param>
     /// <param name="now">The ledger clock.</param>
-    /// <param name="isFull">Whether to check EVSEs whose reported status is unchanged.</param>
+    /// <param name="isFull">Whether to check for the changes that time alone causes.</param>
     public void Update(
-        IEnumerable<StationShown> stations, LedgerState state, Timestamp now, bool isFull)
+        IReadOnlyList<StationShown> stations, LedgerState state, Timestamp now, bool isFull)
     {
-        _round++;
-        foreach (StationEvseShown evse in stations.SelectMany(station => station.Evses))
+        HashSet<OwnEvse> changed = _own.Update(state.Evses, state.Calendar, stations);
+        if (isFull)
         {
-            bool isNew = !_entries.TryGetValue(evse.Evse, out LinkedListNode<Entry>? node);
-            if (node is null)
-            {
-                _entries[evse.Evse] = node = _byNumber.AddFirst(new Entry(evse.Evse.Name));
-            }
-
-            node.Value.Round = _round;
-            if (isNew || isFull || node.Value.Reported != evse.Shown.Status)
-            {
-                node.Value.Reported = evse.Shown.Status;
-                Set(node, Combine(evse.Shown.Status, state, evse.Evse, now));
-            }
+            changed.UnionWith(_own.Published.Where(each => each.Bookings is not null
+                || (each.Record!.AvailableUntil is var end && end > _checkedAt && end <= now)));
+            _checkedAt = now;
         }
 
-        if (!isFull)
+        foreach (OwnEvse evse in changed.OrderBy(each => each.Id))
         {
-            return;
-        }
+            if (!_entries.TryGetValue(evse.Id, out LinkedListNode<Entry>? node))
+            {
+                if (evse.Shown is null)
+                {
+                    continue;
+                }
 
-        foreach (LinkedListNode<Entry> gone in
-            _entries.Values.Where(each => each.Value.Round != _round))
-        {
-            gone.Value.Reported = EvseStatus.Unknown;
-            Set(gone, EvseStatus.Unknown);
+                _entries[evse.Id] = node = _byNumber.AddFirst(new Entry(evse.Id.Name));
+            }
+
+            Set(node, evse.Shown is null ? EvseStatus.Unknown : Combine(evse, state.Rules, now));
         }
     }
 
@@ -78,11 +73,11 @@ internal sealed class OwnStatuses
     }
 
     // A free EVSE is not available if the node would turn a driver away.
-    private static EvseStatus Combine(
-        EvseStatus reported, LedgerState state, EvseId id, Timestamp now)
+    private static EvseStatus Combine(OwnEvse own, Rules rules, Timestamp now)
     {
+        EvseStatus reported = own.Status;
         if (reported is not (EvseStatus.Available or EvseStatus.Unknown)
-            || !state.Evses.TryGetValue(id, out Evse? evse))
+            || own.Record is not { } evse)
         {
             return reported;
         }
@@ -98,8 +93,8 @@ internal sealed class OwnStatuses
         }
 
         bool isReserved = reported == EvseStatus.Available
-            && state.Calendar.GetValueOrDefault(id, []).Any(each =>
-                now.UnixMs >= each.Window.From.UnixMs - state.Rules.LeadMs
+            && (own.Bookings ?? []).Any(each =>
+                now.UnixMs >= each.Window.From.UnixMs - rules.LeadMs
                 && now < each.Window.Until);
         return isReserved ? EvseStatus.Reserved : reported;
     }
@@ -118,12 +113,8 @@ internal sealed class OwnStatuses
     {
         public string Name => name;
 
-        public EvseStatus Reported { get; set; }
-
         public EvseStatus Status { get; set; }
 
         public long Number { get; set; }
-
-        public long Round { get; set; }
     }
 }

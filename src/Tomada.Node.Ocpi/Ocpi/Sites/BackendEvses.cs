@@ -87,7 +87,7 @@ internal sealed class BackendEvses(HandlerLedger ledger, TimeProvider clock)
     {
         lock (_lock)
         {
-            HashSet<EvseId> taken = [.. claimed.Where(_evses.ContainsKey)];
+            HashSet<EvseId> taken = _evses.Count == 0 ? [] : [.. claimed.Where(_evses.ContainsKey)];
             return
             [
                 .. _backends.Values.Where(each => each.Evses.Count > 0).Select(Describe)

@@ -7,6 +7,7 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Evses;
 using Tomada.Node.Ocpi;
 using Tomada.Node.Roaming;
 using Tomada.Node.Roaming.Cpo;
@@ -56,8 +57,7 @@ internal sealed class SetupEndpoints(
     {
         (LedgerState state, CompanyId company) = (ledger.State, ledger.Self);
         ILookup<TariffId, LocationId> uses = (
-            from evse in state.Evses.Values
-            where evse.Published.Evse.Company == company && !evse.IsWithdrawn
+            from evse in EvseSnapshot.EvsesOf(state, company)
             from tariff in evse.Published.Connectors.Select(each => each.Tariff).OfType<TariffId>()
                 .Append(evse.Published.Tariff).Distinct()
             select (Tariff: tariff, evse.Published.Location))

@@ -1,5 +1,6 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Evses;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage.Outages;
@@ -9,6 +10,7 @@ namespace Tomada.Node.Hosting.Features;
 /// <summary>Records the outages of all EVSEs, and provides their uptime to both APIs.</summary>
 internal sealed class UptimeFeature(
     OutageLog outages,
+    HistoryReader history,
     PeerNetwork peers,
     ReplicationLoop loop,
     DeviceHandlers devices,
@@ -23,6 +25,9 @@ internal sealed class UptimeFeature(
             devices.StationsAsync,
             () => peers.Reachable.Any(each => each != loop.Desk.Self) ? loop.Outlooks.View : null,
             clock).CreateWorker());
-        return Task.FromResult(new UptimeReport(outages, clock));
+        UptimeReport report = new(outages, clock);
+        tasks.Add(report.CreateWorker(
+            () => history.Current, EvseLimits.DaysDefault, Uptime.YearDays));
+        return Task.FromResult(report);
     }
 }

@@ -5,11 +5,10 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.PublicApi.Proofs;
-using Tomada.Node.PublicApi.Stations;
 
 namespace Tomada.Node.PublicApi.Network;
 
-/// <summary>The network as a whole, and what may be charged at in it.</summary>
+/// <summary>The network as a whole.</summary>
 internal sealed class NetworkEndpoints(
     LedgerClient desk, PublicHistory chronicle, LogEndpoints log, Func<FollowerAnswer>? follower)
 {
@@ -54,17 +53,6 @@ internal sealed class NetworkEndpoints(
                each.Key, each.Value.At, plan.Kind, plan.Participants.Select(one => one.Company),
                plan.Removed),
     ];
-
-    /// <summary>Price lists in force, by id; not cut.</summary>
-    public Answer<PageAnswer<TariffAnswer>> Tariffs(HttpContext context)
-    {
-        _ = new ApiQuery(context);
-        LedgerState state = desk.State;
-        return new PageAnswer<TariffAnswer>(
-            state.TariffHashes.Select(each => StationAnswers.Tariff(each.Key, each.Value, state)),
-            null,
-            state.Size);
-    }
 
     public static Answer<StatusAnswer> Health(HttpContext context) =>
         new(new StatusAnswer("UP"), ApiJson.NoStore);

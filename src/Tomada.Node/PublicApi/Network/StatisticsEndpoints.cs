@@ -63,7 +63,7 @@ internal sealed class StatisticsEndpoints(
                 .. Sums(history, days).GroupBy(each => each.Day)
                     .Select(day => Day(day.Key, [.. day])),
             ],
-            Uptime.ByCompany(uptime.ByEvse(history, Uptime.YearDays)),
+            uptime.Read(history, Uptime.YearDays).Companies,
             Math.Max(
                 history.Index.From(HistoryPart.Days),
                 history.Index.From(HistoryPart.Netting)) is > 1 and var from ? from : null,

@@ -18,7 +18,10 @@ public sealed class LiveSources(
     TimeProvider wall)
 {
     private readonly Lock _gate = new();
-    private Task<Dictionary<EvseId, EvseShown>>? _seen;
+
+    // It follows only the statuses, so it needs no company.
+    private readonly OwnEvses _own = new(default);
+    private Task? _seen;
     private long _seenAt;
 
     /// <summary>The uptime with observed outages; null if none are recorded.</summary>
@@ -29,10 +32,10 @@ public sealed class LiveSources(
     internal Timestamp WallNow => new(wall.GetUtcNow().ToUnixTimeMilliseconds());
 
     /// <summary>
-    /// Of this moment, or of one that is <see cref="PublicApiLimits.StationsSeenFor"/> ago at the
-    /// most: strangers ask here, and must not keep the desks busy.
+    /// Reads the stations, at most once in <see cref="PublicApiLimits.StationsSeenFor"/>, so that
+    /// public requests cannot keep the handlers busy.
     /// </summary>
-    internal Task<Dictionary<EvseId, EvseShown>> OwnEvsesAsync(CancellationToken stop)
+    internal Task RefreshAsync(CancellationToken stop)
     {
         lock (_gate)
         {
@@ -48,9 +51,22 @@ public sealed class LiveSources(
         }
     }
 
-    private async Task<Dictionary<EvseId, EvseShown>> ReadAsync() =>
-        (await stationsAsync(CancellationToken.None)).SelectMany(each => each.Evses)
-            .ToDictionary(each => each.Evse, each => each.Shown);
+    internal EvseShown? Shown(EvseId evse)
+    {
+        lock (_gate)
+        {
+            return _own.Find(evse)?.Shown;
+        }
+    }
+
+    private async Task ReadAsync()
+    {
+        IReadOnlyList<StationShown> stations = await stationsAsync(CancellationToken.None);
+        lock (_gate)
+        {
+            _own.Update(stations);
+        }
+    }
 }
 
 /// <summary>
@@ -60,22 +76,24 @@ public sealed class LiveSources(
 internal sealed class LiveStatus
 {
     private readonly CompanyId _self;
-    private readonly Dictionary<EvseId, EvseShown> _own;
+    private readonly LiveSources _sources;
     private readonly OutlookView _owners;
     private readonly Timestamp _wallNow;
 
-    private LiveStatus(CompanyId self, Dictionary<EvseId, EvseShown> own, LiveSources sources) =>
-        (_self, _own, _owners, _wallNow) = (self, own, sources.Owners, sources.WallNow);
+    private LiveStatus(CompanyId self, LiveSources sources) =>
+        (_self, _sources, _owners, _wallNow) = (self, sources, sources.Owners, sources.WallNow);
 
     public static async Task<LiveStatus?> LookAsync(
-        CompanyId self, LiveSources? sources, CancellationToken stop) => sources is null
-        ? null
-        : new LiveStatus(self, await sources.OwnEvsesAsync(stop), sources);
+        CompanyId self, LiveSources? sources, CancellationToken stop)
+    {
+        await (sources?.RefreshAsync(stop) ?? Task.CompletedTask);
+        return sources is null ? null : new LiveStatus(self, sources);
+    }
 
     /// <summary>Puts what is seen over what the ledger says.</summary>
     public LedgerStatus Over(LedgerStatus ledger, LedgerState state, EvseId evse) =>
         ledger.Status is "INOPERATIVE" or "OUTOFORDER" ? ledger
-        : evse.Company == _self ? OverOwn(ledger, state, _own.GetValueOrDefault(evse))
+        : evse.Company == _self ? OverOwn(ledger, state, _sources.Shown(evse))
         : OverOther(ledger, _owners.Of(evse), state.Clock.ToLedger(_wallNow));
 
     internal static LedgerStatus OverOther(LedgerStatus ledger, Believed forecast, Timestamp now) =>

@@ -1,19 +1,19 @@
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Chain.Locations;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Primitives;
 
 namespace Tomada.Node.PublicApi.Stations;
 
 /// <summary>Lists locations, or only their EVSEs' statuses for clients that poll.</summary>
-internal sealed class LocationEndpoints(
-    LedgerClient ledger, LocationCatalog catalog, LiveSources? live)
+internal sealed class LocationEndpoints(LedgerClient ledger, LiveSources? live)
 {
     public async Task<Answer<LocationPageAnswer>> ListAsync(HttpContext context)
     {
         LocationQuery query = LocationQuery.Read(new ApiQuery(context));
-        (LedgerState state, LocationIndex index) = catalog.Read();
+        (LedgerState state, LocationIndex index) = ledger.Locations.Read();
         LiveStatus? seen = await LiveStatus.LookAsync(ledger.Self, live, context.RequestAborted);
         LocationSearch search = new(index, state.Evses, query);
         (List<IndexedLocation> items, string? next) = search.FindPage();
@@ -42,7 +42,7 @@ internal sealed class LocationEndpoints(
     public async Task<Answer<PageAnswer<EvseStatusAnswer>>> ListStatusesAsync(HttpContext context)
     {
         LocationQuery query = LocationQuery.Read(new ApiQuery(context));
-        (LedgerState state, LocationIndex index) = catalog.Read();
+        (LedgerState state, LocationIndex index) = ledger.Locations.Read();
         LiveStatus? seen = await LiveStatus.LookAsync(ledger.Self, live, context.RequestAborted);
         Timestamp now = ledger.Now();
         (List<IndexedLocation> items, string? next) =

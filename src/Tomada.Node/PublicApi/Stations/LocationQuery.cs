@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Locations;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -89,11 +90,7 @@ internal sealed record LocationQuery
         Code = query.Text("code", PublicApiLimits.LocationTextMax) is { } code
             ? IndexedLocation.CodeOf(code)
             : null,
-        Ids = Parse(
-            query, "id", $"1 to {PublicApiLimits.LocationIdsMax} comma-separated company/name ids",
-            text => text.Split(',') is { Length: <= PublicApiLimits.LocationIdsMax } ids
-                ? Array.ConvertAll(ids, LocationId.Parse)
-                : throw new FormatException()),
+        Ids = ReadList(query, "id", "company/name ids", LocationId.Parse),
         Company = query.Company(),
         Standard = query.Word("standard", ConnectorStandards.Names) is { } name
             ? ConnectorStandards.Find(name)
@@ -114,7 +111,15 @@ internal sealed record LocationQuery
             ? (distance, LocationId.Parse(id))
             : throw new FormatException();
 
-    private static T? Parse<T>(ApiQuery query, string name, string allowed, Func<string, T> parse)
+    /// <summary>Reads a comma-separated parameter; null if the request omits it.</summary>
+    public static T[]? ReadList<T>(
+        ApiQuery query, string name, string what, Converter<string, T> parse) => Parse(
+        query, name, $"1 to {PublicApiLimits.LocationIdsMax} comma-separated {what}",
+        text => text.Split(',') is { Length: <= PublicApiLimits.LocationIdsMax } items
+            ? Array.ConvertAll(items, parse)
+            : throw new FormatException());
+
+    public static T? Parse<T>(ApiQuery query, string name, string allowed, Func<string, T> parse)
     {
         try
         {

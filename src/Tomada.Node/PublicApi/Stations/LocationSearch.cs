@@ -1,5 +1,6 @@
 using System.Numerics;
 using Tomada.Ledger;
+using Tomada.Node.Chain.Locations;
 using Tomada.Primitives;
 
 namespace Tomada.Node.PublicApi.Stations;

@@ -1,14 +1,17 @@
 using Tomada.Ledger;
-using Tomada.Node.Chain;
 
-namespace Tomada.Node.PublicApi.Stations;
+namespace Tomada.Node.Chain.Locations;
 
 /// <summary>
 /// Keeps the index of locations current. Blocks only leave a note of what they changed, and the
-/// next request applies it, so a node without readers builds no index.
+/// next reader applies it, so a node without readers builds no index.
 /// </summary>
-internal sealed class LocationCatalog : IDisposable
+internal sealed class LocationCatalog
 {
+    /// <summary>Changes that are noted between two readers. After more, the index is rebuilt.
+    /// </summary>
+    private const int ChangesMax = 100_000;
+
     private readonly LedgerClient _ledger;
     private readonly Lock _notesGate = new();
     private readonly Lock _indexGate = new();
@@ -37,8 +40,6 @@ internal sealed class LocationCatalog : IDisposable
         }
     }
 
-    public void Dispose() => _ledger.Publishing -= Note;
-
     private (LedgerState State, List<LocationChange>? Changes) TakeNotes()
     {
         lock (_notesGate)
@@ -60,7 +61,7 @@ internal sealed class LocationCatalog : IDisposable
         {
             _changes?.AddRange(block.Locations);
             if (block.Seal.Height != _newest?.Height + 1
-                || _changes?.Count > PublicApiLimits.LocationChangesMax)
+                || _changes?.Count > ChangesMax)
             {
                 _changes = null;
             }

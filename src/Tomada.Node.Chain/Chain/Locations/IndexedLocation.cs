@@ -1,7 +1,7 @@
 using Tomada.Common;
 using Tomada.Ledger;
 
-namespace Tomada.Node.PublicApi.Stations;
+namespace Tomada.Node.Chain.Locations;
 
 /// <summary>A location with its EVSEs in the order of their ids, prepared for searching.</summary>
 internal sealed class IndexedLocation(PutLocation place, PutEvse[] evses)

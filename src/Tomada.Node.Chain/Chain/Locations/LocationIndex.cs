@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Node.PublicApi.Stations;
+namespace Tomada.Node.Chain.Locations;
 
 /// <summary>The locations of one ledger state, by id and by position.</summary>
 internal sealed record LocationIndex(

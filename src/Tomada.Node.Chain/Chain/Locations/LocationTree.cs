@@ -1,6 +1,6 @@
 using Tomada.Primitives;
 
-namespace Tomada.Node.PublicApi.Stations;
+namespace Tomada.Node.Chain.Locations;
 
 /// <summary>
 /// An immutable quadtree of locations. Each node knows its total, so that a search can skip or

@@ -1,4 +1,4 @@
-namespace Tomada.Node.PublicApi.Stations;
+namespace Tomada.Node.Chain.Locations;
 
 /// <summary>A rectangle that includes its edges, in millionths of a degree.</summary>
 internal readonly record struct GeoBox(int South, int West, int North, int East)
