@@ -144,9 +144,9 @@ operatorTest('a pause keeps reservations, and out of service costs what it showe
   expect(complaints.splice(0).filter((each) => !each.includes('status of 422'))).toEqual([]);
 });
 
-/** A response of /evses with two charge points per location. Every 500th location is offline. */
-function largeList(count: number) {
-  const locations = Array.from({ length: count }, (_, i) => ({
+/** A response of /evses for 10,000 locations with two charge points each. Every 500th is offline. */
+function largeList(query: URLSearchParams) {
+  const locations = Array.from({ length: 10_000 }, (_, i) => ({
     id: `br-aaa/posto-${i}`, name: `Posto ${i}`, address: `Rodovia ${i}`, city: `São João ${i % 300}`,
     latitudeE6: -30e6 + (i % 100) * 25e4, longitudeE6: -55e6 + Math.floor(i / 100) * 15e4,
   }));
@@ -155,16 +155,21 @@ function largeList(count: number) {
     maxPowerW: 150_000, status: i % 500 === 7 ? 'OFFLINE' : 'AVAILABLE', since: null,
     offer: 'OPEN', offerUntil: '2030-01-01T00:00:00.000Z', reservations: 0, uptimePermille: 990,
   })));
-  return { locations, evses, page: null };
+  const found = locations.filter((_, i) => (!query.has('text') || i === 9507)
+    && (!query.has('status') || i % 500 === 7));
+  const from = found.findIndex(({ id }) => id === query.get('after')) + 1;
+  const shown = found.slice(from, from + Number(query.get('limit')) / 4);
+  const ids = new Set(shown.map(({ id }) => id));
+  return {
+    locations: shown, evses: evses.filter(({ location }) => ids.has(location)), page: null,
+    next: shown.at(-1) === found.at(-1) ? undefined : shown.at(-1)?.id,
+    locationCount: locations.length, evseCount: evses.length,
+  };
 }
 
 test('staff finds a problem among 10,000 locations', async ({ page, companies }) => {
-  const body = JSON.stringify(largeList(10_000));
-  let loads = 0;
-  await page.route('**/control/v1/evses', (route) => {
-    loads++;
-    return route.fulfill({ body, contentType: 'application/json' });
-  });
+  await page.route('**/control/v1/evses?*', (route) =>
+    route.fulfill({ json: largeList(new URL(route.request().url()).searchParams) }));
   await signIn(page, companies[0], 'look');
   const rows = page.getByRole('table').locator('tbody tr');
   async function measure(what: string, act: () => Promise<unknown>, isDone: () => Promise<void>) {
@@ -188,6 +193,8 @@ test('staff finds a problem among 10,000 locations', async ({ page, companies })
     'filter', () => page.getByLabel('Status').selectOption('PROBLEM'),
     () => expect(rows).toHaveCount(20));
   await link(page, 'Charge points').click();
-  await expect(page.getByText('20,000 results')).toBeVisible();
-  expect(loads).toBeLessThanOrEqual(1 + Math.floor(await page.evaluate(() => performance.now()) / 60_000));
+  await expect(page.getByText('10,000 locations, 20,000 charge points')).toBeVisible();
+  await expect(page.getByText('1,000 results')).toBeVisible();
+  await button(page, 'More locations').click();
+  await expect(rows.first()).toContainText('Posto 500');
 });

@@ -9,6 +9,7 @@ import { ChargeLimits } from './charge/limits';
 import { withLocations } from './copy';
 import {
   readCatalog, readLocations, readTariffs, type Catalog, type Evse, type Found, type Location,
+  type PublicTariff,
 } from './node';
 
 /** Change the name when a stored `Catalog` no longer fits the type. */
@@ -16,6 +17,9 @@ const storageKey = 'tomada.drive.catalog.1';
 
 const byId = <T extends { id: string }>(items: T[] = []) =>
   new Map(items.map((each) => [each.id, each]));
+
+const tariffsAt = (locations: Location[]) => new Set(locations
+  .flatMap(({ evses }) => evses.flatMap(({ connectors }) => connectors.map(({ tariff }) => tariff))));
 
 class Network {
   private catalog = $state.raw<Catalog>();
@@ -25,6 +29,8 @@ class Network {
   /** The ids that were looked up since the latest download, and those that are not loaded yet. */
   private readonly needed = new Set<string>();
   private readonly pending = new Set<string>();
+  /** In a large network, the tariffs that were loaded since the latest download. */
+  private readonly freshTariffs = new Set<string>();
   /** Why the latest download failed; null after a success. */
   error = $state.raw<unknown>(null);
 
@@ -59,8 +65,12 @@ class Network {
     return this.reading ?? Promise.resolve();
   }
 
-  /** Downloads only the tariffs. Throws HttpError. */
-  async readTariffs(): Promise<void> {
+  /** Downloads the tariffs that the copy lacks for some hashes. Throws HttpError. */
+  async readTariffs(hashes: string[]): Promise<void> {
+    if (this.isPartial) {
+      this.addTariffs(await readTariffs({ hash: hashes.join() }));
+      return;
+    }
     const tariffs = await readTariffs();
     this.catalog &&= { ...this.catalog, tariffs };
   }
@@ -72,10 +82,7 @@ class Network {
     if (this.catalog) {
       this.keep({ ...this.catalog, ...withLocations(this.catalog, found.locations, query.id?.split(',')) });
     }
-    const connectors = found.locations.flatMap(({ evses }) => evses.flatMap((evse) => evse.connectors));
-    if (connectors.some(({ tariff }) => !this.tariffs.has(tariff))) {
-      void this.readTariffs().catch(() => undefined);
-    }
+    void this.readTariffsOf(found.locations).catch(() => undefined);
     return found;
   }
 
@@ -126,6 +133,21 @@ class Network {
     return visible(this.companies.get(company) ?? company);
   }
 
+  private async readTariffsOf(locations: Location[]): Promise<void> {
+    const known = this.isPartial ? this.freshTariffs : this.tariffs;
+    const ids = [...tariffsAt(locations)].filter((id) => !known.has(id));
+    while (ids.length > 0) {
+      this.addTariffs(await readTariffs({ id: ids.splice(0, idsMax).join() }));
+    }
+  }
+
+  private addTariffs(found: PublicTariff[]): void {
+    found.forEach(({ id }) => this.freshTariffs.add(id));
+    if (this.catalog) {
+      this.keep({ ...this.catalog, tariffs: [...byId([...this.catalog.tariffs, ...found]).values()] });
+    }
+  }
+
   private async restore(): Promise<void> {
     const stored = await get<Catalog>(storageKey);
     this.catalog ??= stored;
@@ -158,7 +180,14 @@ class Network {
       const catalog = await readCatalog();
       await this.restoring;
       this.needed.clear();
-      this.keep({ ...catalog, ...(catalog.isPartial && this.catalog && withLocations(this.catalog, [])) });
+      this.freshTariffs.clear();
+      if (catalog.isPartial && this.catalog) {
+        const copy = withLocations(this.catalog, []);
+        const used = tariffsAt(copy.locations);
+        this.keep({ ...catalog, ...copy, tariffs: this.catalog.tariffs.filter(({ id }) => used.has(id)) });
+      } else {
+        this.keep(catalog);
+      }
       [this.error, this.readAtMs] = [null, Date.now()];
     } catch (cause) {
       this.error = cause;

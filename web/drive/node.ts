@@ -86,7 +86,8 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: Item<'/v1/l
   })),
 });
 
-export const readTariffs = (): Promise<PublicTariff[]> => list('/v1/tariffs');
+export const readTariffs = (query: { id?: string; hash?: string } = {}): Promise<PublicTariff[]> =>
+  list('/v1/tariffs', queryOf(query));
 
 export async function readLocations(query: LocationQuery, signal?: AbortSignal): Promise<Found> {
   const page = await request<Json<'/v1/locations'>>(
@@ -98,13 +99,14 @@ export async function readLocations(query: LocationQuery, signal?: AbortSignal):
   };
 }
 
-/** Includes the locations only if the network is small. */
+/** Includes the locations and tariffs only if the network is small. */
 export async function readCatalog(): Promise<Catalog> {
-  const [tariffs, companies] = await Promise.all([readTariffs(), list('/v1/companies')]);
+  const companies = await list('/v1/companies');
   const count = (what: 'locations' | 'evses') => companies.reduce((sum, each) => sum + each[what], 0);
   const isPartial = count('locations') > ChargeLimits.locationsMax || count('evses') > ChargeLimits.evsesMax;
+  const [found, tariffs] = isPartial ? [undefined, []] : await Promise.all([readLocations({}), readTariffs()]);
   return {
-    locations: isPartial ? [] : (await readLocations({})).locations,
+    locations: found?.locations ?? [],
     isPartial,
     tariffs,
     companies: companies.map(({ id, name }) => ({ id, name })),

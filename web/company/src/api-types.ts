@@ -4130,6 +4130,18 @@ export interface components {
             evses: components["schemas"]["EvseSummary"][];
             /** @description The address of the company's public page, for printed QR codes. */
             page: null | string;
+            /** @description The value of `after` for the next page. Absent on the last page. */
+            next?: string;
+            /**
+             * Format: int32
+             * @description With `limit`: the number of all of the company's locations.
+             */
+            locationCount?: number;
+            /**
+             * Format: int32
+             * @description With `limit`: the number of all of its EVSEs.
+             */
+            evseCount?: number;
         };
         /** @description A message between the node and the charging station of an EVSE. */
         EvseLogEntry: {
@@ -7717,7 +7729,10 @@ export interface operations {
     };
     listStations: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only this charging station. To page through EVSEs, use /evses. */
+                id?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -11629,6 +11644,14 @@ export interface operations {
             query?: {
                 /** @description Only this location, as COMPANY/LOCATION. */
                 location?: string;
+                /** @description Only locations whose name, address, city, ID, and EVSE labels and IDs contain all of these words. Case and accents are ignored. */
+                text?: string;
+                /** @description Only locations with an EVSE that is one of: AVAILABLE, CHARGING, RESERVED, BLOCKED, FAULTED, OFFLINE, SWITCHED_OFF, OUT_OF_SERVICE, PROBLEM, NO_STATION, PAUSED, EXPIRED. */
+                status?: string;
+                /** @description End the page once it has this many locations and EVSEs together. A location comes with all of its EVSEs. Default: no limit. */
+                limit?: number;
+                /** @description The `next` field of the previous page. Omit it for the first. */
+                after?: string;
             };
             header?: never;
             path?: never;

@@ -44,7 +44,7 @@
     signal.throwIfAborted();
     const reply = await driver.ask('quote', request);
     if (reply.body && !tariffOf(reply.body)) {
-      await network.readTariffs();
+      await network.readTariffs([reply.body.quote.tariff]);
     }
     return { request, reply };
   });

@@ -44,7 +44,7 @@ export async function preview(legs: Leg[]): Promise<Preview> {
   });
   let terms = find();
   if (terms.length < legs.length) {
-    await network.readTariffs();
+    await network.readTariffs(previewed.map(({ tariff }) => tariff));
     terms = find();
   }
   return terms.length === legs.length

@@ -82,7 +82,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List all current tariffs, ordered by id. */
+        /** List current tariffs, ordered by id. Without parameters, returns all. */
         get: operations["listTariffs"];
         put?: never;
         post?: never;
@@ -4312,7 +4312,16 @@ export interface operations {
     };
     listTariffs: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only the tariffs with these comma-separated ids. */
+                id?: string;
+                /** @description Only the first tariff with each of these comma-separated hashes. */
+                hash?: string;
+                /** @description The most tariffs on a page. Default: no limit. */
+                limit?: number;
+                /** @description The value of `next` from the previous page. */
+                before?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -108,8 +108,17 @@ export class Api {
     return id === '' ? [] : (await this.locations({ id }, signal)).items;
   }
 
-  tariffs(signal?: AbortSignal) {
-    return this.get(address(['tariffs']), readPage(readTariff), signal);
+  /** A node of an earlier release accepts no parameters. All of its tariffs are then returned. */
+  async tariffs(signal?: AbortSignal, query: { id?: string; limit?: number } = {}) {
+    const read = (asked: typeof query) => this.get(address(['tariffs'], asked), readPage(readTariff), signal);
+    try {
+      return await read(query);
+    } catch (cause) {
+      if (cause instanceof ApiError && cause.status === 400 && Object.keys(query).length > 0) {
+        return read({});
+      }
+      throw cause;
+    }
   }
 
   /** Changes of the members that wait, the oldest first. */

@@ -38,6 +38,8 @@ export const Limits = {
   restTimes: 2,
   /** Locations are read again at most this often, in ms. */
   sitesEveryMs: 5_000,
+  /** Tariffs that are loaded from a network with many locations. */
+  tariffsMax: 500,
   /** The front page reloads its figures at most this often, in ms. */
   overviewEveryMs: 15_000,
   /** What changes without a block is read again after this, in ms. */

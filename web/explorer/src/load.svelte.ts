@@ -55,6 +55,10 @@ export async function isNetworkLarge(signal?: AbortSignal): Promise<boolean> {
   return haveManyLocations(items);
 }
 
+/** Reads all tariffs. Of a large network it reads only the first page, and `next` is set. */
+export const readTariffs = async (signal?: AbortSignal) =>
+  api.tariffs(signal, await isNetworkLarge(signal) ? { limit: Limits.tariffsMax } : {});
+
 /** Reads the first page of every section, so that each can be opened once the node is away. */
 export async function readAhead(): Promise<void> {
   const list = async <T>(each: List<T>) => {

@@ -4,13 +4,14 @@
   import Plus from '@lucide/svelte/icons/plus';
   import Upload from '@lucide/svelte/icons/upload';
   import { resource } from '../../../shared/resource.svelte';
+  import { address, setQuery } from '../../../shared/router';
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import FaultReports from '../reports/FaultReports.svelte';
   import { may } from '../world';
-  import { readList, refreshMs } from './api';
+  import { readPage, refreshMs } from './api';
   import EvseTable from './EvseTable.svelte';
   import LocationTable from './LocationTable.svelte';
   import RenewOffers from './RenewOffers.svelte';
@@ -19,26 +20,39 @@
   const { tab }: { tab: string } = $props();
 
   const tabs = [['locations', 'locations'], ['chargers', 'evses'], ['reports', 'reports']] as const;
-  const list = resource((signal) => readList(signal));
+  const typingMs = 200;
+  /** Whether the company has more than one page. The node then searches, instead of the browser. */
+  let isLarge = $state(false);
+  const asked = (name: string) => (isLarge ? $address.query.get(name) ?? '' : '');
+  const text = $derived(asked('q').slice(0, 200));
+  const status = $derived(asked('status'));
+  /** The start of the current page. It belongs to one search. */
+  let start = $state({ search: '', after: '' });
+  const after = $derived(start.search === `${status} ${text}` ? start.after : '');
 
-  // A long list is refreshed less often: once a minute with 12,000 charge points or more.
-  $effect(() => {
-    if (list.data === undefined && list.error === null) {
-      return undefined;
+  const list = resource(async (signal) => {
+    const query = { text, status, after };
+    if (text !== '') {
+      await new Promise((resume) => setTimeout(resume, typingMs));
     }
-    const periodMs = Math.min(Math.max(5 * (list.data?.evses.length ?? 0), refreshMs), 60_000);
-    const timer = setInterval(() => document.hidden || list.refresh(), periodMs);
-    return () => clearInterval(timer);
-  });
+    const page = await readPage(signal, query);
+    isLarge ||= Boolean(page.next);
+    return page;
+  }, refreshMs);
+
+  function turn(to: string) {
+    start = { search: `${status} ${text}`, after: to };
+    setQuery({ page: '' });
+  }
 
   const summary = $derived(list.data && $t('summary', {
-    locations: list.data.locations.length, evses: list.data.evses.length,
+    locations: list.data.locationCount ?? 0, evses: list.data.evseCount ?? 0,
   }));
 </script>
 
 <PageHeader title={$t('locations')} subtitle={summary}>
   {#if $may('operate')}
-    {#if list.data?.evses.length}<RenewOffers changed={list.refresh} />{/if}
+    {#if list.data?.evseCount}<RenewOffers changed={list.refresh} />{/if}
     <a class="button" href="#/import"><Upload aria-hidden="true" />{$t('import')}</a>
     <a class="button primary" href="#/locations/new">
       <Plus aria-hidden="true" />{$t('addLocation')}
@@ -54,7 +68,18 @@
 {:else}
   <Loaded from={list}>
     {#snippet children(data)}
-      {#if data.locations.length === 0}
+      {#if data.next ?? after}
+        <div class="actions">
+          <p class="soft">{$t('partial', { n: data.locations.length })}</p>
+          <button type="button" class="button" disabled={after === ''} onclick={() => turn('')}>
+            {$t('partial.first')}
+          </button>
+          <button type="button" class="button" disabled={!data.next} onclick={() => turn(data.next ?? '')}>
+            {$t('partial.next')}
+          </button>
+        </div>
+      {/if}
+      {#if data.locationCount === 0}
         <Empty title={$t('empty')} text={$t('empty.text')} icon={MapPin} />
       {:else if tab === 'chargers'}<EvseTable list={data} />
       {:else}<LocationTable list={data} />{/if}

@@ -27,6 +27,15 @@ const named = (evse: string) => ({ name: evse.slice(evse.indexOf('/') + 1) });
 export const readList = (signal: AbortSignal, location?: string): Promise<EvseList> =>
   control.get('/evses', signal, { location });
 
+/** The locations and charge points on one page of the lists. They take about 700 KB. */
+const pageMax = 2_000;
+
+export const readPage = (
+  signal: AbortSignal, { text, status, after }: Record<'text' | 'status' | 'after', string>,
+): Promise<EvseList> => control.get('/evses', signal, {
+  limit: pageMax, ...text && { text }, ...status && { status }, ...after && { after },
+});
+
 export const readEvse = (evse: string, signal: AbortSignal): Promise<EvseDetail> =>
   control.get('/evses/{name}', signal, named(evse));
 

@@ -7,6 +7,12 @@ export const t = texts({
   evse: ['Charge point', 'Ponto de recarga'],
   reports: ['Fault reports', 'Relatos de falha'],
   views: ['Views', 'Visualizações'],
+  partial: [
+    'The map and the list show only {n|# location|# locations}. Search or filter to find others.',
+    'O mapa e a lista mostram apenas {n|# local|# locais}. Use a busca ou o filtro para encontrar outros.',
+  ],
+  'partial.first': ['First locations', 'Primeiros locais'],
+  'partial.next': ['More locations', 'Mais locais'],
   summary: [
     '{locations|# location|# locations}, {evses|# charge point|# charge points}',
     '{locations|# local|# locais}, {evses|# ponto de recarga|# pontos de recarga}',

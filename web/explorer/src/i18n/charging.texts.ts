@@ -100,6 +100,10 @@ export const t = texts({
   'fresh.EXPIRED': ['The last status is out of date', 'O último status está desatualizado'],
 
   'price.title': ['Prices', 'Preços'],
+  'price.first': [
+    'The list has only the first {n} tariffs. Open a location to see its prices.',
+    'A lista mostra apenas as primeiras {n} tarifas. Abra um local para ver os preços dele.',
+  ],
   'price.lead': [
     'The current tariffs of all companies. Select a price to see every fee.',
     'As tarifas atuais de todas as empresas. Selecione um preço para ver todas as taxas.',

@@ -10,7 +10,7 @@
   import Stat from '../../../shared/ui/Stat.svelte';
   import { Limits } from '../limits';
   import { keys } from '../lists';
-  import { load } from '../load.svelte';
+  import { load, readTariffs } from '../load.svelte';
   import { energyOf, filled, percent, totals, uptimeOf } from '../numbers';
   import BlockTiles from '../parts/BlockTiles.svelte';
   import CdrTable from '../parts/CdrTable.svelte';
@@ -26,7 +26,9 @@
   const slowly = { follow: true, restMs: Limits.overviewEveryMs };
   const map = loadSiteMap(keys.locations, () => anySite);
   const locations = map.loaded;
-  const tariffs = load(() => keys.tariffs, (signal) => api.tariffs(signal));
+  const tariffs = load(() => keys.tariffs, readTariffs);
+  /** A price range of only some tariffs would be wrong. */
+  const allTariffs = $derived(tariffs.data?.next ? [] : tariffs.data?.items ?? []);
   const companies = load(() => keys.companies, (signal) => api.companies(signal), slowly);
   const statistics = load(() => keys.statistics(days), (signal) => api.statistics(days, signal), {
     ...slowly, everyMs: Limits.overviewEveryMs,
@@ -93,7 +95,7 @@
     icon={Tag}
     href="#/prices"
     label={$t('price.perKwh')}
-    value={energyPrices(whole, tariffs.data?.items ?? [], $language) || '—'}
+    value={energyPrices(whole, allTariffs, $language) || '—'}
     detail={$t('overview.fees')}
   />
   <Stat
@@ -140,7 +142,7 @@
       <CompanyTable
         companies={items}
         locations={whole}
-        tariffs={tariffs.data?.items ?? []}
+        tariffs={allTariffs}
         statistics={statistics.data}
       />
     {/snippet}

@@ -8,7 +8,8 @@
   import Table from '../../../shared/ui/Table.svelte';
   import type { Location } from '../api';
   import { keys } from '../lists';
-  import { isNetworkLarge, load } from '../load.svelte';
+  import { Limits } from '../limits';
+  import { isNetworkLarge, load, readTariffs } from '../load.svelte';
   import { localName } from '../names';
   import Company from '../parts/Company.svelte';
   import Result from '../parts/Result.svelte';
@@ -28,7 +29,7 @@
   const loaded = load<Row[]>(() => keys.prices, async (signal) => {
     const [locations, tariffs] = await Promise.all([
       isNetworkLarge(signal).then((isLarge) => (isLarge ? null : api.locations({}, signal))),
-      api.tariffs(signal),
+      readTariffs(signal),
     ]);
     return tariffsInUse(locations?.items ?? null, tariffs.items).map(({ tariff, sites }) => ({
       id: tariff.id, company: tariff.id.split('/')[0] ?? '', sites, tariff: described(tariff),
@@ -60,6 +61,7 @@
   {#snippet children(rows)}
     {#if rows.length === 0}<Empty title={$t('price.none')} />
     {:else}
+      {#if rows.length === Limits.tariffsMax}<p class="soft">{$t('price.first', { n: rows.length })}</p>{/if}
       <Table label={$t('nav.prices')} {rows} {columns} {searchText} {idOf} sort="price">
         {#snippet cell(row, key)}
           {#if key === 'company'}<Company id={row.company} linked />

@@ -8,7 +8,7 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { Limits } from '../limits';
   import { keys } from '../lists';
-  import { load } from '../load.svelte';
+  import { isNetworkLarge, load, readTariffs } from '../load.svelte';
   import { readLocations } from '../locations';
   import Company from '../parts/Company.svelte';
   import Hours from '../parts/Hours.svelte';
@@ -31,10 +31,6 @@
     (signal) => readLocations(api, [id], signal),
     { follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs },
   );
-  const tariffs = load(
-    () => keys.tariffs,
-    (signal) => api.tariffs(signal),
-  );
   const site = $derived(locations.data?.find((each) => each.id === id));
   const points = $derived(
     site?.evses.map((evse) => ({ ...evse, shown: shownBy(evse, $ledgerMs) })) ?? [],
@@ -55,8 +51,21 @@
     });
   });
 
+  const usedIds = $derived(prices.map(({ tariff }) => tariff).join());
+  /** A large network has too many tariffs to load, so the page asks for its own. */
+  let askedIds = $state('');
+  $effect(() => {
+    const ids = usedIds;
+    void isNetworkLarge().then((isLarge) => (askedIds = isLarge ? ids : ''), () => undefined);
+  });
+  const tariffs = load(
+    () => (askedIds ? `${keys.tariffs} ${askedIds}` : keys.tariffs),
+    (signal) => (askedIds ? api.tariffs(signal, { id: askedIds }) : readTariffs(signal)),
+  );
+
   async function readPrices() {
-    const [sites, lists] = await Promise.all([api.locationsOf([id]), api.tariffs()]);
+    const query = askedIds ? { id: askedIds } : {};
+    const [sites, lists] = await Promise.all([api.locationsOf([id]), api.tariffs(undefined, query)]);
     return pricesOf(sites.find((each) => each.id === id), lists.items);
   }
 </script>
