@@ -8,7 +8,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Storage.History;
 
 /// <summary>
-/// The records that the ledger has archived, with the exact bytes that their batches prove. Every
+/// The records that the ledger has archived, as their batches prove them, but compressed. Every
 /// version stays, also after its batch has expired. A batch is written whole or not at all.
 /// </summary>
 internal static class ArchiveRows
@@ -41,7 +41,8 @@ internal static class ArchiveRows
 
         for (int position = 0; position < records.Count; position++)
         {
-            (long place, byte[] bytes) = (KeyOf(batch.Number) + position, batch.Records[position]);
+            long place = KeyOf(batch.Number) + position;
+            byte[] bytes = PackedBlob.Pack(batch.Records[position]);
             connection.Execute(
                 "INSERT INTO archived VALUES (?1, ?2, ?3, ?4)",
                 place, PrefixOf(records[position].Id.Digest), bytes,
@@ -126,7 +127,7 @@ internal static class ArchiveRows
     }
 
     private static byte[] ReadBytes(SqliteDataReader row) =>
-        RowHash.Check(Archived, Text(row.GetInt64(0)), row.Blob(1), row.Blob(2));
+        PackedBlob.Unpack(RowHash.Check(Archived, Text(row.GetInt64(0)), row.Blob(1), row.Blob(2)));
 
     private static long KeyOf(long batch) => batch * BatchSize;
 

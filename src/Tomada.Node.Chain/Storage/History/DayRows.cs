@@ -121,14 +121,25 @@ internal static class DayRows
 
     /// <summary>
     /// What was said of EVSEs since a time, and last before it; each EVSE's words together and in
-    /// order.
+    /// order. It reads a limited number of EVSEs, which follow the ID <paramref name="after"/>.
     /// </summary>
-    public static List<OfferChange> ReadOffers(SqliteConnection connection, Timestamp since) =>
+    /// <returns>The rows, and the last ID that was read. It is null at the end.</returns>
+    public static (List<OfferChange> Offers, string? Last) ReadOffers(
+        SqliteConnection connection, Timestamp since, string after, int evsesMax)
+    {
+        string? last = connection.Select(
+            "SELECT DISTINCT evse FROM offers WHERE evse > ?1 ORDER BY evse LIMIT ?2",
+            row => row.GetString(0), after, evsesMax).LastOrDefault();
+        return (last is null ? [] : ReadOffers(connection, since, after, last), last);
+    }
+
+    private static List<OfferChange> ReadOffers(
+        SqliteConnection connection, Timestamp since, string after, string last) =>
         connection.Select(
             """
             SELECT evse, log_index, at, said, until, sha256 FROM offers AS word
-            WHERE at >= ?1 OR log_index = (
-                SELECT max(log_index) FROM offers WHERE evse = word.evse AND at < ?1)
+            WHERE evse > ?2 AND evse <= ?3 AND (at >= ?1 OR log_index = (
+                SELECT max(log_index) FROM offers WHERE evse = word.evse AND at < ?1))
             ORDER BY evse, log_index
             """,
             row =>
@@ -141,7 +152,7 @@ internal static class DayRows
                 RowHash.Check(Offers, OfferKey(row.GetInt64(1), word), [], row.Blob(5));
                 return word;
             },
-            since.UnixMs);
+            since.UnixMs, after, last);
 
     /// <summary>Adds to a sum of a day.</summary>
     internal static void Add(SqliteConnection connection, DaySum sum, long more)

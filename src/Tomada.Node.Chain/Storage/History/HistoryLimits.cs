@@ -56,4 +56,7 @@ public static class HistoryLimits
 
     /// <summary>Missing batches of the archive that are fetched ahead of the others.</summary>
     public const int WantedBatchesMax = 256;
+
+    /// <summary>EVSEs whose offers are in memory at once while uptime is computed.</summary>
+    public const int UptimeEvsesMax = 1_000;
 }

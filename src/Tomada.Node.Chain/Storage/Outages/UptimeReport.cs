@@ -93,9 +93,19 @@ internal sealed class UptimeReport(OutageLog? outages, TimeProvider wall)
             history.State.Clock.ToLedger(new(wall.GetUtcNow().ToUnixTimeMilliseconds())).UnixMs));
         Timestamp from = new(Math.Max(0, now.UnixMs - (days * DayRows.DayMs)));
         int version = outages?.Version ?? 0;
-        List<OfferChange> offers = history.Read(connection => DayRows.ReadOffers(connection, from));
-        long rows = offers.Count;
-        Dictionary<EvseId, EvseUptime> evses = Uptime.ByEvse(offers, ReadOutages, from, now);
+        long rows = 0;
+        Dictionary<EvseId, EvseUptime> evses = [];
+        for (string? last = ""; last is { } after;)
+        {
+            (List<OfferChange> offers, last) = history.Read(
+                db => DayRows.ReadOffers(db, from, after, HistoryLimits.UptimeEvsesMax));
+            rows += offers.Count;
+            foreach ((EvseId id, EvseUptime time) in Uptime.ByEvse(offers, ReadOutages, from, now))
+            {
+                evses[id] = time;
+            }
+        }
+
         return new Entry(new(evses, Uptime.ByCompany(evses)), rows, wall.GetTimestamp(), version);
 
         List<Outage> ReadOutages(EvseId evse)
