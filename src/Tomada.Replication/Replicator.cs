@@ -79,6 +79,9 @@ public sealed class Replicator
     /// </summary>
     public long NetworkHeight { get; private set; }
 
+    /// <inheritdoc cref="SnapshotSearch.LacksFirstBlock"/>
+    public bool LacksFirstBlock => _snapshots.LacksFirstBlock;
+
     /// <summary>Whether a transaction or a deadline waits for a block. For any thread.</summary>
     public bool HasWork => _consensus.IsWorkWaiting;
 

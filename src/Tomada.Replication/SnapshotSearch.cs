@@ -15,6 +15,9 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
     private long? _emptySinceMs;
     private long _gapMin = long.MaxValue;
 
+    /// <summary>Whether the others have blocks, and block 1 has not come in time.</summary>
+    public bool LacksFirstBlock { get; private set; }
+
     /// <summary>Asks all who has one, when it is time to.</summary>
     /// <param name="nowMs">Monotonic.</param>
     /// <param name="height">Of the own newest block.</param>
@@ -24,7 +27,8 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
     {
         // A node that does not get block 1 needs a snapshot, however short the chain is.
         _emptySinceMs = height == 0 && networkHeight > 0 ? _emptySinceMs ?? nowMs : null;
-        _gapMin = nowMs - _emptySinceMs >= ReplicationLimits.FirstBlockWaitMs ? 1 : gapMin;
+        LacksFirstBlock = nowMs - _emptySinceMs >= ReplicationLimits.FirstBlockWaitMs;
+        _gapMin = LacksFirstBlock ? 1 : gapMin;
         if (nowMs >= Math.Max(_askAtMs, fromMs) && networkHeight - height >= _gapMin)
         {
             _askAtMs = nowMs + ReplicationLimits.SnapshotAskMs;

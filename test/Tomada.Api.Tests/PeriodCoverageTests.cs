@@ -1,5 +1,6 @@
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
@@ -76,7 +77,44 @@ public sealed class PeriodCoverageTests(OneCompany company) : IDisposable
     }
 
     [Fact]
-    public async Task A_range_with_the_open_period_needs_a_history_without_a_gap()
+    public async Task A_charge_table_that_was_filled_after_a_loss_does_not_show_the_loss()
+    {
+        SessionId refunded = _billing.Bill(C, B).Session;
+        int lost = ClosePeriodWithCharges();
+        _billing.Apply(B, new CreditCdr(refunded, AdHocBilling.Brl(0)));
+        int gapStart = Height + 1;
+        PassUntilRecordsLeave();
+        _billing.Pass(TimeSpan.FromDays(1));
+        Skip(gapStart, Height, hasBlocks: true);
+
+        // An earlier release wrote no charge table.
+        HistoryView history = new(World.State, _store!.History);
+        history.Index.Read(db => db.Execute("DELETE FROM charges"));
+        history.Index.Read(db => db.Execute("DELETE FROM reach WHERE part IN (6, 8)"));
+        history.Index.Fill(
+            ChargePage.Read(history, long.MaxValue, 100), World.State.OpenPeriodNumber);
+        history.Index.CompleteCharges(Height);
+
+        await RejectsAsync(A, lost);
+    }
+
+    [Fact]
+    public async Task A_range_with_the_open_period_is_issued_long_after_a_gap()
+    {
+        _billing.Bill(A, B);
+        int gapEnd = Height;
+        _billing.Pass(TimeSpan.FromMinutes(1));
+        _billing.Pass(TimeSpan.FromMilliseconds(HistoryLimits.UnnettedAgeMs));
+        _billing.Close();
+        _billing.Pass(TimeSpan.FromHours(2));
+        _billing.Bill(A, B);
+        Skip(1, gapEnd, hasBlocks: false);
+
+        Assert.Single(await ReadAsync(A, World.State.OpenPeriodNumber, since: World.State.Time));
+    }
+
+    [Fact]
+    public async Task A_range_with_the_open_period_is_rejected_soon_after_a_gap()
     {
         _billing.Bill(A, B);
         int gapEnd = Height;

@@ -54,7 +54,7 @@ internal sealed partial class ChainRepair(
                 mayHaveGaps = true;
             }
 
-            IReadOnlyList<MissingBlocks> gaps = mayHaveGaps ? store.Chain.ReadMissing() : [];
+            IReadOnlyList<MissingBlocks> gaps = mayHaveGaps ? store.Chain.FindGaps() : [];
             mayHaveGaps = gaps.Count > 0;
             return mayHaveGaps && await fill(gaps[0], stop)
                 ? Due.Now

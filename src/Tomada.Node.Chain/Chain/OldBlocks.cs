@@ -133,7 +133,8 @@ internal sealed partial class OldBlocks(
             .Where(part => part != HistoryPart.Retired || kept == 1)
 
             // The charge table is filled from records and the archive from peers, not from blocks.
-            .Where(part => part is not (HistoryPart.Charges or HistoryPart.Batches))
+            .Where(part => part is not
+                (HistoryPart.Charges or HistoryPart.LiveCharges or HistoryPart.Batches))
             .All(part => store.History.Hole(part, height, kept) is null);
     }
 

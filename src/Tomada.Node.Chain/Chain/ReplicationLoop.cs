@@ -110,6 +110,12 @@ public sealed partial class ReplicationLoop
     /// <inheritdoc cref="ReplicationLimits.PrunedJoinWaitMs"/>
     internal long PrunedWaitMs { get; set; } = ReplicationLimits.PrunedJoinWaitMs;
 
+    /// <inheritdoc cref="SnapshotFetch.HasReplayFailed"/>
+    internal bool HasReplayFailed { get; set; }
+
+    /// <inheritdoc cref="Replicator.LacksFirstBlock"/>
+    internal bool LacksFirstBlock => _replicator.LacksFirstBlock;
+
     /// <summary>Completes when no snapshot is being written.</summary>
     internal Task SnapshotWriting => _snapshots.Writing;
 
@@ -215,7 +221,7 @@ public sealed partial class ReplicationLoop
         TrustAnchor? anchor = JoinInvitation.ReadFrom(_store)?.Anchor;
         StateSync sync = new(
             _replicator, _store, _peers, _server, _snapshots, anchor, _wall, _logger, gapMin,
-            PrunedWaitMs);
+            PrunedWaitMs, HasReplayFailed);
         await Together.RunAsync(stop, _server.RunAsync, sync.RunAsync);
         Note(_start.Keep(new ReplicatorInput.PeersReachable(sync.Reachable)));
         foreach (PeerEvent.Arrived each in sync.Kept)

@@ -24,7 +24,8 @@ internal sealed partial class StateSync(
     TimeProvider wall,
     ILogger logger,
     long gapMin,
-    long prunedWaitMs)
+    long prunedWaitMs,
+    bool hasReplayFailed)
 {
     private readonly SnapshotFetch _fetch = new(
         replicator.State,
@@ -39,6 +40,7 @@ internal sealed partial class StateSync(
     {
         PrunedFromMs = wall.MonotonicMs() + prunedWaitMs,
         KeepsAllBlocks = peers.KeepsAllBlocks,
+        HasReplayFailed = hasReplayFailed,
     };
 
     private SnapshotHead? _said;

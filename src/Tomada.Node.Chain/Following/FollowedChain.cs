@@ -176,6 +176,7 @@ internal sealed class FollowedChain
         recovery: _recovery)
     {
         PrunedFromMs = mayBePruned ? long.MinValue : null,
+        IsFollower = true,
     };
 
     /// <summary>Continues from a verified snapshot. Call it before anything reads the ledger.

@@ -21,19 +21,25 @@ public sealed class ChainStore
     private const string GovernanceTable = "governance";
     internal const string KeptKey = "kept-from";
 
+    /// <summary>
+    /// Marks a chain without gaps. Earlier releases never wrote it, so their databases count as
+    /// having gaps until the repair has searched them.
+    /// </summary>
+    internal const string GaplessKey = "gapless";
+
     private readonly Database _file;
     private readonly ConcurrentQueue<long> _suspects = [];
     private readonly WaitingPlaces _waiting;
     private KeptFrom? _kept;
-
-    // Null until the first search for gaps, which reads the whole table.
-    private volatile IReadOnlyList<MissingBlocks>? _missing;
+    private volatile bool _isGapless;
 
     internal ChainStore(Database file)
     {
         _file = file;
         TipHeight = ReadTip();
         _kept = MetaRows.Read(file, KeptKey) is { } bytes ? KeptFrom.Codec.Decode(bytes) : null;
+        _isGapless = file.Read(db => db.Select(
+            "SELECT 1 FROM meta WHERE key = ?1", row => row.GetInt32(0), GaplessKey)).Count > 0;
         _waiting = new WaitingPlaces(file, ReadBlock);
     }
 
@@ -46,9 +52,11 @@ public sealed class ChainStore
     /// <summary>The first block that is kept; 1 when all are.</summary>
     public long KeptHeight => Kept?.Height ?? 1;
 
-    /// <summary>Returns whether there are blocks, and none is pruned or missing.</summary>
-    public bool HasAllBlocks() =>
-        TipHeight > 0 && KeptHeight == 1 && (_missing ?? ReadMissing()).Count == 0;
+    /// <summary>
+    /// Returns whether there are blocks, and none is pruned or may be missing. It reads nothing,
+    /// because unauthenticated peers cause this call.
+    /// </summary>
+    public bool HasAllBlocks() => TipHeight > 0 && KeptHeight == 1 && _isGapless;
 
     /// <summary>Blocks from a height on, in order.</summary>
     /// <param name="fromHeight">The first height wanted; from 1.</param>
@@ -133,7 +141,7 @@ public sealed class ChainStore
     /// <summary>
     /// Heights that are kept and have no block, lowest first, up to the tip.
     /// </summary>
-    public IReadOnlyList<MissingBlocks> ReadMissing() => _missing = _file.Read(db => db.Select(
+    public IReadOnlyList<MissingBlocks> ReadMissing() => _file.Read(db => db.Select(
         """
         SELECT below + 1, height - 1 FROM (
             SELECT height, lag(height, 1, ?2) OVER (ORDER BY height) AS below
@@ -143,6 +151,19 @@ public sealed class ChainStore
         row => new MissingBlocks(row.GetInt64(0), row.GetInt64(1)),
         TipHeight + 1,
         KeptHeight - 1));
+
+    /// <summary>Like <see cref="ReadMissing"/>, and stores whether there are gaps.</summary>
+    public IReadOnlyList<MissingBlocks> FindGaps()
+    {
+        IReadOnlyList<MissingBlocks> gaps = ReadMissing();
+        bool isGapless = gaps.Count == 0;
+        if (isGapless != _isGapless)
+        {
+            _file.Write(connection => MarkGapless(connection, isGapless));
+        }
+
+        return gaps;
+    }
 
     /// <summary>A block turned out wrong though its checksum fits: it is set aside too.</summary>
     public void Suspect(long height)
@@ -167,8 +188,11 @@ public sealed class ChainStore
 
         foreach (long height in heights)
         {
-            WriteIndexed(connection => BlockRows.SetAside(connection, height));
-            _missing = null;
+            WriteIndexed(connection =>
+            {
+                MarkGapless(connection, isGapless: false);
+                return BlockRows.SetAside(connection, height);
+            });
         }
 
         return [.. heights];
@@ -209,6 +233,7 @@ public sealed class ChainStore
                 block.Height > TipHeight, $"block {block.Height} is above the stored tip");
             Invariant.Require(
                 VoteLogMark.Read(connection) is not { IsOpen: true }, "the vote log is closed");
+            MarkGapless(connection, isGapless: false);
             BlockRows.Write(connection, block);
             foreach (Governance each in governances)
             {
@@ -223,7 +248,7 @@ public sealed class ChainStore
 
             return true;
         });
-        (TipHeight, _missing) = (block.Height, null);
+        TipHeight = block.Height;
         Volatile.Write(ref _kept, kept ?? Kept);
     }
 
@@ -373,6 +398,17 @@ public sealed class ChainStore
     {
         _waiting.WriteAll(_file);
         return _file.Write(work);
+    }
+
+    private bool MarkGapless(SqliteConnection connection, bool isGapless)
+    {
+        MetaRows.Remove(connection, GaplessKey);
+        if (isGapless)
+        {
+            MetaRows.Write(connection, new MetaRecord(GaplessKey, [1]));
+        }
+
+        return _isGapless = isGapless;
     }
 
     private long ReadTip() =>

@@ -34,6 +34,7 @@ internal static class SalvagedRows
 
         to.Execute("DELETE FROM certificates WHERE height NOT IN (SELECT height FROM blocks)");
         MetaRows.RemoveDamaged(to);
+        MetaRows.Remove(to, ChainStore.GaplessKey);
         MetaRows.Write(to, new MetaRecord(Salvage.VotesLostKey, [1]));
     }
 

@@ -20,9 +20,10 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
         List<MissingBlocks> entries = Gaps(HistoryPart.Entries);
         List<MissingBlocks> records = Gaps(HistoryPart.Retired);
 
-        // A date range does not compare the open period with the ledger, and that period can net a
-        // charge of any age.
-        if (earlier is not null && period.Until is null && entries.Count > 0)
+        // A date range does not compare the open period with the ledger, and that period can net
+        // charges that waited for a long time.
+        if (earlier is not null && period.Until is null
+            && !HasEntries(period, entries, HistoryLimits.UnnettedAgeMs))
         {
             return false;
         }
@@ -52,24 +53,28 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
     }
 
     /// <summary>A period also nets trips and sessions that began shortly before it.</summary>
-    private bool HasEntries(Period period, List<MissingBlocks> gaps) =>
+    private bool HasEntries(
+        Period period, List<MissingBlocks> gaps, long leadMs = HistoryLimits.PeriodLeadMs) =>
         gaps.TrueForAll(gap => EndedBefore(period, gap))
         || history.Read(db => PairSpanRows.Cover(
-            db,
-            new Timestamp(period.From.UnixMs - HistoryLimits.PeriodLeadMs),
-            period.Until ?? history.State.Time));
+            db, new Timestamp(period.From.UnixMs - leadMs), period.Until ?? history.State.Time));
 
     /// <summary>
-    /// A record that left the state during a gap is lost. If the period had ended before, the
-    /// charge table lists all its sources, so the loss shows.
+    /// A record that left the state during a gap is lost. If the period had ended before, and its
+    /// blocks wrote the charge table, that table lists all its sources, so the loss shows.
     /// </summary>
     private bool HasRecords(Period period, List<MissingBlocks> gaps, ChargePage page)
     {
         List<MissingBlocks> harmful = gaps.FindAll(gap => !StayedDuring(period, gap));
         return harmful.Count == 0
             || (harmful.TrueForAll(gap => EndedBefore(period, gap))
+                && Gaps(HistoryPart.LiveCharges).TrueForAll(gap => IsOutside(period, gap))
                 && !page.Sources.Any(each => IsLost(period, each)));
     }
+
+    private bool IsOutside(Period period, MissingBlocks gap) => EndedBefore(period, gap)
+        || (chain.ReadBlocks(gap.To + 1, 1) is [var next]
+            && BlockView.Of(next).Seal.Time <= period.From);
 
     private bool IsLost(Period period, ChargeSource source) =>
         source is { Trip: null, Report: null }

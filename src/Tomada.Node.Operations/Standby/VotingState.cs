@@ -20,7 +20,7 @@ internal static class VotingState
         FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
             '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}',
             '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}', '{Following.Lockout.Key}',
-            '{VoteLogMark.Key}')
+            '{VoteLogMark.Key}', '{ChainStore.GaplessKey}')
         ORDER BY key
         """;
 

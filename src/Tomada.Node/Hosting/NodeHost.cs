@@ -92,6 +92,7 @@ public static class NodeHost
                     SnapshotLook.After(settings.Clock))
                 {
                     CheckGateway = embedded.CheckHealth,
+                    HasReplayFailed = settings.HasReplayFailed,
                 };
             }
         }
@@ -190,13 +191,15 @@ public static class NodeHost
             services.GetRequiredService<CounterTotals>();
             await services.StartFeaturesAsync(stop);
             started?.Invoke(services);
-            if (await tasks.RunAsync(CancellationToken.None))
+            bool restarts = await tasks.RunAsync(CancellationToken.None);
+            ReplicationLoop loop = services.GetRequiredService<ReplicationLoop>();
+            if (restarts)
             {
+                settings.HasReplayFailed = loop.LacksFirstBlock;
                 return directory.Endpoints;
             }
 
             // A handover must not wait for a snapshot.
-            ReplicationLoop loop = services.GetRequiredService<ReplicationLoop>();
             directory.LastStep =
                 settings.Config.Standby is null ? () => loop.WriteSnapshotAtStop() : null;
             return null;

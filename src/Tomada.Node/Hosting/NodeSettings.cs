@@ -20,6 +20,9 @@ internal sealed record NodeSettings(
     /// </summary>
     public StartPoint? Warm { get; set; }
 
+    /// <inheritdoc cref="SnapshotFetch.HasReplayFailed"/>
+    public bool HasReplayFailed { get; set; }
+
     /// <summary>Checks the OCPP gateway, which outlives the features.</summary>
     public Func<IEnumerable<HealthFinding>> CheckGateway { get; set; } = () => [];
 }

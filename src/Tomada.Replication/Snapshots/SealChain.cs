@@ -120,15 +120,19 @@ public sealed class SealChain
     /// Returns whether a term is the one after the newest seal. A member with a wrong term would
     /// disagree about the leader in every ballot, so a quorum that needs it would never form.
     /// </summary>
-    public bool Allows(LeaderTerm term)
+    /// <param name="term">The term in a snapshot.</param>
+    /// <param name="sender">The peer that offers it; null if this node does not vote.</param>
+    public bool Allows(LeaderTerm term, CompanyId? sender)
     {
         if (Term is not null)
         {
             return term == Term;
         }
 
-        // A sole member never hands over, and it decides everything else too.
+        // A sole member never hands over, and it decides everything else too. Any other peer could
+        // choose when the term began.
         return Next.Members is [var sole] && term.Leader == sole.Company
+            && (sender is null || sender == sole.Company)
             && term.Since <= _time && _time.Since(term.Since) < LeaderTerm.Length;
     }
 

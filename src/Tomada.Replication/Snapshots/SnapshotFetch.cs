@@ -65,6 +65,16 @@ public sealed class SnapshotFetch(
     /// <summary>Returns whether a peer reports that it keeps all blocks.</summary>
     public Func<CompanyId, bool> KeepsAllBlocks { get; init; } = _ => false;
 
+    /// <summary>
+    /// Whether the node restarted because it did not get block 1. A peer that serves the old
+    /// headers then no longer keeps it from skipping, because that peer may withhold the blocks.
+    /// </summary>
+    public bool HasReplayFailed { get; init; }
+
+    /// <summary>Whether the node does not vote, and fetches from sources that are not members.
+    /// </summary>
+    public bool IsFollower { get; init; }
+
     /// <summary>Where the chain below the snapshot begins; null if its peer has all of it.
     /// </summary>
     public PrunedStart? Start { get; private set; }
@@ -92,7 +102,8 @@ public sealed class SnapshotFetch(
         : _peer is null ? (PrunedPeers.IsEmpty ? long.MaxValue : SkipFromMs)
         : Math.Min(_askedAtMs + patienceMs + (Head is null ? 0 : transferMs), _untilMs);
 
-    private bool MaySkip => PrunedFromMs is not null && state.Height == 0 && !_canReplay;
+    private bool MaySkip =>
+        PrunedFromMs is not null && state.Height == 0 && (HasReplayFailed || !_canReplay);
 
     private long SkipFromMs => Math.Max(PrunedFromMs ?? long.MaxValue, _retryAtMs);
 
@@ -350,7 +361,7 @@ public sealed class SnapshotFetch(
 
         string? why = _seals.Tip != Head.Tip ? "its block does not match the headers"
             : _seals.Deciders.Root() != Head.Deciders.Root() ? "its members differ from the headers"
-            : _seals.Allows(Head.Term) ? null
+            : _seals.Allows(Head.Term, IsFollower ? null : _peer) ? null
             : _seals.Term is null ? "its term cannot be derived from the headers that it keeps"
             : "its term does not match the headers";
         return why is null ? NextPart(nowMs) : GiveUp(why, nowMs);

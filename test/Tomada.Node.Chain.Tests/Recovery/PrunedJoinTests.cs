@@ -110,17 +110,17 @@ public sealed class PrunedJoinTests
         });
         Rejects("new invitation", x => x, new TrustAnchor(kept - 1, previous));
         Rejects("not the one that the invitation names", x => x, new(kept, Digest.Zero));
+        Rejects("its term", x => x, sender: LoneNode.Third);
         Rejects("its term", x => x, term: x => x with { Leader = LoneNode.Peer });
-        Rejects("its term", x => x, term: x => x with
-        {
-            Since = x.Since.Plus(TimeSpan.FromDays(1)),
-        });
+        Rejects(
+            "its term", x => x, term: x => x with { Since = x.Since.Plus(TimeSpan.FromDays(1)) });
 
         void Rejects(
             string cause, Func<PrunedChainProof, PrunedChainProof?> forge,
-            TrustAnchor? anchor = null, Func<LeaderTerm, LeaderTerm>? term = null)
+            TrustAnchor? anchor = null, Func<LeaderTerm, LeaderTerm>? term = null,
+            CompanyId? sender = null)
         {
-            SnapshotFetch fetch = Fetch(node, forge, anchor, term);
+            SnapshotFetch fetch = Fetch(node, forge, anchor, term, sender);
             Assert.Null(fetch.Taken);
             Assert.Null(fetch.Start);
             Assert.Contains(
@@ -135,9 +135,11 @@ public sealed class PrunedJoinTests
     [InlineData("has no snapshot", 1, false)]
     [InlineData("reports all blocks and recovers", 1, false)]
     [InlineData("reports all blocks and stays silent", 1, true)]
+    [InlineData("has no snapshot", 1, true, true)]
+    [InlineData("connects late", 1, false, true)]
     [InlineData("has only block 1", ReplicationLimits.SnapshotGapMin, true)]
     public async Task Blocks_are_skipped_only_if_no_peer_serves_them(
-        string peer, long gapMin, bool skips)
+        string peer, long gapMin, bool skips, bool hasReplayFailed = false)
     {
         using TempDirectory directory = new();
         await using LoneNode node = new(directory.Path);
@@ -153,7 +155,8 @@ public sealed class PrunedJoinTests
         const long waitMs = ReplicationLimits.PrunedJoinWaitMs;
         SnapshotFetch fetch = Begin(
             node, gapMin, null, waitMs,
-            each => each == LoneNode.Third && peer.StartsWith("reports", StringComparison.Ordinal));
+            each => each == LoneNode.Third && peer.StartsWith("reports", StringComparison.Ordinal),
+            hasReplayFailed);
         long nowMs = 0;
 
         Run(fetch.Reach([LoneNode.Self], nowMs));
@@ -206,17 +209,36 @@ public sealed class PrunedJoinTests
     }
 
     [Fact]
-    public void Only_a_chain_without_a_gap_has_all_blocks()
+    public void Only_a_chain_that_was_searched_without_finding_a_gap_has_all_blocks()
     {
         using TempDirectory directory = new();
-        using NodeStore store = NodeStore.Open(directory.Path);
         Node.Storage.AppendedBlock first = new(1, 0, [1], [1], []);
-        Assert.False(store.Chain.HasAllBlocks());
+        Node.Storage.AppendedBlock second = first with { Height = 2, FirstIndex = 500 };
 
-        store.Chain.Adopt(first, []);
-        Assert.True(store.Chain.HasAllBlocks());
-        store.Chain.Adopt(first with { Height = 3, FirstIndex = 1_000 }, []);
-        Assert.False(store.Chain.HasAllBlocks());
+        Expect(false, store => store.Chain.FindGaps());
+        Expect(false, store => store.Chain.Adopt(first, []));
+        Expect(true, store => store.Chain.FindGaps());
+        Expect(false, store => store.Chain.Adopt(first with { Height = 3, FirstIndex = 999 }, []));
+        Expect(false, store => store.Chain.FindGaps());
+        Expect(false, store => store.Chain.WriteMissing([second]));
+        Expect(true, store => store.Chain.FindGaps());
+        Expect(false, store =>
+        {
+            store.Chain.Suspect(2);
+            store.Chain.SetDamagedAside();
+        });
+
+        void Expect(bool hasAll, Action<NodeStore> change)
+        {
+            using (NodeStore store = NodeStore.Open(directory.Path))
+            {
+                change(store);
+                Assert.Equal(hasAll, store.Chain.HasAllBlocks());
+            }
+
+            using NodeStore again = NodeStore.Open(directory.Path);
+            Assert.Equal(hasAll, again.Chain.HasAllBlocks());
+        }
     }
 
     /// <summary>Changes the members twice in the pruned blocks, and once in the kept ones.
@@ -258,7 +280,7 @@ public sealed class PrunedJoinTests
 
     private static SnapshotFetch Begin(
         LoneNode peer, long gapMin, TrustAnchor? anchor, long prunedFromMs = 1,
-        Func<CompanyId, bool>? keepsAllBlocks = null)
+        Func<CompanyId, bool>? keepsAllBlocks = null, bool hasReplayFailed = false)
     {
         LedgerState genesis = LedgerState.FromGenesis(peer.Genesis);
         return new(
@@ -267,16 +289,18 @@ public sealed class PrunedJoinTests
         {
             PrunedFromMs = prunedFromMs,
             KeepsAllBlocks = keepsAllBlocks ?? (_ => false),
+            HasReplayFailed = hasReplayFailed,
         };
     }
 
     private static SnapshotFetch Fetch(
         LoneNode peer, Func<PrunedChainProof, PrunedChainProof?> forge, TrustAnchor? anchor = null,
-        Func<LeaderTerm, LeaderTerm>? term = null)
+        Func<LeaderTerm, LeaderTerm>? term = null, CompanyId? sender = null)
     {
+        CompanyId from = sender ?? LoneNode.Self;
         ChainReader reader = new(peer.Store, peer.Published);
         SnapshotFetch fetch = Begin(peer, 1, anchor);
-        for (SnapshotQuestion? next = fetch.Reach([LoneNode.Self], 1); next is not null;)
+        for (SnapshotQuestion? next = fetch.Reach([from], 1); next is not null;)
         {
             SyncMessage response = reader.Respond(next.Message) switch
             {
@@ -285,7 +309,7 @@ public sealed class PrunedJoinTests
                     offer with { Head = head with { Term = term(head.Term) } },
                 var other => other!,
             };
-            next = fetch.Hear(LoneNode.Self, response, 1);
+            next = fetch.Hear(from, response, 1);
         }
 
         return fetch;

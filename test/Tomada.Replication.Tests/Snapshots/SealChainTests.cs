@@ -29,7 +29,7 @@ public class SealChainTests
         Assert.Equal(leaderFailsAt > 0, blocks.Any(each => each.Proof.Certificate.Ballot > 0));
 
         Assert.Null(chain.Skip([Link(FirstKept)]));
-        Assert.False(chain.Allows(terms[FirstKept - 1]));
+        Assert.False(chain.Allows(terms[FirstKept - 1], Companies.A));
         for (int height = FirstKept + 1; height <= Blocks; height++)
         {
             Assert.True(chain.TryAdd([Link(height)], out string? why), why);
@@ -40,10 +40,10 @@ public class SealChainTests
             ];
             Assert.DoesNotContain(
                 network.Running.SelectMany(_ => starts, (x, since) => new LeaderTerm(x, since)),
-                each => each != terms[height - 1] && chain.Allows(each));
+                each => each != terms[height - 1] && chain.Allows(each, Companies.A));
         }
 
-        Assert.True(chain.Allows(terms[^1]));
+        Assert.True(chain.Allows(terms[^1], Companies.A));
 
         SealLink Link(int height) => new(
             blocks[height - 1].Applied.Block.Entries[^1],

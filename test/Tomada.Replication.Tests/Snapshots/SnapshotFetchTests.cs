@@ -79,8 +79,10 @@ public class SnapshotFetchTests
         search.OnTick(1, height, networkHeight: 20, output);
         search.OnTick(ReplicationLimits.FirstBlockWaitMs, height, 20, output);
         Assert.Empty(output.Send);
+        Assert.False(search.LacksFirstBlock);
 
         search.OnTick(ReplicationLimits.FirstBlockWaitMs + 1, height, 20, output);
+        Assert.Equal(looks, search.LacksFirstBlock);
         search.Hear(Companies.B, new SyncMessage.SnapshotOffered(Head(), null), height, 20, output);
         Assert.Equal((looks, looks), (output.Send.Count == 1, output.FarAhead is not null));
     }

@@ -259,7 +259,8 @@ public sealed class HistoryIndex : IDisposable
             Add(connection, blocks);
             WriteRetired(connection, blocks);
 
-            foreach (int at in Claim(connection, HistoryPart.Charges, blocks))
+            foreach (int at in Claim(connection, HistoryPart.Charges, blocks)
+                .Union(Claim(connection, HistoryPart.LiveCharges, blocks)))
             {
                 ChargeRows.Write(connection, _gathered[at]);
             }

@@ -53,4 +53,10 @@ public static class HistoryLimits
     /// issues no statement or invoice for that period.
     /// </summary>
     public const long PeriodLeadMs = 7L * 24 * 60 * 60 * 1_000;
+
+    /// <summary>
+    /// How far a history with a gap must reach back before the open period, for a statement by
+    /// date range. It is the longest that a charge is expected to wait for netting.
+    /// </summary>
+    public const long UnnettedAgeMs = 120L * 24 * 60 * 60 * 1_000;
 }

@@ -32,6 +32,12 @@ internal enum HistoryPart
 
     /// <summary>The batches of the archive. Its ranges are batch numbers, not heights.</summary>
     Batches = 7,
+
+    /// <summary>
+    /// The <see cref="Charges"/> that were written when it was executed. Those that were filled in
+    /// later lack the records that were lost by then.
+    /// </summary>
+    LiveCharges = 8,
 }
 
 /// <summary>

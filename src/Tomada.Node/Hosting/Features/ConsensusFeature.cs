@@ -17,6 +17,7 @@ internal sealed class ConsensusFeature(
 {
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
+        loop.HasReplayFailed = settings.HasReplayFailed;
         if (settings.Warm is null)
         {
             // A promoted standby is current, so it does not wait for peers to offer a snapshot.
