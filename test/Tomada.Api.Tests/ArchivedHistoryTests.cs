@@ -82,6 +82,7 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
 
         await own.FillAsync(Stop);
         Assert.True(LedgerOf(A, store).Lacks(id.Leg));
+        Assert.Null(new ArchiveReader(store.History).ListVersions(World.State, id.Leg.Trip));
         UserException error =
             await Assert.ThrowsAsync<UserException>(() => ReadAsync(World, store, A, 1));
         Assert.Contains("does not cover", error.Message, StringComparison.Ordinal);

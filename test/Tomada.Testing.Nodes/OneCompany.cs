@@ -39,6 +39,8 @@ public sealed class OneCompany : IAsyncLifetime
 
     public static TariffId TariffName { get; } = new(Company, "dc");
 
+    internal Rules Rules { get; init; } = Rules.Default;
+
     internal LedgerClient Desk { get; private set; } = null!;
 
     internal NodeStore Store { get; private set; } = null!;
@@ -70,7 +72,7 @@ public sealed class OneCompany : IAsyncLifetime
         GenesisDraft draft = new(
             "Test <network>",
             [_keys.SignedMember(Company, "Alfa")],
-            Rules.Default,
+            Rules,
             Now(),
             Simulated: false);
         _genesis = new Genesis(draft, [_keys.SignIdentity(draft.SignedMessage())]);

@@ -50,6 +50,7 @@ namespace Tomada.Api.Public;
 [JsonSerializable(typeof(SessionAnswer))]
 [JsonSerializable(typeof(CdrAnswer))]
 [JsonSerializable(typeof(StateRowAnswer))]
+[JsonSerializable(typeof(ArchivedRecordAnswer))]
 [JsonSerializable(typeof(ConsistencyAnswer))]
 [JsonSerializable(typeof(ExportManifestAnswer))]
 [JsonSerializable(typeof(StatisticsAnswer))]

@@ -37,6 +37,7 @@ public sealed record ConsistencyAnswer(
 /// <param name="Receipt">A StateReceipt, which combines `bytes` with a receipt for `seal`.
 /// Verifying it needs only a policy. Null until a quorum has cosigned a checkpoint that covers the
 /// block.</param>
+/// <param name="Archived">Present if the record is absent because it is archived.</param>
 public sealed record StateRowAnswer(
     long Height,
     Digest Path,
@@ -53,7 +54,32 @@ public sealed record StateRowAnswer(
     string Seal,
     string Certificate,
     string Bytes,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Receipt);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Receipt,
+    ArchivedRecordAnswer? Archived = null);
+
+/// <summary>
+/// An archived trip or ad hoc session, with a proof that can be verified offline.
+/// </summary>
+/// <param name="Height">The block after which it was in the archive.</param>
+/// <param name="Batch">The number of its batch, which is the key in the table `archive`.</param>
+/// <param name="Position">Its position in the batch. The batch must not list it in `restored`.
+/// </param>
+/// <param name="Bytes">The ArchivedRecord in canonical CBOR, in hexadecimal.</param>
+/// <param name="Record">The same as JSON.</param>
+/// <param name="MerklePath">The hashes from `bytes` to the batch's root (RFC 9162, 2.1.3).</param>
+/// <param name="Proof">The StateAnswer for the batch, in hexadecimal.</param>
+/// <param name="Receipt">A StateReceipt for `proof`. Null until the block is cosigned.</param>
+/// <param name="Row">The part of `record` that you requested by table and key.</param>
+public sealed record ArchivedRecordAnswer(
+    long Height,
+    int Batch,
+    int Position,
+    string Bytes,
+    JsonElement Record,
+    IEnumerable<Digest> MerklePath,
+    string Proof,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Receipt,
+    JsonElement? Row = null);
 
 /// <summary>
 /// Proof that a member signed two conflicting messages. To verify it offline, check the Ed25519

@@ -120,8 +120,8 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
         max);
 
     /// <summary>
-    /// Reads a state record, now or after an earlier block. Returns null if there is none, or if
-    /// the node does not have that table or that block's state.
+    /// Reads a state record, also an archived one, now or after an earlier block. Returns null if
+    /// there is none, or if the node does not have that table or that block's state.
     /// </summary>
     public async Task<T?> FindStateAsync<T>(
         string table, string key, Codec<T> codec, long? height, CancellationToken stop)
@@ -138,7 +138,8 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
             return null;
         }
 
-        return response.Read(Json.StateRowAnswer).Row is { } row
+        StateRowAnswer answer = response.Read(Json.StateRowAnswer);
+        return (answer.Row ?? answer.Archived?.Row) is { } row
             ? LedgerRecord.Decode(codec, row)
             : null;
     }

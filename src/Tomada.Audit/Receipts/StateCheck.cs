@@ -10,8 +10,10 @@ namespace Tomada.Audit;
 /// <param name="Seal">Of the block: height, time, root.</param>
 /// <param name="Head">The log that it is in.</param>
 /// <param name="Cosigners">Who cosigned the head, by the policy's names.</param>
+/// <param name="Archived">The archived record, if the answer is its batch.</param>
 public sealed record ProvenAnswer(
-    StateAnswer Answer, Seal Seal, Checkpoint Head, IReadOnlyList<string> Cosigners);
+    StateAnswer Answer, Seal Seal, Checkpoint Head, IReadOnlyList<string> Cosigners,
+    ArchiveProof? Archived = null);
 
 /// <summary>
 /// Checks what a node says of the state (spec/encoding.md, State tree) from the head down: head by
@@ -37,7 +39,7 @@ public static class StateCheck
     {
         proven = null;
         FindingList findings = new();
-        if (BytesOf(file) is not { } bytes)
+        if (BytesOf(file, out ArchiveProof? archived) is not { } bytes)
         {
             findings.Add(
                 FindingClass.Missing,
@@ -53,7 +55,11 @@ public static class StateCheck
         {
             findings.Add(ReceiptCheck.ClassOf(refusal.Finding), $"state: {refusal.Why}");
         }
-        else if (path is { } wanted && wanted != receipt.Answer.Path)
+        else if (archived?.FindFault(receipt.Answer, path) is { } fault)
+        {
+            findings.Add(FindingClass.Inclusion, $"state: {fault}");
+        }
+        else if (archived is null && path is { } wanted && wanted != receipt.Answer.Path)
         {
             findings.Add(
                 FindingClass.Inclusion,
@@ -64,7 +70,7 @@ public static class StateCheck
         {
             proven = new ProvenAnswer(
                 receipt.Answer, seal, head.Checkpoint,
-                [.. head.Cosignatures.Select(each => each.Key.Name)]);
+                [.. head.Cosignatures.Select(each => each.Key.Name)], archived);
             findings.Count("height", seal.Height, "block");
             findings.Count("size", head.Checkpoint.Size, "entries");
             findings.Count("cosignatures", head.Cosignatures.Length, "cosignatures");
@@ -74,8 +80,9 @@ public static class StateCheck
     }
 
     /// <summary>The receipt's bytes; null when a JSON answer holds none.</summary>
-    private static byte[]? BytesOf(byte[] file)
+    private static byte[]? BytesOf(byte[] file, out ArchiveProof? archived)
     {
+        archived = null;
         if (file is not [(byte)'{', ..])
         {
             return file;
@@ -84,12 +91,17 @@ public static class StateCheck
         try
         {
             using JsonDocument answer = JsonDocument.Parse(file);
-            return answer.RootElement.TryGetProperty(Field, out JsonElement hex)
+            JsonElement proof = answer.RootElement.TryGetProperty("archived", out JsonElement inner)
+                ? inner
+                : answer.RootElement;
+            archived = ArchiveProof.Read(proof);
+            return proof.TryGetProperty(Field, out JsonElement hex)
                 && hex.ValueKind == JsonValueKind.String
                 ? Convert.FromHexString(hex.GetString()!)
                 : null;
         }
-        catch (Exception wrong) when (wrong is JsonException or FormatException)
+        catch (Exception wrong) when (wrong is JsonException or FormatException
+            or KeyNotFoundException or InvalidOperationException)
         {
             // No JSON answer: let the reader of records say what is wrong with it.
             return file;

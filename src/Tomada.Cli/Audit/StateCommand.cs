@@ -6,6 +6,7 @@ using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Replication;
 
 namespace Tomada.Cli.Audit;
 
@@ -15,7 +16,7 @@ internal static class StateCommand
     public static Command Create()
     {
         Argument<FileInfo> file = AuditOptions.File(
-            "A response of /v1/state, or the StateReceipt inside it.");
+            "A response of /v1/state or /v1/archive, or a StateReceipt.");
         Option<FileInfo> policy = new("--policy")
         {
             Description = "A file with the trusted keys and the quorum (C2SP tlog-policy).",
@@ -51,7 +52,7 @@ internal static class StateCommand
                 path);
             if (proven is not null)
             {
-                Console.Out.WriteLine(Sentence(proven, rows));
+                Console.Out.WriteLine(Sentence(proven, rows, path));
             }
 
             return AuditOutput.End(
@@ -84,21 +85,30 @@ internal static class StateCommand
                 ExitCodes.Usage, $"Invalid key '{key}'. Set --key to {rows.KeyAllowed}.");
     }
 
-    private static string Sentence(ProvenAnswer proven, Table? rows)
+    private static string Sentence(ProvenAnswer proven, Table? rows, Digest? path)
     {
         StateAnswer answer = proven.Answer;
-        string what = answer.Value is null
-            ? "does not exist"
-            : Json(rows, answer.Value) ?? Convert.ToHexStringLower(answer.Value);
+        string what = proven.Archived is { } archived
+            ? $"{Describe(archived.Decode(), rows, path)}\n"
+                + $"Source: archive batch {archived.Batch}, position {archived.Position}"
+            : Describe(rows, answer.Value);
         return string.Create(
             CultureInfo.InvariantCulture,
             $"""
             Block:  {proven.Seal.Height}, at {Display.Time(proven.Seal.Time)}
-            Path:   {answer.Path}
+            Path:   {path ?? answer.Path}
             Record: {what}
             Signed: {AuditOutput.NamesOf(proven.Cosigners, proven.Head)}
             """);
     }
+
+    private static string Describe(ArchivedRecord record, Table? rows, Digest? path) =>
+        path is { } row
+            ? Describe(rows, ArchivedRows.Find(record, row))
+            : JsonElement.Parse(ArchivedRecord.Codec.EncodeJson(record)).GetRawText();
+
+    private static string Describe(Table? rows, byte[]? value) =>
+        value is null ? "does not exist" : Json(rows, value) ?? Convert.ToHexStringLower(value);
 
     private static string? Json(Table? rows, byte[] value)
     {

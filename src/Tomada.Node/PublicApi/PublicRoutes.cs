@@ -52,6 +52,7 @@ internal sealed class PublicRoutes(
         MapTrips(routes);
         MapLog(routes);
         MapProofs(routes);
+        MapArchive(routes);
         MapEvidence(routes);
         MapStreams(routes);
         MapStatistics(routes);
@@ -332,6 +333,14 @@ internal sealed class PublicRoutes(
                 Wait),
             states.PathAsync);
     }
+
+    private void MapArchive(ApiRoutes routes) => routes.Json(
+        new("/v1/archive/{**id}", "getArchivedRecord",
+            "Get an archived trip or ad hoc session after a block, with a proof.",
+            Id("A trip, leg or session id. The slashes need no encoding."),
+            AtHeight,
+            Wait),
+        states.ArchivedAsync);
 
     private void MapEvidence(ApiRoutes routes)
     {

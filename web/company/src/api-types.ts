@@ -4760,6 +4760,10 @@ export interface components {
             body: components["schemas"]["LedgerReportLeg"];
         } | {
             /** @enum {string} */
+            kind: "RestoreRecord";
+            body: components["schemas"]["LedgerRestoreRecord"];
+        } | {
+            /** @enum {string} */
             kind: "AcknowledgeCdr";
             body: components["schemas"]["LedgerAcknowledgeCdr"];
         } | {
@@ -5564,6 +5568,19 @@ export interface components {
             /** @description The energy delivered in this period, in Wh. 0 while parking. An integer from 0 to 1000000. */
             energyWh: number;
         };
+        /** @description Brings an archived trip or ad hoc session back into the state, so that it can be disputed or corrected. It changes no amount. Nodes send it by themselves when they need a record. */
+        LedgerRestoreRecord: {
+            /** @description The trip, or the first part of the session's ID. */
+            id: components["schemas"]["Digest"];
+            /** @description The number of its batch. An integer from 1 to 2147483647. */
+            batch: number;
+            /** @description Its position in the batch. An integer from 0 to 255. */
+            position: number;
+            /** @description The bytes of the record. 1 to 28672 bytes. */
+            record: string;
+            /** @description The Merkle path from the record to the root of the batch. A list of 0 to 8 items. */
+            path: components["schemas"]["Digest"][];
+        };
         /** @description The CPO cancels the CDR of a session that it reported. The whole amount is credited, and the session can be reported again with the next attempt number. */
         LedgerRevokeCharge: {
             /** @description The session of the CDR. Trip/number/attempt. */
@@ -5627,6 +5644,8 @@ export interface components {
             heartbeatMs?: number;
             /** @description Whether a period also closes at the end of each month in UTC, unless a period length or calendar months are set. Members can still close it at any time. A vote that omits it keeps it. It needs edition 4. True or false. */
             monthEnd?: boolean;
+            /** @description How many finished sessions and trips stay in the state before the oldest are archived. If absent, 4,096 stay. A vote that omits it keeps it. It needs edition 4. An integer from 0 to 100000000. */
+            archiveThreshold?: number;
         };
         /** @description A charging session on the ledger (OCPI Session). */
         LedgerSession: {

@@ -719,6 +719,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/archive/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an archived trip or ad hoc session after a block, with a proof.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["getArchivedRecord"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/evidence": {
         parameters: {
             query?: never;
@@ -1131,6 +1151,36 @@ export interface components {
             treeSize: number;
             /** @description Ledger time. */
             now: components["schemas"]["Time"];
+        };
+        /** @description An archived trip or ad hoc session, with a proof that can be verified offline. */
+        ArchivedRecord: {
+            /**
+             * Format: int64
+             * @description The block after which it was in the archive.
+             */
+            height: number;
+            /**
+             * Format: int32
+             * @description The number of its batch, which is the key in the table `archive`.
+             */
+            batch: number;
+            /**
+             * Format: int32
+             * @description Its position in the batch. The batch must not list it in `restored`.
+             */
+            position: number;
+            /** @description The ArchivedRecord in canonical CBOR, in hexadecimal. */
+            bytes: string;
+            /** @description The same as JSON. */
+            record: unknown;
+            /** @description The hashes from `bytes` to the batch's root (RFC 9162, 2.1.3). */
+            merklePath: components["schemas"]["Digest"][];
+            /** @description The StateAnswer for the batch, in hexadecimal. */
+            proof: string;
+            /** @description A StateReceipt for `proof`. Null until the block is cosigned. */
+            receipt: null | string;
+            /** @description The part of `record` that you requested by table and key. */
+            row?: unknown;
         };
         /** @description A block with its entries. */
         Block: {
@@ -2849,6 +2899,19 @@ export interface components {
             /** @description The energy delivered in this period, in Wh. 0 while parking. An integer from 0 to 1000000. */
             energyWh: number;
         };
+        /** @description Brings an archived trip or ad hoc session back into the state, so that it can be disputed or corrected. It changes no amount. Nodes send it by themselves when they need a record. */
+        LedgerRestoreRecord: {
+            /** @description The trip, or the first part of the session's ID. */
+            id: components["schemas"]["Digest"];
+            /** @description The number of its batch. An integer from 1 to 2147483647. */
+            batch: number;
+            /** @description Its position in the batch. An integer from 0 to 255. */
+            position: number;
+            /** @description The bytes of the record. 1 to 28672 bytes. */
+            record: string;
+            /** @description The Merkle path from the record to the root of the batch. A list of 0 to 8 items. */
+            path: components["schemas"]["Digest"][];
+        };
         /** @description The CPO cancels the CDR of a session that it reported. The whole amount is credited, and the session can be reported again with the next attempt number. */
         LedgerRevokeCharge: {
             /** @description The session of the CDR. Trip/number/attempt. */
@@ -2912,6 +2975,8 @@ export interface components {
             heartbeatMs?: number;
             /** @description Whether a period also closes at the end of each month in UTC, unless a period length or calendar months are set. Members can still close it at any time. A vote that omits it keeps it. It needs edition 4. True or false. */
             monthEnd?: boolean;
+            /** @description How many finished sessions and trips stay in the state before the oldest are archived. If absent, 4,096 stay. A vote that omits it keeps it. It needs edition 4. An integer from 0 to 100000000. */
+            archiveThreshold?: number;
         };
         /** @description A quorum voted for these network rules. They apply from this block on. */
         LedgerRulesChanged: {
@@ -3104,7 +3169,7 @@ export interface components {
         };
         /** @description A unit of scheduled work, such as a deadline. Each unit can be parked (skipped) separately. */
         LedgerTimerWork: {
-            /** @description The kind of work. One of DEADLINE, WAITING_TRIP, TRIP_RETIREMENT, PERIOD_RETIREMENT, TARIFF_CLEANUP, EVSE_CLEANUP, MEMBER_CHANGE, PERIOD_SCHEDULE, EDITION_UPGRADE. */
+            /** @description The kind of work. One of DEADLINE, WAITING_TRIP, TRIP_RETIREMENT, PERIOD_RETIREMENT, TARIFF_CLEANUP, EVSE_CLEANUP, MEMBER_CHANGE, PERIOD_SCHEDULE, EDITION_UPGRADE, ARCHIVING, EARLY_ACCEPTANCE. */
             kind: string;
             /** @description The id of the item that the work applies to. Text of 1 to 200 UTF-8 bytes without control characters. */
             id: string;
@@ -3584,7 +3649,7 @@ export interface components {
             code: string;
             /** @description The English text of the rejection, as stored in the block. */
             reason?: string;
-            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, EVSE_TAKES_NO_RESERVATIONS, SESSION_OF_STATION, USED_TOO_LATE, LEG_NOT_USED, LEG_REPORTED_BEFORE, LEG_REPORT_TOO_LATE, LEG_NOT_MOVABLE, MOVED_TOO_LATE, MOVED_TOO_OFTEN, EVSE_NOT_EQUIVALENT, NOTHING_TO_CREDIT, OWED_OUT_OF_RANGE, CREDIT_BEFORE_ACCEPTANCE, CHANGED_TOO_OFTEN, MOST_OUT_OF_RANGE, STANDING_VOUCHER_USED_UP, or what later rules add. */
+            /** @description The rule that rejected the transaction. One of NOT_VOTED_ON, KEY_WAITS, LEAVES_ALREADY, NO_QUORUM_YET, NO_MEMBER_AFTER, TIP_NOT_BEFORE, TIP_OF_OTHER, TIP_TOO_OLD, NOT_MEMBER, MEMBERS_OUT_OF_RANGE, MEMBER_ALREADY, MEMBER_WITH_OTHER_KEY, MEMBER_KEY_TAKEN, VOTING_KEY_USED, KEY_TAKEN, NO_PROPOSAL, MEMBER_NOT_SIGNED, PROPOSALS_EXCEEDED, KEY_NOT_PROVEN, RULES_VERSION, CLOCK_ONLY_SIMULATED, EDITION_SKIPPED, NEW_KEYS_NOT_SIGNED, VOTE_ON_OWN_KEYS, NO_RECOVERY_KEY, NOT_BY_RECOVERY_KEY, VOTES_IN_HARMONY, GUILT_KNOWN, GUILTS_EXCEEDED, NO_VOTING_KEY_THEN, NEVER_ITS_KEY, VOTES_OF_OTHER_NETWORK, HEADS_OF_OTHER_NETWORK, HEADS_IN_HARMONY, FIRST_NOT_SIGNED, SECOND_NOT_SIGNED, NOT_OWN, NOT_PUBLISHED, ZONE_OF_BOOKED_SITE, ZONES_OF_OTHER_VERSION, NEEDS_CURRENT, OFFER_OUT_OF_RANGE, CONNECTORS_UNORDERED, EVSE_CANNOT_MOVE, EVSE_WITHDRAWN, HOURS_REVERSED, TARIFF_IN_USE, SITE_IN_USE, TIME_ZONE_UNKNOWN, CURRENCY_UNKNOWN, QUOTA_EXCEEDED, DECISION_TOO_LONG, REPLACED_UNKNOWN, REPLACED_OF_OTHER, REPLACED_NOT_CONFIRMED, WINDOW_OFF_GRID, WINDOW_BEGAN, WINDOW_TOO_FAR, LEGS_OVERLAP, EVSE_UNKNOWN, OWNER_LEFT, EVSE_NOT_OFFERED, TARIFF_CHANGED, PRICE_CAP_WRONG, WINDOW_TAKEN, CREDIT_EXCEEDED, LEG_UNKNOWN, LEG_OF_OTHER, LEG_DECIDED, ANSWERED_TOO_LATE, TRIP_UNKNOWN, TRIP_OF_OTHER, CANCELED_AS_WHOLE, CANCELED_TOO_LATE, LEG_NOT_CANCELABLE, TRIP_NOT_CANCELABLE, BROKEN_ELSEWHERE, BROKEN_AFTER_GRACE, BROKEN_WHILE_HELD, BROKEN_WHILE_ACCEPTED, BROKEN_WHILE_CHARGING, BROKEN_AFTER_END, BROKEN_BEFORE_TRIP, SIGNED_UNREACHABLE, CONNECTOR_UNKNOWN, SITE_CLOSED, CHOICES_DIFFER, WAITING_EXCEEDED, CANNOT_SNOOZE, NOT_USED_BY_RULES, EMERGENCIES_EXCEEDED, LEG_NOT_EXTENDABLE, EXTENDED_TOO_LATE, NOTHING_MORE, LEG_NAMED_TWICE, REPLACEMENT_ACCEPTED_ALONE, PRICE_CAP_TOO_LOW, WINDOW_TOO_LONG, NO_SHOW_TOO_EARLY, TRIP_TOO_COMPLEX, TIME_AHEAD, NOT_BY_STATION, SESSION_WITHOUT_LEG, SESSION_AT_OTHER, SESSION_ELSEWHERE, SESSION_OF_LEG_NOT_CONFIRMED, SESSION_AFTER_GRACE, ATTEMPT_WRONG, SECRET_WRONG, START_OUTSIDE_WINDOW, PLUG_IN_USE, PLUG_WAS_IN_USE, SESSION_OF_OTHER, SESSION_ENDED, SEQUENCE_GAP, METER_FELL, TOO_MUCH_ENERGY, SESSION_UNKNOWN, NOT_LATER, VOUCHER_NOT_SIGNED, VOUCHER_DIFFERS, VOUCHER_CAP_OUT_OF_RANGE, VOUCHER_EXPIRED, VOUCHER_USED, OWN_VOUCHER, START_OUTSIDE_VOUCHER, TARIFF_CONTENT_MISSING, PERIOD_ACTIVITY_WRONG, SESSION_TOO_LONG, NO_REPORT, REVOKED_BEFORE, REFUND_UNPAID, NO_CDR, CDR_OF_OTHER, CDR_IN_OTHER_STATE, ONLY_MEMBERS_CLOSE, PERIOD_NOT_OPEN, LAST_PERIOD, PERIOD_TOO_SOON, OTHER_REFERENCE, PERIOD_UNKNOWN, PAYMENT_UNKNOWN, PAYMENT_OF_OTHER, PAYMENT_IN_OTHER_STATE, DEBTOR_IS_CREDITOR, LIMIT_CURRENCIES_EXCEEDED, CREDITOR_LIMIT_EXCEEDED, NOTHING_TO_DISPUTE, ADMITTED_OUT_OF_RANGE, ADMITTED_BEFORE, DISPUTED_TOO_LATE, NO_DISPUTE, DISPUTE_HAS_ENDED, DISPUTE_DECIDED, DISPUTE_OF_OTHER, DISPUTE_IN_OTHER_STATE, PARTY_TO_DISPUTE, PAYMENTS_LATE, PERIOD_STILL_NETTED, WRITE_OFF_BY_DEBTOR, WRITE_OFF_TOO_EARLY, PERIOD_TOO_SHORT, AMOUNT_TOO_LARGE, NO_PAYMENT_REPORT, PERIOD_ENDS_WITH_MONTH, TWO_PERIOD_RULES, EVSE_TAKES_NO_RESERVATIONS, SESSION_OF_STATION, USED_TOO_LATE, LEG_NOT_USED, LEG_REPORTED_BEFORE, LEG_REPORT_TOO_LATE, LEG_NOT_MOVABLE, MOVED_TOO_LATE, MOVED_TOO_OFTEN, EVSE_NOT_EQUIVALENT, NOTHING_TO_CREDIT, OWED_OUT_OF_RANGE, CREDIT_BEFORE_ACCEPTANCE, CHANGED_TOO_OFTEN, MOST_OUT_OF_RANGE, STANDING_VOUCHER_USED_UP, RECORD_ARCHIVED, BATCH_UNKNOWN, ARCHIVE_PROOF_WRONG, RESTORED_BEFORE, or what later rules add. */
             reasonCode?: string;
             /** @description The text of the rejection in each language. */
             reasons?: components["schemas"]["Sentences"];
@@ -3880,6 +3945,8 @@ export interface components {
             bytes: string;
             /** @description A StateReceipt, which combines `bytes` with a receipt for `seal`. Verifying it needs only a policy. Null until a quorum has cosigned a checkpoint that covers the block. */
             receipt: null | string;
+            /** @description Present if the record is absent because it is archived. */
+            archived?: components["schemas"]["ArchivedRecord"];
         };
         /** @description Daily statistics of the network. */
         Statistics: {
@@ -4029,7 +4096,7 @@ export interface components {
             /** @description The time of its block. */
             time: components["schemas"]["Time"];
             /** @description The content, which depends on `kind`. */
-            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerMoveLeg"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerUseLeg"] | components["schemas"]["LedgerReportLeg"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | components["schemas"]["LedgerWithdrawPaymentReport"] | Record<string, unknown>;
+            body: components["schemas"]["LedgerProposeMember"] | components["schemas"]["LedgerVoteMember"] | components["schemas"]["LedgerRotateKey"] | components["schemas"]["LedgerSetRules"] | components["schemas"]["LedgerLeave"] | components["schemas"]["LedgerReady"] | components["schemas"]["LedgerReportEquivocation"] | components["schemas"]["LedgerReportTwoHeads"] | components["schemas"]["LedgerPublishPage"] | components["schemas"]["LedgerPutLocation"] | components["schemas"]["LedgerPutEvse"] | components["schemas"]["LedgerPutTariff"] | components["schemas"]["LedgerSetEvseAvailability"] | components["schemas"]["LedgerPutOcpiTariff"] | components["schemas"]["LedgerWithdrawEvse"] | components["schemas"]["LedgerWithdrawTariff"] | components["schemas"]["LedgerWithdrawLocation"] | components["schemas"]["LedgerProposeTrip"] | components["schemas"]["LedgerAnswerLeg"] | components["schemas"]["LedgerCancelTrip"] | components["schemas"]["LedgerSnoozeTrip"] | components["schemas"]["LedgerBreakLeg"] | components["schemas"]["LedgerExtendLeg"] | components["schemas"]["LedgerAcceptLegs"] | components["schemas"]["LedgerMoveLeg"] | components["schemas"]["LedgerStartSession"] | components["schemas"]["LedgerReportMeter"] | components["schemas"]["LedgerEndSession"] | components["schemas"]["LedgerReportCharge"] | components["schemas"]["LedgerRevokeCharge"] | components["schemas"]["LedgerUseLeg"] | components["schemas"]["LedgerReportLeg"] | components["schemas"]["LedgerRestoreRecord"] | components["schemas"]["LedgerAcknowledgeCdr"] | components["schemas"]["LedgerAcceptCdr"] | components["schemas"]["LedgerClosePeriod"] | components["schemas"]["LedgerReportPayment"] | components["schemas"]["LedgerConfirmPayment"] | components["schemas"]["LedgerSetCreditLimit"] | components["schemas"]["LedgerDisputeCdr"] | components["schemas"]["LedgerWithdrawDispute"] | components["schemas"]["LedgerCreditCdr"] | components["schemas"]["LedgerUpholdCdr"] | components["schemas"]["LedgerVoteDispute"] | components["schemas"]["LedgerDenyPayment"] | components["schemas"]["LedgerVotePayment"] | components["schemas"]["LedgerVoteWriteOff"] | components["schemas"]["LedgerWithdrawPaymentReport"] | Record<string, unknown>;
             /** @description The changes that it made. Empty if it was rejected. */
             effects: components["schemas"]["LedgerEffect"][];
         };
@@ -5211,6 +5278,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["StateRow"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getArchivedRecord: {
+        parameters: {
+            query?: {
+                /** @description The block height. Default: the latest that can be proven. */
+                height?: number;
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
+                wait?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A trip, leg or session id. The slashes need no encoding. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArchivedRecord"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -165,11 +165,15 @@ const openHours = part<Contract['LedgerOpenHours']>()({
   week: list(openSpan), opened: or(list(window), []), closed: or(list(window), []),
 });
 const putLocation = part<Contract['LedgerPutLocation']>()({ hours: maybe(openHours) });
-const stateRow = part<Contract['StateRow']>()({ row: any });
+const stateRow = part<Contract['StateRow']>()({
+  row: any, archived: maybe(part<Contract['ArchivedRecord']>()({ row: any })),
+});
 
 /** A row of the state as people read it; null when there is none. */
-const rowOf = <T>(read: Read<T>): Read<T | null> => (value, path) =>
-  maybe(read)(stateRow(value, path).row, 'row');
+const rowOf = <T>(read: Read<T>): Read<T | null> => (value, path) => {
+  const { row, archived } = stateRow(value, path);
+  return maybe(read)(row ?? archived?.row, 'row');
+};
 
 /** Only in the state stand a site's hours. */
 export const readSiteRow = rowOf(putLocation);

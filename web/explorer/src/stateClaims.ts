@@ -132,12 +132,21 @@ export const billClaim: Claim<WholeBill> = {
   },
 };
 
-/** That there is no dispute is claimed too. */
+/** The id is that of a session or of a leg. */
+async function hasCharge(rows: Rows, id: string): Promise<boolean> {
+  const [trip = '', , attempt] = id.split('/');
+  return await (attempt === undefined ? rows('trip', trip) : rows('cdr', id)) !== null;
+}
+
+/** That there is no dispute is claimed too, unless it may have left the state with its charge. */
 export const disputeClaim = (id: string): Claim<WholeDispute> => ({
   said: (shown) => shown,
   async truth(rows) {
     const row = await rows('dispute', id);
-    return row === null ? {} : {
+    if (row === null) {
+      return await hasCharge(rows, id) ? {} : null;
+    }
+    return {
       dispute: readDispute(row, 'row'), until: await rows('deadline', { kind: 'DISPUTE', id }),
     };
   },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Rows } from '../../shared/proof/state';
-import type { Trip } from '../src/api';
-import { billClaim, tripClaim } from '../src/stateClaims';
+import { readAnyRow, type Trip } from '../src/api';
+import { billClaim, disputeClaim, tripClaim } from '../src/stateClaims';
 import { readBill, type WholeBill } from '../src/wholeBill';
 
 const evse = 'br-bbb/dc-1';
@@ -63,4 +63,20 @@ test('The bill of an ad hoc session is checked against the cap of its voucher', 
   expect(shown.check).toMatchObject({ verdict: 'same', sum: 4_000, owed: 1_500 });
   expect(billClaim.said(shown)).toMatchObject({ voucher: 'cd', priceCap: cap });
   expect(await billClaim.truth(rows, shown)).toMatchObject({ voucher: 'cd', priceCap: signed });
+});
+
+test.each(['ab/1/1', 'ab/1'])('The archived %s is neither verified nor refuted', async (id) => {
+  const archived: Rows = () => Promise.resolve(null);
+  const shown = { dispute: null, until: null };
+
+  expect(await disputeClaim(id).truth(state({}, 'OPEN'), shown)).toEqual({});
+  expect(await disputeClaim(id).truth(archived, shown)).toBeNull();
+  expect(await billClaim.truth(archived, bill)).toBeNull();
+  expect(await tripClaim('ab').truth(archived, {} as Trip)).toBeNull();
+});
+
+test('An archived row is shown like one in the state', () => {
+  const row = { state: 'CREDITED' };
+  expect(readAnyRow({ row: null, archived: { row } }, '')).toEqual(row);
+  expect(readAnyRow({ row: null }, '')).toBeNull();
 });

@@ -52,6 +52,22 @@ public sealed class ArchiveReader(HistoryIndex? index)
     public BatchContent? ReadBatch(int batch) =>
         Read(batch, db => ArchiveRows.ReadBatch(db, batch));
 
+    /// <summary>
+    /// Lists the places of all versions of a record, newest first. Returns null if this node lacks
+    /// the batch that may hold the current one.
+    /// </summary>
+    public List<ArchivePlace>? ListVersions(LedgerState state, TripId id)
+    {
+        int last = Archive.NewestBatch(state);
+        if (Archive.Find(state, id).Any(x => Read(x.Batch, db => ArchiveRows.Read(db, x)) is null))
+        {
+            return null;
+        }
+
+        var versions = last == 0 ? null : Read(last, db => ArchiveRows.ReadVersions(db, id, last));
+        return versions?.ConvertAll(each => each.Place) ?? [];
+    }
+
     /// <summary>Lists the gaps among the batches that have not expired, oldest first.</summary>
     internal List<MissingBlocks> ListMissing(LedgerState state)
     {

@@ -9,9 +9,12 @@ using Tomada.Node.Common.Work;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.States;
 using Tomada.Primitives;
+using Tomada.Replication;
 using Tomada.Transparency;
+using RestoreRecord = Tomada.Ledger.RestoreRecord;
 
 namespace Tomada.Node.PublicApi.Proofs;
 
@@ -38,31 +41,89 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         Table table = Tables.All.Single(each => each.Name == name);
         string key = context.Request.Query["key"].ToString();
         return table.TryPathOf(key, out Digest path)
-            ? AnswerAsync(context, query, path, table)
+            ? AnswerAsync(context, query, path, table, key)
             : throw query.Invalid("key", table.KeyAllowed);
     }
 
+    /// <summary>Returns the archived record of a trip or session.</summary>
+    public async Task<Answer<ArchivedRecordAnswer>> ArchivedAsync(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        TripId id = ApiQuery.PathId(
+            context, "id", "a trip, leg or session id", ArchivedRows.ParseId);
+        long? asked = query.Number("height", 1, long.MaxValue);
+        TimeSpan wait = query.Wait();
+        Header header = ReadHeader(await FindAsync(asked, context.RequestAborted));
+        (RestoreRecord record, StateAnswer batch) = ProveArchived(header, id)
+            ?? throw new ApiProblemException(ApiProblem.NotFound(
+                $"An archived record {id}", "If it is not archived, use /v1/state."));
+        byte[]? receipt = await ReceiptAsync(batch, header.Seal, wait, context.RequestAborted);
+        return new(Describe(header, record, batch, receipt), CachingOf(asked, receipt));
+    }
+
     private async Task<Answer<StateRowAnswer>> AnswerAsync(
-        HttpContext context, ApiQuery query, Digest path, Table? table)
+        HttpContext context, ApiQuery query, Digest path, Table? table, string? key = null)
     {
         long? asked = query.Number("height", 1, long.MaxValue);
         TimeSpan wait = query.Wait();
-        long height = await FindAsync(asked, context.RequestAborted);
+        CancellationToken stop = context.RequestAborted;
+        Header header = ReadHeader(await FindAsync(asked, stop));
+        StateAnswer answer = Prove(header, path);
+        byte[]? receipt = await ReceiptAsync(answer, header.Seal, wait, stop);
+        ArchivedRecordAnswer? archived = null;
+        if (answer.Value is null && table is not null && ArchivedRows.CanContain(table)
+            && ProveArchived(header, ArchivedRows.ParseId(Unquote(key!))) is var (record, batch)
+            && ArchivedRows.Find(ArchivedRecord.Codec.Decode(record.Record), path) is { } value)
+        {
+            byte[]? cosigned = await ReceiptAsync(batch, header.Seal, TimeSpan.Zero, stop);
+            archived = Describe(header, record, batch, cosigned) with { Row = Row(table, value) };
+        }
+
+        return new(
+            Describe(answer, header.Seal, table, receipt) with { Archived = archived },
+            CachingOf(asked, receipt));
+    }
+
+    /// <summary>A key can also be given as a JSON string.</summary>
+    private static string Unquote(string key) =>
+        key.Contains('"', StringComparison.Ordinal) ? JsonElement.Parse(key).GetString()! : key;
+
+    /// <summary>A response without a receipt gets it later.</summary>
+    private static string CachingOf(long? asked, byte[]? receipt) =>
+        asked is null || receipt is null ? ApiJson.NoCache : ApiJson.Immutable;
+
+    private Header ReadHeader(long height)
+    {
         StoredBlock stored = store.Chain.ReadBlock(height)
             ?? throw new ApiProblemException(ApiProblem.Busy(
                 $"Block {Text(height)} is missing on this node, which is fetching it from its "
                     + "peers. Retry later."));
         byte[] seal = stored.Decode().Entries[^1];
-        Seal read = (Seal)Entry.Codec.Decode(seal);
-        ProvenState proven = Prove(height, path, read.StateRoot);
-        StateAnswer answer = new(seal, path, proven.Value, proven.Proof);
-        byte[]? receipt = await ReceiptAsync(answer, read, wait, context.RequestAborted);
-
-        // One without a receipt gets it later.
-        return new(
-            Describe(answer, read, table, receipt),
-            asked is null || receipt is null ? ApiJson.NoCache : ApiJson.Immutable);
+        return new Header(seal, (Seal)Entry.Codec.Decode(seal));
     }
+
+    /// <summary>Proves the version that was in the archive after a block; null if none was.
+    /// </summary>
+    private (RestoreRecord Record, StateAnswer Batch)? ProveArchived(Header header, TripId id)
+    {
+        ArchiveReader archive = new(store.History);
+        foreach (ArchivePlace place in archive.ListVersions(desk.State, id) ?? throw Lacks(id))
+        {
+            StateAnswer batch = Prove(header, Tables.Archive.PathOf(place.Batch));
+            if (batch.Value is { } row)
+            {
+                return ArchiveBatch.Codec.Decode(row).Restored.Contains(place.Position) ? null
+                    : ((archive.ReadBatch(place.Batch) ?? throw Lacks(id)).Prove(place.Position),
+                        batch);
+            }
+        }
+
+        return null;
+    }
+
+    private static ApiProblemException Lacks(TripId id) => new(ApiProblem.Busy(
+        $"This node does not have the archive batch of {id} yet. Retry later, or ask another "
+            + "member."));
 
     /// <summary>The answer with the place of its seal; null while no head above it has a
     /// quorum.</summary>
@@ -80,11 +141,13 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         return StateReceipt.Codec.Encode(new StateReceipt(answer, place.Encode()));
     }
 
-    private ProvenState Prove(long height, Digest path, Digest root)
+    private StateAnswer Prove(Header header, Digest path)
     {
         try
         {
-            return store.States.Prove(height, path, root) ?? throw Gone(height);
+            ProvenState proven = store.States.Prove(header.Seal.Height, path, header.Seal.StateRoot)
+                ?? throw Gone(header.Seal.Height);
+            return new StateAnswer(header.Bytes, path, proven.Value, proven.Proof);
         }
         catch (StateDamagedException damaged)
         {
@@ -156,6 +219,18 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         Convert.ToHexStringLower(StateAnswer.Codec.Encode(answer)),
         Hex(receipt));
 
+    private static ArchivedRecordAnswer Describe(
+        Header header, RestoreRecord record, StateAnswer batch, byte[]? receipt) => new(
+        header.Seal.Height,
+        record.Batch,
+        record.Position,
+        Convert.ToHexStringLower(record.Record),
+        JsonElement.Parse(
+            ArchivedRecord.Codec.EncodeJson(ArchivedRecord.Codec.Decode(record.Record))),
+        record.Path,
+        Convert.ToHexStringLower(StateAnswer.Codec.Encode(batch)),
+        Hex(receipt));
+
     /// <summary>A row's value for people; null when the table does not know its form.</summary>
     private static JsonElement? Row(Table table, byte[] value)
     {
@@ -174,4 +249,6 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
         bytes is null ? null : Convert.ToHexStringLower(bytes);
 
     private static string Text(long height) => height.ToString(CultureInfo.InvariantCulture);
+
+    private sealed record Header(byte[] Bytes, Seal Seal);
 }

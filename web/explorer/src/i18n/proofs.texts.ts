@@ -58,9 +58,9 @@ export const t = texts({
   ],
   'proven.checking': ['Verifying {what}…', 'Verificando {what}…'],
   'proven.gone': [
-    'Your browser could not verify {what}, because proofs expire a week after completion.',
-    'Seu navegador não conseguiu verificar {what}, pois as provas expiram uma semana após a '
-      + 'conclusão.',
+    'Your browser could not verify {what}, because finished records are archived or expire.',
+    'Seu navegador não conseguiu verificar {what}, pois registros concluídos são arquivados ou '
+      + 'expiram.',
   ],
   'proven.away': [
     'Your browser could not verify {what} yet, because the server sent no proof.',
