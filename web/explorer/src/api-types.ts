@@ -719,6 +719,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/archive/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get an archived trip or ad hoc session after a block, with a proof.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["getArchivedRecord"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/evidence": {
         parameters: {
             query?: never;
@@ -1131,6 +1151,36 @@ export interface components {
             treeSize: number;
             /** @description Ledger time. */
             now: components["schemas"]["Time"];
+        };
+        /** @description An archived trip or ad hoc session, with a proof that can be verified offline. */
+        ArchivedRecord: {
+            /**
+             * Format: int64
+             * @description The block after which it was in the archive.
+             */
+            height: number;
+            /**
+             * Format: int32
+             * @description The number of its batch, which is the key in the table `archive`.
+             */
+            batch: number;
+            /**
+             * Format: int32
+             * @description Its position in the batch. The batch must not list it in `restored`.
+             */
+            position: number;
+            /** @description The ArchivedRecord in canonical CBOR, in hexadecimal. */
+            bytes: string;
+            /** @description The same as JSON. */
+            record: unknown;
+            /** @description The hashes from `bytes` to the batch's root (RFC 9162, 2.1.3). */
+            merklePath: components["schemas"]["Digest"][];
+            /** @description The StateAnswer for the batch, in hexadecimal. */
+            proof: string;
+            /** @description A StateReceipt for `proof`. Null until the block is cosigned. */
+            receipt: null | string;
+            /** @description The part of `record` that you requested by table and key. */
+            row?: unknown;
         };
         /** @description A block with its entries. */
         Block: {
@@ -3895,6 +3945,8 @@ export interface components {
             bytes: string;
             /** @description A StateReceipt, which combines `bytes` with a receipt for `seal`. Verifying it needs only a policy. Null until a quorum has cosigned a checkpoint that covers the block. */
             receipt: null | string;
+            /** @description Present if the record is absent because it is archived. */
+            archived?: components["schemas"]["ArchivedRecord"];
         };
         /** @description Daily statistics of the network. */
         Statistics: {
@@ -5235,6 +5287,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["StateRow"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getArchivedRecord: {
+        parameters: {
+            query?: {
+                /** @description The block height. Default: the latest that can be proven. */
+                height?: number;
+                /** @description How long to wait for a result that does not exist yet, from 0s to 10s. */
+                wait?: string;
+            };
+            header?: never;
+            path: {
+                /** @description A trip, leg or session id. The slashes need no encoding. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArchivedRecord"];
                 };
             };
             "4XX": components["responses"]["Problem"];

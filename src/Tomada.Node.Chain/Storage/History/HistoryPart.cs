@@ -33,9 +33,15 @@ internal enum HistoryPart
     /// <summary>The batches of the archive. Its ranges are batch numbers, not heights.</summary>
     Batches = 7,
 
+    /// <summary>
+    /// The <see cref="Charges"/> that were written when it was executed. Those that were filled in
+    /// later lack the records that were lost by then.
+    /// </summary>
+    LiveCharges = 8,
+
     /// <summary>One range, from the first to the last block in which a missing batch expired.
     /// </summary>
-    LostBatches = 8,
+    LostBatches = 9,
 }
 
 /// <summary>
