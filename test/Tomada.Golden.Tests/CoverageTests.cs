@@ -16,7 +16,7 @@ public class CoverageTests
     /// </summary>
     private static readonly string[] s_sinceTheLastRelease =
     [
-        "Heartbeat", "OutageRecorded", "DeadlineExtended", "PaymentSetOff",
+        "Heartbeat", "OutageRecorded", "DeadlineExtended", "PaymentSetOff", "RestoreRecord",
         "DeadlineKind.RulesVote", "DeadlineKind.PublicAudit",
         "PaymentState.SetOff", "PaymentKind.Direct",
     ];

@@ -32,7 +32,8 @@ public sealed class HistoryIndexTests
 
         index.Fill(new MissingBlocks(1, 4), []);
         Offer(index, 1, Height);
-        Assert.All(Enum.GetValues<HistoryPart>().Except([HistoryPart.Batches]), part =>
+        HistoryPart[] ofArchive = [HistoryPart.Batches, HistoryPart.LostBatches];
+        Assert.All(Enum.GetValues<HistoryPart>().Except(ofArchive), part =>
         {
             Assert.Null(index.Hole(part, Height));
             Assert.Equal(1, index.From(part));
