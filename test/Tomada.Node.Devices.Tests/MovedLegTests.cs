@@ -58,10 +58,12 @@ public class MovedLegTests
             new SetEvseAvailability(spare, Availability.Available, first.AvailableUntil));
         await MoveAsync(spare);
         Task charging = world.Car.StepAsync(world.Car.Trip!, Stop);
+
+        // Otherwise the first reservation could be taken for the one after the move back.
+        await world.StationEventAsync<StationEvent.Released>();
         if (isRejected)
         {
             // The spare's cable leads to the first EVSE, which has released the leg.
-            await world.StationEventAsync<StationEvent.Released>();
             CableFolder.Publish(
                 world.Cables, spare, CableFolder.Find(world.Cables, TripWorld.Evse)!.Value);
             await world.PassUntilAsync(world.Slot(40).From);

@@ -113,7 +113,7 @@ internal static class ArchiveQueue
     private static Retirement? EntryOf(
         ClearingRows rows, ImmutableSortedDictionary<TripId, ArchiveDelay> delays, TripId id)
     {
-        if (rows.Trips.GetValueOrDefault(id)?.State
+        if (rows.Trips.Find(id)?.State
             is TripState.Waiting or TripState.Held or TripState.Confirmed)
         {
             return null;
@@ -124,7 +124,7 @@ internal static class ArchiveQueue
             return null;
         }
 
-        long delayedMs = delays.GetValueOrDefault(id)?.Until.UnixMs ?? 0;
+        long delayedMs = delays.Find(id)?.Until.UnixMs ?? 0;
         return new Retirement(new Timestamp(Math.Max(ReadyMs(record), delayedMs)), 0, id);
     }
 

@@ -98,7 +98,7 @@ public sealed record ArchivedRecord(
 
     internal static ArchivedRecord? Of(ClearingRows rows, TripId id)
     {
-        Trip? trip = rows.Trips.GetValueOrDefault(id);
+        Trip? trip = rows.Trips.Find(id);
         LegId[] legs = trip is null ? [] : [.. trip.Legs.Select(leg => TripRules.IdOf(trip, leg))];
         SessionId[] sessions = trip is null
             ? [.. Vouchers.Attempts(rows.Reports.ContainsKey, id)]
@@ -149,7 +149,7 @@ public sealed record ArchivedRecord(
         ImmutableSortedDictionary<TKey, TValue> rows, TKey[] keys)
         where TKey : notnull
         where TValue : class =>
-        [.. keys.Select(key => rows.GetValueOrDefault(key)).OfType<TValue>()];
+        [.. keys.Select(key => rows.Find(key)).OfType<TValue>()];
 
     private void Write(Working state, bool isPut)
     {

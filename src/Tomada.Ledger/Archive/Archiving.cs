@@ -49,7 +49,7 @@ internal static class Archiving
     }
 
     private static ImmutableSortedSet<Retirement> Queue(Working state) =>
-        state.Parent.Of(Tables.Finished).GetValueOrDefault(Tables.OnlyRow, []);
+        state.Parent.Of(Tables.Finished).Find(Tables.OnlyRow) ?? [];
 
     private static bool IsCrowded(Working state)
     {

@@ -133,17 +133,17 @@ internal static class ClearingInvariants
     private static Cdr? Before(Working state, Cdr cdr) =>
         state.Restored.TryGetValue(cdr.Session.Leg.Trip, out ArchivedRecord? record)
             ? record.Cdrs.FirstOrDefault(each => each.Session == cdr.Session)
-            : state.Parent.Cdrs.GetValueOrDefault(cdr.Session);
+            : state.Parent.Cdrs.Find(cdr.Session);
 
     private static BrokenLeg? Before(Working state, BrokenLeg broken) =>
         state.Restored.TryGetValue(broken.Leg.Trip, out ArchivedRecord? record)
             ? record.Broken.FirstOrDefault(each => each.Leg == broken.Leg)
-            : state.Parent.Of(Tables.BrokenLegs).GetValueOrDefault(broken.Leg);
+            : state.Parent.Of(Tables.BrokenLegs).Find(broken.Leg);
 
     private static Dispute? Before(Working state, Dispute dispute) =>
         state.Restored.TryGetValue(dispute.Session.Leg.Trip, out ArchivedRecord? record)
             ? record.Disputes.FirstOrDefault(each => each.Session == dispute.Session)
-            : state.Parent.Of(Tables.Disputes).GetValueOrDefault(dispute.Session);
+            : state.Parent.Of(Tables.Disputes).Find(dispute.Session);
 
     private static void CheckChangedAccounts(Working state)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Microsoft.Extensions.Logging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;

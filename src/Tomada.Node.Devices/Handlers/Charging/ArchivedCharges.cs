@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Roaming.Emsp;
