@@ -67,10 +67,10 @@ public class BackendCdrTests
 
         // The replacement overtakes the credit.
         (await world.Cpo.SendCdrAsync(Changed(cdr, "NEW", 12))).EnsureSuccess();
-        Assert.Equal("CDR NEW", Assert.Single(world.Problems(ChargeIntake.SecondCdrProblem)).Key);
+        Assert.Equal("CDR NEW", Assert.Single(world.Problems(CdrBilling.SecondCdrProblem)).Key);
         (await world.Cpo.CreditAsync(cdr)).EnsureSuccess();
         Assert.Equal(2, (await world.WaitForAsync(12_000)).Cdr!.Value.Attempt);
-        Assert.Empty(world.Problems(ChargeIntake.SecondCdrProblem));
+        Assert.Empty(world.Problems(CdrBilling.SecondCdrProblem));
 
         JsonObject credited = await world.ChargeOfflineAsync(13);
         (await world.Cpo.CreditAsync(credited)).EnsureSuccess();
@@ -112,7 +112,7 @@ public class BackendCdrTests
         cdr.Remove("session_id");
         (await world.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
         await world.WaitForAsync(5_000);
-        Assert.Empty(world.Problems(ChargeIntake.DifferenceProblem));
+        Assert.Empty(world.Problems(CdrBilling.DifferenceProblem));
     }
 
     private static async Task<JsonObject> ChargeWithSignedValuesAsync(ChargingWorld world)
@@ -135,7 +135,7 @@ public class BackendCdrTests
         JsonObject dear = await world.ChargeOfflineAsync(6, sendCdr: false);
         dear["total_cost"] = new JsonObject { ["excl_vat"] = 12.03m };
         (await world.Cpo.SendCdrAsync(dear)).EnsureSuccess();
-        OcpiProblem difference = Assert.Single(world.Problems(ChargeIntake.DifferenceProblem));
+        OcpiProblem difference = Assert.Single(world.Problems(CdrBilling.DifferenceProblem));
         Assert.Equal("tariff STANDARD", difference.Group);
 
         JsonObject cdr = await ChargeWithSignedValuesAsync(world);

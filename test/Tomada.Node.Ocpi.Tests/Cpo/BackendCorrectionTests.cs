@@ -123,7 +123,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await _world.WaitForAsync(7_000, CpoState.WrittenOff);
         await RetryAsync();
         Assert.Equal(TimeSpan.FromHours(1), LengthOf(await _world.WaitForAsync(8_000)));
-        Assert.Empty(_world.Problems(ChargeIntake.SecondCdrProblem));
+        Assert.Empty(_world.Problems(CdrBilling.SecondCdrProblem));
 
         await CreditAsync(earlier, 16);
         await PostAsync(With(Cdr(-12.5, 9), ("total_cost", Cost(0))));
@@ -158,7 +158,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await _world.WaitForAsync(13_000, CpoState.Charging);
         await BillAsync(used);
         await PostAsync(Cdr(-20, 13));
-        Assert.Single(_world.Problems(ChargeIntake.SecondCdrProblem));
+        Assert.Single(_world.Problems(CdrBilling.SecondCdrProblem));
         Assert.Equal(sessions + 1, _world.Sessions.Count);
     }
 

@@ -11,8 +11,8 @@ using Tomada.Primitives;
 namespace Tomada.Node.Ocpi.Cpo;
 
 /// <summary>
-/// Hands a backend's stored sessions and CDRs to the node's billing. Every step can be repeated,
-/// and an object counts as applied only after the last one.
+/// Matches a backend's stored sessions and CDRs with physical sessions, and passes them on. Every
+/// step can be repeated, and an object counts as applied only after the last one.
 /// </summary>
 internal sealed class ChargeIntake(
     OcpiContext context, BackendEvses evses, Charges charges, PayerFinder payers, CpoService cpo,
@@ -21,19 +21,11 @@ internal sealed class ChargeIntake(
     /// <summary>The problem of a session or CDR that cannot be billed yet.</summary>
     public const string WaitingProblem = "not-billed";
 
-    /// <summary>The problem of a further CDR for a session whose CDR was not credited.</summary>
-    public const string SecondCdrProblem = "second-cdr";
-
-    /// <summary>The action that makes a second CDR a session of its own.</summary>
-    public const string Separate = "separate";
-
-    /// <summary>The problem of a CDR whose total is not the ledger's price.</summary>
-    public const string DifferenceProblem = "cdr-difference";
-
     // An authorization is valid for a whole location, so its sessions are matched one at a time.
     private readonly ConcurrentDictionary<LocationId, SemaphoreSlim> _gates = [];
 
     private readonly ChargeReports _reports = new(context, payers, cpo);
+    private readonly CdrBilling _cdrs = new(context, evses, charges, payers, cpo, cards);
 
     /// <summary>Applies an object, or lists it as a problem and leaves it for a retry.</summary>
     public async Task ApplyAsync(ReceivedObject stored, CancellationToken ct)
@@ -82,7 +74,7 @@ internal sealed class ChargeIntake(
             return $"The backend no longer lists EVSE {given.Evse} of location {given.Location}.";
         }
 
-        Charge own = Update(Create(cdr, given, evse), given, evse) with { MayRepeat = true };
+        Charge own = Create(cdr, given, evse).Update(given, evse) with { MayRepeat = true };
         string? why = await RunAloneAsync(
             evse.Location, () => context.Database.WriteAsync(db => charges.Move(db, cdr, own)), ct);
         if (why is null)
@@ -111,7 +103,7 @@ internal sealed class ChargeIntake(
             return null;
         }
 
-        return await RunAloneAsync(charge.Location, () => ApplyCdrsAsync(charge, null, ct), ct)
+        return await RunAloneAsync(charge.Location, () => _cdrs.ApplyAsync(charge, null, ct), ct)
             ?? CdrStanding.WhyNot(credit.ParseCredit(), cdr.ParseFields().Total!);
     }
 
@@ -151,7 +143,7 @@ internal sealed class ChargeIntake(
 
         bool isSpare = known is not null && IsSpare(known, stored, given);
         Charge charge = known ?? Create(stored, given, evse) with { MayRepeat = mayRepeat };
-        charge = isSpare ? charge : Update(charge, given, evse);
+        charge = isSpare ? charge : charge.Update(given, evse);
         string? whyNobody = null;
         if (charge.Payer is null && !IsSettled(charge))
         {
@@ -168,7 +160,7 @@ internal sealed class ChargeIntake(
         bool hasCdr = await context.Database.WriteAsync(db => Save(db, charge, stored, given));
         if (hasCdr || isSpare)
         {
-            return hasCdr ? await ApplyCdrsAsync(charge, whyNobody, ct) : null;
+            return hasCdr ? await _cdrs.ApplyAsync(charge, whyNobody, ct) : null;
         }
 
         BackendStage stage = given switch
@@ -177,7 +169,8 @@ internal sealed class ChargeIntake(
             { IsEnded: true } => BackendStage.Ended,
             _ => BackendStage.Running,
         };
-        return WhyNot(await _reports.SendAsync(charge, given, stage, whyNobody), stage);
+        CpoSession? session = await _reports.SendAsync(charge, given, stage, whyNobody);
+        return session is null && stage != BackendStage.Void ? ChargeReports.NoRoom : null;
     }
 
     /// <summary>Stores a session with its object, and returns whether it has a CDR.</summary>
@@ -223,167 +216,9 @@ internal sealed class ChargeIntake(
         return moreWh < 0 || (moreWh == 0 && (given.IsEnded || stored.Charge == charge.Key));
     }
 
-    private static Charge Update(Charge charge, ChargeFields given, BackendEvse evse) =>
-        charge with
-        {
-            Session = given.Session ?? charge.Session,
-            Connector = (given.Connector is { } id && evse.Id == charge.Evse
-                ? evse.ConnectorNumber(id)
-                : null) ?? charge.Connector,
-            LastAt = given.IsCdr || !charge.IsEnded ? given.End : charge.LastAt,
-            IsEnded = charge.IsEnded || given.IsEnded,
-        };
-
-    private static string? WhyNot(CpoSession? session, BackendStage stage) =>
-        session is null && stage != BackendStage.Void ? "too many sessions are open" : null;
-
     /// <summary>Returns whether asking for a payer again is pointless.</summary>
     private bool IsSettled(Charge charge) =>
         cpo.Store.Find(charge.SessionId) is { HasPayer: true } or { Decided: not null };
-
-    /// <summary>Bills the first CDR of a session that was not credited, or else nothing.</summary>
-    private async Task<string?> ApplyCdrsAsync(
-        Charge charge, string? whyNobody, CancellationToken ct, string? doubt = null)
-    {
-        List<CdrStanding> all = context.Database.Read(db => CdrStanding.ListOf(db, charge));
-        if (all.Count == 0)
-        {
-            return "its session has just been replaced";
-        }
-
-        if (CdrStanding.FindBilled(all) is not { } billed)
-        {
-            await _reports.SendAsync(charge, all[0].Fields, BackendStage.Void, whyNobody);
-            await context.Database.WriteAsync(db => all.ForEach(x => ListProblems(db, x, null)));
-            return null;
-        }
-
-        (ReceivedObject stored, ChargeFields given) = (billed.Stored, billed.Fields);
-        string token = payers.IdOf(given.Token);
-        bool isOtherCard = token != charge.Token && cards.Accepted.Find(token) is not null;
-        bool isCorrection = all.Exists(each => each.IsVoid && each.Stored.Number < stored.Number);
-        if (isCorrection
-            && evses.Find(stored.Connection, stored.Party, given.Location, given.Evse) is { } evse
-            && (isOtherCard || evse.Id != charge.Evse || !CoversStart(charge, given)))
-        {
-            return await ReplaceAsync(charge, billed, evse, ct);
-        }
-
-        // Some backends never name a price, but a correction to 0 may be a refund.
-        BackendTotal left = billed.Left!;
-        bool isUnpriced = left.Amount == 0 && !isCorrection
-            && !context.Database.Read(
-                db => PricingBackends.Has(db, stored.Connection, context.Clock.GetUtcNow()));
-        CdrTerms terms = new(
-            isUnpriced ? null : left.ToMoney(), left.AfterTaxes is null,
-            IsBinding: isCorrection || charge.MayRepeat || left != given.Total,
-            Doubt: isOtherCard ? "the backend's CDR names another card than its session" : doubt);
-        CpoSession? session =
-            await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
-        string? difference = FindDifference(session, left, terms);
-        if (all.Count > 1 || terms.IsBinding || difference is not null)
-        {
-            await context.Database.WriteAsync(db =>
-            {
-                all.ForEach(each => ListProblems(db, each, stored));
-                if (difference is not null)
-                {
-                    context.Problems.Raise(db, new OcpiProblem(
-                        stored.Connection, DifferenceProblem, stored.Name, difference)
-                    {
-                        Group = given.Tariff is { } tariff ? $"tariff {tariff}" : "no tariff ID",
-                    });
-                }
-            });
-        }
-
-        await NoShowFees.CreditAsync(context, charge, stored, ct);
-        return WhyNot(session, BackendStage.Final);
-    }
-
-    /// <summary>Returns whether the session's payer also covers a corrected start.</summary>
-    private bool CoversStart(Charge charge, ChargeFields given) =>
-        given.Start == charge.StartedAt || charge.LegKey is not null
-        || cpo.Store.Find(charge.SessionId)?.Voucher?.Start.Contains(
-            ChargePeriods.ToLedger(context.Ledger.State(), given.Start + charge.ShiftOf(given)))
-            == true;
-
-    /// <summary>A correction that the old voucher does not cover becomes a new session.</summary>
-    private async Task<string?> ReplaceAsync(
-        Charge old, CdrStanding cdr, BackendEvse evse, CancellationToken ct)
-    {
-        ChargeFields given = cdr.Fields;
-        CpoSession? revoked = await _reports.SendAsync(old, given, BackendStage.Void, null);
-        if (revoked is { State: not CpoState.WrittenOff } or { Next: not null })
-        {
-            return "the CDR that the correction replaces is not revoked yet";
-        }
-
-        Charge created = Update(
-            Charge.Create(old.Party, given, evse, payers.IdOf(given.Token), isIdTaken: true),
-            given, evse);
-        (Charge charge, string? whyNobody) = await payers.FindAsync(
-            created with { Shift = old.ShiftOf(given), MayRepeat = old.MayRepeat }, ct);
-        await context.Database.WriteAsync(db =>
-        {
-            charges.Save(db, charge);
-            ReceivedObjects.Of(db, old.Key).ForEach(x => ReceivedObjects.Link(db, x, charge.Key));
-        });
-        return await ApplyCdrsAsync(
-            charge, whyNobody, ct, revoked?.Decided is null ? null : BackendIntake.Reissued);
-    }
-
-    private void ListProblems(SqliteConnection db, CdrStanding standing, ReceivedObject? billed)
-    {
-        ReceivedObject cdr = standing.Stored;
-        if (standing.Left != standing.Fields.Total)
-        {
-            OcpiProblems.Clear(db, cdr.Connection, DifferenceProblem, cdr.Name);
-        }
-
-        if (standing.IsVoid || cdr.Number == billed!.Number)
-        {
-            OcpiProblems.Clear(db, cdr.Connection, SecondCdrProblem, cdr.Name);
-            return;
-        }
-
-        context.Problems.Raise(db, new OcpiProblem(
-            cdr.Connection, SecondCdrProblem, cdr.Name,
-            $"Its session already has {billed.Name}, so it is not billed. To replace that CDR, "
-            + "credit it in the backend or correct it with 'tomada session bill'. If this is "
-            + $"another session, choose '{Separate}'.")
-        {
-            Actions = [Separate, OcpiProblems.Dismiss],
-            IsAboutMoney = true,
-        });
-    }
-
-    /// <summary>
-    /// Describes a difference that is billed without review. A roaming session whose price is
-    /// higher is held instead.
-    /// </summary>
-    private string? FindDifference(CpoSession? session, BackendTotal total, CdrTerms terms)
-    {
-        if (session is not { HasPayer: true, Offer: { } offer }
-            || cpo.Store.FindTariff(offer.Tariff) is not { } tariff)
-        {
-            return null;
-        }
-
-        bool isOwn = session.IsOffLedger(context.Ledger.Self);
-        if (isOwn && terms.Doubt is not null)
-        {
-            return $"The session's card pays, although {terms.Doubt}.";
-        }
-
-        session = session with { Report = session.Next?.Report ?? session.Report, Decided = null };
-        CdrComparison found =
-            CdrComparison.Of(total, tariff, session.TimeZone, SessionCosts.PeriodsOf(session));
-        return found.IsLedgerLower || (found.Differs && isOwn && !terms.IsBinding)
-            ? $"{found.Describe()} The ledger's price is billed. Compare the CDR's tariff and "
-                + "times with 'tomada session list'."
-            : null;
-    }
 
     private async Task<string?> RunAloneAsync(
         LocationId location, Func<Task<string?>> work, CancellationToken ct)

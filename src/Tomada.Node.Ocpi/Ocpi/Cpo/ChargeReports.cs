@@ -11,6 +11,8 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// </summary>
 internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, CpoService cpo)
 {
+    public const string NoRoom = "too many sessions are open";
+
     /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
     public Task<CpoSession?> SendAsync(
         Charge charge, ChargeFields given, BackendStage stage, string? whyNobody,

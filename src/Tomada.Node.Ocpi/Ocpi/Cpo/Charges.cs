@@ -63,6 +63,16 @@ internal sealed record Charge(
             evse.Location, null, token, given.Token.Reference, given.Start, given.End, false);
     }
 
+    /// <summary>Returns it with the values of a newer session or CDR.</summary>
+    public Charge Update(ChargeFields given, BackendEvse evse) => this with
+    {
+        Session = given.Session ?? Session,
+        Connector = (given.Connector is { } id && evse.Id == Evse ? evse.ConnectorNumber(id) : null)
+            ?? Connector,
+        LastAt = given.IsCdr || !IsEnded ? given.End : LastAt,
+        IsEnded = IsEnded || given.IsEnded,
+    };
+
     /// <summary>Returns the shift for an object. The backend may have corrected it itself.
     /// </summary>
     public TimeSpan ShiftOf(ChargeFields given) =>

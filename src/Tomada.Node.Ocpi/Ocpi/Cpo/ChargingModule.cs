@@ -43,7 +43,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
         Commands = new BackendCommands(context);
         Stations = new BackendStations(context, evses, tickets, _charges, Commands, cpo.Store);
         context.Problems.Handle(ChargeIntake.WaitingProblem, WriteOffAsync);
-        context.Problems.Handle(ChargeIntake.SecondCdrProblem, SeparateAsync);
+        context.Problems.Handle(CdrBilling.SecondCdrProblem, SeparateAsync);
         cpo.Attach(Stations);
     }
 
@@ -175,7 +175,7 @@ internal sealed class ChargingModule : OcpiModule, IDisposable
     private async Task<string?> SeparateAsync(
         OcpiProblem problem, string action, CancellationToken ct)
     {
-        if (action != ChargeIntake.Separate)
+        if (action != CdrBilling.Separate)
         {
             return null;
         }
