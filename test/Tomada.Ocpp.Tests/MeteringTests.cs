@@ -48,6 +48,7 @@ public sealed class MeteringTests
     [Theory]
     [InlineData("70000 70200 4294967295", 200, 4_294_897_295)]
     [InlineData("70000 900000", 0, 830_000)]
+    [InlineData("70000 70200 90000 -", 200, 20_000)] // No stop refutes the last reading.
     [InlineData("0 830100 830200 830300", 200, 830_300)] // The base value cannot be true.
     [InlineData("830 830100 830200 830300", 200, 829_470)]
     [InlineData("9000 9100 150", 100, 250)]

@@ -94,11 +94,14 @@ internal sealed record TransactionClock(
                 };
         }
 
-        return clock.Explain(input, said, lag, mayShift);
+        // What the previous message was ahead is no new jump.
+        TimeSpan gain = Lag < TimeSpan.Zero ? Lag - lag : -lag;
+        return clock.Explain(input, said, lag, gain, mayShift);
     }
 
     /// <summary>Decides whether a message was delayed, or the clock is not what it was.</summary>
-    private ClockStep Explain(ClockInput input, DateTimeOffset said, TimeSpan lag, bool mayShift)
+    private ClockStep Explain(
+        ClockInput input, DateTimeOffset said, TimeSpan lag, TimeSpan gain, bool mayShift)
     {
         DateTimeOffset now = input.Now;
         DateTimeOffset at = now - lag;
@@ -107,8 +110,9 @@ internal sealed record TransactionClock(
         bool isReset = IsReset(at - LastAt);
         bool isBefore = at < LastAt - OcppLimits.ClockSlack;
         bool isAhead = at > now && input.EnergyTime >= TimeSpan.Zero;
+        bool wasTrusted = Behind.Duration() <= OcppLimits.LiveFor;
         if (isAhead && !isReset && mayShift
-            && (IsGuess || (Behind == TimeSpan.Zero && -lag > OcppLimits.ClockOffMax)))
+            && (IsGuess || (wasTrusted && -lag > OcppLimits.ClockOffMax)))
         {
             TransactionClock moved = Start(now, said, now, isGuess: true);
             return new(moved with { HasJumped = HasJumped }, now) { Shift = lag };
@@ -126,7 +130,7 @@ internal sealed record TransactionClock(
             return Live(said, now, lag);
         }
 
-        if (!hasJumped || (isAhead && -lag <= OcppLimits.ClockOffMax))
+        if (!hasJumped || (isAhead && gain <= OcppLimits.ClockOffMax))
         {
             return Delayed(at, now);
         }

@@ -105,9 +105,14 @@ internal sealed class TransactionEvents(
         bool isOtherDriver = next.Token is { } token && events.StartedAt is not null
             && !known.BelongsTo(token);
         bool hasRebooted = known.Meter is { Reboots.IsEmpty: false };
-        return at == events.StartedAt
-            ? isOtherDriver && hasRebooted
-            : isOtherDriver || ((events.SeqNo > 0 || hasRebooted) && at > events.NewestAt);
+        if (at == events.StartedAt)
+        {
+            return isOtherDriver && hasRebooted;
+        }
+
+        // A reboot can set the clock back, so the next start need not be later.
+        return isOtherDriver || (hasRebooted && events.StartedAt is not null)
+            || ((events.SeqNo > 0 || hasRebooted) && at > events.NewestAt);
     }
 
     private static bool IsAuthorizedAgain(OcppTransaction known, TransactionEvent next) =>

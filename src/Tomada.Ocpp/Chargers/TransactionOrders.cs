@@ -79,8 +79,9 @@ internal sealed class TransactionOrders(ChargerParts parts)
 
     /// <summary>Returns true if a status may be the response to a request.</summary>
     public bool WasAsked(ConnectorStatusAt status) =>
-        status.HeardAt - _statusAskedAt.GetValueOrDefault(status.Connector) is { Ticks: >= 0 } wait
-        && wait < OcppLimits.QuietCallMax;
+        status.HeardAt - parts.Contact.StatusAskedAt < OcppLimits.QuietCallMax
+        || (status.HeardAt - _statusAskedAt.GetValueOrDefault(status.Connector)
+            is { Ticks: >= 0 } wait && wait < OcppLimits.QuietCallMax);
 
     /// <summary>Ends the requests for a transaction that is over.</summary>
     public void Forget(int number)

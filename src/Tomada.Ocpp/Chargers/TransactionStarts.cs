@@ -76,7 +76,9 @@ internal sealed class TransactionStarts(
         if (isAdHoc && !isLive)
         {
             at = clock.WhenQueued(start.At, parts.Contact.ConnectedAt);
-            isLate |= isGuess;
+
+            // The rest of its queue may still show that a recent timestamp is wrong.
+            isLate |= isGuess || start.IsOffline;
         }
 
         bool isFree = expected?.IsFree ?? (isAdHoc && parts.Config.FreeCharging == true);

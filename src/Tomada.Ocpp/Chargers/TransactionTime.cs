@@ -58,6 +58,10 @@ internal sealed class TransactionTime(
         TimeSpan age = said - sample.At is { Ticks: > 0 } older && !TransactionClock.IsReset(older)
             ? older
             : TimeSpan.Zero;
+
+        // A reading at the very start replaces the base value, and its energy would be lost.
+        bool isLater = said - stepped.Meter?.StationStartedAt > MeterLimits.SameMoment;
+        at = isLater && at == stepped.StartedAt ? at.AddMilliseconds(1) : at;
         if (stepped.Clock is not { HasJumped: true })
         {
             return (sample, at - age);

@@ -208,7 +208,6 @@ internal sealed class TransactionWatch(
         bool isUnasked = status.HeardAt > ended.ParkedUntil
             && status.HeardAt - ended.HeardAt > OcppLimits.QuietCallMax
             && status.HeardAt - Contact.ConnectedAt > OcppLimits.QuietCallMax
-            && status.HeardAt - Contact.StatusAskedAt > OcppLimits.QuietCallMax
             && !flow.Orders.WasAsked(status);
         return status.State != ConnectorState.Preparing || (ended.Name is not null && !isUnasked);
     }

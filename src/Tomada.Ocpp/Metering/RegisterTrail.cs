@@ -37,7 +37,17 @@ internal sealed record RegisterTrail(
     {
         if (stop is not { } point)
         {
-            return Aside?.HasRisen() == true ? Aside : Current;
+            return Aside switch
+            {
+                not null when Aside.HasRisen() => Aside,
+
+                // No later reading shows whether the value or its time was wrong.
+                not null when Aside.Last.Wh > Current!.Last.Wh => Current.Doubted(
+                    $"The last reading of {Show(Aside.Last.Wh)} cannot follow the reading of "
+                        + $"{Show(Current.Last.Wh)}.",
+                    Aside.Last.Wh - Current.Last.Wh),
+                _ => Current,
+            };
         }
 
         if (Current is null)

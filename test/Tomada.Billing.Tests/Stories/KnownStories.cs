@@ -9,6 +9,7 @@ internal static class KnownStories
     private static readonly Prices s_prices = new(100, 1_800, 3_600, 50);
     private static readonly Phase s_charging = new(Use.Charging, 130, 1_300);
     private static readonly Phase s_declining = new(Use.Declining, 240);
+    private static readonly Phase s_pause = new(Use.Declining, 150);
 
     public static Dictionary<string, Story> All { get; } =
         new([.. Ocpp, .. Parking, .. Ids, .. Ocpi]);
@@ -57,6 +58,10 @@ internal static class KnownStories
                 Delay = 900,
                 NewPrices = new(900, 0, 0, 0),
             }),
+        ["a queued start that is dated to the present keeps its length"] =
+            Tell(Protocol.Ocpp201, QueuedAhead),
+        ["queued readings from the future do not replace the start reading"] =
+            Tell(Protocol.Ocpp16, QueuedAhead),
         ["a present status does not cut a session of 1970"] =
             Tell(Protocol.Ocpp201, Create([s_charging], Offline, ClockResets) with { Delay = 120 }),
         ["a status from before the boot does not cut a session of 1970"] = Tell(
@@ -94,6 +99,20 @@ internal static class KnownStories
                 ClockJump = -90,
                 Times = new() { [ClockJumps] = 165, [RegainsLink] = 245 },
             }),
+        ["a status that a restarted gateway requests does not show when the car left"] = Tell(
+            Protocol.Ocpp16,
+            Create([], LeavesSilently, GatewayRestarts) with
+            {
+                Visits = [new(1, 1, 0, [s_charging], 60), new(2, 2, 0, [s_charging, s_pause], 0)],
+                Times = new() { [GatewayRestarts] = 185 },
+            }),
+        ["a clock that was ahead in the queue has not jumped at the stop"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging, new(Use.Withheld, 160), s_declining], RegainsLink, ClockWrong) with
+            {
+                ClockError = 150,
+                Times = new() { [RegainsLink] = 325 },
+            }),
         ["the next car does not continue the parking of one that left silently"] = Tell(
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),
@@ -120,6 +139,10 @@ internal static class KnownStories
             {
                 Visits = [new(1, 2, 0, [s_charging], 0)],
             }),
+        ["the same driver's start of 1970 does not continue a lost one with its ID"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_declining], PowerCut, LosesStop, ReusesIds),
+            Create([s_charging], ClockResets, ReusesIds)),
         ["a status shows how long ago the queued readings of 1970 were"] = Tell(
             Protocol.Ocpp16,
             Create([s_declining, s_charging], RegainsLink, ClockResets) with
@@ -169,6 +192,19 @@ internal static class KnownStories
             {
                 NewPrices = new(30, 0, 0, 0),
             }),
+    };
+
+    /// <summary>The starts arrive less than a minute before their timestamps.</summary>
+    private static Episode QueuedAhead => Create([], Offline, ClockWrong) with
+    {
+        Seed = 6461393338066109698,
+        Visits =
+        [
+            new(1, 1, 0, [s_charging], 0),
+            new(2, 2, 10, [new(Use.Charging, 230, 2_300), s_pause, s_pause], 0),
+        ],
+        ClockError = 600,
+        Delay = 10,
     };
 
     private static Story Tell(Protocol protocol, params ImmutableArray<Episode> episodes) =>
