@@ -203,6 +203,40 @@ public class BillingTests
         Assert.NotNull(_site.WhyStop(_site.State, _site.ChargeReserved(25_000), null, At(30)));
     }
 
+    [Theory]
+    [InlineData("credited", true)]
+    [InlineData("moved", true)]
+    [InlineData("still overlaps", false)]
+    [InlineData("written off by staff", false)]
+    [InlineData("has another doubt", false)]
+    [InlineData("has no CDR", false)]
+    public void An_overlap_ends_when_the_backend_credits_or_moves_the_other_session(
+        string scene, bool isReleased)
+    {
+        CpoSession first =
+            End(_site, _site.Charge(10_000)) with { Backend = new(BackendStage.Final) };
+        CpoSession second = first with { Id = Digest.Of([2]) };
+        second = scene switch
+        {
+            "has another doubt" => second with { State = CpoState.Held, Review = "a doubt" },
+            "has no CDR" => second with { Backend = new(BackendStage.Overdue) },
+            _ => second,
+        };
+        CpoSession held = EndPolicy.HoldIfOverlapping(second, () => [first], 1);
+        CpoSession other = scene switch
+        {
+            "moved" => first with { Report = first.Report with { StartedAt = At(60) } },
+            "still overlaps" => first,
+            "written off by staff" =>
+                first with { State = CpoState.WrittenOff, Decided = first.Last },
+            _ => first with { State = CpoState.WrittenOff },
+        };
+
+        Assert.Equal(CpoState.Held, held.State);
+        Assert.Equal(
+            isReleased ? CpoState.Charging : null, EndPolicy.Release(held, other, 1)?.State);
+    }
+
     private static CpoSession End(Site site, CpoSession session, EndChecks? checks = null) =>
         EndPolicy.Decide(site.State, Cpo, session, checks ?? s_passing, At(30));
 

@@ -38,6 +38,8 @@ public sealed record EndChecks(
 /// <summary>Decides whether an ended session is billed, only recorded, or held for staff.</summary>
 public static class EndPolicy
 {
+    private const string Also = "; also, ";
+
     /// <summary>Returns the session in the state that it enters with its final report.</summary>
     public static CpoSession Decide(
         LedgerState state, CompanyId self, CpoSession session, EndChecks checks, Timestamp now)
@@ -80,7 +82,7 @@ public static class EndPolicy
         return session with
         {
             State = CpoState.Held,
-            Review = isHeld ? $"{session.Review}; also, {why}" : why,
+            Review = isHeld ? $"{session.Review}{Also}{why}" : why,
         };
     }
 
@@ -89,8 +91,30 @@ public static class EndPolicy
         CpoSession session, IEnumerable<CpoSession> others, int clockFactor) =>
         others.FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
             && Overlaps.Conflict(each.Period, session.Period, clockFactor)) is { Id: var id }
-            ? $"session {id.ToShortString()} overlaps it at this EVSE, so it may be billed already"
+            ? NameOverlap($"session {id.ToShortString()}")
             : null;
+
+    /// <summary>
+    /// Returns a held session to its final checks if it waited only because of another one, which
+    /// the backend has since credited or moved. Otherwise it returns null. A write-off by staff
+    /// releases nothing, because they may have meant to waive the charge that both sessions report.
+    /// </summary>
+    public static CpoSession? Release(CpoSession held, CpoSession other, int clockFactor)
+    {
+        if (held is not { State: CpoState.Held, Decided: null, Backend.Stage: BackendStage.Final })
+        {
+            return null;
+        }
+
+        bool isGone = other.State == CpoState.WrittenOff
+            || (IsPaid(other) && !Overlaps.Conflict(other.Period, held.Period, clockFactor));
+        bool isOnlyCause = held.Review?.Split(Also).All(each =>
+            each == NameOverlap($"session {other.Id.ToShortString()}")
+            || each == NameOverlap($"CDR {other.Cdr}")) == true;
+        return isGone && isOnlyCause && other.Decided is null
+            ? held with { State = CpoState.Charging, Review = null, IsEndSent = false }
+            : null;
+    }
 
     /// <summary>
     /// Returns whether a session without energy is priced by its tariff. Only time that is stated
@@ -142,6 +166,9 @@ public static class EndPolicy
         && (session.Grant?.Offers ?? Offer.At(state, offer.Evse))
             .All(each => each.Evse != offer.Evse || each.Connector != used);
 
+    private static string NameOverlap(string other) =>
+        $"{other} overlaps it at this EVSE, so it may be billed already";
+
     // The times of a backend's session are not final until its CDR arrives.
     private static bool IsPaid(CpoSession session) => session is
     {
@@ -190,7 +217,7 @@ public static class EndPolicy
 
         if (checks.FindEarlierCdr() is { } earlier)
         {
-            return $"CDR {earlier} overlaps it at this EVSE, so it may be billed already";
+            return NameOverlap($"CDR {earlier}");
         }
 
         if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)

@@ -42,6 +42,8 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await RepeatHeldCdrAsync();
         await InvalidateNextSessionAsync();
         await DelayFirstUpdateAsync();
+        await CreditOverlappedAsync();
+        await OvertakeCreditWithoutIdsAsync();
     }
 
     [Theory]
@@ -51,6 +53,9 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
     public async Task A_total_of_0_counts_once_the_backend_has_shown_prices(bool hasNegativePrice)
     {
         await BillAsync(With(Cdr(-2, 1), ("total_cost", Cost(0))));
+        Assert.Equal(
+            "CDRs with a total of 0",
+            Assert.Single(_world.Problems(CdrBilling.DifferenceProblem)).Key);
         JsonObject tariff = With(_world.Cpo.Tariffs.Find("STANDARD")!, ("id", "SPOT"));
         foreach (decimal price in (decimal[])[hasNegativePrice ? -0.1m : 0.2m, 0.1m])
         {
@@ -234,6 +239,25 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
                 ("total_energy", 0)),
             "ACTIVE");
         Assert.Equal(sessions, _world.Sessions.Count);
+    }
+
+    private async Task CreditOverlappedAsync()
+    {
+        JsonObject first = await BillAsync(Cdr(-62, 24));
+        await PostAsync(Cdr(-61.9, 25));
+        await _world.WaitForAsync(25_000, CpoState.Held);
+        await CreditAsync(first, 48);
+        await WaitForAmountAsync(25_000, 5_000);
+    }
+
+    private async Task OvertakeCreditWithoutIdsAsync()
+    {
+        JsonObject wrong = await BillAsync(With(Cdr(-66, 26), ("session_id", null)));
+        await PostAsync(With(Cdr(-65.9, 27), ("session_id", null)));
+        await _world.WaitForAsync(27_000, CpoState.Held);
+        await CreditAsync(wrong, 52);
+        await WaitForAmountAsync(27_000, 5_400);
+        await _world.WaitForAsync(26_000, CpoState.WrittenOff);
     }
 
     private JsonObject Cdr(

@@ -41,7 +41,7 @@ internal sealed class CdrBilling(
         {
             await _reports.SendAsync(charge, all[0].Fields, BackendStage.Void, whyNobody);
             await context.Database.WriteAsync(db => all.ForEach(x => ListProblems(db, x, null)));
-            return null;
+            return await ReleaseRepeatAsync(charge, ct);
         }
 
         (ReceivedObject stored, ChargeFields given) = (billed.Stored, billed.Fields);
@@ -55,9 +55,10 @@ internal sealed class CdrBilling(
             return await ReplaceAsync(charge, billed, evse, ct);
         }
 
-        // Some backends never name a price, but a correction to 0 may be a refund.
+        // Some backends never name a price. But a correction to 0 may be a refund, and a session
+        // without energy may be a failed attempt.
         BackendTotal left = billed.Left!;
-        bool isUnpriced = left.Amount == 0 && !isCorrection
+        bool isUnpriced = left.Amount == 0 && !isCorrection && given.Kwh > 0
             && !context.Database.Read(
                 db => PricingBackends.Has(db, stored.Connection, context.Clock.GetUtcNow()));
         CdrTerms terms = new(
@@ -83,8 +84,45 @@ internal sealed class CdrBilling(
             });
         }
 
+        if (isUnpriced && session is { HasPayer: true, Cost.Amount: > 0 })
+        {
+            await ListUnpricedAsync(stored);
+        }
+
         await NoShowFees.CreditAsync(context, charge, stored, ct);
         return session is null ? ChargeReports.NoRoom : null;
+    }
+
+    /// <summary>
+    /// A correction without IDs that overtakes its credit is held as a session of its own. After
+    /// the credit it repeats nothing. Its total is then no longer binding, which makes it a new
+    /// report.
+    /// </summary>
+    private async Task<string?> ReleaseRepeatAsync(Charge credited, CancellationToken ct)
+    {
+        if (charges.ListBilledDuring(credited) is not [var repeat])
+        {
+            return null;
+        }
+
+        if (!repeat.MayRepeat || cpo.Store.Find(repeat.SessionId) is not { Decided: null })
+        {
+            return null;
+        }
+
+        if (charges.ListBilledDuring(repeat).Count > 0)
+        {
+            return null;
+        }
+
+        repeat = repeat with { MayRepeat = false };
+        if (await ApplyAsync(repeat, null, ct) is { } why)
+        {
+            return why;
+        }
+
+        await context.Database.WriteAsync(db => charges.Save(db, repeat));
+        return null;
     }
 
     /// <summary>Returns whether the session's payer also covers a corrected start.</summary>
@@ -118,6 +156,13 @@ internal sealed class CdrBilling(
         return await ApplyAsync(
             charge, whyNobody, ct, revoked?.Decided is null ? null : BackendIntake.Reissued);
     }
+
+    /// <summary>One problem stands for all such CDRs, because some backends send no others.
+    /// </summary>
+    private Task ListUnpricedAsync(ReceivedObject cdr) => context.Problems.RaiseAsync(new(
+        cdr.Connection, DifferenceProblem, "CDRs with a total of 0",
+        "The backend has sent no other total lately, so the published tariff is billed, most "
+        + $"recently for {cdr.Name}. If a session was free, credit its CDR in the backend."));
 
     private void ListProblems(SqliteConnection db, CdrStanding standing, ReceivedObject? billed)
     {

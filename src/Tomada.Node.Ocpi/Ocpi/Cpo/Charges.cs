@@ -211,6 +211,13 @@ internal sealed class Charges(OcpiContext context)
             !each.IsVoid && each.Fields.Kwh != cdr.Kwh && each.Fields.Start != cdr.Start);
     }
 
+    /// <summary>Lists the other sessions that overlap one and have a CDR that counts.</summary>
+    public List<Charge> ListBilledDuring(Charge charge) => Read(
+            "evse = ?1 AND started_at < ?2 AND key != ?3 ORDER BY started_at DESC LIMIT ?4",
+            $"{charge.Evse}", charge.LastAt.ToUnixTimeMilliseconds(), $"{charge.Key}", NeighborsMax)
+        .FindAll(each => each.LastAt > charge.StartedAt
+            && context.Database.Read(db => CdrStanding.ListOf(db, each)).Exists(x => !x.IsVoid));
+
     /// <summary>Moves a second CDR to a new session. Returns why it cannot move, or null.</summary>
     public string? Move(SqliteConnection db, ReceivedObject cdr, Charge to)
     {
@@ -245,7 +252,7 @@ internal sealed class Charges(OcpiContext context)
         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18)
         ON CONFLICT DO UPDATE SET session = ?3, connector = ?6, started_at = ?9, last_at = ?10,
             is_ended = ?11, home = ?12, payer = ?13, leg_key = ?14, changed_at = ?15,
-            shift_ms = ?16, doubt_ms = ?17
+            shift_ms = ?16, doubt_ms = ?17, may_repeat = ?18
         """,
         charge.Key.ToString(), charge.Party.ToString(), CardTables.OrNull(charge.Session),
         charge.Evse.ToString(), charge.Location.ToString(), CardTables.OrNull(charge.Connector),

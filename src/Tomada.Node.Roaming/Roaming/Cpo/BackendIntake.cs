@@ -103,6 +103,22 @@ internal sealed class BackendIntake(
             : Reopen(known, session, (cdr?.Session.Attempt ?? 0) + 1);
     }
 
+    /// <summary>Releases the sessions that were held for an overlap with a credited or corrected
+    /// one.</summary>
+    public async Task ReleaseAsync(CpoSession closed)
+    {
+        if (closed is not ({ Backend.Stage: BackendStage.Void } or { Attempt: > 1 }))
+        {
+            return;
+        }
+
+        int factor = ledger.State().Clock.Factor;
+        foreach (Digest id in book.ListOpenOrHeldAt(closed.Report.Evse))
+        {
+            await book.UpdateAsync(id, now => EndPolicy.Release(now!, closed, factor));
+        }
+    }
+
     /// <summary>Some backends end a session first, and send its last energy afterwards.</summary>
     private static bool CompletesEnd(CpoSession known, BackendReport given) =>
         known is { Backend.Stage: BackendStage.Ended, Next: null, Decided: null }

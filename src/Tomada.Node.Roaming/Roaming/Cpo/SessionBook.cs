@@ -86,6 +86,20 @@ internal sealed class SessionBook
         }
     }
 
+    /// <summary>Lists an EVSE's open sessions, and the newest ones that are held.</summary>
+    public List<Digest> ListOpenOrHeldAt(EvseId evse)
+    {
+        lock (_gate)
+        {
+            return
+            [
+                .. _store.List(new(CpoState.Held, Evse: evse), long.MaxValue, CpoLimits.PageMax)
+                    .Select(each => each.Session.Id)
+                    .Union(_openAt.GetValueOrDefault(evse) ?? []),
+            ];
+        }
+    }
+
     /// <summary>Changes or creates a session, and returns it once it is on disk.</summary>
     /// <param name="id">The session.</param>
     /// <param name="change">Gets null for a new session. Returns null to change nothing. It runs

@@ -37,6 +37,7 @@ internal sealed class SessionWorker(
             (CpoSession session, Task changed) = await book.WatchAsync(id);
             if (!session.IsOpen && book.TryClose(session))
             {
+                await backend.ReleaseAsync(session);
                 return Due.Done;
             }
 
