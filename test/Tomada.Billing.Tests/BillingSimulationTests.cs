@@ -10,7 +10,8 @@ public sealed class BillingSimulationTests
     private const int Stories = 12;
     private const int StoriesPerLongPart = 600;
     private const int LongParts = 10;
-    private const int FailuresMax = 5;
+    private const int StoriesPerProgress = 250;
+    private const int ShrunkMax = 5;
 
     private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
 
@@ -36,7 +37,7 @@ public sealed class BillingSimulationTests
             ?? (s_seed is not null ? 1 : CheckLevel.IsLong ? StoriesPerLongPart : Stories);
         List<(Protocol Protocol, StoryResult Result)> results = [];
         List<long> failed = [];
-        for (long seed = first; seed < first + count && failed.Count < FailuresMax; seed++)
+        for (long seed = first; seed < first + count; seed++)
         {
             Story story = StoryGenerator.Create(seed);
             StoryResult result = await RunAsync(story);
@@ -44,7 +45,15 @@ public sealed class BillingSimulationTests
             if (result.Violation is { } violation)
             {
                 failed.Add(seed);
-                await ShrinkAsync(seed, story, violation);
+                Print($"Failed seed {seed}: {violation.Check}");
+                await (failed.Count > ShrunkMax
+                    ? Task.CompletedTask
+                    : ShrinkAsync(seed, story, violation));
+            }
+
+            if (results.Count % StoriesPerProgress == 0)
+            {
+                Summarize($"Up to seed {seed}", results.Select(x => x.Result));
             }
         }
 

@@ -26,18 +26,19 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
         {
-            return new StoryResult(0, 0, new(failure.Message.Split('\n')[0], $"{failure}"));
+            int sessions = story.Episodes.Sum(each => each.Visits.Length);
+            return new StoryResult(sessions, 0, new(failure.Message.Split('\n')[0], $"{failure}"));
         }
     }
 
     private static async Task<StoryResult> CheckAsync(
         List<TrueSession> sessions, SimulatedNetwork network, Teller teller)
     {
-        ILookup<TrueSession, Bill> bills = BillChecks.Assign(sessions, network.ReadBills());
+        ILookup<TrueSession, Bill> bills = ReadBills();
         int held = sessions.Count(each => BillChecks.IsHeld(each, bills[each]));
         Violation? violation = Check(isReviewed: false);
         List<string> notes = [];
-        if (violation is null)
+        if (violation?.IsNeedlessReview != false)
         {
             foreach (var each in bills.Where(all => all.Any(bill => bill.Review is not null)))
             {
@@ -45,8 +46,8 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
                 notes.AddRange(why is null ? [] : [$"Staff cannot bill {each.Key}: {why}"]);
             }
 
-            bills = BillChecks.Assign(sessions, network.ReadBills());
-            violation = Check(isReviewed: true);
+            bills = ReadBills();
+            violation = Check(isReviewed: true) ?? violation;
         }
 
         string problems =
@@ -63,8 +64,13 @@ internal sealed record StoryResult(int Sessions, int Held, Violation? Violation)
             ],
         });
 
+        ILookup<TrueSession, Bill> ReadBills() =>
+            BillChecks.Assign(sessions, network.ReadBills(teller.FindOrigin));
+
+        // A needless review must not hide a wrong bill.
         Violation? Check(bool isReviewed) => sessions
             .Select(x => BillChecks.Check(x, [.. bills[x]], x.MayBeHeld(sessions), isReviewed))
-            .FirstOrDefault(each => each is not null);
+            .OfType<Violation>()
+            .MinBy(each => each.IsNeedlessReview);
     }
 }

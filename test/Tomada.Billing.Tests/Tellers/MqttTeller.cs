@@ -1,6 +1,8 @@
+using System.Globalization;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Primitives;
@@ -11,6 +13,9 @@ namespace Tomada.Billing.Tests.Tellers;
 internal sealed class MqttTeller(SimulatedNetwork network) : Teller(network)
 {
     private readonly Dictionary<int, Digest?> _authorizations = [];
+
+    public override int? FindOrigin(CpoSession session) =>
+        int.Parse($"{session.Report.Session}"[^3..], CultureInfo.InvariantCulture);
 
     public override async Task ReportAsync(TrueSession session, int phases)
     {

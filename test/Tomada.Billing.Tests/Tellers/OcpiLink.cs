@@ -7,6 +7,7 @@ using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Sites;
+using Tomada.Node.Sqlite;
 
 namespace Tomada.Billing.Tests.Tellers;
 
@@ -33,6 +34,12 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
     public Task<string?> ResolveAsync(OcpiProblem problem, string action) =>
         _bridge.Context.Problems.ResolveAsync(problem, action, _stop.Token);
 
+    /// <summary>Lists the stored session objects, with the node's ID of their session.</summary>
+    public List<(string Session, JsonNode Json)> ListSessions() =>
+        _bridge.Context.Database.Read(db => db.Select(
+            "SELECT charge, json FROM cpo_objects WHERE NOT is_cdr AND charge IS NOT NULL",
+            row => (row.GetString(0), JsonNode.Parse(row.Blob(1))!)));
+
     public async Task StartAsync()
     {
         SimulatedNode node = network.CpoNode;
@@ -45,10 +52,6 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
         if (context.Partners.Find(Name) is null)
         {
             await network.Time.RunAsync(context.Partners.AddAsync(CreateConnection()));
-
-            // The backend has priced sessions before the story, so its total of 0 is a price.
-            await network.Time.RunAsync(context.Database.WriteAsync(
-                db => PricingBackends.Add(db, Name, network.Time.Now)));
         }
 
         _running = _bridge.RunAsync(_stop.Token);

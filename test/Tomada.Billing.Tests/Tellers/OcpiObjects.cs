@@ -147,6 +147,7 @@ internal sealed class OcpiObjects(OcpiVersion version)
     {
         JsonObject json = Create(id, now);
         json["currency"] = "BRL";
+        json["meter_id"] = $"{given.Number}";
         json["auth_method"] = given.Reference is null ? "WHITELIST" : "AUTH_REQUEST";
         json["charging_periods"] = ListOf(given.Visit.Phases.Take(phases)
             .Chunk(given.Episode.Has(Distortion.SumsPeriods) ? Math.Max(1, phases) : 1)
@@ -165,7 +166,9 @@ internal sealed class OcpiObjects(OcpiVersion version)
 }
 
 /// <summary>A session as the backend has recorded it, by its charging station's clock.</summary>
+/// <remarks>Its number is sent as the meter's ID, which the node only passes on.</remarks>
 internal sealed record BackendSession(
+    int Number,
     string Id,
     Visit Visit,
     DateTimeOffset Start,

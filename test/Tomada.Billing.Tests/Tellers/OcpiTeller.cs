@@ -1,7 +1,9 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
+using Tomada.Charging;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 
@@ -13,9 +15,12 @@ namespace Tomada.Billing.Tests.Tellers;
 /// </summary>
 internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) : Teller(network)
 {
+    private const string ReusedId = "1";
+
     private readonly OcpiLink _link = new(network, version);
     private readonly OcpiObjects _objects = new(version);
     private readonly Dictionary<int, BackendSession> _sessions = [];
+    private readonly Dictionary<string, string> _meters = [];
     private readonly HashSet<string> _doubled = [];
     private readonly SortedSet<int> _offered = [.. Enumerable.Range(1, Story.Evses)];
     private bool _hasWrongClock;
@@ -68,6 +73,19 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         }
     }
 
+    /// <summary>A session that has a CDR is billed by it, whichever updates came before.</summary>
+    public override int? FindOrigin(CpoSession session)
+    {
+        string? meter = session.Backend?.Terms?.Details?.MeterId;
+        if (meter is null)
+        {
+            NoteSessions();
+        }
+
+        meter ??= _meters.GetValueOrDefault($"{session.Report.Session}");
+        return meter is null ? null : int.Parse(meter, CultureInfo.InvariantCulture);
+    }
+
     public override async Task RestartCpoAsync()
     {
         await Network.Time.RunAsync(_link.StopAsync());
@@ -118,7 +136,8 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         }
 
         return new BackendSession(
-            Episode.Has(Distortion.ReusesIds) ? "1" : $"S{session.Number}",
+            session.Number,
+            Episode.Has(Distortion.ReusesIds) ? ReusedId : $"S{session.Number}",
             visit,
             session.Start + ClockError,
             _link.Tokens[card],
@@ -183,9 +202,18 @@ internal sealed class OcpiTeller(SimulatedNetwork network, OcpiVersion version) 
         return SendAsync(() => PushAsync("POST", "cdrs", cdr));
     }
 
+    private void NoteSessions() =>
+        _link.ListSessions().ForEach(each => _meters[each.Session] = $"{each.Json["meter_id"]}");
+
     /// <summary>A session may be rejected, because its CDR decides.</summary>
     private async Task PushAsync(string method, string path, JsonObject body)
     {
+        // An object with a reused ID replaces the stored one.
+        if ($"{body["id"]}" == ReusedId)
+        {
+            NoteSessions();
+        }
+
         OcpiReply reply = await _link.CallAsync(method, $"receiver/{path}", body);
         Assert.True(
             reply.StatusCode == 1000 || path.StartsWith("sessions", StringComparison.Ordinal),

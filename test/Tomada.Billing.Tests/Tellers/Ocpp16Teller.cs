@@ -31,7 +31,7 @@ internal sealed class Ocpp16Teller(SimulatedNetwork network) : OcppTeller(networ
         start["timestamp"] = OcpiObjects.Time(Now);
 
         return SendAsync(async () => _ids[session.Number] =
-            (int)(await CallAsync("StartTransaction", start))!["transactionId"]!);
+            (int)(await CallAsync(session, "StartTransaction", start))!["transactionId"]!);
     }
 
     protected override Task SendReadingAsync(TrueSession session, long registerWh, string? status)
@@ -68,7 +68,7 @@ internal sealed class Ocpp16Teller(SimulatedNetwork network) : OcppTeller(networ
         return () =>
         {
             payload["transactionId"] = lacksId ? -1 : _ids[session.Number];
-            return CallAsync(action, payload);
+            return CallAsync(session, action, payload);
         };
     }
 }

@@ -67,7 +67,7 @@ internal sealed class Ocpp201Teller(SimulatedNetwork network) : OcppTeller(netwo
             ["sampledValue"] = new JsonArray(new JsonObject { ["value"] = registerWh }),
         });
         return SendAsync(
-            () => CallAsync("TransactionEvent", json),
+            () => CallAsync(session, "TransactionEvent", json),
             mayBeLost: kind.Trigger == "MeterValuePeriodic");
     }
 }

@@ -20,6 +20,8 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol)
     private Charger _charger = null!;
     private long _connections;
 
+    public string Folder { get; } = Path.Combine(network.Folder, "cp");
+
     public void Start()
     {
         ChargerConfig config = new(
@@ -36,7 +38,7 @@ internal sealed class OcppLine(SimulatedNetwork network, string subprotocol)
         };
         GatewayOptions options = new() { ConfigFile = "", Wall = network.Time.Clock };
         _stop = new CancellationTokenSource();
-        _charger = new Charger(config, company, Path.Combine(network.Folder, "cp"), options, this);
+        _charger = new Charger(config, company, Folder, options, this);
         _running.Add(_charger.RunAsync(_stop.Token));
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
+using Tomada.Charging;
 
 namespace Tomada.Billing.Tests.Tellers;
 
@@ -16,6 +17,8 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
     private readonly OcppLine _line = new(network, subprotocol);
     private readonly string[] _statuses = [.. Enumerable.Repeat("Available", Story.Evses + 1)];
     private readonly long[] _registers = [.. Enumerable.Repeat(100_000L, Story.Evses + 1)];
+    private readonly HashSet<string> _files = [];
+    private readonly Dictionary<string, int> _origins = [];
     private MemorySocket _socket = null!;
     private DateTimeOffset _sentAt;
     private bool _hasRebooted = true;
@@ -78,6 +81,9 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
 
         await ShowAsync(visit.Evse, status);
     }
+
+    public override int? FindOrigin(CpoSession session) =>
+        _origins.TryGetValue($"{session.Report.Session}", out int number) ? number : null;
 
     public override Task LeaveAsync(TrueSession session)
     {
@@ -150,6 +156,23 @@ internal abstract class OcppTeller(SimulatedNetwork network, string subprotocol)
         _sentAt = Network.Time.Now;
         Network.Messages.Add((_sentAt, action, payload));
         return _socket.CallAsync(action, payload);
+    }
+
+    /// <summary>Sends a session's message, and notes the transactions that it creates.</summary>
+    protected async Task<JsonNode?> CallAsync(
+        TrueSession session, string action, JsonObject payload)
+    {
+        JsonNode? result = await CallAsync(action, payload);
+        string folder = Path.Combine(_line.Folder, "transactions");
+        foreach (string path in Directory.GetFiles(folder, "*.json").Where(_files.Add))
+        {
+            _origins.Add(ReadSessionId(path), session.Number);
+        }
+
+        return result;
+
+        static string ReadSessionId(string path) =>
+            $"{JsonNode.Parse(File.ReadAllText(path))!["session"]}";
     }
 
     protected abstract JsonObject DescribeCard(string card);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 using Tomada.Billing.Tests.World;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Primitives;
@@ -93,6 +94,9 @@ internal abstract class Teller(SimulatedNetwork network) : IAsyncDisposable
 
     /// <summary>Reports a session after some of its phases. Zero is the start.</summary>
     public abstract Task ReportAsync(TrueSession session, int phases);
+
+    /// <summary>Returns the number of the true session whose messages made a stored one.</summary>
+    public abstract int? FindOrigin(CpoSession session);
 
     public virtual Task LeaveAsync(TrueSession session) => Task.CompletedTask;
 

@@ -13,6 +13,9 @@ namespace Tomada.Billing.Tests.Truth;
 internal sealed record Bill(
     int Evse, int? Driver, DateTimeOffset Start, long Wh, long? Cents, string? Review, string? Id)
 {
+    /// <summary>The number of the true session whose messages caused it.</summary>
+    public int? Origin { get; init; }
+
     /// <summary>The session's state at the CPO. It only explains a failure.</summary>
     public string State { get; init; } = "";
 
@@ -31,24 +34,24 @@ internal sealed record Violation(string Check, string Details, Episode? Episode 
     /// <summary>The story's OCPP or OCPI messages, and all of its bills.</summary>
     public IReadOnlyList<string> Trace { get; init; } = [];
 
+    /// <summary>Whether it only costs staff a needless review.</summary>
+    public bool IsNeedlessReview => Check is BillChecks.NeedlessHold or BillChecks.NeedlessReview;
+
     public override string ToString() => $"{Check}\n{Details}".TrimEnd();
 }
 
 /// <summary>Compares the bills with the truth.</summary>
 internal static class BillChecks
 {
-    /// <summary>Assigns each bill to the most similar session. A mistake can only fail a check.
-    /// </summary>
+    public const string NeedlessHold = "held although the messages determine the price";
+    public const string NeedlessReview = "in review without a doubt";
+
+    /// <summary>Assigns each bill to the session whose messages caused it.</summary>
     public static ILookup<TrueSession, Bill> Assign(
         IReadOnlyList<TrueSession> sessions, IEnumerable<Bill> bills) =>
-        bills.ToLookup(bill => sessions.MinBy(each => (
-            each.Visit.Evse != bill.Evse,
-            (bill.Wh > 0 && !each.MayHaveEnergyOf(bill) ? 1 : 0)
-                + (bill.Driver is { } driver && each.Visit.Driver != driver ? 1 : 0),
-            !IsNear(each.Start, bill.Start) && !IsNear(each.Start + each.ClockError, bill.Start),
-            bill is not { Wh: 0, Review: null } && !each.MayBeHeld(sessions),
-            each.Visit.Wh != bill.Wh && bill is not { Wh: 0, Review: not null },
-            (each.Start - bill.Start).Duration()))!);
+        bills.Where(bill => bill is not { Origin: null, Cents: null, Review: null }).ToLookup(
+            bill => sessions.FirstOrDefault(each => each.Number == bill.Origin)
+                ?? throw new InvalidOperationException($"A bill belongs to no session.\n{bill}"));
 
     /// <summary>Returns whether a session is not billed in full until staff decide.</summary>
     public static bool IsHeld(TrueSession session, IEnumerable<Bill> bills) =>
@@ -72,12 +75,14 @@ internal static class BillChecks
         [
             (cdrs.Length > 1, "billed twice"),
             (cdrs.Any(each => each.Driver != session.Visit.Driver), "wrong payer"),
+            (cdrs.Any(each => each.Evse != session.Visit.Evse), "wrong EVSE"),
+            (cdrs.Any(each => each.Wh > session.Visit.Wh), "too much energy"),
             (billed > session.Due + session.Tolerance, "billed too much"),
             ((isReviewed || !isHeld) && billed < session.Proven - session.Tolerance,
                 billed == 0 ? "neither billed nor held" : "billed too little"),
             (isReviewed && hasReview, "still in review"),
-            (isHeld && !mayBeHeld, "held although the messages determine the price"),
-            (hasReview && !isInDoubt, "in review without a doubt"),
+            (isHeld && !mayBeHeld, NeedlessHold),
+            (hasReview && !isInDoubt, NeedlessReview),
         ];
         return checks.FirstOrDefault(each => each.IsBroken).Check is { } broken
             ? new Violation(
@@ -86,7 +91,4 @@ internal static class BillChecks
                 session.Episode)
             : null;
     }
-
-    private static bool IsNear(DateTimeOffset one, DateTimeOffset other) =>
-        (one - other).Duration() < TimeSpan.FromSeconds(5);
 }

@@ -95,11 +95,6 @@ internal sealed record TrueSession(
         && (Episode.Has(LosesReadings) || Visit.Phases.Any(each => each.Use == Use.Withheld
             || (each.Use == Use.Declining && Episode.Has(LosesLink) && Episode.Has(RegainsLink))));
 
-    /// <summary>A correction without IDs that overtakes its credit may be another session.
-    /// </summary>
-    private bool HidesCorrection => Episode.IsDelayed
-        && Episode.Has(CorrectsCdr) && Episode.Has(Reorders) && Episode.Has(LacksIds);
-
     /// <summary>
     /// Only a connected station shows that a car is still there, once a minute. A status just after
     /// a request looks like its response, which does not show when the car left.
@@ -128,14 +123,8 @@ internal sealed record TrueSession(
     /// <summary>Returns whether the messages leave a doubt that a person may have to resolve.
     /// </summary>
     public bool MayBeHeld(IEnumerable<TrueSession> all) =>
-        HidesTime || HidesStart || HidesCorrection
+        HidesTime || HidesStart
         || all.Any(other => other != this && (MayOverlap(other) || MayUseAuthorizationOf(other)));
-
-    /// <summary>A bill has only a part of the energy if the stop was lost, or the rest is in doubt.
-    /// </summary>
-    public bool MayHaveEnergyOf(Bill bill) => Episode.Has(LosesStop) || bill.Review is not null
-        ? Enumerable.Range(0, Visit.Phases.Length + 1).Any(count => Visit.WhAfter(count) == bill.Wh)
-        : Visit.Wh == bill.Wh;
 
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "

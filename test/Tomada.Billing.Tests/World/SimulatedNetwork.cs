@@ -66,7 +66,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
     }
 
     /// <summary>Reads the CDRs that stand, and the CPO's other sessions.</summary>
-    public List<Bill> ReadBills()
+    public List<Bill> ReadBills(Func<CpoSession, int?> findOrigin)
     {
         LedgerState state = Ledger.State;
         List<CpoSession> sessions =
@@ -95,6 +95,7 @@ internal sealed class SimulatedNetwork : IAsyncDisposable
                 session?.Review,
                 session?.Id.ToString())
             {
+                Origin = session is null ? null : findOrigin(session),
                 State = $"{session?.State} {session?.Stop}",
             });
     }
