@@ -68,8 +68,7 @@ internal sealed class TransactionHandler
 
     public void StatusChanged(StatusReport status) => Locked(() =>
     {
-        ChangeOpen(each => status.State is null ? each : TransactionTime.WithStatus(
-            TransactionTime.WithPresent(each, status.At, Now), status, Now));
+        ChangeOpen(each => status.State is null ? each : _time.WithNewStatus(each, status));
         _watch.LookAtParking();
     });
 
@@ -216,6 +215,9 @@ internal sealed class TransactionHandler
             return;
         }
 
+        // While a queue may be arriving, only a reading of this moment shows that it still runs.
+        isNow &= !_parts.Contact.MayBeReplaying(_parts.Patience.QuietMax)
+            || TransactionClock.IsSame(Now - (said + open.Clock?.Behind) ?? TimeSpan.Zero);
         (open, DateTimeOffset at) = Step(open, said, readings.LastOrDefault()?.Register, !isLive);
         open = _store.Save(Count(change?.Invoke(open, at) ?? open, readings, said, at));
         if (open is { IsLate: true, Clock.IsGuess: false } && isNow && !_clock.IsLate(at))
@@ -268,6 +270,10 @@ internal sealed class TransactionHandler
             return;
         }
 
+        // A stop that arrives as it happens shows that a late transaction was still running.
+        bool isLive = counted is { Secret: null, Clock: { IsGuess: false } clock }
+            && !stop.IsOffline && clock.LiveAt == at;
+        counted = isLive ? counted with { IsLate = false } : counted;
         bool mayBeParked = MayBeParked(counted, stop, end);
         _flow.Stop(counted, end, mayBeParked);
         _watch.LookAtParking();

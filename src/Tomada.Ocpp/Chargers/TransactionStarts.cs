@@ -71,14 +71,14 @@ internal sealed class TransactionStarts(
         }
 
         bool isAdHoc = expected is null && secret is null;
-        bool isGuess = isAdHoc && !isLive && clock.IsImpossible(start.At)
-            && (start.IsOffline || parts.Contact.MayBeReplaying(parts.Patience.QuietMax));
+        bool mayBeQueued = start.IsOffline || parts.Contact.MayBeReplaying(parts.Patience.QuietMax);
+        bool isGuess = isAdHoc && !isLive && mayBeQueued && clock.IsImpossible(start.At);
         if (isAdHoc && !isLive)
         {
             at = clock.WhenQueued(start.At, parts.Contact.ConnectedAt);
 
             // The rest of its queue may still show that a recent timestamp is wrong.
-            isLate |= isGuess || start.IsOffline;
+            isLate |= mayBeQueued && start.At is not null;
         }
 
         bool isFree = expected?.IsFree ?? (isAdHoc && parts.Config.FreeCharging == true);

@@ -85,7 +85,23 @@ internal sealed class TransactionTime(
                 && TransactionClock.IsSame(lag)))
         .Aggregate(open, (after, each) => WithStatus(after, each.Report, each.HeardAt));
 
-    public static OcppTransaction WithStatus(
+    /// <summary>Applies a status that has just arrived.</summary>
+    public OcppTransaction WithNewStatus(OcppTransaction open, StatusReport status)
+    {
+        open = WithPresent(open, status.At, Now);
+        DateTimeOffset at = ClockOf(open).TimeOf(status.At, Now);
+        OfferChange? last =
+            open.Power?.Changes.LastOrDefault(x => x.Source == OfferSource.Connector);
+
+        // It was not queued, so the clock was set back, and the previous state has ended unseen.
+        bool isSetBack = status.Connector == open.Connector && !open.IsLate
+            && at >= parts.Contact.ConnectedAt && at < last?.At - OcppLimits.ClockSlack;
+        return isSetBack
+            ? open.With(last!.At + MeterLimits.SameMoment, last.Source, PowerOffer.Withheld)
+            : WithStatus(open, status, Now);
+    }
+
+    private static OcppTransaction WithStatus(
         OcppTransaction open, StatusReport status, DateTimeOffset heardAt)
     {
         DateTimeOffset at = ClockOf(open).TimeOf(status.At, heardAt);
@@ -112,7 +128,7 @@ internal sealed class TransactionTime(
 
     /// <summary>No status comes from the future, so a new one can move a guessed start back.
     /// </summary>
-    public static OcppTransaction WithPresent(
+    private static OcppTransaction WithPresent(
         OcppTransaction open, DateTimeOffset? said, DateTimeOffset heardAt)
     {
         if (open is not { IsLate: true, Secret: null, Clock: { IsGuess: true } guess }

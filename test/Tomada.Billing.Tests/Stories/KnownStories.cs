@@ -62,6 +62,26 @@ internal static class KnownStories
             Tell(Protocol.Ocpp201, QueuedAhead),
         ["queued readings from the future do not replace the start reading"] =
             Tell(Protocol.Ocpp16, QueuedAhead),
+        ["a status that is dated before the previous one does not prolong that state"] = Tell(
+            Protocol.Ocpp16,
+            Create(
+                [s_charging, new(Use.Withheld, 150), new(Use.Charging, 40, 285), s_pause],
+                LosesReadings, ClockJumps) with
+            {
+                Seed = 7027530368669760166,
+                ClockJump = -90,
+                Times = new() { [ClockJumps] = 285 },
+            }) with
+        {
+            Prices = s_prices with { PerParkingHour = 0 },
+        },
+        ["a queued start that is dated a moment ago keeps its length"] = Tell(
+            Protocol.Ocpp16,
+            Create([new(Use.Charging, 190, 1_260)], Offline, ClockWrong) with
+            {
+                Seed = 3298440001054879919,
+                ClockError = 180,
+            }),
         ["a present status does not cut a session of 1970"] =
             Tell(Protocol.Ocpp201, Create([s_charging], Offline, ClockResets) with { Delay = 120 }),
         ["a status from before the boot does not cut a session of 1970"] = Tell(
@@ -112,6 +132,14 @@ internal static class KnownStories
             {
                 ClockError = 150,
                 Times = new() { [RegainsLink] = 325 },
+            }),
+        ["a car parks after a start that only seemed to be queued"] = Tell(
+            Protocol.Ocpp201,
+            Create([], CachedCard, ClockJumps) with
+            {
+                Visits = [new(1, 1, 90, [s_charging], 210)],
+                ClockJump = 3_600,
+                Times = new() { [ClockJumps] = 5 },
             }),
         ["the next car does not continue the parking of one that left silently"] = Tell(
             Protocol.Ocpp201,
