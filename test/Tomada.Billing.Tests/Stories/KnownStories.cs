@@ -12,7 +12,7 @@ internal static class KnownStories
     private static readonly Phase s_pause = new(Use.Declining, 150);
 
     public static Dictionary<string, Story> All { get; } =
-        new([.. Ocpp, .. Parking, .. Ids, .. Ocpi]);
+        new([.. Ocpp, .. Queues, .. Parking, .. Ids, .. Ocpi]);
 
     private static Dictionary<string, Story> Ocpp => new()
     {
@@ -58,10 +58,6 @@ internal static class KnownStories
                 Delay = 900,
                 NewPrices = new(900, 0, 0, 0),
             }),
-        ["a queued start that is dated to the present keeps its length"] =
-            Tell(Protocol.Ocpp201, QueuedAhead),
-        ["queued readings from the future do not replace the start reading"] =
-            Tell(Protocol.Ocpp16, QueuedAhead),
         ["a status that is dated before the previous one does not prolong that state"] = Tell(
             Protocol.Ocpp16,
             Create(
@@ -75,6 +71,14 @@ internal static class KnownStories
         {
             Prices = s_prices with { PerParkingHour = 0 },
         },
+    };
+
+    private static Dictionary<string, Story> Queues => new()
+    {
+        ["a queued start that is dated to the present keeps its length"] =
+            Tell(Protocol.Ocpp201, QueuedAhead),
+        ["queued readings from the future do not replace the start reading"] =
+            Tell(Protocol.Ocpp16, QueuedAhead),
         ["a queued start that is dated a moment ago keeps its length"] = Tell(
             Protocol.Ocpp16,
             Create([new(Use.Charging, 190, 1_260)], Offline, ClockWrong) with

@@ -75,11 +75,7 @@ internal sealed class CdrBilling(
                 all.ForEach(each => ListProblems(db, each, stored));
                 if (difference is not null)
                 {
-                    context.Problems.Raise(db, new OcpiProblem(
-                        stored.Connection, DifferenceProblem, stored.Name, difference)
-                    {
-                        Group = given.Tariff is { } tariff ? $"tariff {tariff}" : "no tariff ID",
-                    });
+                    context.Problems.Raise(db, DescribeDifference(billed, difference));
                 }
             });
         }
@@ -92,6 +88,12 @@ internal sealed class CdrBilling(
         await NoShowFees.CreditAsync(context, charge, stored, ct);
         return session is null ? ChargeReports.NoRoom : null;
     }
+
+    private static OcpiProblem DescribeDifference(CdrStanding cdr, string text) =>
+        new(cdr.Stored.Connection, DifferenceProblem, cdr.Stored.Name, text)
+        {
+            Group = cdr.Fields.Tariff is { } tariff ? $"tariff {tariff}" : "no tariff ID",
+        };
 
     /// <summary>
     /// A correction without IDs that overtakes its credit is held as a session of its own. After
