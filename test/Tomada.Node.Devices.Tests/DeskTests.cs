@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
@@ -177,7 +178,7 @@ public sealed class DeskTests : IDisposable
         Boot(desk, BrokerWorld.Station, s_evse);
         Boot(desk, second, s_evse, foreign);
 
-        IReadOnlyList<StationShown> shown = desk.Describe();
+        ImmutableList<StationShown> shown = desk.Describe();
         Assert.Equal(s_evse, Assert.Single(shown[0].Evses).Evse);
         Assert.Empty(shown[1].Evses);
     }

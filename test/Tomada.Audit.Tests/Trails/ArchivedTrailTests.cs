@@ -3,7 +3,6 @@ using Tomada.Consensus;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Replication;
-using Tomada.Testing;
 using Tomada.Testing.Nodes;
 using Xunit;
 using static Tomada.Testing.LedgerWorld;

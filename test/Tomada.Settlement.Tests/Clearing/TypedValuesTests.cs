@@ -59,6 +59,7 @@ public class TypedValuesTests
             ReverseCharge = true,
             RestrictedAudit = true,
             MonthEnd = true,
+            ArchiveThreshold = 0,
         };
         Assert.Equal(
             JsonNode.Parse(Rules.Codec.EncodeJson(all))!.AsObject().Select(each => each.Key)
