@@ -225,6 +225,7 @@ internal static class Format
         Of("ArchivedReadings", ArchivedReadings.Codec),
         Of("ArchiveBatch", ArchiveBatch.Codec),
         Of("ArchiveDelay", ArchiveDelay.Codec),
+        Of("DebtId", DebtId.Codec),
         Of("PeriodDebtId", PeriodDebtId.Codec),
         Of("CdrSum", CdrSum.Codec),
         Of("Cdr", Cdr.Codec),
