@@ -60,7 +60,9 @@ internal sealed class TransactionTime(
             : TimeSpan.Zero;
 
         // A reading at the very start replaces the base value, and its energy would be lost.
-        bool isLater = said - stepped.Meter?.StationStartedAt > MeterLimits.SameMoment;
+        // A later reading has an earlier timestamp if the clock was set back.
+        bool isLater =
+            (said - stepped.Meter?.StationStartedAt)?.Duration() > MeterLimits.SameMoment;
         at = isLater && at == stepped.StartedAt ? at.AddMilliseconds(1) : at;
         if (stepped.Clock is not { HasJumped: true })
         {

@@ -86,6 +86,21 @@ internal static class KnownStories
                 Seed = 3298440001054879919,
                 ClockError = 180,
             }),
+        ["a queued stop that is dated before its start keeps its energy"] = Tell(
+            Protocol.Ocpp201,
+            Create([], Offline, ClockJumps, ClockResets) with
+            {
+                Seed = 2891887132244261396,
+                Visits =
+                [
+                    new(1, 1, 0, [new(Use.Charging, 280, 1_553), new(Use.Withheld, 210)], 0),
+                    new(2, 2, 120, [new(Use.Charging, 100, 1_192)], 0),
+                ],
+                Gap = 200,
+                Delay = 7_200,
+                ClockJump = -3_600,
+                Times = new() { [ClockJumps] = 125 },
+            }),
         ["a present status does not cut a session of 1970"] =
             Tell(Protocol.Ocpp201, Create([s_charging], Offline, ClockResets) with { Delay = 120 }),
         ["a status from before the boot does not cut a session of 1970"] = Tell(
