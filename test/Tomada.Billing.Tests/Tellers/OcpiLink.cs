@@ -38,7 +38,7 @@ internal sealed class OcpiLink(SimulatedNetwork network, OcpiVersion version)
     public List<(string Session, JsonNode Json)> ListSessions() =>
         _bridge.Context.Database.Read(db => db.Select(
             "SELECT charge, json FROM cpo_objects WHERE NOT is_cdr AND charge IS NOT NULL",
-            row => (row.GetString(0), JsonNode.Parse(row.Blob(1))!)));
+            row => (row.GetString(0), JsonNode.Parse(PackedBlob.Unpack(row.Blob(1)))!)));
 
     public async Task StartAsync()
     {
