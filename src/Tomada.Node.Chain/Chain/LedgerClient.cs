@@ -40,7 +40,10 @@ public sealed class LedgerClient
     public static readonly TimeSpan Patience = Validity + TimeSpan.FromSeconds(5);
 
     /// <summary>The age from which a meter reading no longer waits to share a block.</summary>
-    internal static readonly TimeSpan LateReading = TimeSpan.FromSeconds(3);
+    internal static readonly TimeSpan LateReading = TimeSpan.FromSeconds(1);
+
+    /// <summary>The time before its deadline from which a transaction no longer waits.</summary>
+    internal static readonly TimeSpan NearDeadline = TimeSpan.FromSeconds(10);
 
     internal const int Lane = 0;
 
@@ -203,7 +206,9 @@ public sealed class LedgerClient
 
     // A session's readings are submitted one after another, so a backlog of them must not wait.
     private bool MayWait(Body body) => SharesBlocks && RoutineTransactions.Includes(body)
-        && !(body is ReportMeter meter && Now().Since(meter.Reading.At) > LateReading);
+        && !(body is ReportMeter meter && Now().Since(meter.Reading.At) > LateReading)
+        && !(LedgerSubmitter.FindDeadline(() => State, body, Now())?.Since(Now())
+            < NearDeadline * State.Clock.Factor);
 
     private Task<TransactionResult> SubmitAsync(
         Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,

@@ -151,7 +151,7 @@ internal sealed class LedgerSubmitter(HandlerLedger ledger)
         _ => body,
     }));
 
-    private static Timestamp? FindDeadline(Func<LedgerState> state, Body body, Timestamp now)
+    internal static Timestamp? FindDeadline(Func<LedgerState> state, Body body, Timestamp now)
     {
         return body switch
         {

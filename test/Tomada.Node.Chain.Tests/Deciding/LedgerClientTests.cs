@@ -5,6 +5,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Peers.Links;
 using Tomada.Primitives;
 using Tomada.Replication;
+using Tomada.Testing.Nodes.Vectors;
 
 namespace Tomada.Node.Chain.Tests.Deciding;
 
@@ -139,6 +140,32 @@ public sealed class LedgerClientTests : IDisposable
         _ = isAutomatic
             ? HandlerLedger.Of(desk).Submit(body, stop)
             : (Task)desk.SubmitAsync(body, stop);
+
+        LoopInputs inputs = new(submitted, new IncomingQueues(), desk.Sign);
+        Assert.True(inputs.TryTake(out ReplicatorInput? input));
+        Assert.Equal(mayWait, Assert.IsType<ReplicatorInput.Submitted>(input).MayWait);
+    }
+
+    [Theory]
+    [InlineData(5, false)]
+    [InlineData(600, true)]
+    public void A_report_does_not_wait_just_before_its_deadline(int leftS, bool mayWait)
+    {
+        LedgerClient desk = Desk(
+            Founded(), new FakeTimeProvider(DateTimeOffset.UnixEpoch.AddYears(57)),
+            out ChannelReader<OwnInput> submitted);
+        desk.SharesBlocks = true;
+        Timestamp now = desk.Now();
+        Voucher voucher = AdHoc.Report.Voucher.Voucher with
+        {
+            Start = new TimeWindow(now, now.Plus(TimeSpan.FromMinutes(1))),
+            IssuedAt = now,
+            ReportBy = now.Plus(TimeSpan.FromSeconds(leftS)),
+        };
+
+        _ = HandlerLedger.Of(desk).Submit(
+            AdHoc.Report with { Voucher = new(voucher, new byte[64]) },
+            TestContext.Current.CancellationToken);
 
         LoopInputs inputs = new(submitted, new IncomingQueues(), desk.Sign);
         Assert.True(inputs.TryTake(out ReplicatorInput? input));

@@ -101,6 +101,11 @@ internal sealed class StationHandler(
         }
 
         StationRecord station = _stations.Record(message.From);
+        if (!_stations.IsAlive(station))
+        {
+            Check(station.Claimed);
+        }
+
         station.HeardMs = WallMs;
         switch (message.Topic)
         {
