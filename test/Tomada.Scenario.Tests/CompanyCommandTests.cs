@@ -45,6 +45,7 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         await TypeAsync(B, $"uphold-cdr {id[..8]} --evidence proof.txt", "members can vote until");
         await TypeAsync(C, $"vote-dispute {id}", "either --uphold or --credit", Usage);
         await TypeAsync(C, $"vote-dispute {id} --credit", "the charge is credited");
+        await TypeAsync(C, "cdrs --all", "1 CDR, 1.50 BRL after 1 credit");
         await TypeAsync(A, $"withdraw-dispute {id}", "already ended (credited)", Rejected);
 
         string second = (await ChargeAsync()).ToString();

@@ -154,6 +154,11 @@ public sealed class ControlClient : IDisposable
     public Task<CpoSessionAnswer> CpoSessionAsync(string id, CancellationToken stop) =>
         GetAsync<CpoSessionAnswer>($"cpo-sessions/{Uri.EscapeDataString(id)}", stop);
 
+    /// <summary>Gets a session or fee with its meter readings, price and dispute.</summary>
+    public Task<SessionDetailAnswer> SessionDetailAsync(string id, CancellationToken stop) =>
+        GetAsync<SessionDetailAnswer>(
+            $"session-history/detail?id={Uri.EscapeDataString(id)}", stop);
+
     /// <summary>Bills a session, or corrects its CDR.</summary>
     public Task<CpoSessionAnswer> BillSessionAsync(
         string id, BillSessionRequest request, CancellationToken stop) =>

@@ -81,7 +81,8 @@ internal static class CdrsCommand
             parsed.GetValue(s_until));
         Dictionary<ChargeId, Dispute> disputes = [];
         List<Cdr> found = await ReadAsync(
-            control, filter.Takes, each => disputes[each.Session] = each, stop);
+            control, each => filter.Takes(each, disputes.GetValueOrDefault(each.Session)),
+            each => disputes[each.Session] = each, stop);
         switch (parsed.GetValue(s_csv))
         {
             case "-":
@@ -108,8 +109,8 @@ internal static class CdrsCommand
         do
         {
             CdrPageAnswer page = await control.CdrsAsync(before, stop);
-            found.AddRange(page.Items.Where(isWanted));
             Array.ForEach(page.Disputes ?? [], each => takeDispute?.Invoke(each));
+            found.AddRange(page.Items.Where(isWanted));
             if (before is null && !page.Complete)
             {
                 await Console.Error.WriteLineAsync(
@@ -154,13 +155,22 @@ internal static class CdrsCommand
             ? "revoked"
             : state.ToString().ToLowerInvariant();
         string when = state == cdr.State ? "in" : "after period";
-        return (state, cdr.SettledIn is { } period ? $"{word} {when} {period}" : word);
+        string text = cdr.SettledIn is { } period ? $"{word} {when} {period}" : word;
+        Money owed = OwedFor(cdr, dispute);
+        return (state, owed.Amount > 0 && owed != cdr.Total ? $"{text}, {owed} remains" : text);
     }
+
+    /// <summary>Returns what remains of a CDR after its credits. An open dispute lowers nothing.
+    /// </summary>
+    internal static Money OwedFor(Cdr cdr, Dispute? dispute) => dispute switch
+    {
+        { State: DisputeState.Credited } => dispute.Admitted,
+        { Lowered: { } lowered } => lowered,
+        _ => cdr.State == CdrState.Credited ? Money.Zero(cdr.Total.Currency) : cdr.Total,
+    };
 
     private static void Show(List<Cdr> cdrs, Dictionary<ChargeId, Dispute> disputes)
     {
-        (CdrState State, string Text) Now(Cdr cdr) =>
-            StateOf(cdr, disputes.GetValueOrDefault(cdr.Session));
         string[][] rows =
         [
             ["ID", "Ended", "EVSE", "Debtor", "kWh", "Total", "State"],
@@ -172,7 +182,7 @@ internal static class CdrsCommand
                 $"{each.Home}",
                 string.Create(CultureInfo.InvariantCulture, $"{each.EnergyWh / 1_000m:0.0##}"),
                 $"{each.Total}",
-                Now(each).Text,
+                StateOf(each, disputes.GetValueOrDefault(each.Session)).Text,
             ]),
         ];
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
@@ -182,20 +192,20 @@ internal static class CdrsCommand
                 string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
         }
 
-        Console.WriteLine(
-            Summary([.. cdrs.Select(each => each with { State = Now(each).State })]));
+        Console.WriteLine(Summary(cdrs, disputes));
     }
 
-    /// <summary>A credited CDR is not owed, and its correction would count a second time.
-    /// </summary>
-    internal static string Summary(IReadOnlyCollection<Cdr> cdrs)
+    /// <summary>Counts the CDRs and adds up what remains of them after credits.</summary>
+    internal static string Summary(
+        IReadOnlyCollection<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes)
     {
-        int credited = cdrs.Count(each => each.State == CdrState.Credited);
-        IEnumerable<string> sums = cdrs.Where(each => each.State != CdrState.Credited)
-            .GroupBy(each => each.Total.Currency)
-            .Select(each => $"{new Money(each.Sum(cdr => cdr.Total.Amount), each.Key)}");
+        Money[] owed =
+            [.. cdrs.Select(each => OwedFor(each, disputes.GetValueOrDefault(each.Session)))];
+        int credited = cdrs.Zip(owed).Count(each => each.First.Total != each.Second);
+        IEnumerable<string> sums = owed.GroupBy(each => each.Currency)
+            .Select(each => $"{new Money(each.Sum(money => money.Amount), each.Key)}");
         return string.Join(", ", [Display.Count(cdrs.Count, "CDR"), .. sums])
-            + (credited > 0 ? $" (the sum leaves out {credited} credited)" : "");
+            + (credited > 0 ? $" after {Display.Count(credited, "credit")}" : "");
     }
 
     internal static async Task WriteAsync(string file, string text, CancellationToken stop)
@@ -246,10 +256,15 @@ internal sealed record CdrFilter(
     Timestamp? From,
     Timestamp? Until)
 {
-    public bool Takes(Cdr cdr) =>
+    /// <summary>What remains of a CDR that was credited before netting is netted by its dispute.
+    /// </summary>
+    public bool Takes(Cdr cdr, Dispute? dispute = null) =>
         (Party is not { } party || cdr.Home == party || cdr.Owner == party)
         && (With is not { } with || cdr.Home == with || cdr.Owner == with)
-        && (Period is not { } period || cdr.SettledIn == period)
+        && (Period is not { } period || cdr.SettledIn == period || IsCharged(dispute, period))
         && (State is not { } state || cdr.State == state)
         && !(cdr.Period.Until < From) && !(cdr.Period.Until >= Until);
+
+    private static bool IsCharged(Dispute? dispute, int period) =>
+        dispute?.Parts().Any(each => each.Corrects is null && each.SettledIn == period) == true;
 }

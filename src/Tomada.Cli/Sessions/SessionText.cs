@@ -5,6 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
+using Tomada.Primitives;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Sessions;
@@ -45,7 +46,7 @@ internal static class SessionText
             .ToString();
     }
 
-    public static string Details(CpoSessionAnswer session)
+    public static string Details(CpoSessionAnswer session, Money? remainder)
     {
         StringBuilder text = new();
         bool isRunning = session.State == "charging";
@@ -61,6 +62,7 @@ internal static class SessionText
             session.ReportedWh == session.EnergyWh ? null : $"{Kwh(session.ReportedWh)} kWh");
         Field(text, "Claimed", session.ClaimedWh is { } claimed ? $"{Kwh(claimed)} kWh" : null);
         Field(text, "Cost", session.Cost?.ToString());
+        Field(text, "Credited", remainder is null ? null : $"{remainder} remains");
         Field(
             text, "Cap",
             session.Cost?.Amount > session.Cap?.Amount

@@ -50,12 +50,40 @@ public class CdrsTests
     }
 
     [Fact]
-    public void The_sum_leaves_out_credited_CDRs()
+    public void The_sum_leaves_out_a_CDR_that_was_credited_in_full()
     {
-        Assert.Equal("2 CDRs, 83.60 BRL", CdrsCommand.Summary([s_cdr, s_cdr]));
+        Dictionary<ChargeId, Dispute> none = [];
+        Assert.Equal("2 CDRs, 83.60 BRL", CdrsCommand.Summary([s_cdr, s_cdr], none));
         Assert.Equal(
-            "2 CDRs, 41.80 BRL (the sum leaves out 1 credited)",
-            CdrsCommand.Summary([s_cdr, s_cdr with { State = CdrState.Credited }]));
+            "2 CDRs, 41.80 BRL after 1 credit",
+            CdrsCommand.Summary([s_cdr, s_cdr with { State = CdrState.Credited }], none));
+    }
+
+    [Fact]
+    public void What_remains_of_a_lowered_CDR_is_shown_summed_and_listed_in_its_period()
+    {
+        Cdr lowered = s_cdr with { State = CdrState.Credited, SettledIn = null };
+        Dispute credit = new(
+            s_cdr.Session, s_home, s_owner, DisputeReason.OtherSide, Digest.Zero, s_cdr.Total,
+            new Money(2_500, Currency.Brl), DisputeState.Credited, s_cdr.IssuedAt, null, null, [],
+            s_cdr.IssuedAt, 3);
+        Dispute disputedAgain = credit with
+        {
+            State = DisputeState.AwaitsOwner,
+            Admitted = new Money(1_000, Currency.Brl),
+            Lowered = credit.Admitted,
+        };
+        CdrFilter all = new(null, null, null, null, null, null);
+
+        Assert.Equal("credited, 25.00 BRL remains", CdrsCommand.StateOf(lowered, credit).Text);
+        Assert.All([credit, disputedAgain], each => Assert.Equal(
+            "1 CDR, 25.00 BRL after 1 credit",
+            CdrsCommand.Summary(
+                [lowered], new Dictionary<ChargeId, Dispute> { [s_cdr.Session] = each })));
+        Assert.True((all with { Period = 3 }).Takes(lowered, credit));
+        Assert.False((all with { Period = 4 }).Takes(lowered, credit));
+        Assert.False(
+            (all with { Period = 4 }).Takes(s_cdr, credit with { Corrects = 3, SettledIn = 4 }));
     }
 
     [Fact]
