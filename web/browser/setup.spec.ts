@@ -377,8 +377,8 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
   await expect(attention).toContainText('1 imported charge point has no charging station yet');
   await expect(attention).not.toContainText('Out of service');
   await open(page, '#/settings/health');
-  await expect(page.getByRole('region', { name: 'All checks' }))
-    .toContainText(/Recent backup\s*None yet.*Continuous backup\s*Not set up/);
+  await expect(page.getByRole('region', { name: 'All checks' })).toContainText(
+    /Recent backup\s*None yet\s*Full copy of the log\s*Passed\s*Continuous backup\s*Not set up/);
   const wide = page.viewportSize()!;
   await page.setViewportSize({ width: 360, height: 740 });
   await expect(page.getByRole('link', { name: /^Settings/ })).toBeInViewport();
