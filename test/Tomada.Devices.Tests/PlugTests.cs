@@ -30,6 +30,25 @@ public class PlugTests
     }
 
     [Fact]
+    public async Task A_car_whose_clock_is_ahead_tries_again_until_the_station_admits_it()
+    {
+        await using SocketWorld world = new(Dear, factor: 1);
+        Task<Timestamp> charging = world.Charge(ahead: TimeSpan.FromMilliseconds(1));
+        world.Advance(TimeSpan.FromMinutes(30) - TimeSpan.FromMilliseconds(1));
+        await world.EventAsync<StationEvent.PlugRefused>();
+
+        Task started = world.StartedAsync();
+        await Eventually.UntilAsync(() =>
+        {
+            world.Advance(ClientLimits.CableRetry);
+            return started.IsCompleted || charging.IsCompleted;
+        });
+        world.Advance(TimeSpan.FromHours(1));
+        await charging;
+        Assert.Equal(SessionEndReason.WindowEnded, (await world.LastAsync()).Reason);
+    }
+
+    [Fact]
     public async Task A_car_that_stays_after_its_window_parks_until_the_plug_is_out()
     {
         await using SocketWorld world = new(Dear);

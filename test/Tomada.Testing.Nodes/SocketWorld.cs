@@ -91,11 +91,14 @@ internal sealed class SocketWorld : IAsyncDisposable
     /// <param name="habits">What the driver does; default: leaves when it is done.</param>
     /// <param name="ready">When the car could plug in; default: before its window.</param>
     /// <param name="walksIn">Whether it has no reservation to show.</param>
+    /// <param name="ahead">How far the car's clock is ahead of the station's.</param>
     public Task<Timestamp> Charge(
-        PlugHabits? habits = null, Timestamp? ready = null, bool walksIn = false)
+        PlugHabits? habits = null, Timestamp? ready = null, bool walksIn = false,
+        TimeSpan ahead = default)
     {
-        PlugIn plug = new(
-            "car", Battery(300), _link.Clock, _folder, new Limits(_limits), habits);
+        LedgerClock clock = new(_wall);
+        clock.Set(s_noon.Plus(ahead), s_noon, _factor);
+        PlugIn plug = new("car", Battery(300), clock, _folder, new Limits(_limits), habits);
         ReservedLegBody leg =
             new(
                 Leg, s_evse,

@@ -99,4 +99,7 @@ public sealed class DriveFailedException : Exception
         : base(why)
     {
     }
+
+    /// <summary>Whether the reservation had not begun by the station's clock.</summary>
+    internal bool IsEarly { get; init; }
 }

@@ -67,6 +67,11 @@ internal sealed class PlugIn(
             {
                 return await PlugAsync(leg, powerType, plugged, ct).ConfigureAwait(false);
             }
+            catch (DriveFailedException failed) when (failed.IsEarly && clock.Now < giveUpAt)
+            {
+                // The car can learn of a change of the ledger clock before the station does.
+                await Task.Delay(ClientLimits.CableRetry, clock.Wall, ct).ConfigureAwait(false);
+            }
             catch (DriveFailedException)
             {
                 // The CPO moves a leg only after the trouble has lasted for a while.
@@ -132,7 +137,10 @@ internal sealed class PlugIn(
         if (answer is not { Kind: CableKind.Started, MaxPowerW: { } powerW, AtMs: { } startMs })
         {
             throw new DriveFailedException(
-                $"Cannot charge at {leg.Evse}: {answer?.Why ?? "the station did not respond"}.");
+                $"Cannot charge at {leg.Evse}: {answer?.Why ?? "the station did not respond"}.")
+            {
+                IsEarly = leg.Secret is not [] && answer?.AtMs < leg.Window.From.UnixMs,
+            };
         }
 
         Timestamp start = new(startMs);

@@ -126,7 +126,7 @@ internal sealed class ChargingTurn(
             await Task.WhenAny(read, WindowEndAsync(ct), ordered).ConfigureAwait(false);
             ct.ThrowIfCancellationRequested();
             PowerOrder? off = await ObeyAsync(ct).ConfigureAwait(false);
-            if (off is null && !read.IsCompleted && WindowEndAsync(ct).IsCompleted)
+            if (off is null && !read.IsCompleted && WindowEndAsync(ct).IsCompletedSuccessfully)
             {
                 off = new(Until, null, "the reservation has ended", SessionEndReason.WindowEnded);
             }

@@ -13,6 +13,7 @@ internal sealed class PlugHandler(SocketParts parts, StationSocket socket)
     private volatile ChargingTurn? _reserved;
     private volatile AdHocSession? _adHoc;
     private volatile bool _isGateway;
+    private Timestamp _pluggedAt;
     private Timestamp _freeFrom = parts.Journal.FreeFrom(parts.Evse.Id);
 
     /// <summary>The reserved session that is running, if any.</summary>
@@ -51,6 +52,7 @@ internal sealed class PlugHandler(SocketParts parts, StationSocket socket)
         {
             CableLine? line = await plug.ReadAsync(ct).ConfigureAwait(false);
             _isGateway = line?.Transaction is not null;
+            _pluggedAt = Clock.Now;
             if (line is not { Kind: CableKind.Plug })
             {
                 await RefuseAsync(plug, "kind: the first line must be Plug", ct)
@@ -278,6 +280,7 @@ internal sealed class PlugHandler(SocketParts parts, StationSocket socket)
     private Task RefuseAsync(IPlug plug, string why, CancellationToken ct)
     {
         parts.Progress.Report(new StationEvent.PlugRefused(parts.Name, parts.Evse.Id, why));
-        return plug.SendAsync(new CableLine(CableKind.Refused, Why: why), ct);
+        return plug.SendAsync(
+            new CableLine(CableKind.Refused, AtMs: _pluggedAt.UnixMs, Why: why), ct);
     }
 }

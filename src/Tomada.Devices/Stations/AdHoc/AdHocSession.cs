@@ -109,13 +109,14 @@ internal sealed class AdHocSession(
                 read = plug.ReadAsync(ct);
             }
 
-            if (save.IsCompleted)
+            // A timer that was cancelled in the meantime is complete too, but is not due.
+            if (save.IsCompletedSuccessfully)
             {
                 Save();
                 (save, _savedAt) = (never, Clock.WallNow);
             }
 
-            if (!_isOff && (stopped.IsCompleted || due.IsCompleted))
+            if (!_isOff && (stopped.IsCompleted || due.IsCompletedSuccessfully))
             {
                 await SwitchOffAsync(isDue: !stopped.IsCompleted, ct).ConfigureAwait(false);
             }
