@@ -89,8 +89,13 @@ internal sealed class ChargerPlug : IPlug
         if (transaction.ParkedUntil is { } until)
         {
             Draw(last, isParked: true);
-            if ((until - end.At) * _parts.Clock.Factor > MeterLimits.SameMoment)
+            if ((until - (end.ArrivedAt ?? end.At)) * _parts.Clock.Factor > MeterLimits.SameMoment)
             {
+                if (end.ArrivedAt is { } arrived)
+                {
+                    Draw(new(arrived, end.FlowedWh, TimeUse.Unbilled), isParked: true);
+                }
+
                 last = new(until, end.FlowedWh, TimeUse.Parking);
                 Draw(last, isParked: true);
             }

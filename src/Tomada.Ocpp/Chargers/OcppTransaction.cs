@@ -26,6 +26,12 @@ internal sealed record TransactionEnd(DateTimeOffset At, long FlowedWh, bool IsF
     /// <summary>The use of the time since the last reading.</summary>
     public TimeUse? Time { get; init; }
 
+    /// <summary>
+    /// When the stop arrived, if it is dated earlier. It was delayed or the station's clock is
+    /// slow, so the time in between may be charging that is already counted.
+    /// </summary>
+    public DateTimeOffset? ArrivedAt { get; init; }
+
     public EnergyDoubt? Doubt { get; init; }
 
     public ImmutableArray<SignedValue>? SignedValues { get; init; }

@@ -275,6 +275,8 @@ internal sealed class TransactionHandler
             && !stop.IsOffline && clock.LiveAt == at;
         counted = isLive ? counted with { IsLate = false } : counted;
         bool mayBeParked = MayBeParked(counted, stop, end);
+        DateTimeOffset now = _parts.Wall.GetUtcNow();
+        end = TransactionClock.IsSame(now - end.At) ? end : end with { ArrivedAt = now };
         _flow.Stop(counted, end, mayBeParked);
         _watch.LookAtParking();
         if (mayBeParked && _store[counted.Number] is { MayBeParked: true, ParkedUntil: null })

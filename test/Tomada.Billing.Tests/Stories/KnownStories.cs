@@ -111,6 +111,20 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Parking => new()
     {
+        ["the error of a slow clock is not parking after the stop"] = Tell(
+            Protocol.Ocpp201,
+            Create([new(Use.Charging, 60, 715)], ClockJumps) with
+            {
+                Gap = 200,
+                ClockJump = -90,
+                Times = new() { [ClockJumps] = 55 },
+            },
+            Create([new(Use.Withheld, 200), new(Use.Charging, 230, 1_976)], RegainsLink, ClockWrong)
+                with
+            {
+                Seed = 3012284421963835003,
+                ClockError = -40,
+            }),
         ["a car does not pay parking for power that is withheld during an outage"] = Tell(
             Protocol.Ocpp16,
             Create([s_charging, s_declining, new(Use.Withheld, 240)], LosesLink) with
