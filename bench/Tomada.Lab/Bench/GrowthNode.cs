@@ -116,6 +116,20 @@ internal sealed class GrowthNode : IDisposable
     /// <summary>Keeps the newest state beside the chain, as a node does now and then.</summary>
     public void Finish()
     {
+        WriteSnapshot();
+        Close();
+    }
+
+    /// <summary>Closes the files, so that a node can open them.</summary>
+    public void Close()
+    {
+        Sync();
+        _store!.Dispose();
+        _store = null;
+    }
+
+    public void WriteSnapshot()
+    {
         if (KeepsStates)
         {
             _store!.States.Stand(_standing!.State);
@@ -132,8 +146,6 @@ internal sealed class GrowthNode : IDisposable
         _store!.Snapshots.WriteHead(new SnapshotHead(
             height, _standing.State.Tip, parts, StatePart.RowsOf(_standing.State),
             _standing.Term, _standing.Deciders));
-        _store.Dispose();
-        _store = null;
     }
 
     /// <summary>Starts the node and asks it; what was measured, in ms and MB.</summary>

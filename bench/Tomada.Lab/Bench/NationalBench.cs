@@ -30,15 +30,17 @@ internal static class NationalBench
         Dictionary<string, double> results = Build(node, evses, sessions, stop);
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
 
-        // The first start also builds the Merkle log, which a running node already has.
-        await (await node.StartAsync(stop)).DisposeAsync();
-        await using (RunningNode killed = await StartAsync(node, "a stop", results, stop))
+        // This start also builds the Merkle log, which a running node already has.
+        await using (RunningNode replayed = await StartAsync(node, "a crash", results, stop))
         {
-            await MeasureAsync(node, killed, results, stop);
-            await killed.Process.KillAsync();
+            await MeasureAsync(node, replayed, results, stop);
+            await replayed.Process.KillAsync();
         }
 
-        await (await StartAsync(node, "a crash", results, stop)).DisposeAsync();
+        node.Finish();
+        await using RunningNode stopped = await StartAsync(node, "a stop", results, stop);
+        await Task.Delay(s_rest, stop);
+        results["resident memory after a stop, MB"] = ProcessUse.ResidentMb(stopped.Process.Id);
         SizeBench.Print([results]);
     }
 
@@ -77,11 +79,19 @@ internal static class NationalBench
         world.ChargeByCard(
             Math.Min(evses / 4, ArchiveLimits.UnacceptedMax), SizeWorld.SessionMinutes,
             accepts: false);
-        node.Finish();
+        node.KeepsStates = true;
+        node.WriteSnapshot();
+        long snapshotSize = world.State.Size;
+
+        // The node executes these at full speed, which shows its memory under load.
+        Console.WriteLine($"Charging {sessions} more sessions after the snapshot");
+        world.ChargeByCard(sessions, SizeWorld.SessionMinutes);
+        node.Close();
         return new()
         {
             ["state records"] = StatePart.RowsOf(world.State),
             ["snapshot, MB"] = node.BytesOf("snapshots.db") / Mb,
+            ["log entries after the snapshot"] = world.State.Size - snapshotSize,
             ["disk for each session, bytes"] = disk / (double)sessions,
         };
     }
@@ -120,7 +130,7 @@ internal static class NationalBench
         (byte[] file, double cpu) = await GetAsync("/control/v1/statements/1/file?format=csv");
         results["statement lines"] = file.Count(each => each == '\n') - 1;
         results["statement lines in a CPU second"] = results["statement lines"] / (cpu + 0.001);
-        results["resident memory, MB"] = ProcessUse.ResidentMb(id);
+        results["resident memory after them, MB"] = ProcessUse.ResidentMb(id);
         results["peak memory, MB"] = ProcessUse.PeakMb(id);
 
         async Task<(byte[] Body, double CpuSeconds)> GetAsync(string path)

@@ -11,7 +11,9 @@ namespace Tomada.Lab.Bench;
 /// <param name="Others">The EVSEs of the second company's backend, when memory is measured.</param>
 /// <param name="Samples">The measured statuses, starts and CDRs.</param>
 /// <param name="Window">The length of the status load, or the pause before memory is read.</param>
-internal sealed record OcpiBenchOptions(int Evses, int Others, int Samples, TimeSpan Window);
+/// <param name="Cdrs">The CDRs after which memory is compared, or 0.</param>
+internal sealed record OcpiBenchOptions(
+    int Evses, int Others, int Samples, TimeSpan Window, int Cdrs);
 
 /// <summary><c>tomada bench ocpi</c>: three node processes, two of which have a backend.</summary>
 internal static class OcpiBench
@@ -32,18 +34,21 @@ internal static class OcpiBench
         Option<bool> memory = new("--memory") { Description = "Measure memory instead of speed." };
         Option<int> others = BenchCommand.Number(
             "--others", 100_000, Least, EvsesMax, "EVSEs of another company, with --memory");
+        Option<int> cdrs = BenchCommand.Number(
+            "--cdrs", 0, 0, 1_000_000,
+            "Instead compare memory after a restart with this many CDRs and with a tenth");
         Option<FileInfo?> json = BenchCommand.Json();
         Option<bool> keep =
             new("--keep") { Description = "Keep the data and logs, and print their path." };
         Command command = new("ocpi", "Measure roaming between two OCPI backends.")
         {
-            evses, samples, seconds, memory, others, json, keep,
+            evses, samples, seconds, memory, others, cdrs, json, keep,
         };
         command.SetAction((parsed, stop) =>
         {
             OcpiBenchOptions options = new(
                 parsed.GetValue(evses), parsed.GetValue(others), parsed.GetValue(samples),
-                TimeSpan.FromSeconds(parsed.GetValue(seconds)));
+                TimeSpan.FromSeconds(parsed.GetValue(seconds)), parsed.GetValue(cdrs));
             return Task.Run(
                 () => BenchRun.InFolderAsync(
                     parsed.GetValue(keep),
@@ -64,12 +69,15 @@ internal static class OcpiBench
             system.Companies[0], isMemory ? BackendRoles.Both : BackendRoles.Cpo, options.Evses, 0);
         await using SimulatedBackend second = await OcpiBenchNetwork.StartBackendAsync(
             system.Companies[1], isMemory ? BackendRoles.Cpo : BackendRoles.Emsp,
-            isMemory ? options.Others : 0, OcpiSpeed.LanesMax);
+            isMemory ? options.Others : 0, options.Cdrs > 0 ? options.Evses : OcpiSpeed.LanesMax);
         await BenchRun.StartAsync(system, stop);
         OcpiBenchNetwork network = new(system, first, second);
-        List<Criterion> criteria = await (isMemory
-            ? new OcpiMemory(network, options).RunAsync(stop)
-            : new OcpiSpeed(network, options).RunAsync(stop));
+        List<Criterion> criteria = await ((isMemory, options.Cdrs) switch
+        {
+            (true, _) => new OcpiMemory(network, options).RunAsync(stop),
+            (_, > 0) => new OcpiGrowth(network, options).RunAsync(stop),
+            _ => new OcpiSpeed(network, options).RunAsync(stop),
+        });
         string[] violations = [.. first.Violations, .. second.Violations];
         Array.ForEach([.. violations.Take(5)], BenchRun.Say);
         return

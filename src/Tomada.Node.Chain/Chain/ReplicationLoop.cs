@@ -174,7 +174,7 @@ public sealed partial class ReplicationLoop
         Channel<OwnInput> inputs = Channel.CreateBounded<OwnInput>(
             new BoundedChannelOptions(InputsMax) { SingleReader = true });
         SnapshotKeeper snapshots = new(store, logger, snapshotEntriesMin);
-        if ((warm ?? snapshots.Newest(genesis)) is { } standing)
+        if ((warm ?? snapshots.LoadAtStart(genesis)) is { } standing)
         {
             replicator.Resume(standing);
         }

@@ -49,6 +49,22 @@ internal sealed partial class SnapshotKeeper(
     }
 
     /// <summary>
+    /// Like <see cref="Newest"/>, for a process that serves nobody yet and so can pause. Loading a
+    /// large state leaves a third as much garbage, which a background collection never returns.
+    /// </summary>
+    public StartPoint? LoadAtStart(Genesis genesis)
+    {
+        StartPoint? standing = Newest(genesis);
+        if (_rows >= NodeLimits.CompactedRecordsMin)
+        {
+            GC.Collect(
+                GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        }
+
+        return standing;
+    }
+
+    /// <summary>
     /// Starts a snapshot if enough has changed since the last one. Returns immediately.
     /// </summary>
     /// <param name="standing">The loop's position; null before block 1.</param>

@@ -46,7 +46,7 @@ internal sealed class FollowedChain
             genesis);
         store.Chain.WriteGovernance(Governance.Of(_replicator.State.Members));
         _snapshots = new SnapshotKeeper(store, logger, snapshotEntriesMin);
-        if (_snapshots.Newest(genesis) is { } snapshot)
+        if (_snapshots.LoadAtStart(genesis) is { } snapshot)
         {
             _replicator.Resume(snapshot);
         }

@@ -84,6 +84,10 @@ public static class NodeLimits
     /// </summary>
     public const long StopSnapshotEntriesMin = 5_000;
 
+    /// <summary>Records in a snapshot from which a start compacts the memory after loading it.
+    /// </summary>
+    public const long CompactedRecordsMin = 100_000;
+
     /// <summary>How long a stop waits for its snapshot before it abandons it.</summary>
     public static readonly TimeSpan StopSnapshotTimeout = TimeSpan.FromSeconds(20);
 
