@@ -45,6 +45,20 @@ public class BilledTimeTests
         Assert.NotNull(session.Report.TimeDoubt);
     }
 
+    [Theory]
+    [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
+    public async Task The_energy_of_a_stop_with_the_time_of_its_start_is_in_doubt(string version)
+    {
+        await using GatewayWorld world = await GatewayWorld.StartAsync(isFree: true, factor: 1);
+        await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, version);
+        string frozen = QuirkCharger.At(TimeSpan.FromHours(2));
+        Told told = new("ANYBODY", 100_000, frozen);
+        await charger.StartAsync(told);
+        await charger.StopAsync(told, 111_000, frozen);
+
+        Assert.NotNull(Assert.Single(await world.AdHocAsync(1)).Report.Doubt);
+    }
+
     [Fact]
     public async Task A_transaction_of_1970_that_is_sent_again_after_a_tap_counts_once()
     {

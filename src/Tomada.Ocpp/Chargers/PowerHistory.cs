@@ -77,6 +77,10 @@ internal sealed record PowerHistory(ImmutableArray<OfferChange> Changes)
     public PowerHistory Shifted(TimeSpan by) =>
         new([.. Changes.Select(each => each with { At = each.At + by })]);
 
+    public PowerHistory WithoutStatusesAt(IReadOnlySet<DateTimeOffset> times) =>
+        new(Changes.RemoveAll(each => times.Contains(each.At)
+            && each.Source is OfferSource.Connector or OfferSource.Station));
+
     /// <summary>Drops the changes that no longer apply at a time.</summary>
     public PowerHistory From(DateTimeOffset at) => new([.. Changes.Where((each, i) =>
         !Changes.Skip(i + 1).Any(next => next.Source == each.Source && next.At <= at))]);

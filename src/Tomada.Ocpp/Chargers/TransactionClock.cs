@@ -85,7 +85,8 @@ internal sealed record TransactionClock(
 
         if (isPaced && lag > TimeSpan.Zero)
         {
-            return mayShift
+            // If earlier messages would move into the future, the clock was set back after them.
+            return mayShift && LastAt + lag <= now + OcppLimits.ClockSlack
                 ? new(Start(now, said, now) with { HasJumped = HasJumped }, now) { Shift = lag }
                 : Live(said, now, lag) with
                 {

@@ -25,6 +25,11 @@ internal sealed class TransactionTime(
             new(said, now, isQueued ? now.AddTicks(1) : parts.Contact.ConnectedAt, energyTime),
             mayShift: before is { IsLate: true, IsOpen: true, Secret: null });
         OcppTransaction after = before.Shifted(step.Shift) with { Clock = step.Clock };
+        if (step.Shift > TimeSpan.Zero)
+        {
+            after = WithoutEarlierStatuses(after, old, step.Shift);
+        }
+
         if (step.IsUncertain)
         {
             after = after with { UncertainUntil = step.At };
@@ -126,6 +131,30 @@ internal sealed class TransactionTime(
         return isOwn && open.StartedAt - at < OcppLimits.LiveFor
             ? open.With(at, OfferSource.Connector, offer)
             : open;
+    }
+
+    /// <summary>
+    /// No status happens after it arrives. If a later start has moved one there, the clock was set
+    /// back in between, and the status belongs to an earlier session.
+    /// </summary>
+    private OcppTransaction WithoutEarlierStatuses(
+        OcppTransaction shifted, TransactionClock old, TimeSpan shift)
+    {
+        HashSet<DateTimeOffset> moved =
+        [
+            .. from each in connectors.Recent
+               let at = old.TimeOf(each.Report.At, each.HeardAt) + shift
+               where at > each.HeardAt + OcppLimits.ClockSlack
+               select at,
+        ];
+        if (moved.Count == 0 || shifted.Power is not { } power)
+        {
+            return shifted;
+        }
+
+        // A status of this session was not recorded if it repeated one of those.
+        return WithStatuses(
+            shifted with { Power = power.WithoutStatusesAt(moved) }, DateTimeOffset.MinValue);
     }
 
     /// <summary>No status comes from the future, so a new one can move a guessed start back.

@@ -195,6 +195,15 @@ internal sealed record TransactionMeter(
                 Claim(run.TotalWh() + point.Wh - (point.Wh > run.Last.Wh ? run.Last.Wh : 0)));
         }
 
+        // With a clock that stands still, the final reading looks like a better start reading.
+        if (until <= StartedAt && stop?.Wh - Origin?.First.Wh - energyWh is { } restWh
+            && restWh > MeterLimits.RoundingWh)
+        {
+            return new EnergyDoubt(
+                "The meter rose, but the start and the stop have the same timestamp.",
+                Claim(energyWh + restWh));
+        }
+
         if (energyWh - run.TotalWh() > MeterLimits.RoundingWh)
         {
             return new EnergyDoubt(

@@ -75,6 +75,15 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Queues => new()
     {
+        ["a clock that is set back does not move a queued start into the future"] = Tell(
+            Protocol.Ocpp201,
+            Create(
+                [s_declining, new(Use.Withheld, 130), new(Use.Charging, 230, 1_628)],
+                RegainsLink, ClockJumps) with
+            {
+                Seed = 7901345913781903234,
+                ClockJump = -600,
+            }),
         ["a queued start that is dated to the present keeps its length"] =
             Tell(Protocol.Ocpp201, QueuedAhead),
         ["queued readings from the future do not replace the start reading"] =
@@ -111,6 +120,18 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Parking => new()
     {
+        ["a clock that is set back does not repeat the parking of an earlier session"] = Tell(
+            Protocol.Ocpp16,
+            Create([]) with { Visits = [new(2, 1, 0, [new(Use.Charging, 100, 436)], 50)] },
+            Create([new(Use.Charging, 170, 1_637)], PowerCut) with { Seed = 5342320368775236270 },
+            Create([], CachedCard, ClockJumps) with
+            {
+                Seed = 7864054542752864728,
+                Visits = [new(2, 1, 80, [new(Use.Withheld, 160), new(Use.Charging, 40, 324)], 0)],
+                Gap = 200,
+                ClockJump = -600,
+                Times = new() { [ClockJumps] = 75 },
+            }),
         ["the error of a slow clock is not parking after the stop"] = Tell(
             Protocol.Ocpp201,
             Create([new(Use.Charging, 60, 715)], ClockJumps) with
