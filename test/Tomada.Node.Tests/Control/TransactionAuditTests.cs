@@ -76,8 +76,10 @@ public sealed class TransactionAuditTests
         using ControlClient control = ControlClient.Open(node.Data);
 
         Task<SubmitAnswer> waiting = control.SubmitAsync(s_rejected, Stop);
-        string[] running = await Eventually.UntilAsync(
-            () => ReadAsync(node), all => all.Length > 0, "the entry");
+
+        // A standby and shipped events copy this table, also if nobody reads the log.
+        await Eventually.UntilAsync(() => Execute(node, "UPDATE audit_log SET time = time") > 0);
+        string[] running = await ReadAsync(node);
         await other.StartAsync(Stop);
 
         string subject = $"ClosePeriod {(await waiting).Id}";
@@ -88,11 +90,11 @@ public sealed class TransactionAuditTests
     private static string[] NotesOf(InProcessNode node) =>
         node.Services.GetRequiredService<NodeStore>().VoteLog.Notes.List();
 
-    private static void Execute(InProcessNode node, string sql)
+    private static int Execute(InProcessNode node, string sql)
     {
         using SqliteConnection db = SqliteFiles.Connect(
             Path.Combine(node.Data, StaffDatabase.FileName), SqliteOpenMode.ReadWrite);
-        db.Execute(sql);
+        return db.Execute(sql);
     }
 
     private static async Task<string[]> ReadAsync(InProcessNode node)

@@ -143,6 +143,20 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         }
     }
 
+    /// <summary>Only staff.db reaches a standby, so an entry must not stay a note for long.
+    /// </summary>
+    private async Task StoreIfSlowAsync(Task request)
+    {
+        await request.WaitAsync(StaffLimits.AuditNoteAgeMax, wall)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!request.IsCompleted)
+        {
+            await TryWriteAsync(_transactions!.StoreRunningAsync());
+        }
+
+        await request;
+    }
+
     private async Task EraseAsync(string subject)
     {
         await database.WriteAsync(connection => connection.Execute(
@@ -159,6 +173,10 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
         private Task? _finished;
 
         public string? Subject { get; private set; }
+
+        /// <summary>Waits for the request.</summary>
+        public Task FollowAsync(Task request) =>
+            draft is null ? request : log.StoreIfSlowAsync(request);
 
         /// <summary>Stores the subject now, in case the process ends during the request.</summary>
         /// <param name="subject">The object of the change.</param>

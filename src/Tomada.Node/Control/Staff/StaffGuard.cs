@@ -158,7 +158,7 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         try
         {
             RequireRole(context, route.Roles);
-            await next(context);
+            await entry.FollowAsync(next(context));
             status = context.Response.StatusCode;
         }
         catch (ControlProblemException problem)

@@ -71,6 +71,9 @@ public static class StaffLimits
     /// <summary>Such copies. At the limit, each further entry is synced by itself.</summary>
     public const int AuditNotesMax = 4_096;
 
+    /// <summary>How long a request runs before its entry is written to staff.db too.</summary>
+    public static readonly TimeSpan AuditNoteAgeMax = TimeSpan.FromMilliseconds(250);
+
     /// <summary>Entries in one page of the audit log.</summary>
     public const int AuditPageMax = 200;
 

@@ -60,7 +60,7 @@ internal sealed class TransactionEntries(AuditLog log, StaffDatabase database, R
         }
     }
 
-    /// <summary>Stores the entries of running requests, so that a reader sees them.</summary>
+    /// <summary>Stores the entries of running requests, for a reader or a standby.</summary>
     /// <exception cref="ControlProblemException">staff.db cannot be written.</exception>
     public Task StoreRunningAsync()
     {
@@ -68,6 +68,7 @@ internal sealed class TransactionEntries(AuditLog log, StaffDatabase database, R
         lock (_gate)
         {
             running = [.. _running];
+            _running.Clear();
         }
 
         return running.Length == 0
