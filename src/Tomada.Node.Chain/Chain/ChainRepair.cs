@@ -46,19 +46,26 @@ internal sealed partial class ChainRepair(
         TimeSpan startAfter = default)
     {
         bool mayHaveGaps = true;
+        MissingBlocks? gap = null;
         return new("block repair", async stop =>
         {
             foreach (long damaged in store.Chain.SetDamagedAside())
             {
                 ChainStart.LogDamaged(logger, damaged);
-                mayHaveGaps = true;
+                (mayHaveGaps, gap) = (true, null);
             }
 
-            IReadOnlyList<MissingBlocks> gaps = mayHaveGaps ? store.Chain.FindGaps() : [];
-            mayHaveGaps = gaps.Count > 0;
-            return mayHaveGaps && await fill(gaps[0], stop)
-                ? Due.Now
-                : Due.In(NodeLimits.RepairPeriod);
+            // The search reads every height, so it is not repeated while a gap shrinks.
+            gap ??= mayHaveGaps && store.Chain.FindGaps() is [var first, ..] ? first : null;
+            mayHaveGaps = gap is not null;
+            if (gap is { } missing && await fill(missing, stop))
+            {
+                gap = store.Chain.Narrow(missing);
+                return Due.Now;
+            }
+
+            gap = null;
+            return Due.In(NodeLimits.RepairPeriod);
         })
         { StartAfter = startAfter };
     }

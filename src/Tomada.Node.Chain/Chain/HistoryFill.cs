@@ -139,15 +139,23 @@ internal sealed partial class HistoryFill(
         return true;
     }
 
-    /// <summary>Replays the chain from genesis through every gap.</summary>
+    /// <summary>Replays every gap, from the newest snapshot before it or from genesis.</summary>
     private async Task ExecuteAsync(LedgerState newest, CancellationToken stop)
     {
         LedgerState beginning = LedgerState.FromGenesis(newest.Genesis);
         LedgerState state = beginning;
+        SnapshotKeeper snapshots = new(store, logger);
+        long searched = 0;
         while (Hole(HistoryPart.Retired, newest) is { } hole)
         {
             // The file may have been damaged and replaced in the meantime.
             state = state.Height < hole.From ? state : beginning;
+            if (hole.From != searched)
+            {
+                state = snapshots.LoadBetween(newest.Genesis, state.Height, hole.From) ?? state;
+                searched = hole.From;
+            }
+
             _began = wall.GetTimestamp();
             long from = state.Height;
             List<RetiredRows> retired = [];

@@ -61,8 +61,8 @@ internal sealed partial class OldBlocks(
         }
 
         _snapshot = heads[0].Height;
-        if (first > store.Chain.KeptHeight && heads.All(IsWhole) && HasHistory(first - 1)
-            && Before(first) is { } from)
+        if (first > store.Chain.KeptHeight && heads.All(IsWhole)
+            && HasHistory(first - 1, _snapshot) && Before(first) is { } from)
         {
             store.Snapshots.Sync();
             store.Chain.Keep(from);
@@ -123,7 +123,7 @@ internal sealed partial class OldBlocks(
     /// <summary>
     /// Returns whether the history index no longer needs the old blocks to be replayed.
     /// </summary>
-    private bool HasHistory(long height)
+    private bool HasHistory(long height, long newest)
     {
         store.History.Sync();
 
@@ -134,7 +134,8 @@ internal sealed partial class OldBlocks(
 
             // The charge table is filled from records and the archive from peers, not from blocks.
             .Where(part => part < HistoryPart.Charges)
-            .All(part => store.History.Hole(part, height, kept) is null);
+            .All(part => store.History.Hole(
+                part, part == HistoryPart.Retired ? newest : height, kept) is null);
     }
 
     /// <summary>Returns the data to retain about the pruned blocks.</summary>

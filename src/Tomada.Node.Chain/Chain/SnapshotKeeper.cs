@@ -3,6 +3,7 @@ using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Replication;
 
 namespace Tomada.Node.Chain;
@@ -47,6 +48,13 @@ internal sealed partial class SnapshotKeeper(
 
         return null;
     }
+
+    /// <summary>Loads the newest intact state between two heights; null if there is none.</summary>
+    public LedgerState? LoadBetween(Genesis genesis, long above, long below) => _snapshots
+        .ReadHeads()
+        .Where(head => head.Height > above && head.Height < below)
+        .Select(head => TryLoad(genesis, head, out StartPoint? found, out _) ? found.State : null)
+        .FirstOrDefault(state => state is not null);
 
     /// <summary>
     /// Starts a snapshot if enough has changed since the last one. Returns immediately.
@@ -129,8 +137,9 @@ internal sealed partial class SnapshotKeeper(
             store.States.Sync();
             store.History.Sync();
             long rows = StatePart.RowsOf(standing.State);
-            if (_snapshots.WriteHead(new SnapshotHead(
-                height, standing.State.Tip, parts, rows, standing.Term, standing.Deciders)))
+            SnapshotHead head =
+                new(height, standing.State.Tip, parts, rows, standing.Term, standing.Deciders);
+            if (_snapshots.WriteHead(head, keepBelow: FindReplayedGap(height)))
             {
                 _writtenSize = standing.State.Size;
                 LogWritten(logger, height, rows, parts);
@@ -151,6 +160,10 @@ internal sealed partial class SnapshotKeeper(
             LogFailed(logger, height, failed.Message);
         }
     }
+
+    /// <summary>Returns the first block that the history must replay; 0 if there is none.</summary>
+    private long FindReplayedGap(long upTo) =>
+        store.Chain.KeptHeight == 1 ? store.History.Hole(HistoryPart.Retired, upTo)?.From ?? 0 : 0;
 
     private bool TryLoad(
         Genesis genesis,

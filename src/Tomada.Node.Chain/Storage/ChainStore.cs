@@ -165,6 +165,14 @@ public sealed class ChainStore
         return gaps;
     }
 
+    /// <summary>Returns the rest of a gap that is filled from below; null if it is closed.
+    /// </summary>
+    internal MissingBlocks? Narrow(MissingBlocks gap) => _file.Read(db => db.Number(
+        "SELECT ifnull((SELECT max(height) FROM blocks WHERE height <= ?1), 0)", gap.To))
+        is var top && top < gap.To
+            ? new MissingBlocks(Math.Max(gap.From, top + 1), gap.To)
+            : null;
+
     /// <summary>A block turned out wrong though its checksum fits: it is set aside too.</summary>
     public void Suspect(long height)
     {

@@ -69,8 +69,10 @@ public sealed class SnapshotStore : IDisposable
     /// <summary>
     /// Completes a snapshot; all but the newest <see cref="NodeLimits.SnapshotsKept"/> go.
     /// </summary>
+    /// <param name="head">Describes the snapshot.</param>
+    /// <param name="keepBelow">The newest snapshot below this height stays too.</param>
     /// <returns>False when parts are gone since they were written, with a damaged file.</returns>
-    public bool WriteHead(SnapshotHead head)
+    public bool WriteHead(SnapshotHead head, long keepBelow = 0)
     {
         byte[] bytes = SnapshotHead.Codec.Encode(head);
         return _file.Use(connection =>
@@ -82,8 +84,9 @@ public sealed class SnapshotStore : IDisposable
                 head.Height, bytes, RowHash.Of(Heads, HeadKey(head.Height), bytes), head.Parts) > 0;
             connection.Execute(
                 "DELETE FROM heads WHERE height NOT IN "
-                + "(SELECT height FROM heads ORDER BY height DESC LIMIT ?1)",
-                NodeLimits.SnapshotsKept);
+                + "(SELECT height FROM heads ORDER BY height DESC LIMIT ?1) "
+                + "AND height IS NOT (SELECT max(height) FROM heads WHERE height < ?2)",
+                NodeLimits.SnapshotsKept, keepBelow);
             connection.Execute(
                 "DELETE FROM parts WHERE height NOT IN (SELECT height FROM heads)");
             return isWhole;
