@@ -15,8 +15,9 @@ internal static class BackupCommand
 
         The file holds everything that the other members cannot supply: keys, settings, device
         credentials, reservation codes, cards, sessions and the charging stations' journals. It also
-        holds the blocks. Anyone who can read it can act as your company, so encrypt it with
-        --passphrase-file and store it on another machine.
+        holds the blocks, except the old ones of a large chain that another member keeps. Anyone who
+        can read it can act as your company, so encrypt it with --passphrase-file and store it on
+        another machine.
 
         Example: tomada backup --data aratu --out aratu.backup --passphrase-file passphrase.txt
         """;
@@ -48,9 +49,14 @@ internal static class BackupCommand
             Description = "A folder with room for an unencrypted, temporary copy of the databases. "
                 + "Default: the data directory.",
         };
+        Option<bool> all = new("--all-blocks")
+        {
+            Description = "Copy every block that the node has. Default: if node.db is larger than "
+                + "1 GiB and another member keeps all blocks, the old ones are left out.",
+        };
         Command command = new("backup", Help)
         {
-            data, output, passphrase, temp, Verify(), ShippingCommand.Create(),
+            data, output, passphrase, temp, all, Verify(), ShippingCommand.Create(),
         };
         command.SetAction((parsed, stop) => RunAtLowPriority(
             () => Run(
@@ -60,6 +66,7 @@ internal static class BackupCommand
                     TimeProvider.System)
                 {
                     TempDirectory = parsed.GetValue(temp)?.FullName,
+                    CopiesAllBlocks = parsed.GetValue(all),
                 },
                 parsed.GetRequiredValue(output),
                 BackupConsole.ReadPassphrase(parsed.GetValue(passphrase))),

@@ -80,6 +80,13 @@ internal static class BackupConsole
         Console.WriteLine(
             $"Created:  {Display.Second(backup.CreatedAt)} by Tomada {backup.Program}");
         Console.WriteLine($"Contents: {Display.Count(backup.Files, "file")}, {Size(backup.Bytes)}");
+        if (backup.Omitted is { } omitted)
+        {
+            Console.WriteLine(
+                $"Left out: blocks {omitted.From} to {omitted.To}, which {omitted.KeptBy} keeps. "
+                + "A restored node fetches them\n          from the other members. "
+                + "'tomada backup --all-blocks' includes them.");
+        }
     }
 
     private static string Size(long bytes) =>

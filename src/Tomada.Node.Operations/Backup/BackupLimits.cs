@@ -34,6 +34,17 @@ public static class BackupLimits
     /// </summary>
     public const int SyncBytes = 8 * 1_024 * 1_024;
 
+    /// <summary>
+    /// The largest <c>node.db</c> that a backup always copies whole. Of a larger one, it leaves out
+    /// the old blocks if another member keeps them.
+    /// </summary>
+    public const long WholeChainBytesMax = 1L << 30;
+
+    /// <summary>
+    /// How long a backup relies on a member that keeps all blocks but is no longer connected.
+    /// </summary>
+    public static readonly TimeSpan OtherCopyAgeMax = TimeSpan.FromHours(24);
+
     /// <summary>The size of a passphrase file. A larger one is rejected.</summary>
     public const int PassphraseBytesMax = 4_096;
 

@@ -1,12 +1,14 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
+using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Backup;
@@ -26,10 +28,15 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <summary>The folder for the temporary copy; null for the data directory.</summary>
     public string? TempDirectory { get; init; }
 
+    /// <summary>Whether a large backup also holds the blocks that another member keeps.</summary>
+    public bool CopiesAllBlocks { get; init; }
+
     /// <summary>Problems of the last run that did not prevent the backup.</summary>
     public List<string> Warnings { get; } = [];
 
     internal int WorkFactor { get; init; } = BackupLimits.WorkFactor;
+
+    internal long WholeChainBytesMax { get; init; } = BackupLimits.WholeChainBytesMax;
 
     /// <summary>Writes a backup. An existing file is replaced only by a complete one.</summary>
     /// <param name="path">The backup file, as a full path.</param>
@@ -54,8 +61,9 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         {
             DeleteLeftovers(prefix);
             PrivateFiles.CreateDirectory(scratch);
-            Timestamp time = CopyTo(scratch, config);
-            BackupManifest manifest = Describe(scratch, config, time);
+            (Timestamp time, OmittedBlocks? omitted) = CopyTo(scratch, config);
+            BackupManifest manifest = Describe(scratch, config, time) with { Omitted = omitted };
+            WarnOfGaps(scratch, manifest);
             AtomicFile.Replace(path, file => Write(file, scratch, manifest, passphrase));
             Record(manifest);
             return manifest;
@@ -162,12 +170,31 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         }
     }
 
+    /// <summary>Returns a member that can supply the old blocks; null to copy them all.</summary>
+    private CompanyId? FindKeeper()
+    {
+        FileInfo chain = new(Path.Combine(dataDirectory, StoreFile.Name));
+        if (CopiesAllBlocks || !chain.Exists || chain.Length <= WholeChainBytesMax)
+        {
+            return null;
+        }
+
+        Timestamp now = new(wall.GetUtcNow().ToUnixTimeMilliseconds());
+        return DatabaseSnapshot.ReadMeta(dataDirectory, OtherCopy.Key) is { } bytes
+            && OtherCopy.Codec.Decode(bytes) is var other
+            && other.IsWithin(BackupLimits.OtherCopyAgeMax, now)
+                ? other.Member
+                : null;
+    }
+
     /// <summary>Copies the directory. Returns the time that the databases show.</summary>
-    private Timestamp CopyTo(string scratch, NodeConfig config)
+    private (Timestamp Time, OmittedBlocks? Omitted) CopyTo(string scratch, NodeConfig config)
     {
         bool isPruned = config.KeepBlocksFor is not null
             || DatabaseSnapshot.ReadMeta(dataDirectory, ChainStore.KeptKey) is not null;
-        FileSnapshot files = new(dataDirectory, scratch, isPruned, () => Report("Copying", 0, 1));
+        CompanyId? keeper = FindKeeper();
+        FileSnapshot files =
+            new(dataDirectory, scratch, NeedsDerived, () => Report("Copying", 0, 1));
         ILookup<bool, string> names = files.Names.ToLookup(BackupClasses.IsDatabase);
 
         // A charging station's journal must not be newer than node.db. The station deletes a
@@ -184,10 +211,15 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
         // The keys must not be older than node.db, because its ledger may name a new key.
         files.Copy(KeysFolder);
-        databases.CopyTo(scratch, Report);
+        OmittedBlocks? omitted = keeper is { } member ? databases.FindOmitted(member) : null;
+        databases.CopyTo(scratch, Report, omitted);
         AddLoggedBlocks(scratch, votes);
         Warnings.AddRange(files.Warnings);
-        return time;
+        return (time, omitted);
+
+        // Fetching all blocks rebuilds the history and the log's tree, but no past state.
+        bool NeedsDerived(string path) => isPruned
+            || (keeper is not null && path is not (HistoryIndex.FileName or LogStore.FileName));
 
         void Report(string step, long done, long total)
         {
@@ -240,6 +272,20 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         return new BackupManifest(
             config.Company, config.Network.Name, network, height, time, identity,
             NodeProgram.Own.Version, files.Length, files.Sum(each => each.Length));
+    }
+
+    private void WarnOfGaps(string scratch, BackupManifest manifest)
+    {
+        long omitted = manifest.Omitted is { } range ? range.To - range.From + 1 : 0;
+        long count = manifest.Height == 0
+            ? 0
+            : DatabaseSnapshot.CountMissing(scratch, manifest.Height) - omitted;
+        if (count > 0)
+        {
+            Warnings.Add(
+                $"The backup lacks {Display.Count(count, "block")} that this node has yet to fetch "
+                + "from the other members. Back up again when it has them.");
+        }
     }
 
     private void Write(FileStream file, string scratch, BackupManifest manifest, byte[]? passphrase)

@@ -14,6 +14,7 @@ namespace Tomada.Node.Backup;
 /// <param name="Program">The version of Tomada that made the backup.</param>
 /// <param name="Files">The number of files from the data directory.</param>
 /// <param name="Bytes">Their total size.</param>
+/// <param name="Omitted">The blocks that were left out; null if none were.</param>
 public sealed record BackupManifest(
     CompanyId Company,
     string Network,
@@ -23,7 +24,8 @@ public sealed record BackupManifest(
     PublicKey IdentityKey,
     string Program,
     int Files,
-    long Bytes)
+    long Bytes,
+    OmittedBlocks? Omitted = null)
 {
     public static Codec<BackupManifest> Codec { get; } = RecordCodec<BackupManifest>.Versioned(1)
         .Field(1, "company", x => x.Company, CompanyId.Codec)
@@ -34,7 +36,20 @@ public sealed record BackupManifest(
         .Field(6, "identityKey", x => x.IdentityKey, PublicKey.Codec)
         .Field(7, "program", x => x.Program, Codecs.Text(1, LedgerLimits.TextMax))
         .Field(8, "files", x => x.Files, Codecs.Int(1, int.MaxValue))
-        .Field(9, "bytes", x => x.Bytes, Codecs.Long(1, 1L << 52));
+        .Field(9, "bytes", x => x.Bytes, Codecs.Long(1, 1L << 52))
+        .Optional(10, "omittedBlocks", x => x.Omitted, OmittedBlocks.Codec);
+}
+
+/// <summary>The blocks that a backup leaves out, and that a restored node fetches.</summary>
+/// <param name="From">The first height.</param>
+/// <param name="To">The last height.</param>
+/// <param name="KeptBy">A member that reported that it keeps all blocks.</param>
+public sealed record OmittedBlocks(long From, long To, CompanyId KeptBy)
+{
+    public static Codec<OmittedBlocks> Codec { get; } = RecordCodec<OmittedBlocks>.Part()
+        .Field(1, "from", x => x.From, Codecs.Long(1, 1L << 52))
+        .Field(2, "to", x => x.To, Codecs.Long(1, 1L << 52))
+        .Field(3, "keptBy", x => x.KeptBy, CompanyId.Codec);
 }
 
 /// <summary>

@@ -81,12 +81,29 @@ internal sealed class DatabaseSnapshot : IDisposable
         }
 
         using SqliteConnection store = Open(path);
-        return store.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'meta'") == 0
+        return ReadMeta(store, key);
+    }
+
+    /// <summary>Reads a value from an open node.db; null if it is missing.</summary>
+    public static byte[]? ReadMeta(SqliteConnection store, string key) =>
+        store.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'meta'") == 0
             ? null
             : store.Select(
                 "SELECT bytes, sha256 FROM meta WHERE key = ?1",
                 row => RowHash.Check("meta", key, row.Blob(0), row.Blob(1)),
                 key).SingleOrDefault();
+
+    /// <summary>Reads the first height that a node.db has not pruned.</summary>
+    public static long ReadKeptHeight(SqliteConnection store) =>
+        ReadMeta(store, ChainStore.KeptKey) is { } kept ? KeptFrom.Codec.Decode(kept).Height : 1;
+
+    /// <summary>Counts the blocks up to a height that a node.db lacks and has not pruned.</summary>
+    public static long CountMissing(string dataDirectory, long height)
+    {
+        using SqliteConnection store = Open(Path.Combine(dataDirectory, StoreFile.Name));
+        return store.Number(
+            "SELECT ?2 - ?1 + 1 - count(*) FROM certificates WHERE height >= ?1",
+            ReadKeptHeight(store), height);
     }
 
     /// <summary>Builds the error for a database that cannot be backed up.</summary>
@@ -94,14 +111,21 @@ internal sealed class DatabaseSnapshot : IDisposable
         $"Cannot back up {path}: {why.TrimEnd('.')}. Run the command as the node's user. If the "
         + "database is malformed, keep your earlier backups and see docs/how-to/recover.md.");
 
+    /// <inheritdoc cref="ChainCut.Find"/>
+    public OmittedBlocks? FindOmitted(CompanyId keeper) =>
+        ReaderOf(StoreFile.Name) is { } chain && ReaderOf(SnapshotStore.FileName) is { } snapshots
+            ? ChainCut.Find(chain, snapshots, keeper)
+            : null;
+
     /// <summary>Copies every database into a folder, and checks each copy.</summary>
-    public void CopyTo(string folder, BackupProgress progress)
+    public void CopyTo(string folder, BackupProgress progress, OmittedBlocks? omitted = null)
     {
-        long total = _databases.Sum(each => SizeOf(each.Reader));
+        string? cut = omitted is null ? null : StoreFile.Name;
+        long total = _databases.Where(each => each.Name != cut).Sum(each => SizeOf(each.Reader));
         long done = 0;
         // Small databases go first, so that their logs are released early.
         foreach ((string name, SqliteConnection reader) in
-            _databases.OrderBy(each => SizeOf(each.Reader)).ToList())
+            _databases.Where(each => each.Name != cut).OrderBy(x => SizeOf(x.Reader)).ToList())
         {
             long size = SizeOf(reader);
             Copy(
@@ -110,6 +134,13 @@ internal sealed class DatabaseSnapshot : IDisposable
                 share => progress("Copying", done + (long)(share * size), total));
             reader.RollBack();
             done += size;
+        }
+
+        if (omitted is not null)
+        {
+            total += CopyCut(
+                ReaderOf(StoreFile.Name)!, Path.Combine(folder, StoreFile.Name), omitted,
+                () => progress("Copying node.db without its old blocks", 0, 1));
         }
 
         done = 0;
@@ -162,6 +193,30 @@ internal sealed class DatabaseSnapshot : IDisposable
         progress(1);
     }
 
+    /// <summary>Copies node.db without some blocks, and returns the copy's size.</summary>
+    private static long CopyCut(
+        SqliteConnection source, string path, OmittedBlocks omitted, Action step)
+    {
+        PrivateFiles.Create(path).Dispose();
+        using SqliteConnection copy = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
+        copy.RunScript(
+            "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA foreign_keys = OFF; "
+            + "PRAGMA cache_size = -65536;");
+        try
+        {
+            copy.BeginWrite();
+            ChainCut.Copy(source, copy, omitted, step);
+            copy.Finish();
+        }
+        catch (SqliteException full) when (full.SqliteErrorCode == raw.SQLITE_FULL)
+        {
+            throw new IOException($"{full.Message} ({path})", full);
+        }
+
+        source.RollBack();
+        return SizeOf(copy);
+    }
+
     private static void Check(string path, string original)
     {
         try
@@ -177,6 +232,9 @@ internal sealed class DatabaseSnapshot : IDisposable
             throw Unreadable(original, failure.Message);
         }
     }
+
+    private SqliteConnection? ReaderOf(string name) =>
+        _databases.Find(each => each.Name == name).Reader;
 
     /// <summary>
     /// Starts a read transaction on each database. If no database was written meanwhile, they all

@@ -6,10 +6,10 @@ namespace Tomada.Node.Backup;
 /// <summary>Copies the files of a running node, except its databases.</summary>
 /// <param name="dataDirectory">The node's directory.</param>
 /// <param name="target">The folder that receives the copies.</param>
-/// <param name="isPruned">Whether the derived files are needed.</param>
+/// <param name="needsDerived">Returns whether a derived file is needed.</param>
 /// <param name="copied">Runs after each file.</param>
 internal sealed class FileSnapshot(
-    string dataDirectory, string target, bool isPruned, Action copied)
+    string dataDirectory, string target, Func<string, bool> needsDerived, Action copied)
 {
     private const string Chargers = "ocpp/chargers";
 
@@ -24,7 +24,7 @@ internal sealed class FileSnapshot(
     public bool Includes(string path) => BackupClasses.Of(path) switch
     {
         BackupClass.Excluded => false,
-        BackupClass.Derived => isPruned,
+        BackupClass.Derived => needsDerived(path),
         _ => true,
     };
 

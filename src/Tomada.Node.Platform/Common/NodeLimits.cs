@@ -60,7 +60,10 @@ public static class NodeLimits
     /// </summary>
     public static readonly TimeSpan BlockBatchPeriod = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>State snapshots that are kept. Older ones are deleted.</summary>
+    /// <summary>
+    /// State snapshots that are kept. Older ones are deleted, except the last one before a gap in
+    /// the history.
+    /// </summary>
     public const int SnapshotsKept = 2;
 
     /// <summary>
@@ -157,6 +160,10 @@ public static class NodeLimits
     /// blocks. A restart begins the delay again.
     /// </summary>
     public static readonly TimeSpan LastCopyDelay = TimeSpan.FromHours(24);
+
+    /// <summary>How often a node records for backups that another member keeps all blocks.
+    /// </summary>
+    public static readonly TimeSpan OtherCopyRenewal = TimeSpan.FromHours(1);
 
     /// <summary>Blocks that are pruned in one write. A pause follows each write.</summary>
     public const int OldBlocksMax = 16;

@@ -10,7 +10,8 @@ public enum BackupClass
     /// includes it, but its changes are not shipped.</summary>
     Replaceable = 2,
 
-    /// <summary>It derives from the blocks, so only a pruned node's backup includes it.</summary>
+    /// <summary>It derives from the blocks, so only a backup that lacks blocks can need it.
+    /// </summary>
     Derived = 3,
 
     /// <summary>It belongs to one process or machine, so no backup includes it.</summary>

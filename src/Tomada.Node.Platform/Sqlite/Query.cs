@@ -48,6 +48,21 @@ public static class Query
         return rows;
     }
 
+    /// <summary>Runs a query whose rows may not fit into memory.</summary>
+    public static void ForEach(
+        this SqliteConnection connection,
+        string sql,
+        Action<SqliteDataReader> read,
+        params ReadOnlySpan<object> values)
+    {
+        using SqliteCommand command = Take(connection, sql, values);
+        using SqliteDataReader reader = command.ExecuteReader();
+        while (reader.Read())
+        {
+            read(reader);
+        }
+    }
+
     /// <summary>Runs a query that returns one integer.</summary>
     public static long Number(
         this SqliteConnection connection, string sql, params ReadOnlySpan<object> values) =>

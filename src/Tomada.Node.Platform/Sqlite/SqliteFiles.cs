@@ -127,7 +127,7 @@ internal static class SqliteFiles
 
     /// <summary>Checks all tables but some. The check of the schema includes the free pages.
     /// </summary>
-    private static string? WhyMalformed(SqliteConnection db, IReadOnlyList<string> skipped) => db
+    public static string? WhyMalformed(SqliteConnection db, IReadOnlyList<string> skipped) => db
         .Select("SELECT name FROM sqlite_schema WHERE type = 'table'", row => row.GetString(0))
         .Except(skipped)
         .Prepend("sqlite_schema")

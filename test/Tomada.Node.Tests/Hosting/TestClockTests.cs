@@ -39,7 +39,7 @@ public sealed class TestClockTests
         // Periods end at midnight, and last at least a day.
         Timestamp midnight = new(((emsp.Ledger.Now().UnixMs / dayMs) + 2) * dayMs);
         await network.AdvanceAsync(midnight.Since(emsp.Ledger.Now()) + s_minute);
-        await using InProcessStations station = await OpenStationAsync(network, cpo);
+        await using InProcessStations station = await OpenStationAsync(network, cpo, _clock);
         await ChargeAsync(network, cpo, await ReserveAsync(network, emsp, slotsAhead: 1));
         await network.TickDuringAsync(Eventually.UntilAsync(
             () => emsp.Ledger.State.Cdrs.Values.Single().State == CdrState.Accepted));
@@ -56,7 +56,7 @@ public sealed class TestClockTests
         await using TestNetwork network = new(founders: 2, _clock);
         (InProcessNode emsp, InProcessNode cpo) = (network.Add(), network.Add());
         await network.StartAsync(Stop);
-        await using InProcessStations station = await OpenStationAsync(network, cpo);
+        await using InProcessStations station = await OpenStationAsync(network, cpo, _clock);
         LegId id = await ReserveAsync(network, emsp, slotsAhead: 24);
         Timestamp from = emsp.Ledger.State.FindLeg(id)!.Request.Window.From;
         TimeSpan grace = TimeSpan.FromMilliseconds(emsp.Ledger.State.Rules.SessionGraceMs);
@@ -150,7 +150,7 @@ public sealed class TestClockTests
     private static IEnumerable<string> CodesOf(InProcessNode node) =>
         node.Services.GetRequiredService<HealthSources>().Read().Select(each => each.Code);
 
-    private static async Task SubmitAsync(TestNetwork network, InProcessNode node, Body body)
+    internal static async Task SubmitAsync(TestNetwork network, InProcessNode node, Body body)
     {
         Task<TransactionResult> result = node.Ledger.SubmitAsync(body, Stop);
         await network.SettleAsync();
@@ -159,7 +159,7 @@ public sealed class TestClockTests
     }
 
     /// <summary>Reserves half an hour, and waits until the station has accepted it.</summary>
-    private static async Task<LegId> ReserveAsync(
+    internal static async Task<LegId> ReserveAsync(
         TestNetwork network, InProcessNode emsp, int slotsAhead)
     {
         long gridMs = emsp.Ledger.State.Rules.GridMs;
@@ -176,7 +176,7 @@ public sealed class TestClockTests
     }
 
     /// <summary>Signs a session of five minutes with the station's key.</summary>
-    private static async Task ChargeAsync(TestNetwork network, InProcessNode cpo, LegId leg)
+    internal static async Task ChargeAsync(TestNetwork network, InProcessNode cpo, LegId leg)
     {
         using StationKey key = StationKey.LoadOrCreate(Path.Combine(network.Folder, "station"));
         (Digest id, SessionId session) = (cpo.Ledger.State.Network, new(leg, 1));
@@ -188,7 +188,8 @@ public sealed class TestClockTests
         await SubmitAsync(network, cpo, new EndSession(end, key.Sign(end.SignedMessage(id))));
     }
 
-    private async Task<InProcessStations> OpenStationAsync(TestNetwork network, InProcessNode cpo)
+    internal static async Task<InProcessStations> OpenStationAsync(
+        TestNetwork network, InProcessNode cpo, TestClock clock)
     {
         EvseId evse = s_evse;
         string folder = Path.Combine(network.Folder, "station");
@@ -215,7 +216,7 @@ public sealed class TestClockTests
                     Secret = devices.Registry.Enroll(DeviceKind.Station, "one"),
                     Broker = devices.Embedded.EndPoint,
                     Folder = folder,
-                    Wall = _clock,
+                    Wall = clock,
                 },
                 Evses = [new StationEvse(evse, 150_000)],
                 CableFolder = Path.Combine(network.Folder, "cables"),

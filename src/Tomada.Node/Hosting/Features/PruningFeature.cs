@@ -4,10 +4,13 @@ using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting.Features;
 
-/// <summary>Deletes old blocks if <c>keepBlocksFor</c> is set.</summary>
+/// <summary>
+/// Deletes old blocks if <c>keepBlocksFor</c> is set, and records whether another member has them.
+/// </summary>
 internal sealed class PruningFeature(
     NodeConfig config,
     NodeStore store,
@@ -21,6 +24,12 @@ internal sealed class PruningFeature(
 {
     public override Task StartAsync(CancellationToken cancellationToken)
     {
+        tasks.Add(new Worker("other copy", async _ =>
+        {
+            await Task.Yield();
+            OtherCopy.Update(store, ListOthers(), new(clock.GetUtcNow().ToUnixTimeMilliseconds()));
+            return Due.In(NodeLimits.OldBlocksPeriod);
+        }));
         if (config.KeepBlocksFor is { } retention)
         {
             LastCopyHold hold = new(HasOtherCopy, clock);
@@ -37,6 +46,14 @@ internal sealed class PruningFeature(
     }
 
     /// <summary>Once this node has pruned, a warning would come too late.</summary>
-    private bool HasOtherCopy() => store.Chain.KeptHeight > 1 || loop.Desk.State.Members.Keys.Any(
-        each => peers.ProgramOf(each) is { IsConnected: true, Program.KeepsAllBlocks: true });
+    private bool HasOtherCopy() => store.Chain.KeptHeight > 1
+        || ListOthers().Any(each => each.Program is { KeepsAllBlocks: true });
+
+    private (CompanyId Member, NodeProgram? Program)[] ListOthers() =>
+    [
+        .. from member in loop.Desk.State.Members.Keys
+           where member != config.Company
+           let heard = peers.ProgramOf(member)
+           select (member, heard is { IsConnected: true } ? heard.Program : null),
+    ];
 }
