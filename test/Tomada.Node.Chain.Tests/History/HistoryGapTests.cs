@@ -1,4 +1,5 @@
 using Tomada.Node.Chain.Tests.Recovery;
+using Tomada.Node.Chain.Tests.Storage;
 using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -39,6 +40,9 @@ public sealed class HistoryGapTests
             .Count(each => each.Height > peers) == NodeLimits.SnapshotsKept);
         await Eventually.UntilAsync(() => behind.Published.View.Height >= own);
         Assert.NotNull(store.History.Hole(HistoryPart.Retired, peers));
+
+        // A pruned node would never replay the gap.
+        Assert.Equal(1, await OldBlocksTests.PruneAsync(behind));
 
         // Reading one of these blocks would report it as damaged.
         store.Write(db => db.Execute("UPDATE blocks SET sha256 = x'' WHERE height < ?1", own));
