@@ -23,11 +23,15 @@ internal sealed record OtherCopy(CompanyId Member, Timestamp SeenAt)
 
     /// <summary>Renews the record, or removes it if its member has left or lacks blocks.</summary>
     /// <param name="store">Holds the record.</param>
+    /// <param name="self">This node's company.</param>
     /// <param name="others">The other members. The program is null if one is not connected.</param>
     /// <param name="now">The wall clock's time.</param>
     public static void Update(
-        NodeStore store, (CompanyId Member, NodeProgram? Program)[] others, Timestamp now)
+        NodeStore store, CompanyId self, (CompanyId Member, NodeProgram? Program)[] others,
+        Timestamp now)
     {
+        // If all members relied on each other, no backup would have the old blocks.
+        others = Array.FindAll(others, each => each.Member < self || store.Chain.KeptHeight > 1);
         OtherCopy? stored = Read(store);
         bool isValid = others.Any(
             each => each.Member == stored?.Member && each.Program is not { KeepsAllBlocks: false });

@@ -13,8 +13,11 @@ namespace Tomada.Replication;
 /// <param name="network">The network id.</param>
 /// <param name="verify">Checks Ed25519.</param>
 /// <param name="read">Reads the own log as far as the newest <see cref="Stand"/>.</param>
+/// <param name="canRead">Whether the root at an earlier size can be read. By default, all can.
+/// </param>
 public sealed class Cosigner(
-    CompanyId self, Digest network, VerifySignature verify, ReadNode read)
+    CompanyId self, Digest network, VerifySignature verify, ReadNode read,
+    Func<long, bool>? canRead = null)
 {
     private readonly SortedDictionary<long, CosignedHead> _ends = [];
     private readonly CosignatureBook _book = new(network, verify, read);
@@ -217,6 +220,12 @@ public sealed class Cosigner(
         if (_book.Check(said, _state!) is not { } word)
         {
             return false;
+        }
+
+        // A node that joined a pruned network cannot compare an old checkpoint with its log.
+        if (word.Size < _state!.Size && canRead?.Invoke(word.Size) == false)
+        {
+            return true;
         }
 
         if (said.Company == self && said.Head.Size > (_largest?.Size ?? 0)

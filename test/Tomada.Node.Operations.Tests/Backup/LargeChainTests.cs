@@ -20,7 +20,8 @@ public sealed class LargeChainTests : IDisposable
 {
     private const int BlockBytes = 4_000;
 
-    private static readonly CompanyId s_keeper = CompanyId.Parse("br-zzz");
+    private static readonly CompanyId s_keeper = CompanyId.Parse("br-kkk");
+    private static readonly CompanyId s_self = CompanyId.Parse("br-mmm");
     private static readonly NodeProgram s_full = NodeProgram.Own with { KeepsAllBlocks = true };
 
     private readonly BackupSite _site = new();
@@ -114,6 +115,7 @@ public sealed class LargeChainTests : IDisposable
     [InlineData("keeper offline for a day", false)]
     [InlineData("keeper prunes", false)]
     [InlineData("keeper has left", false)]
+    [InlineData("keeper has a later ID", false)]
     [InlineData("no snapshot", false)]
     [InlineData("small chain", false)]
     [InlineData("all blocks", false)]
@@ -128,6 +130,7 @@ public sealed class LargeChainTests : IDisposable
             "keeper offline" or "keeper offline for a day" => [(s_keeper, null)],
             "keeper prunes" => [(s_keeper, NodeProgram.Own)],
             "keeper has left" => [],
+            "keeper has a later ID" => [(CompanyId.Parse("br-zzz"), s_full)],
             _ => [(s_keeper, s_full)],
         });
 
@@ -166,7 +169,7 @@ public sealed class LargeChainTests : IDisposable
         new Block([[.. BitConverter.GetBytes(~height), .. new byte[BlockBytes]]]));
 
     private void Report(params (CompanyId, NodeProgram?)[] others) =>
-        OtherCopy.Update(_store, others, new(_wall.GetUtcNow().ToUnixTimeMilliseconds()));
+        OtherCopy.Update(_store, s_self, others, new(_wall.GetUtcNow().ToUnixTimeMilliseconds()));
 
     /// <summary>Adds blocks up to a height, and snapshots ten and five blocks below it.</summary>
     private void Grow(int tip, bool hasSnapshots = true)

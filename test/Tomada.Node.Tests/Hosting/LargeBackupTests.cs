@@ -27,6 +27,9 @@ public sealed class LargeBackupTests
     {
         await using TestNetwork network = new(founders: 3, _clock);
         InProcessNode[] nodes = [network.Add(), network.Add(), network.Add()];
+
+        // A node relies only on a member with an earlier ID.
+        Array.Reverse(nodes);
         (InProcessNode node, InProcessNode keeper) = (nodes[0], nodes[2]);
         await network.StartAsync(Stop);
         await ClosePeriodAsync(network, node, nodes[1]);

@@ -38,6 +38,25 @@ public class CosignerTests
     }
 
     [Fact]
+    public void A_checkpoint_from_before_the_known_log_is_skipped_and_the_others_count()
+    {
+        Checkpoint old = _chain.HeadOf(_chain.At(0));
+        Checkpoint head = _chain.HeadOf(_chain.Grow(1));
+        Cosigner desk = new(
+            Companies.A, Chain.Network, StandInSignatures.Verify, _chain.Read,
+            size => size > old.Size);
+        desk.Stand(_chain.At(1), 0);
+
+        // Its root is wrong, which only a comparison with the log would show.
+        Checkpoint unknown = old with { Root = Digest.Zero };
+        Assert.Equal(0, desk.Hear(Companies.B, Says(Word(Companies.C, unknown))));
+        Assert.Empty(desk.TakeShown());
+        desk.Hear(Companies.B, Says(Word(Companies.B, head)));
+        desk.Hear(Companies.C, Says(Word(Companies.C, head)));
+        Assert.Equal(head, desk.Newest!.Head);
+    }
+
+    [Fact]
     public void Members_that_never_see_the_same_newest_block_cosign_the_same_heads()
     {
         // Blocks every 40 ms; B is always three blocks behind A.

@@ -41,6 +41,21 @@ internal sealed partial class LogKeeper
     /// <summary>Whether it pauses because a stored block is missing.</summary>
     public bool IsAtGap => _gap.IsIdle;
 
+    /// <summary>Returns false if the root at a size needs entries that this node never had.
+    /// </summary>
+    public bool HasRootAt(long size)
+    {
+        try
+        {
+            _ = size < _store.Chain.Kept?.Index ? View.RootAt(size) : default;
+            return true;
+        }
+        catch (NotKeptException)
+        {
+            return false;
+        }
+    }
+
     /// <inheritdoc cref="LedgerFollower.CheckCaughtUp"/>
     public bool CheckCaughtUp() => _follower?.CheckCaughtUp() == true;
 

@@ -59,7 +59,8 @@ public sealed partial class PublicLog
         Store = new HeadStore(store);
         Digest network = desk.State.Network;
         _heads = new Cosigner(
-            _self, network, Ed25519.Verify, (level, index) => _keeper.View.Read(level, index));
+            _self, network, Ed25519.Verify, (level, index) => _keeper.View.Read(level, index),
+            _keeper.HasRootAt);
         Checkpoint? record = Store.ReadRecordOrForget(network, out bool wasDamaged);
         if (wasDamaged)
         {

@@ -27,7 +27,8 @@ internal sealed class PruningFeature(
         tasks.Add(new Worker("other copy", async _ =>
         {
             await Task.Yield();
-            OtherCopy.Update(store, ListOthers(), new(clock.GetUtcNow().ToUnixTimeMilliseconds()));
+            Timestamp now = new(clock.GetUtcNow().ToUnixTimeMilliseconds());
+            OtherCopy.Update(store, config.Company, ListOthers(), now);
             return Due.In(NodeLimits.OldBlocksPeriod);
         }));
         if (config.KeepBlocksFor is { } retention)
