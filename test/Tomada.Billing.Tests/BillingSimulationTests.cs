@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Tomada.Billing.Tests.Stories;
 using Tomada.Billing.Tests.Truth;
 
@@ -14,6 +15,9 @@ public sealed class BillingSimulationTests
     private const int ShrunkMax = 5;
 
     private static readonly long? s_seed = ReadSetting("TOMADA_BILLING_SEED");
+
+    private static readonly string s_protocols =
+        Environment.GetEnvironmentVariable("TOMADA_BILLING_PROTOCOLS") ?? "";
 
     public static TheoryData<string> Known => [.. KnownStories.All.Keys];
 
@@ -40,6 +44,11 @@ public sealed class BillingSimulationTests
         for (long seed = first; seed < first + count; seed++)
         {
             Story story = StoryGenerator.Create(seed);
+            if (!Regex.IsMatch($"{story.Protocol}", s_protocols))
+            {
+                continue;
+            }
+
             StoryResult result = await RunAsync(story);
             results.Add((story.Protocol, result));
             if (result.Violation is { } violation)
@@ -57,7 +66,7 @@ public sealed class BillingSimulationTests
             }
         }
 
-        Summarize($"Seeds {first} to {first + results.Count - 1}", results.Select(x => x.Result));
+        Summarize($"Seeds {first} to {first + count - 1}", results.Select(x => x.Result));
         foreach (var each in results.GroupBy(x => x.Protocol, x => x.Result))
         {
             Summarize($"{each.Key}", each);
