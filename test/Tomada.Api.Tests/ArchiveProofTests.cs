@@ -8,7 +8,6 @@ using Tomada.Audit;
 using Tomada.Ledger;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
-using Tomada.Replication;
 using Tomada.Transparency;
 
 namespace Tomada.Api.Tests;

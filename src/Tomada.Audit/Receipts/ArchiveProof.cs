@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Replication;
 
 namespace Tomada.Audit;
 

@@ -6,7 +6,6 @@ using Tomada.Audit;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
-using Tomada.Replication;
 
 namespace Tomada.Cli.Audit;
 

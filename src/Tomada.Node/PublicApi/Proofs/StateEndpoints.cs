@@ -12,7 +12,6 @@ using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.States;
 using Tomada.Primitives;
-using Tomada.Replication;
 using Tomada.Transparency;
 using RestoreRecord = Tomada.Ledger.RestoreRecord;
 

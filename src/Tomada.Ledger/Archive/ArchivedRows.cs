@@ -1,7 +1,6 @@
-using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Replication;
+namespace Tomada.Ledger;
 
 /// <summary>Maps the rows of the state to the archived records that contain them.</summary>
 public static class ArchivedRows
