@@ -136,6 +136,14 @@ internal sealed class SessionHistoryEndpoints(
                 s_id.Name, id, "an ID from the session list", "um ID da lista de sessões");
         }
 
+        if (found is null
+            && history.Archive.TryInclude(history.State, ArchivedRows.ParseId(id)) is null)
+        {
+            throw ControlProblem.NotReady(
+                $"This node is still fetching the archived session {id}. Try again later.",
+                $"Este nó ainda está buscando a sessão arquivada {id}. Tente mais tarde.");
+        }
+
         if (found is null)
         {
             throw ControlProblem.NotFound(

@@ -43,6 +43,8 @@ internal sealed class BookingNode : IAsyncDisposable
 
     public LocalLedger Ledger { get; }
 
+    public HistoryIndex History => _history;
+
     public OcpiContext Context { get; private set; } = null!;
 
     public BookingsModule Module { get; private set; } = null!;

@@ -236,6 +236,32 @@ public class BookingTests
     }
 
     [Fact]
+    public async Task A_booking_in_a_missing_batch_gets_its_end_when_the_batch_arrives()
+    {
+        await using BookingNode node =
+            await StartAsync(Rules.Default with { ArchiveThreshold = 0 });
+        (_, LegId leg) = await node.BookAsync(Request("missed", 1, 0, 60));
+
+        await node.RestartAsync(() =>
+        {
+            node.Clock.Advance(TimeSpan.FromMinutes(20));
+            node.Submit(
+                new BreakLeg(new(leg, EvseOf(1), BreakReason.NotUsed, node.Ledger.Now()), null));
+            node.Clock.Advance(TimeSpan.FromDays(2));
+            node.Ledger.Submit(new CancelTrip(leg.Trip));
+        });
+        await Eventually.UntilAsync(() => node.History.WantedBatches.Reader.Count > 0);
+        node.History.Fill(node.Ledger.Blocks[^1].Retired.Batch!);
+
+        JsonNode booking = await node.WaitAsync(each =>
+        {
+            node.Clock.Advance(TimeSpan.FromSeconds(30));
+            return StatusesOf(each) != "RESERVED ACCEPTED";
+        });
+        Assert.Equal("NO_SHOW ACCEPTED", StatusesOf(booking));
+    }
+
+    [Fact]
     public async Task A_cancellation_survives_a_restart()
     {
         await using BookingNode node = await StartAsync();

@@ -52,8 +52,9 @@ internal sealed class BackendWorld : SceneWorld
     }
 
     /// <summary>Charges in the window, and reports that only after the no-show fee.</summary>
+    /// <param name="isArchived">Whether the fee is in a batch that arrives after the CDR.</param>
     /// <returns>The state of the fee.</returns>
-    public async Task<PenaltyState?> ReportTooLateAsync()
+    public async Task<PenaltyState?> ReportTooLateAsync(bool isArchived)
     {
         _backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
         LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
@@ -64,9 +65,42 @@ internal sealed class BackendWorld : SceneWorld
         await StayAwayAsync();
         Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
 
+        BatchContent? batch = isArchived ? await ArchiveAsync() : null;
         _backend.Quirks = default;
         (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+        if (batch is not null)
+        {
+            Assert.Single(_bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem));
+            Receive(batch);
+
+            // A round reads only the database, as it does after a restart.
+            await _bridge.Module<ChargingModule>().RunRoundAsync(Stop);
+        }
+
+        await Eventually.UntilAsync(
+            () => _bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem).Count == 0);
         return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+    }
+
+    /// <summary>Lets a CDR without a reference disprove a fee, as an offline start would.</summary>
+    /// <returns>The state of the fee, whose batch arrives after the CDR.</returns>
+    public async Task<PenaltyState?> ReportOfflineStartAsync()
+    {
+        DateTimeOffset start = Time.GetUtcNow().AddMinutes(1);
+        await StayAwayAsync();
+        Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
+        BatchContent batch = await ArchiveAsync();
+        Charge charge = new(
+            default, OcpiParty.Of(Cpo), null, EvseOf(1), default, null, "card", null, start, start,
+            IsEnded: true, Emsp);
+
+        Assert.Equal(NoShowFees.Waiting, await CreditAsync());
+        Receive(batch);
+        Assert.Null(await CreditAsync());
+        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+
+        Task<string?> CreditAsync() => NoShowFees.CreditAsync(
+            _bridge.Context, charge, new(charge.Party, true, "1", "cpo", []), Stop);
     }
 
     protected override async Task ConnectAsync(int evses)
@@ -120,8 +154,7 @@ internal sealed class BackendWorld : SceneWorld
     {
         _tasks = new Supervisor(Time, NullLogger.Instance, CancellationToken.None);
         OcpiContext context = new(
-            OcpiDatabase.Open(Folder, OcpiModules.Tables), Ledger.Desk, _tasks,
-            NullLogger.Instance);
+            OcpiDatabase.Open(Folder, OcpiModules.Tables), Desk, _tasks, NullLogger.Instance);
         SitesModule sites = new(
             context, evses => Handlers.Statuses.Backends = evses is null ? null : evses.Describe);
         ChargingModule charging = new(context, sites.Evses, Service, Cards, _ => true);

@@ -55,13 +55,36 @@ public class SceneTests
         Assert.Equal(scene.Amounts, await world.SettleAsync());
     }
 
-    [Fact]
-    public async Task A_CDR_that_comes_after_the_no_show_fee_credits_it()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_CDR_that_comes_after_the_no_show_fee_credits_it(bool isArchived)
     {
         await using BackendWorld world = new();
         await world.StartAsync(evses: 1, isTaken: false, minutes: 20);
 
-        Assert.Equal(PenaltyState.Credited, await world.ReportTooLateAsync());
+        Assert.Equal(PenaltyState.Credited, await world.ReportTooLateAsync(isArchived));
+    }
+
+    [Fact]
+    public async Task An_offline_start_credits_a_fee_once_its_batch_has_arrived()
+    {
+        await using BackendWorld world = new();
+        await world.StartAsync(evses: 1, isTaken: false, minutes: 20);
+
+        Assert.Equal(PenaltyState.Credited, await world.ReportOfflineStartAsync());
+    }
+
+    [Fact]
+    public async Task A_billed_session_in_a_missing_batch_is_not_listed_as_unbilled()
+    {
+        await using MqttWorld world = new();
+        await world.StartAsync(evses: 1, isTaken: false, minutes: 20);
+        await world.ChargeAsync();
+        Assert.Equal(new Amounts(Cdr: 20), await world.SettleAsync());
+        await world.ArchiveAsync();
+
+        Assert.Empty(await world.RestartWithoutBatchAsync());
     }
 
     private static async Task FailAndChargeAsync(SceneWorld world)

@@ -1,14 +1,17 @@
 using System.Net;
+using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Tests.Scenes;
@@ -29,11 +32,18 @@ internal abstract class SceneWorld : IAsyncDisposable
     private readonly List<Task> _running = [];
     private readonly SteppedStopwatch _nodeClock = new();
     private readonly NodeStore _store;
+    private CancellationTokenSource _stopHandlers = null!;
+    private Task _handling = null!;
 
     protected SceneWorld()
     {
         _store = NodeStore.Open(Folder, DeviceStore.Extension, CpoStore.Extension);
         Ledger = new LocalLedger(Cpo, Rules.Default with { DecisionMaxMs = 600_000 }, Time, Emsp);
+        Desk = Ledger.Desk with
+        {
+            Archive = new ArchiveReader(_store.History),
+            Submit = RestoreAndSubmitAsync,
+        };
         Cards = new CardService(
             Cpo, Folder, Calls, () => new([Cpo, Emsp], true), Time, NullLogger.Instance);
     }
@@ -52,6 +62,9 @@ internal abstract class SceneWorld : IAsyncDisposable
     protected SilentEmsp Calls { get; } = new();
 
     protected LocalLedger Ledger { get; }
+
+    /// <summary>The node's view of the ledger. It has no batch until the test adds it.</summary>
+    protected HandlerLedger Desk { get; }
 
     protected CardService Cards { get; }
 
@@ -73,20 +86,7 @@ internal abstract class SceneWorld : IAsyncDisposable
     /// <summary>Reserves the first EVSE, and skips to the start of the window.</summary>
     public async Task StartAsync(int evses, bool isTaken, int minutes)
     {
-        Service = new CpoService(
-            _store, Ledger.Desk, Calls, Cards.Cards, SessionClock, NullLogger.Instance);
-        Handlers = await DeviceHandlers.StartAsync(
-            new DeviceHandlersOptions
-            {
-                Ledger = Ledger.Desk,
-                Store = _store,
-                DataDirectory = Folder,
-                Listen = new IPEndPoint(IPAddress.Loopback, 0),
-                Wall = _nodeClock,
-                Cpo = Service,
-            },
-            Stop);
-        Run(Handlers.RunAsync);
+        await StartHandlersAsync();
         await ConnectAsync(evses);
         await WaitForStatusAsync(evses, EvseStatus.Available);
         await WaitForStatusAsync(1, EvseStatus.Available);
@@ -175,6 +175,47 @@ internal abstract class SceneWorld : IAsyncDisposable
             : amounts with { Penalty = amount };
     }
 
+    /// <summary>Archives the finished trip in a batch that the node lacks.</summary>
+    public async Task<BatchContent> ArchiveAsync()
+    {
+        SetRules rules = new(Ledger.State.Rules with { Version = 2, ArchiveThreshold = 0 });
+        Submit(Cpo, rules);
+        Submit(Emsp, rules);
+        await Eventually.UntilAsync(() =>
+        {
+            Pass(TimeSpan.FromDays(1));
+            Ledger.Submit(new CancelTrip(Id.Trip));
+            return Desk.Lacks(Id);
+        });
+        return Ledger.Blocks.Select(each => each.Retired.Batch).OfType<BatchContent>().Single();
+    }
+
+    public void Receive(BatchContent batch) => _store.History.Fill(batch);
+
+    /// <summary>Restarts the handlers, and returns the reviews that they list without the batch.
+    /// </summary>
+    public async Task<List<string?>> RestartWithoutBatchAsync()
+    {
+        await _stopHandlers.CancelAsync();
+        await _handling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Handlers.DisposeAsync();
+        _stopHandlers.Dispose();
+        await StartHandlersAsync();
+
+        // A handler that waits keeps asking for the batch, and one that does not asks a few times.
+        ChannelReader<int> wanted = _store.History.WantedBatches.Reader;
+        int enough = wanted.Count + 12;
+        await Eventually.UntilAsync(() =>
+        {
+            Pass(TimeSpan.FromSeconds(1));
+            return wanted.Count >= enough || ListReviews().Count > 0;
+        });
+        return ListReviews();
+
+        List<string?> ListReviews() => Service.Store.List(new SessionFilter(), long.MaxValue, 10)
+            .ConvertAll(each => each.Session.Review);
+    }
+
     /// <summary>Charges at the leg's present EVSE.</summary>
     public abstract Task ChargeAsync();
 
@@ -190,6 +231,7 @@ internal abstract class SceneWorld : IAsyncDisposable
         await Cards.DisposeAsync();
         _store.Dispose();
         Ledger.Dispose();
+        _stopHandlers.Dispose();
         _stop.Dispose();
         Directory.Delete(Folder, recursive: true);
         Assert.DoesNotContain(_running, each => each.IsFaulted);
@@ -229,6 +271,36 @@ internal abstract class SceneWorld : IAsyncDisposable
             Currency.Brl, TaxIncluded.NotApplicable, [noShow, energy], null, null,
             LocalClock.Version);
         Submit(Cpo, new PutOcpiTariff(Ledger.State.Evses[EvseOf(1)].Published.Tariff, tariff));
+    }
+
+    private async Task StartHandlersAsync()
+    {
+        Service = new CpoService(
+            _store, Desk, Calls, Cards.Cards, SessionClock, NullLogger.Instance);
+        Handlers = await DeviceHandlers.StartAsync(
+            new DeviceHandlersOptions
+            {
+                Ledger = Desk,
+                Store = _store,
+                DataDirectory = Folder,
+                Listen = new IPEndPoint(IPAddress.Loopback, 0),
+                Wall = _nodeClock,
+                Cpo = Service,
+            },
+            Stop);
+        _stopHandlers = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
+        _running.Add(_handling = Handlers.RunAsync(_stopHandlers.Token));
+    }
+
+    private Task<Submission> RestoreAndSubmitAsync(Body body, CancellationToken ct)
+    {
+        foreach (ArchivePlace place in
+            Archive.NamedBy(body) is { } id ? Archive.Find(Ledger.State, id) : [])
+        {
+            Ledger.Submit(Desk.Archive.ReadBatch(place.Batch)!.Prove(place.Position));
+        }
+
+        return Ledger.Desk.Submit(body, ct);
     }
 
     private Digest Submit(CompanyId sender, Body body)

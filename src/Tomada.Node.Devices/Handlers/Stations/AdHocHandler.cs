@@ -44,7 +44,7 @@ internal sealed class AdHocHandler : ICpoStations
         (_ledger, _cpo, _broker, _store) = (ledger, cpo, broker, store);
         (_stations, _conflicts, _charging, _loop) = (stations, conflicts, charging, loop);
         cpo.AttachStations(this);
-        charging.OnLate = (session, ct) => loop.Spawn(() => NoteDoubtAsync(session), ct);
+        charging.OnLate = (session, ct) => loop.Spawn(() => NoteDoubtAsync(session, ct), ct);
     }
 
     /// <summary>Handles a station's valid request/authorize or request/report.</summary>
@@ -91,7 +91,7 @@ internal sealed class AdHocHandler : ICpoStations
                 break;
             case UpTopic.Session when message.Body is SessionBody end
                 && (end.Doubt is not null || _charging.IsLate(end)):
-                _loop.Spawn(() => NoteDoubtAsync(end.Session), ct);
+                _loop.Spawn(() => NoteDoubtAsync(end.Session, ct), ct);
                 break;
             default:
                 break;
@@ -118,11 +118,14 @@ internal sealed class AdHocHandler : ICpoStations
         async () =>
         {
             LedgerState state = _ledger.State();
-            foreach ((SessionId id, _) in _store.ReadSessions())
+
+            // A session that waits for its batch must not hold up the others.
+            foreach ((SessionId id, _) in
+                _store.ReadSessions().OrderBy(each => _ledger.Lacks(each.Id.Leg)))
             {
                 TripId trip = id.Leg.Trip;
                 await (state.Trips.ContainsKey(trip) || Archive.Find(state, trip).Count > 0
-                    ? NoteDoubtAsync(id)
+                    ? NoteDoubtAsync(id, ct)
                     : Task.CompletedTask);
             }
         },
@@ -290,8 +293,14 @@ internal sealed class AdHocHandler : ICpoStations
     }
 
     /// <summary>Lists a reserved session for staff if its end is in doubt or too late.</summary>
-    private async Task NoteDoubtAsync(SessionId session)
+    private async Task NoteDoubtAsync(SessionId session, CancellationToken ct)
     {
+        // Without its archived record, a session that was billed would look unbilled.
+        while (_ledger.Lacks(session.Leg))
+        {
+            await Task.Delay(CpoLimits.RetryMin, _ledger.Wall, ct);
+        }
+
         List<(MessageId Id, SessionBody Body)> logged = [];
         foreach (LoggedMessage each in _store.ReadLog(new UpTopic.Session(session).Path))
         {

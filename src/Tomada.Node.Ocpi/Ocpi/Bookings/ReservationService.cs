@@ -122,7 +122,11 @@ internal sealed class ReservationService(OcpiContext context, Func<HistoryView> 
     {
         Timestamp now = WallNow;
         Body? next = null;
-        if (_state is { } state)
+        if (AwaitsArchive(value.Stop.Leg) || AwaitsArchive(value.Change?.Leg))
+        {
+            value = value with { RetryAt = now.Plus(BookingLimits.SubmissionExpiry) };
+        }
+        else if (_state is { } state)
         {
             ReservationRules rules = new(state, id => FindTrip(state, block, id), now)
             {
@@ -192,6 +196,10 @@ internal sealed class ReservationService(OcpiContext context, Func<HistoryView> 
             ? value with { Cancellation = ReservationRules.NoReason }
             : value;
     }
+
+    /// <summary>The rules would take a trip in a missing batch for one that is lost.</summary>
+    private bool AwaitsArchive(LegId? leg) =>
+        _state is { } state && readHistory().Archive.TryInclude(state, leg?.Trip) is null;
 
     private RetiredTrip? FindTrip(LedgerState state, AppliedBlock? block, TripId id)
     {

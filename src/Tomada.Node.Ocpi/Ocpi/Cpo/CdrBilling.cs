@@ -85,8 +85,8 @@ internal sealed class CdrBilling(
             await ListUnpricedAsync(stored);
         }
 
-        await NoShowFees.CreditAsync(context, charge, stored, ct);
-        return session is null ? ChargeReports.NoRoom : null;
+        string? whyRetry = await NoShowFees.CreditAsync(context, charge, stored, ct);
+        return session is null ? ChargeReports.NoRoom : whyRetry;
     }
 
     private static OcpiProblem DescribeDifference(CdrStanding cdr, string text) =>
@@ -150,6 +150,11 @@ internal sealed class CdrBilling(
             .Update(given, evse);
         (Charge charge, string? whyNobody) = await payers.FindAsync(
             created with { Shift = old.ShiftOf(given), MayRepeat = old.MayRepeat }, ct);
+        if (context.Ledger.Lacks(charge.LegKey?.Leg))
+        {
+            return ChargeReports.NoReservationYet;
+        }
+
         await context.Database.WriteAsync(db =>
         {
             charges.Save(db, charge);

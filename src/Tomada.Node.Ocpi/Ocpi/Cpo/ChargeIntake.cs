@@ -54,6 +54,7 @@ internal sealed class ChargeIntake(
             }
 
             string verb = stored.Credits is null ? "bill it" : "carry out this credit";
+            verb = why == NoShowFees.Waiting ? "finish checking it against no-show fees" : verb;
             context.Problems.Raise(db, new OcpiProblem(
                 stored.Connection, WaitingProblem, stored.Name,
                 $"The node cannot {verb}, because {why}. It keeps retrying.")
@@ -148,6 +149,11 @@ internal sealed class ChargeIntake(
         if (charge.Payer is null && !IsSettled(charge))
         {
             (charge, whyNobody) = await payers.FindAsync(charge, ct);
+        }
+
+        if (context.Ledger.Lacks(charge.LegKey?.Leg))
+        {
+            return ChargeReports.NoReservationYet;
         }
 
         if (known is null && whyNobody is not null

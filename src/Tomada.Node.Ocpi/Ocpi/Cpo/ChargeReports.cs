@@ -13,6 +13,8 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
 {
     public const string NoRoom = "too many sessions are open";
 
+    public const string NoReservationYet = "it is still fetching its archived reservation";
+
     /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
     public Task<CpoSession?> SendAsync(
         Charge charge, ChargeFields given, BackendStage stage, string? whyNobody,

@@ -1,5 +1,6 @@
 using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Primitives;
 
@@ -11,6 +12,10 @@ internal static class NoShowFees
     /// <summary>The problem of such a fee that the node could not credit.</summary>
     public const string Problem = "no-show-fee";
 
+    /// <summary>Why a CDR that is already billed must be applied again.</summary>
+    public const string Waiting =
+        "it is still fetching the archive, or its credit has not reached the ledger";
+
     /// <summary>
     /// Lists the fees that a session disproves. Only the eMSP knows whose card it was, but if
     /// another of its drivers had taken the EVSE, no fee is due either.
@@ -19,23 +24,30 @@ internal static class NoShowFees
         from fee in state.Of(Tables.BrokenLegs).Values
         where fee.Home == charge.Home && fee.Owner == charge.Evse.Company
         where fee.Penalty.Amount > 0 && fee.State != PenaltyState.Credited
+        where state.Of(Tables.Disputes).GetValueOrDefault(fee.Leg)
+            is not { State: DisputeState.Credited, Admitted.Amount: 0 }
         let leg = state.FindLeg(fee.Leg)
         where leg is { State: LegState.Unused } && !(start >= leg.GivenUpAt)
         where leg.Request.Evse == charge.Evse || fee.Leg == charge.LegKey?.Leg
         where LegReports.StartWindow(state.Rules, leg).Contains(start)
         select fee;
 
-    public static async Task CreditAsync(
+    /// <returns><see cref="Waiting"/> if a fee may be left to credit, or else null.</returns>
+    public static async Task<string?> CreditAsync(
         OcpiContext context, Charge charge, ReceivedObject cdr, CancellationToken ct)
     {
         // A card that was authorized in real time would have opened its reservation.
         if (charge is { Reference: not null, LegKey: null })
         {
-            return;
+            return null;
         }
 
         LedgerState state = context.Ledger.State();
         Timestamp start = ChargePeriods.ToLedger(state, charge.Start);
+
+        // A trip is archived some time after its fee, and the fee is later than the start.
+        bool mustRetry = state.Time.UnixMs >= start.UnixMs + ArchiveLimits.TripStaysMs
+            && context.Ledger.Archive.HasGaps(state);
 
         // A session can begin a lead time before its window.
         TimeWindow near = new(start, new Timestamp(start.UnixMs + state.Rules.LeadMs + 1));
@@ -44,11 +56,15 @@ internal static class NoShowFees
         foreach (BrokenLeg fee in Find(state, charge, start))
         {
             string key = $"{Problem} {fee.Leg}";
-            bool isCredited = state.Edition.CorrectsCharges
-                && (await context.Submitter.SubmitAsync(key, new CreditCdr(fee.Leg), ct))
-                    .Outcome?.IsApplied == true;
+            SubmitResult? result = state.Edition.CorrectsCharges
+                ? await context.Submitter.SubmitAsync(key, new CreditCdr(fee.Leg), ct)
+                : null;
             context.Submitter.Forget(key);
-            if (!isCredited)
+            if (result is { Outcome: null, End.HasFailed: false })
+            {
+                mustRetry = true;
+            }
+            else if (result?.Outcome?.IsApplied != true)
             {
                 await context.Problems.RaiseAsync(new OcpiProblem(
                     cdr.Connection, Problem, cdr.Name,
@@ -59,5 +75,7 @@ internal static class NoShowFees
                 });
             }
         }
+
+        return mustRetry ? Waiting : null;
     }
 }
