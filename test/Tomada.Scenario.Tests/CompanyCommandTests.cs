@@ -54,9 +54,9 @@ public sealed class CompanyCommandTests : IAsyncDisposable
         await TypeAsync(A, $"withdraw-dispute {second}", "You owe the full amount.");
 
         string penalty = $"{(await BreakLegAsync()).ToString()[..8]}/1";
-        await TypeAsync(B, $"dispute-cdr {penalty} {other}", "admitted 0.00 BRL of 8.36 BRL");
-        await TypeAsync(A, $"credit-cdr {penalty}", "You credited charge");
-        await TypeAsync(A, "money", "(br-aaa) owes 3.59 BRL");
+        await TypeAsync(B, $"dispute-cdr {penalty} {other} --admit 1", "1.00 BRL of 8.36 BRL");
+        await TypeAsync(A, $"credit-cdr {penalty}", "The debtor owes 1.00 BRL.");
+        await TypeAsync(A, "money", "(br-aaa) owes 2.59 BRL");
     }
 
     [Fact(Timeout = Waiting.TestMs)]

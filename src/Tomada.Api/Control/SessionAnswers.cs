@@ -25,6 +25,7 @@ namespace Tomada.Api.Control;
 /// <param name="StopReason">Why the node or the eMSP stopped it.</param>
 /// <param name="Review">Why staff must look at it. Absent if they need not.</param>
 /// <param name="Note">The latest note of staff.</param>
+/// <param name="Remaining">What remains of its CDR after credits. Absent without a credit.</param>
 public sealed record CpoSessionAnswer(
     string Id,
     string State,
@@ -44,7 +45,8 @@ public sealed record CpoSessionAnswer(
     string? Cdr,
     string? StopReason,
     string? Review,
-    string? Note);
+    string? Note,
+    Money? Remaining = null);
 
 /// <summary>A page of sessions at this company's EVSEs.</summary>
 /// <param name="Items">The sessions, the most recently opened first.</param>

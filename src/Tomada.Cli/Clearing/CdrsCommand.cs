@@ -86,10 +86,10 @@ internal static class CdrsCommand
         switch (parsed.GetValue(s_csv))
         {
             case "-":
-                Console.Write(Csv(found));
+                Console.Write(Csv(found, disputes));
                 break;
             case { } file:
-                await WriteAsync(file, Csv(found), stop);
+                await WriteAsync(file, Csv(found, disputes), stop);
                 Console.WriteLine($"Wrote {Display.Count(found.Count, "CDR")} to {file}.");
                 break;
             default:
@@ -126,16 +126,19 @@ internal static class CdrsCommand
     }
 
     /// <summary>Ids and numbers alone: nothing in it needs a quote.</summary>
-    internal static string Csv(IEnumerable<Cdr> cdrs)
+    internal static string Csv(
+        IEnumerable<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes)
     {
         StringBuilder text = new(
-            "session,home,owner,evse,from,until,energyWh,total,currency,state,period\r\n");
+            "session,home,owner,evse,from,until,energyWh,total,currency,state,period,"
+            + "remaining\r\n");
         foreach (Cdr each in cdrs)
         {
             text.Append(Common.Csv.Row(
                 each.Session, each.Home, each.Owner, each.Evse, each.Period.From, each.Period.Until,
                 each.EnergyWh, StatementCsv.Plain(each.Total), each.Total.Currency,
-                each.State.ToString().ToUpperInvariant(), each.SettledIn));
+                each.State.ToString().ToUpperInvariant(), each.SettledIn,
+                StatementCsv.Plain(OwedFor(each, disputes.GetValueOrDefault(each.Session)))));
         }
 
         return text.ToString();

@@ -117,10 +117,14 @@ internal static class DisputeCommands
                     ? new(id, Typed.Amount("--to", amount, total.Currency))
                     : new(id);
             },
-            Describe = (body, _) => Task.FromResult(
-                $"You credited charge {Charges.ShortId(body.Session)}. " + (body.Owed is { } owed
-                    ? $"The debtor owes {owed}."
-                    : "The debtor owes only what it admitted in a dispute, if anything.")),
+            Describe = async (body, node) =>
+            {
+                Money? owed = body.Owed
+                    ?? (await node.Control.SessionDetailAsync($"{body.Session}", node.Stop))
+                        .Dispute?.Admitted;
+                return $"You credited charge {Charges.ShortId(body.Session)}. The debtor owes "
+                    + (owed is { Amount: > 0 } ? $"{owed}." : "nothing.");
+            },
         }.Create();
     }
 

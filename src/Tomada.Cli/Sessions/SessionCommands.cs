@@ -182,22 +182,9 @@ internal static class SessionCommands
             CpoSessionAnswer session = await send(control, id.ToLowerInvariant(), parsed, stop);
             Console.Write(parsed.GetValue(s_json)
                 ? SessionText.Json(session, ControlJson.Default.CpoSessionAnswer)
-                : SessionText.Details(session, await RemainderAsync(control, session, stop)));
+                : SessionText.Details(session));
             return ExitCodes.Passed;
         });
         return command;
-    }
-
-    /// <summary>Returns what remains of the session's CDR after a credit, or null.</summary>
-    private static async Task<Money?> RemainderAsync(
-        ControlClient control, CpoSessionAnswer session, CancellationToken stop)
-    {
-        if (session.State != "billed")
-        {
-            return null;
-        }
-
-        SessionRowAnswer row = (await control.SessionDetailAsync(session.Id, stop)).Session;
-        return row.State == "CREDITED" ? row.Amount : null;
     }
 }

@@ -5,7 +5,6 @@ using System.Text.Json.Serialization.Metadata;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
-using Tomada.Primitives;
 using Tomada.Settlement.Statements;
 
 namespace Tomada.Cli.Sessions;
@@ -28,7 +27,8 @@ internal static class SessionText
             .. page.Items.Select(each => (string[])
             [
                 each.Id[..ShownDigits], Display.Time(each.StartedAt), each.Evse, PayerOf(each),
-                Kwh(each.EnergyWh), $"{each.Cost}", each.State,
+                Kwh(each.EnergyWh), $"{each.Cost}",
+                each.Remaining is { } left ? $"{each.State}, {left} remains" : each.State,
             ]),
         ];
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
@@ -46,7 +46,7 @@ internal static class SessionText
             .ToString();
     }
 
-    public static string Details(CpoSessionAnswer session, Money? remainder)
+    public static string Details(CpoSessionAnswer session)
     {
         StringBuilder text = new();
         bool isRunning = session.State == "charging";
@@ -62,7 +62,7 @@ internal static class SessionText
             session.ReportedWh == session.EnergyWh ? null : $"{Kwh(session.ReportedWh)} kWh");
         Field(text, "Claimed", session.ClaimedWh is { } claimed ? $"{Kwh(claimed)} kWh" : null);
         Field(text, "Cost", session.Cost?.ToString());
-        Field(text, "Credited", remainder is null ? null : $"{remainder} remains");
+        Field(text, "Credited", session.Remaining is { } left ? $"{left} remains" : null);
         Field(
             text, "Cap",
             session.Cost?.Amount > session.Cap?.Amount
@@ -92,12 +92,14 @@ internal static class SessionText
     }
 
     public static string Csv(IEnumerable<CpoSessionAnswer> sessions) =>
-        "id,state,evse,connector,home,free,from,until,energyWh,cost,currency,cdr,review,note\r\n"
+        "id,state,evse,connector,home,free,from,until,energyWh,cost,currency,cdr,review,note,"
+        + "remaining\r\n"
         + string.Concat(sessions.Select(each => Common.Csv.GuardedRow(
             each.Id, each.State, each.Evse, each.Connector, each.Home, each.Free ? "true" : "false",
             each.StartedAt, each.LastAt, each.EnergyWh,
             each.Cost is { } cost ? StatementCsv.Plain(cost) : null, each.Cost?.Currency, each.Cdr,
-            each.Review, each.Note)));
+            each.Review, each.Note,
+            each.Remaining is { } left ? StatementCsv.Plain(left) : null)));
 
     private static string PayerOf(CpoSessionAnswer session) =>
         session.Home ?? (session.Free ? "free" : "none");

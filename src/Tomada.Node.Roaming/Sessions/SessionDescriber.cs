@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Sessions;
@@ -16,6 +17,25 @@ internal sealed class SessionDescriber(SessionSources sources)
 
     public static Dispute? DisputeOf(RetiredTrip trip, ChargeId id) =>
         (trip.Disputes ?? []).FirstOrDefault(each => each.Session == id);
+
+    /// <summary>Returns what remains of a billed session after credits; null without one.
+    /// </summary>
+    public static Money? FindRemaining(HistoryView history, CpoSession session)
+    {
+        if (session is not { State: CpoState.Billed, Cdr: { } id })
+        {
+            return null;
+        }
+
+        RetiredReport? report = history.Report(id);
+        RetiredTrip? trip = report is null ? history.Trip(id.Leg.Trip) : null;
+        Cdr? cdr = report?.Cdr ?? trip?.Cdrs.FirstOrDefault(each => each.Session == id);
+        Dispute? dispute = trip is null ? report?.Dispute : DisputeOf(trip, id);
+        Money? owed = dispute?.State == DisputeState.Credited ? dispute.Admitted : dispute?.Lowered;
+        return owed is { } left
+            ? ReverseCharging.WithTax(left, cdr!.Total, cdr.ReverseChargedTax)
+            : null;
+    }
 
     /// <summary>Returns a trip's sessions, and its fees that have an amount.</summary>
     public IEnumerable<SessionRowAnswer> Describe(RetiredTrip trip) =>

@@ -6,6 +6,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Sessions;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -181,5 +182,6 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
         (session.Cdr ?? session.Reservation)?.ToString(),
         session.Stop,
         session.Review,
-        session.Note);
+        session.Note,
+        SessionDescriber.FindRemaining(cpo.History, session));
 }

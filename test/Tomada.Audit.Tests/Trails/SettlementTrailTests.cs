@@ -66,7 +66,7 @@ public sealed class SettlementTrailTests : IDisposable
         string[] english = [.. SettlementStory.Tell(told, Language.English)];
         Assert.Contains("br-aaa owes br-bbb 20.00 BRL:", english);
         Assert.Contains(english, each => each.StartsWith(
-            "  5.00 BRL for 20.0 kWh at br-aaa/dc-1 (entry 72)\n    session ",
+            "  5.00 BRL for 20.000 kWh at br-aaa/dc-1 (entry 72)\n    session ",
             StringComparison.Ordinal) && each.EndsWith("/1/1", StringComparison.Ordinal));
         Assert.Contains(
             "Drivers of br-aaa charged at its own stations for 3.00 BRL, which needs no payment:",

@@ -5,6 +5,8 @@ using Tomada.Charging;
 using Tomada.Cli.Sessions;
 using Tomada.Common;
 using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Tests.Cpo;
 
@@ -67,6 +69,22 @@ public sealed class SessionRouteTests : IAsyncLifetime
                 await Assert.ThrowsAsync<UserException>(() => StatesAsync(name, "N O"));
             Assert.StartsWith($"Invalid {name} 'N O'.", error.Message);
         }
+    }
+
+    [Fact]
+    public async Task The_list_shows_what_remains_after_a_partial_credit()
+    {
+        SessionId cdr = _world.Reports[0].Session;
+        Assert.Null(_world.Ledger.Submit(CpoWorld.Home, new AcknowledgeCdr(cdr)).Why);
+        Assert.Null(_world.Ledger.Submit(CpoWorld.Home, new AcceptCdr(cdr)).Why);
+        Assert.Null(_world.Ledger.Submit(new CreditCdr(cdr, new(750, Currency.Brl))).Why);
+
+        CpoSessionPageAnswer page = await _control.CpoSessionsAsync([], Stop);
+
+        Assert.Equal([null, null, 750], page.Items.Select(each => each.Remaining?.Amount));
+        Assert.Contains("10.00 BRL  billed, 7.50 BRL remains", SessionText.Table(page));
+        Assert.EndsWith(",7.50\r\n", SessionText.Csv(page.Items));
+        Assert.Contains("Credited   7.50 BRL remains", SessionText.Details(page.Items[^1]));
     }
 
     [Fact]

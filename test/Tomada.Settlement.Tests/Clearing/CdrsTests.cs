@@ -30,10 +30,10 @@ public class CdrsTests
 
     [Fact]
     public void A_row_has_ids_times_and_numbers_that_need_no_quotes() => Assert.Equal(
-        "session,home,owner,evse,from,until,energyWh,total,currency,state,period\r\n"
+        "session,home,owner,evse,from,until,energyWh,total,currency,state,period,remaining\r\n"
         + $"{new string('a', 64)}/1/1,br-aaa,br-bbb,br-bbb/dc-1,2026-12-23T10:00:00.000Z,"
-        + "2026-12-23T10:30:00.000Z,20000,41.80,BRL,SETTLED,3\r\n",
-        CdrsCommand.Csv([s_cdr]));
+        + "2026-12-23T10:30:00.000Z,20000,41.80,BRL,SETTLED,3,41.80\r\n",
+        CdrsCommand.Csv([s_cdr], new Dictionary<ChargeId, Dispute>()));
 
     [Theory]
     [InlineData(DisputeState.Credited, true, "revoked after period 3")]
@@ -80,6 +80,11 @@ public class CdrsTests
             "1 CDR, 25.00 BRL after 1 credit",
             CdrsCommand.Summary(
                 [lowered], new Dictionary<ChargeId, Dispute> { [s_cdr.Session] = each })));
+        Assert.EndsWith(
+            ",41.80,BRL,CREDITED,,25.00\r\n",
+            CdrsCommand.Csv(
+                [lowered], new Dictionary<ChargeId, Dispute> { [s_cdr.Session] = credit }),
+            StringComparison.Ordinal);
         Assert.True((all with { Period = 3 }).Takes(lowered, credit));
         Assert.False((all with { Period = 4 }).Takes(lowered, credit));
         Assert.False(

@@ -3911,6 +3911,8 @@ export interface components {
             review: null | string;
             /** @description The latest note of staff. */
             note: null | string;
+            /** @description What remains of its CDR after credits. Absent without a credit. */
+            remaining: null | components["schemas"]["Money"];
         };
         /** @description A page of sessions at this company's EVSEs. */
         CpoSessionPage: {

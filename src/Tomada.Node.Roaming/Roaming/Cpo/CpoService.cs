@@ -6,6 +6,7 @@ using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Cpo;
@@ -17,6 +18,7 @@ namespace Tomada.Node.Roaming.Cpo;
 internal sealed class CpoService
 {
     private readonly HandlerLedger _ledger;
+    private readonly HistoryIndex _index;
     private readonly SessionBook _book;
     private readonly StationRouter _stations = new();
     private readonly Func<Digest, SessionWorker> _createWorker;
@@ -29,7 +31,7 @@ internal sealed class CpoService
         KeepSignedValues? keepSigned = null, int unusedPerEmspMax = CpoLimits.UnusedPerEmspMax,
         FindEarlierTariff? findEarlier = null, FindRemovedEvse? findRemoved = null)
     {
-        (_ledger, Wall) = (ledger, wall);
+        (_ledger, _index, Wall) = (ledger, database.History, wall);
         Store = new CpoStore(database, wall);
         _book = new SessionBook(Store, logger);
         SessionPricing pricing = new(Store, findEarlier, findRemoved);
@@ -70,6 +72,8 @@ internal sealed class CpoService
     } = (_, _) => Task.FromResult<OrderResult?>(null);
 
     public CpoStore Store { get; }
+
+    public HistoryView History => new(_ledger.State(), _index);
 
     public CardAuthorizer Cards { get; }
 
