@@ -72,6 +72,21 @@ public sealed class ArchiveProofTests : IAsyncLifetime
             batch, Verify(await ReadAsync($"{Route}&height={archived["height"]}")).Archived!.Batch);
     }
 
+    [Fact]
+    public void Archived_trips_are_found_by_the_time_of_their_proposal()
+    {
+        HistoryView history = new(_node.Desk.State, _node.Store.History);
+        long atMs = history.Trip(_node.Driven)!.Trip.ProposedAt.UnixMs;
+
+        Assert.Equal([_node.Driven], Find(atMs - 1, atMs + 1));
+        Assert.Equal([_node.NotAccepted], Find(atMs, history.State.Time.UnixMs));
+        Assert.Empty(Find(0, atMs));
+
+        IEnumerable<TripId> Find(long afterMs, long beforeMs) => ArchivedTrips
+            .ProposedBetween(history, _node.Store.Chain, new(afterMs), new(beforeMs))
+            .Select(each => each.Id);
+    }
+
     private async Task RejectsChangesAsync(JsonNode archived)
     {
         Rejects("not at position", archived, "bytes", $"{archived["bytes"]}00");

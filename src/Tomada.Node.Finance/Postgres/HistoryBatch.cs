@@ -38,6 +38,7 @@ internal sealed class HistoryBatch(
         RequireHistory(from);
         if (status.FirstHeight is null && first > 1)
         {
+            await AddArchiveAsync();
             await AddStateAsync(Read(first).Seal);
         }
 
@@ -138,6 +139,40 @@ internal sealed class HistoryBatch(
         }
     }
 
+    private static UserException MissingBatch() => UserException.Failed(
+        "PostgreSQL needs archived records that this node is missing. Writing continues when the "
+        + "node has fetched them.");
+
+    /// <summary>Adds the archived records, of which only one batch is in memory at a time.
+    /// </summary>
+    private async Task AddArchiveAsync()
+    {
+        // Otherwise every retry would write all batches before the gap.
+        if (history.Archive.HasGaps(State))
+        {
+            throw MissingBatch();
+        }
+
+        foreach ((int number, ArchiveBatch batch) in State.Of(Tables.Archive))
+        {
+            BatchContent content = history.Archive.ReadBatch(number) ?? throw MissingBatch();
+            foreach (int position in Enumerable.Range(0, batch.Count).Except(batch.Restored))
+            {
+                ArchivedRecord record = content.Read(position).StandingIn(State.OpenPeriodNumber);
+                IEnumerable<ChargeSource> sources = record.ToTrip() is { } trip
+                    ? [new(0, trip, null)]
+                    : record.ToReports().Select(each => new ChargeSource(0, null, each));
+                await _rows.AddAsync(sources.SelectMany(each => LedgerRows.Of(each, history)));
+            }
+        }
+    }
+
+    /// <summary>Returns null, unless the record is in a batch that the node has yet to fetch.
+    /// </summary>
+    private T? NotArchived<T>(TripId id)
+        where T : class =>
+        history.Archive.TryInclude(State, id) is null ? throw MissingBatch() : null;
+
     /// <summary>Adds what is in the state, in place of the blocks that this node lacks.</summary>
     private async Task AddStateAsync(Seal first)
     {
@@ -169,7 +204,7 @@ internal sealed class HistoryBatch(
 
         foreach (TripId id in _changes.Trips)
         {
-            if (Found(history.Trip(id), id, isWhole) is { } trip)
+            if (Found(history.Trip(id) ?? NotArchived<RetiredTrip>(id), id, isWhole) is { } trip)
             {
                 await _rows.AddAsync(LedgerRows.Of(new ChargeSource(0, trip, null), history));
             }
@@ -177,8 +212,9 @@ internal sealed class HistoryBatch(
 
         foreach ((SessionId id, Timestamp issuedAt) in _changes.Reports)
         {
-            if (Found(history.Report(new ReportPlace(0, id, issuedAt, default)), id, isWhole)
-                is { } report)
+            RetiredReport? known = history.Report(new ReportPlace(0, id, issuedAt, default))
+                ?? NotArchived<RetiredReport>(id.Leg.Trip);
+            if (Found(known, id, isWhole) is { } report)
             {
                 await _rows.AddAsync(LedgerRows.Of(new ChargeSource(0, null, report), history));
             }

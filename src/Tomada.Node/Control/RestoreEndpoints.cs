@@ -9,6 +9,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control;
@@ -97,30 +98,40 @@ internal sealed class RestoreEndpoints(
         ReplicationLoop loop = replication.Require();
         (Ledger.LedgerState state, CompanyId company) = (loop.Desk.State, loop.Desk.Self);
         EmspService emsp = drivers.Require();
+        HistoryView history = new(state, store.History);
+        (Timestamp from, Timestamp until) =
+            (ToLedger(restore.DataAt - s_slack), ToLedger(restore.At));
         return answer with
         {
-            IsCaughtUp = state.Height >= loop.NetworkHeight
+            IsCaughtUp = state.Height >= loop.NetworkHeight && !history.Archive.HasGaps(state)
                 && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
             LostTrips =
             [
                 .. state.Trips.Values
-                    .Where(trip => trip.Home == company && IsAfter(trip.ProposedAt))
-                    .Where(trip => state.Clock.ToWall(trip.ProposedAt).UnixMs
-                        < restore.At.ToUnixTimeMilliseconds())
-                    .Where(trip => !registry.HasTrip(trip.Id))
+                    .Where(trip => trip.ProposedAt > from && trip.ProposedAt < until)
+                    .Concat(ArchivedTrips.ProposedBetween(history, store.Chain, from, until))
+                    .Where(trip => trip.Home == company && !registry.HasTrip(trip.Id))
                     .Select(trip => trip.Id.ToString()),
             ],
+
+            // The node notes every CDR, also an archived one, in a session without a driver.
             LostSessions =
             [
                 .. state.Cdrs.Values
                     .Where(cdr => cdr.Home == company && cdr.Voucher is not null)
-                    .Where(cdr => IsAfter(cdr.IssuedAt) && emsp.Find(cdr.Session.Leg) is null)
-                    .Select(cdr => cdr.Session.ToString()),
+                    .Where(cdr => cdr.IssuedAt > from && emsp.Find(cdr.Session.Leg) is null)
+                    .Select(cdr => cdr.Session)
+                    .Union(emsp.WithoutVoucher().Where(IsLost).Select(each => each.Cdr!.Session))
+                    .Select(id => id.ToString()),
             ],
         };
 
-        bool IsAfter(Timestamp ledgerTime) => state.Clock.ToWall(ledgerTime).UnixMs
-            > (restore.DataAt - s_slack).ToUnixTimeMilliseconds();
+        Timestamp ToLedger(DateTimeOffset wall) =>
+            state.Clock.ToLedger(new Timestamp(wall.ToUnixTimeMilliseconds()));
+
+        // A session under a standing voucher has no driver until the CPO names its card.
+        bool IsLost(DriverSession session) => session.CreatedAt > from
+            && (!session.IsOnlyStanding || session.Describe()!.StartedAt < until);
     }
 
     private static string NameOf(Hold device) =>

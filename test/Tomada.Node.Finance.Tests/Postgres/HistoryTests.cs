@@ -168,6 +168,51 @@ public sealed class HistoryTests(Database database)
     }
 
     [Fact]
+    public async Task A_pruned_node_writes_the_archive_and_waits_for_a_missing_batch()
+    {
+        LedgerWorld world = AdHocBilling.CreateCorrections(archiveThreshold: 0);
+        AdHocBilling billing = new(world);
+        billing.Pass(TimeSpan.FromHours(1));
+        int before = world.Blocks.Count;
+        billing.Bill(LedgerWorld.A, LedgerWorld.B);
+        billing.Pass(TimeSpan.FromHours(1));
+        billing.Pass(TimeSpan.FromHours(1));
+        await using StoredChain chain = new(world.Blocks);
+        (PostgresConfig whole, PostgresConfig old) = (database.NewSchema(), database.NewSchema());
+        await WriteAsync(chain.Writer(whole));
+        Prune(before);
+        await WriteAsync(chain.Writer(old, () => before));
+
+        chain.Store.History.Read(db => db.Execute(
+            "DELETE FROM reach WHERE part = ?1", (int)HistoryPart.Batches));
+        chain.Store.History.Read(db => db.Execute("DELETE FROM archived"));
+        PostgresConfig fresh = database.NewSchema();
+        Assert.Contains("needs archived records", await FailAsync(chain.Writer(old)));
+        Prune(world.Blocks.Count);
+        Assert.Contains("needs archived records", await FailAsync(chain.Writer(fresh)));
+        foreach (BatchContent batch in
+            world.Blocks.Select(each => each.Retired.Batch).OfType<BatchContent>())
+        {
+            chain.Store.History.Fill(batch);
+        }
+
+        await WriteAsync(chain.Writer(fresh));
+
+        const string Lines = "SELECT * FROM statement_lines s WHERE period IS NULL OR period > 3 "
+            + "ORDER BY s::text";
+        Assert.Empty(world.State.Cdrs);
+        Assert.NotEmpty(await database.QueryAsync(fresh, Lines));
+        Assert.Equal(
+            await database.QueryAsync(whole, Lines), await database.QueryAsync(fresh, Lines));
+
+        void Prune(int kept) => chain.Store.Chain.Keep(new KeptFrom(
+            new LogEdge(
+                kept - 1, chain.Blocks[kept - 1].Seal.FirstIndex, Digest.Zero.ToArray(),
+                Digest.Zero.ToArray()),
+            Digest.Zero));
+    }
+
+    [Fact]
     public async Task Unwritten_blocks_are_kept_until_the_disk_is_nearly_full()
     {
         await using StoredChain chain = new(Read(Disputes));

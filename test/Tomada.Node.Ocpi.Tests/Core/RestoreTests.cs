@@ -1,11 +1,14 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
+using Tomada.Ledger;
 using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Hosting;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Tests.Cpo;
 using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
+using Tomada.Primitives;
 using static Tomada.Node.Ocpi.Tests.OcpiWorld;
 
 namespace Tomada.Node.Ocpi.Tests.Core;
@@ -58,6 +61,39 @@ public sealed class RestoreTests : IDisposable
 
         async Task<int> GetCardAsync() =>
             (await backend.SendAsync(HttpMethod.Get, "tokens", "BR/AAA/LATE")).HttpStatus;
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task The_status_lists_an_archived_session_that_the_backup_lacks()
+    {
+        await using OcpiWorld network = await StartAsync(3);
+        ChargingWorld world = new(network, await network.ConnectAsync(network.A, BackendRoles.Cpo));
+        await network.SetRulesAsync(rules => rules with { ArchiveThreshold = 0 });
+        await world.B.Control.AddCardAsync(new AddCardRequest(ChargingWorld.Card), Stop);
+        await world.Cpo.Tokens.WaitForAsync(each => each.Text("uid") == ChargingWorld.Card);
+        await ChargingWorld.WaitForEvsesAsync(network);
+        await ArchiveAsync(1);
+        string backup = BackUp(world.B, "early");
+        string lost = await ArchiveAsync(2);
+
+        await world.B.StopAsync();
+        Restore(world.B, backup, null);
+        await world.B.StartAsync();
+
+        await Eventually.UntilAsync(async () =>
+            (await world.B.Control.RestoreAsync(Stop)).LostSessions.SequenceEqual([lost])
+            && world.B.State.Cdrs.IsEmpty);
+
+        async Task<string> ArchiveAsync(int kwh)
+        {
+            await world.ChargeOfflineAsync(kwh);
+            SessionId id = (await world.WaitForAsync(kwh * 1_000)).Cdr!.Value;
+            await Eventually.UntilAsync(() => world.A.State.Of(Tables.WaitingCdrs).IsEmpty);
+            await world.A.SubmitAsync(new SetCreditLimit(world.B.Company, Currency.Brl, 1_000_000));
+            Assert.Empty(world.A.State.Cdrs);
+            return id.ToString();
+        }
     }
 
     private static void Ignore(string step, long done, long total)

@@ -158,6 +158,9 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <inheritdoc cref="SessionRows.List"/>
     public List<DriverSession> List(SessionFilter filter) => _store.Read(rows => rows.List(filter));
 
+    /// <inheritdoc cref="SessionRows.WithoutVoucher"/>
+    public List<DriverSession> WithoutVoucher() => _store.Read(rows => rows.WithoutVoucher());
+
     /// <summary>Finds the driver's reservation that is due at an EVSE.</summary>
     public LegSecret? FindDueLeg(string driver, EvseId evse) =>
         _issuer.FindDueLeg(_ledger.State(), driver, [evse], null);

@@ -106,6 +106,11 @@ internal sealed class SessionRows(SqliteConnection connection)
         filter.Until?.UnixMs ?? long.MaxValue, filter.Driver ?? string.Empty, filter.Card ?? 0,
         filter.Limit);
 
+    /// <summary>Lists the ad hoc sessions that this node knows only from their CDRs.</summary>
+    public List<DriverSession> WithoutVoucher() => connection.Select(
+        Select + " WHERE is_ad_hoc AND driver IS NULL AND card IS NULL AND change IS NOT NULL",
+        Read).FindAll(each => each is { PowerW: 0, Cdr: not null });
+
     public void Put(DriverSession session, Timestamp now)
     {
         string leg = session.Leg.ToString();
