@@ -54,8 +54,9 @@ public sealed class ArchiveProofTests : IAsyncLifetime
             Cdr.Codec.Encode(cdr), ArchivedRows.Find(Verify(each).Archived!.Decode(), CdrPath)));
         Assert.Null(
             (await ReadAsync($"/v1/state?table=dispute&key=%22{_node.Session}%22"))["archived"]);
-        Assert.Equal(
-            HttpStatusCode.BadRequest, (await _node.Client.GetAsync("/v1/archive/1/2")).Status);
+        ApiAnswer shortened = await _node.Client.GetAsync("/v1/archive/45db12762f6c/1/1");
+        Assert.Equal(HttpStatusCode.BadRequest, shortened.Status);
+        Assert.Contains("the full ID", $"{shortened.Body}", StringComparison.Ordinal);
         await RejectsChangesAsync(archived);
 
         (int batch, int position) = ((int)archived["batch"]!, (int)archived["position"]!);

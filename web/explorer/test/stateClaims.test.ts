@@ -65,14 +65,14 @@ test('The bill of an ad hoc session is checked against the cap of its voucher', 
   expect(await billClaim.truth(rows, shown)).toMatchObject({ voucher: 'cd', priceCap: signed });
 });
 
-test.each(['ab/1/1', 'ab/1'])('The archived %s is neither verified nor refuted', async (id) => {
-  const archived: Rows = () => Promise.resolve(null);
+test.each(['ab/1/1', 'ab/1'])('The expired %s is neither verified nor refuted', async (id) => {
+  const expired: Rows = () => Promise.resolve(null);
   const shown = { dispute: null, until: null };
 
   expect(await disputeClaim(id).truth(state({}, 'OPEN'), shown)).toEqual({});
-  expect(await disputeClaim(id).truth(archived, shown)).toBeNull();
-  expect(await billClaim.truth(archived, bill)).toBeNull();
-  expect(await tripClaim('ab').truth(archived, {} as Trip)).toBeNull();
+  expect(await disputeClaim(id).truth(expired, shown)).toBeNull();
+  expect(await billClaim.truth(expired, bill)).toBeNull();
+  expect(await tripClaim('ab').truth(expired, {} as Trip)).toBeNull();
 });
 
 test('An archived row is shown like one in the state', () => {

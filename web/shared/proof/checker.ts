@@ -1,6 +1,7 @@
 // Checks what a page shows against what the companies signed. The node that answers is believed in
 // nothing: heads by their cosignatures, entries by the head's root, records by their entry, rows
 // of the state by the seal of their block.
+import { withArchive, type Archived } from './archive';
 import { hex, same, unbase64, unhex, type Bytes } from './bytes';
 import { readEntry, Unknown, type Json, type ProvenEntry, type ProvenTransaction } from './entry';
 import { equal } from './equal';
@@ -136,14 +137,14 @@ export class Checker {
     return (await this.bundles.get(tile))?.(index % tileWidth) ?? null;
   }
 
-  /** Rows of the state after a block. They throw what `judge` makes a verdict of. */
+  /** Rows of the state and archive after a block. They throw what `judge` makes a verdict of. */
   rowsAt(height: number): Rows {
-    return async (table, key) => {
+    return withArchive(async (table, key) => {
       const query = new URLSearchParams({
         table, key: keyText(key), height: String(height), wait: rowWait,
       });
-      const { bytes } = JSON.parse(
-        text.decode(await this.world.read(`/v1/state?${query.toString()}`))) as { bytes: string };
+      const response = text.decode(await this.world.read(`/v1/state?${query.toString()}`));
+      const { bytes, archived } = JSON.parse(response) as { bytes: string; archived?: Archived };
       const { seal, row } = readRow(unhex(bytes), table, key);
       const index = seal.firstIndex + seal.count;
       // A reading that is under way may have begun before the block was cosigned.
@@ -157,8 +158,8 @@ export class Checker {
       if (seal.height !== height || !equal(signed, seal)) {
         throw new Doubt('log');
       }
-      return row;
-    };
+      return { row, archived };
+    });
   }
 
   /** Reads the newest head, and checks that it goes on from the one before. */

@@ -52,7 +52,7 @@ const take = (name) => {
 // What state.ts reads beside those.
 [
   'StateAnswer', 'MemberProposal', 'Evse', 'Trip', 'Session', 'ReportedSession', 'Dispute',
-  'DeadlineKind',
+  'DeadlineKind', 'ArchiveBatch', 'ArchivedRecord',
 ].forEach(take);
 
 const content = `${JSON.stringify(layout, null, 1)}\n`;

@@ -25,6 +25,7 @@ const tables = {
   'period': [false, 'Period'],
   'dispute': [false, 'Dispute'],
   'deadline': [false, 'Timestamp'],
+  'archive': [false, 'ArchiveBatch'],
 } as const;
 
 export type Table = keyof typeof tables;

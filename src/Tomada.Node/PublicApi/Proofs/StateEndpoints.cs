@@ -49,7 +49,8 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
     {
         ApiQuery query = new(context);
         TripId id = ApiQuery.PathId(
-            context, "id", "a trip, leg or session id", ArchivedRows.ParseId);
+            context, "id", "the full ID of a trip, leg or CDR, with all 64 hexadecimal digits",
+            ArchivedRows.ParseId);
         long? asked = query.Number("height", 1, long.MaxValue);
         TimeSpan wait = query.Wait();
         Header header = ReadHeader(await FindAsync(asked, context.RequestAborted));

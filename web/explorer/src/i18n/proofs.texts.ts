@@ -58,9 +58,8 @@ export const t = texts({
   ],
   'proven.checking': ['Verifying {what}…', 'Verificando {what}…'],
   'proven.gone': [
-    'Your browser could not verify {what}, because finished records are archived or expire.',
-    'Seu navegador não conseguiu verificar {what}, pois registros concluídos são arquivados ou '
-      + 'expiram.',
+    'Your browser could not verify {what}, because finished records expire.',
+    'Seu navegador não conseguiu verificar {what}, pois registros concluídos expiram.',
   ],
   'proven.away': [
     'Your browser could not verify {what} yet, because the server sent no proof.',
