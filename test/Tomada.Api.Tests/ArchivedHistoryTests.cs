@@ -87,7 +87,7 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
             await Assert.ThrowsAsync<UserException>(() => ReadAsync(World, store, A, 1));
         Assert.Contains("does not cover", error.Message, StringComparison.Ordinal);
 
-        Exchange(C, Open(World.Blocks), calls).Serve();
+        Exchange(C, Open(World.Blocks), calls);
         await own.FillAsync(Stop);
         Assert.False(LedgerOf(A, store).Lacks(id.Leg));
         Assert.Single(await ReadAsync(World, store, A, 1));
@@ -171,7 +171,8 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
     { Archive = new ArchiveReader(store.History) };
 
     private ArchiveExchange Exchange(CompanyId self, NodeStore store, MemoryCalls calls) =>
-        new(LedgerOf(self, store), store.History, calls.Join(self), NullLogger.Instance);
+        ArchiveExchange.OfMember(
+            LedgerOf(self, store), store.History, calls.Join(self), NullLogger.Instance);
 
     private NodeStore Open(IEnumerable<AppliedBlock> blocks)
     {

@@ -5,7 +5,6 @@ using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
-using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Chain;
@@ -18,45 +17,62 @@ internal sealed record BatchRequest(int Batch, int From)
         RecordCodec<BatchRequest>.Versioned(1)
             .Field(1, "batch", x => x.Batch, ArchiveBatch.NumberCodec)
             .Field(2, "from", x => x.From, ArchiveBatch.PositionCodec),
-        RecordCodec<BatchReply>.Versioned(1)
-            .Field(
-                1, "records", x => x.Records,
-                Codecs.List(
-                    Codecs.Bytes(1, ArchiveLimits.RecordBytesMax), 0,
-                    ArchiveLimits.BatchRecordsMax)));
+        BatchReply.Codec);
 }
 
 /// <summary>As many records as fit into a reply. None if the peer lacks the batch.</summary>
-internal sealed record BatchReply(ImmutableArray<byte[]> Records);
+internal sealed record BatchReply(ImmutableArray<byte[]> Records)
+{
+    private const int BytesMax = CallLimits.CallBytesMax / 2;
+
+    public static Codec<BatchReply> Codec { get; } = RecordCodec<BatchReply>.Versioned(1).Field(
+        1, "records", x => x.Records,
+        Codecs.List(
+            Codecs.Bytes(1, ArchiveLimits.RecordBytesMax), 0, ArchiveLimits.BatchRecordsMax));
+
+    public static BatchReply Read(ArchiveReader archive, LedgerState state, BatchRequest request)
+    {
+        int bytes = 0;
+        BatchContent? batch =
+            request.Batch <= Archive.NewestBatch(state) ? archive.ReadBatch(request.Batch) : null;
+        return new BatchReply(
+        [
+            .. (batch?.Records ?? []).Skip(request.From)
+                .TakeWhile(each => (bytes += each.Length) <= BytesMax),
+        ]);
+    }
+}
+
+/// <summary>A member, or a follower's source. Its request returns null if it fails.</summary>
+internal sealed record BatchSource(
+    string Name, Func<BatchRequest, TimeSpan, CancellationToken, Task<BatchReply?>> AskAsync);
 
 /// <summary>
-/// Serves the archive's batches to members, and fetches those that this node has missed. A batch is
-/// stored only if it matches its root in the state, so no peer has to be trusted.
+/// Fetches the archive's batches that this node has missed. A batch is stored only if it matches
+/// its root in the state, so no source has to be trusted.
 /// </summary>
 internal sealed partial class ArchiveExchange(
-    HandlerLedger ledger, HistoryIndex index, IPeerCalls calls, ILogger logger)
+    HandlerLedger ledger, HistoryIndex index, Func<IEnumerable<BatchSource>> listSources,
+    ILogger logger)
 {
-    private const int ReplyBytesMax = CallLimits.CallBytesMax / 2;
-
     private static readonly TimeSpan s_callTimeout = TimeSpan.FromSeconds(10);
 
-    private CompanyId? _lastSource;
+    private string? _lastSource;
     private int _failed;
 
-    public void Serve() => calls.Handle(BatchRequest.Call, (_, request, ct) => Task.Run(
-        () =>
-        {
-            int bytes = 0;
-            BatchContent? batch = request.Batch <= Archive.NewestBatch(ledger.State())
-                ? ledger.Archive.ReadBatch(request.Batch)
-                : null;
-            return new BatchReply(
-            [
-                .. (batch?.Records ?? []).Skip(request.From)
-                    .TakeWhile(each => (bytes += each.Length) <= ReplyBytesMax),
-            ]);
-        },
-        ct));
+    /// <summary>Serves batches to the other members, and fetches from them.</summary>
+    public static ArchiveExchange OfMember(
+        HandlerLedger ledger, HistoryIndex index, IPeerCalls calls, ILogger logger)
+    {
+        calls.Handle(BatchRequest.Call, (_, request, ct) =>
+            Task.Run(() => BatchReply.Read(ledger.Archive, ledger.State(), request), ct));
+        return new(ledger, index, ListMembers, logger);
+
+        IEnumerable<BatchSource> ListMembers() => ledger.State().Members.Keys
+            .Where(peer => peer != ledger.Self)
+            .Select(peer => new BatchSource(peer.Value, (request, timeout, ct) =>
+                calls.CallAsync(peer, BatchRequest.Call, request, timeout, ct)));
+    }
 
     public Worker CreateWorker() => new("archive download", async ct =>
     {
@@ -99,8 +115,7 @@ internal sealed partial class ArchiveExchange(
     /// </summary>
     public async Task<BatchContent?> GetAsync(int number, CancellationToken ct)
     {
-        LedgerState state = ledger.State();
-        if (!state.Of(Tables.Archive).TryGetValue(number, out ArchiveBatch? batch))
+        if (!ledger.State().Of(Tables.Archive).TryGetValue(number, out ArchiveBatch? batch))
         {
             return null;
         }
@@ -110,12 +125,12 @@ internal sealed partial class ArchiveExchange(
             return stored;
         }
 
-        foreach (CompanyId peer in state.Members.Keys.Where(each => each != ledger.Self)
-            .OrderByDescending(each => each == _lastSource).ToArray())
+        foreach (BatchSource peer in
+            listSources().OrderByDescending(each => each.Name == _lastSource).ToArray())
         {
             if (await FetchAsync(peer, number, batch, ct) is { } content)
             {
-                _lastSource = peer;
+                _lastSource = peer.Name;
                 index.Fill(content);
                 return content;
             }
@@ -136,7 +151,7 @@ internal sealed partial class ArchiveExchange(
     }
 
     private async Task<BatchContent?> FetchAsync(
-        CompanyId peer, int number, ArchiveBatch batch, CancellationToken ct)
+        BatchSource peer, int number, ArchiveBatch batch, CancellationToken ct)
     {
         List<byte[]> records = [];
 
@@ -146,8 +161,7 @@ internal sealed partial class ArchiveExchange(
         {
             TimeSpan left = s_callTimeout - ledger.Wall.GetElapsedTime(began);
             BatchReply? reply = left > TimeSpan.Zero
-                ? await calls.CallAsync(
-                    peer, BatchRequest.Call, new(number, records.Count), left, ct)
+                ? await peer.AskAsync(new(number, records.Count), left, ct)
                 : null;
             if (reply is not { Records.IsEmpty: false })
             {
@@ -159,7 +173,7 @@ internal sealed partial class ArchiveExchange(
 
         if (ArchiveBatch.RootOf(records) != batch.Root)
         {
-            LogDamaged(logger, number, peer);
+            LogDamaged(logger, number, peer.Name);
             return null;
         }
 
@@ -169,6 +183,6 @@ internal sealed partial class ArchiveExchange(
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "Rejected archive batch {Batch} from {Peer}: its records do not match the root "
-            + "on the ledger. Asking another member.")]
-    private static partial void LogDamaged(ILogger logger, int batch, CompanyId peer);
+            + "on the ledger. Asking another node.")]
+    private static partial void LogDamaged(ILogger logger, int batch, string peer);
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 using Tomada.Replication;
@@ -61,6 +62,9 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
 
     public Task<ForecastBatch> ForecastsAsync(long after, CancellationToken stop) =>
         GetAsync(Invariant($"forecasts?after={after}"), ForecastBatch.Codec, stop);
+
+    public Task<BatchReply> ArchiveAsync(BatchRequest request, CancellationToken stop) =>
+        GetAsync(Invariant($"archive/{request.Batch}/{request.From}"), BatchReply.Codec, stop);
 
     /// <summary>Sends one of the requests that download a snapshot.</summary>
     public Task<SyncMessage> AskAsync(SyncMessage request, CancellationToken stop) => GetAsync(

@@ -11,6 +11,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -57,6 +58,7 @@ internal sealed class FollowedChain
             default, noKey, Channel.CreateBounded<OwnInput>(1).Writer, wall, _replicator.State, 0)
         {
             WhyPaused = () => "this node is a follower and cannot submit transactions",
+            Archive = new ArchiveReader(store.History),
             IsHalted = () => Halt is not null,
             RestrictedAt = RestrictionRecord.Read(store),
         };

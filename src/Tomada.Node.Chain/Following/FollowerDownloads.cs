@@ -53,6 +53,23 @@ internal sealed partial class FollowerDownloads(
             NodeLimits.RepairPeriod);
     }
 
+    /// <summary>Creates the worker that fetches missing batches of the archive.</summary>
+    public Worker CreateArchiveWorker() => new ArchiveExchange(
+        HandlerLedger.Of(chain.Client), store.History,
+        () => sources.All.Select(source => new BatchSource(source.Name, async (request, _, stop) =>
+        {
+            try
+            {
+                return await source.ArchiveAsync(request, stop);
+            }
+            catch (SourceException)
+            {
+                // The follow loop reports a source that fails.
+                return null;
+            }
+        })),
+        logger).CreateWorker();
+
     /// <summary>Creates the worker that fetches the CPOs' signed availability forecasts.</summary>
     public Worker CreateForecastWorker(Func<bool> isCurrent)
     {

@@ -10,6 +10,8 @@ using Tomada.Node.Following;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.PublicApi;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Replication;
 
@@ -298,6 +300,33 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
         await follower.ReachAsync(20);
         Assert.Equal(member.Desk.State.Tip, follower.State.Tip);
         Assert.Empty(follower.Store.Chain.ReadMissing());
+    }
+
+    [Fact]
+    public async Task It_fetches_a_missing_archive_batch_and_rejects_a_forged_one()
+    {
+        await using OneCompany member =
+            new() { Rules = Rules.Default with { ArchiveThreshold = 0 } };
+        await member.InitializeAsync();
+        await member.PassAsync(TimeSpan.FromHours(2));
+        using FaultyLink link = new();
+        link.Body = (path, body) => path.Contains("archive/", StringComparison.Ordinal)
+            ? [.. body[..^1], (byte)(body[^1] ^ 1)]
+            : body;
+        await using TestFollower follower = await TestFollower.StartAsync(
+            link.Before(new(members.NewDirectory(), [new($"http://{member.Host.Endpoint}")])));
+        await follower.ReachAsync(member.Desk.State.Height);
+        HistoryView history = new(follower.State, follower.Store.History);
+
+        history.Read(db => db.Execute("DELETE FROM archived"));
+        history.Read(
+            db => db.Execute("DELETE FROM reach WHERE part = ?1", (int)HistoryPart.Batches));
+        await follower.LogsAsync("Rejected archive batch 1");
+        Assert.Null(history.Trip(member.Driven));
+        link.Body = (_, body) => body;
+
+        await Eventually.UntilAsync(() => !history.Archive.HasGaps(history.State));
+        Assert.Single(history.Trip(member.Driven)!.Cdrs);
     }
 
     [Fact]

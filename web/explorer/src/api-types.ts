@@ -1053,6 +1053,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/follow/archive/{batch}/{from}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get records of an archive batch in binary.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["followArchive"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/plans": {
         parameters: {
             query?: never;
@@ -5717,6 +5737,33 @@ export interface operations {
             path: {
                 /** @description The height number, starting at 1. */
                 height: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    followArchive: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The batch's number. */
+                batch: number;
+                /** @description The first position, starting at 0. */
+                from: number;
             };
             cookie?: never;
         };

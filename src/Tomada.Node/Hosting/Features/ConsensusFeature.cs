@@ -27,9 +27,8 @@ internal sealed class ConsensusFeature(
         // Otherwise that state would stay in memory for as long as the node runs.
         settings.Warm = null;
         actions.Runs(loop.Desk);
-        ArchiveExchange archive =
-            new(HandlerLedger.Of(loop.Desk), store.History, peers.Calls, logger);
-        archive.Serve();
+        ArchiveExchange archive = ArchiveExchange.OfMember(
+            HandlerLedger.Of(loop.Desk), store.History, peers.Calls, logger);
         loop.Desk.GetBatchAsync = archive.GetAsync;
         loop.AddWorkers(tasks);
         tasks.Add(archive.CreateWorker());

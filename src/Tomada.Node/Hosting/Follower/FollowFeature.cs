@@ -52,6 +52,7 @@ internal sealed class FollowFeature(
         tasks.Add(Worker.Loop("following", FollowAsync, () => Loop.IsIdle));
         tasks.Add(Worker.Loop("public log", Chain.Log.RunAsync, () => Chain.Log.IsIdle));
         tasks.Add(downloads.CreateRepairWorker());
+        tasks.Add(downloads.CreateArchiveWorker());
         tasks.Add(downloads.CreateForecastWorker(() => Loop.IsCurrent));
         tasks.Add(new HistoryFill(Client, store, clock, logger).CreateWorker());
         tasks.Add(store.CreateCheck());

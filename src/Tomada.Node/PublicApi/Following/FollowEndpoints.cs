@@ -96,6 +96,11 @@ internal sealed class FollowEndpoints(
             ApiParameter.Number("height")),
             context => SyncAsync(context, new SyncMessage.PrunedChainAsked(
                 ApiQuery.PathNumber(context, "height", HeightMax))));
+        Add(new("/v1/follow/archive/{batch}/{from}", "followArchive",
+                "Get records of an archive batch in binary.",
+                ApiParameter.InPath("batch", typeof(int), "The batch's number."),
+                ApiParameter.InPath("from", typeof(int), "The first position, starting at 0.")),
+            ArchiveAsync);
         routes.Post(
             PlanEndpoint.Route, ApiJson.MediaType,
             new PlanEndpoint(side.Plan, rests: side.Follower is null, wall).PlanAsync);
@@ -171,6 +176,17 @@ internal sealed class FollowEndpoints(
         (long cursor, ImmutableArray<SignedOutlook> forecasts) =
             side.Forecasts?.After(after, FollowLimits.ForecastsPerResponseMax) ?? (0, []);
         await SendAsync(context, ForecastBatch.Codec.Encode(new(cursor, forecasts)));
+    }
+
+    private async Task ArchiveAsync(HttpContext context)
+    {
+        _ = new ApiQuery(context);
+        BatchRequest request = new(
+            (int)ApiQuery.PathNumber(context, "batch", int.MaxValue),
+            (int)ApiQuery.PathNumber(context, "from", ArchiveLimits.BatchRecordsMax - 1, min: 0));
+        using IDisposable share = _blocks.Take(context, "block downloads");
+        await SendAsync(context, BatchReply.Codec.Encode(await reads.RunAsync(
+            () => BatchReply.Read(ledger.Archive, ledger.State, request), context.RequestAborted)));
     }
 
     private Task HeadersAsync(HttpContext context)
