@@ -8,7 +8,6 @@ using Tomada.Audit;
 using Tomada.Ledger;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
-using Tomada.Replication;
 using Tomada.Transparency;
 
 namespace Tomada.Api.Tests;
@@ -55,8 +54,9 @@ public sealed class ArchiveProofTests : IAsyncLifetime
             Cdr.Codec.Encode(cdr), ArchivedRows.Find(Verify(each).Archived!.Decode(), CdrPath)));
         Assert.Null(
             (await ReadAsync($"/v1/state?table=dispute&key=%22{_node.Session}%22"))["archived"]);
-        Assert.Equal(
-            HttpStatusCode.BadRequest, (await _node.Client.GetAsync("/v1/archive/1/2")).Status);
+        ApiAnswer shortened = await _node.Client.GetAsync("/v1/archive/45db12762f6c/1/1");
+        Assert.Equal(HttpStatusCode.BadRequest, shortened.Status);
+        Assert.Contains("the full ID", $"{shortened.Body}", StringComparison.Ordinal);
         await RejectsChangesAsync(archived);
 
         (int batch, int position) = ((int)archived["batch"]!, (int)archived["position"]!);
@@ -71,6 +71,21 @@ public sealed class ArchiveProofTests : IAsyncLifetime
         Assert.True(Verify(await ReadAsync(Route)).Archived!.Batch > batch);
         Assert.Equal(
             batch, Verify(await ReadAsync($"{Route}&height={archived["height"]}")).Archived!.Batch);
+    }
+
+    [Fact]
+    public void Archived_trips_are_found_by_the_time_of_their_proposal()
+    {
+        HistoryView history = new(_node.Desk.State, _node.Store.History);
+        long atMs = history.Trip(_node.Driven)!.Trip.ProposedAt.UnixMs;
+
+        Assert.Equal([_node.Driven], Find(atMs - 1, atMs + 1));
+        Assert.Equal([_node.NotAccepted], Find(atMs, history.State.Time.UnixMs));
+        Assert.Empty(Find(0, atMs));
+
+        IEnumerable<TripId> Find(long afterMs, long beforeMs) => ArchivedTrips
+            .ProposedBetween(history, _node.Store.Chain, new(afterMs), new(beforeMs))
+            .Select(each => each.Id);
     }
 
     private async Task RejectsChangesAsync(JsonNode archived)

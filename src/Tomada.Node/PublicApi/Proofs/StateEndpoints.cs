@@ -12,7 +12,6 @@ using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Node.Storage.States;
 using Tomada.Primitives;
-using Tomada.Replication;
 using Tomada.Transparency;
 using RestoreRecord = Tomada.Ledger.RestoreRecord;
 
@@ -50,7 +49,8 @@ internal sealed class StateEndpoints(LedgerClient desk, NodeStore store, PublicL
     {
         ApiQuery query = new(context);
         TripId id = ApiQuery.PathId(
-            context, "id", "a trip, leg or session id", ArchivedRows.ParseId);
+            context, "id", "the full ID of a trip, leg or CDR, with all 64 hexadecimal digits",
+            ArchivedRows.ParseId);
         long? asked = query.Number("height", 1, long.MaxValue);
         TimeSpan wait = query.Wait();
         Header header = ReadHeader(await FindAsync(asked, context.RequestAborted));
