@@ -101,9 +101,13 @@ internal sealed class RestoreEndpoints(
         HistoryView history = new(state, store.History);
         (Timestamp from, Timestamp until) =
             (ToLedger(restore.DataAt - s_slack), ToLedger(restore.At));
+
+        // Archived trips are found through the index of log entries.
+        bool hasHistory = !history.Archive.HasGaps(state) && (Ledger.Archive.NewestBatch(state) == 0
+            || store.History.From(HistoryPart.Entries) <= store.Chain.KeptHeight);
         return answer with
         {
-            IsCaughtUp = state.Height >= loop.NetworkHeight && !history.Archive.HasGaps(state)
+            IsCaughtUp = state.Height >= loop.NetworkHeight && hasHistory
                 && (state.Members.Count == 1 || !peers.Reachable.IsEmpty),
             LostTrips =
             [

@@ -408,13 +408,17 @@ internal sealed class TransactionHandler
         if (stop?.Register is { } register)
         {
             Prefer(each => _flow.Energy.LeastTime(each, register) is { Ticks: >= 0 } least
-                && least <= at - each.StartedAt + OcppLimits.ClockOffMax);
+                && least <= EndOf(each) - each.StartedAt + OcppLimits.ClockOffMax);
         }
 
         // A charging station lacks the ID only of a transaction that it started offline.
         Prefer(each => stop?.Tag is { } tag && each.BelongsTo(tag));
         Prefer(each => each.IsLate);
         return open is [{ } only] ? only : null;
+
+        // A guessed start is too late, so only the transaction's own clock shows its length.
+        DateTimeOffset EndOf(OcppTransaction each) =>
+            each.Clock is { IsGuess: true } guess ? guess.TimeOf(said, at) : at;
 
         void Prefer(Predicate<OcppTransaction> fits) =>
             open = Array.FindAll(open, fits) is [_, ..] fitting ? fitting : open;

@@ -136,6 +136,14 @@ internal sealed class TransactionStarts(
             return true;
         }
 
+        // The queue has been sent, and the timestamps have gone back since then.
+        if (inPace.Length > 0 && !parts.Contact.MayBeReplaying(parts.Patience.QuietMax)
+            && connectors.Recent.Any(each => each.HeardAt >= parts.Contact.ConnectedAt
+                && each.Report.At > start.At + OcppLimits.ClockSlack))
+        {
+            return true;
+        }
+
         if (!clock.IsLate(at) || parts.PastSecretOf(start.Tag, evse.Id, at).Secret is not null)
         {
             return false;

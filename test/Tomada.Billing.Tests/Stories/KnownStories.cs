@@ -75,6 +75,33 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Queues => new()
     {
+        ["a stop of 1970 without an ID is not given to the other connector"] = Tell(
+            Protocol.Ocpp16,
+            Create([new(Use.Charging, 230, 2_012)]) with { Seed = 3384732949902544417 },
+            Create([], Offline, ClockResets, LacksIds) with
+            {
+                Seed = 6990957054615612400,
+                Visits =
+                [
+                    new(2, 2, 0, [new(Use.Charging, 200, 2_023)], 0),
+                    new(1, 3, 130, [new(Use.Charging, 230, 1_757)], 0),
+                ],
+                Delay = 7_200,
+            }) with
+        {
+            Prices = new(209, 3_150, 0, 0),
+        },
+        ["a clock that is set back to before the connection selects no old tariff"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging], PowerCut) with { Seed = 3249263462128162053, Delay = 900 },
+            Create([], CachedCard, ClockJumps, PriceChangesBefore) with
+            {
+                Visits = [new(2, 1, 170, [new(Use.Charging, 200, 2_105)], 0)],
+                Gap = 60,
+                ClockJump = -600,
+                Times = new() { [ClockJumps] = 95 },
+                NewPrices = new(30, 0, 0, 0),
+            }),
         ["a clock that is set back does not move a queued start into the future"] = Tell(
             Protocol.Ocpp201,
             Create(

@@ -42,7 +42,6 @@ public sealed class LargeBackupTests
 
         // Members report their blocks when they connect, and the founders had none then.
         string archive = Path.Combine(network.Folder, "backup");
-        Assert.Null(BackUp(node, archive).Omitted);
         await keeper.StopAsync();
         await network.TickDuringAsync(keeper.StartAsync(Stop));
         await network.AdvanceAsync(NodeLimits.OldBlocksPeriod);

@@ -147,11 +147,14 @@ internal sealed partial class AuditLog(StaffDatabase database, TimeProvider wall
     /// </summary>
     private async Task StoreIfSlowAsync(Task request)
     {
-        await request.WaitAsync(StaffLimits.AuditNoteAgeMax, wall)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!request.IsCompleted)
+        while (!request.IsCompleted)
         {
-            await TryWriteAsync(_transactions!.StoreRunningAsync());
+            await request.WaitAsync(StaffLimits.AuditNoteAgeMax, wall)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!request.IsCompleted)
+            {
+                await TryWriteAsync(_transactions!.StoreRunningAsync());
+            }
         }
 
         await request;
