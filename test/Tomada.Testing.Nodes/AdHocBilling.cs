@@ -61,7 +61,11 @@ internal sealed class AdHocBilling(LedgerWorld world)
     }
 
     /// <summary>Applies a transaction, after restoring its record if that is archived.</summary>
-    public void Apply(CompanyId company, Body body)
+    public void Apply(CompanyId company, Body body) =>
+        Assert.Equal(Outcome.Applied, Submit(company, body));
+
+    /// <summary>Like <see cref="Apply"/>, but the ledger may reject the transaction.</summary>
+    public Outcome Submit(CompanyId company, Body body)
     {
         Outcome outcome = world.Submit(company, body).Outcome;
         if (outcome.Reason?.Code == ReasonCode.RecordArchived)
@@ -72,7 +76,7 @@ internal sealed class AdHocBilling(LedgerWorld world)
             outcome = world.Submit(company, body).Outcome;
         }
 
-        Assert.Equal(Outcome.Applied, outcome);
+        return outcome;
     }
 
     public void Pass(TimeSpan time) => world.AppendAt(world.State.Time.Plus(time));

@@ -14,6 +14,7 @@ namespace Tomada.Lab.Bench;
 internal static class NationalBench
 {
     private const int SessionsPerEvse = 5 * 38;
+    private const int StatementRuns = 20;
     private const double Mb = 1e6;
 
     private static readonly TimeSpan s_rest = TimeSpan.FromSeconds(20);
@@ -117,9 +118,18 @@ internal static class NationalBench
                 (await GetAsync(page)).CpuSeconds * 1_000;
         }
 
-        (byte[] file, double cpu) = await GetAsync("/control/v1/statements/1/file?format=csv");
-        results["statement lines"] = file.Count(each => each == '\n') - 1;
-        results["statement lines in a CPU second"] = results["statement lines"] / (cpu + 0.001);
+        // A month's statement is long, so its code is optimized early. The first half warms up.
+        List<double> rates = [];
+        for (int i = 0; i < StatementRuns; i++)
+        {
+            (byte[] file, double cpu) = await GetAsync("/control/v1/statements/1/file?format=csv");
+            results["statement lines"] = file.Count(each => each == '\n') - 1;
+            rates.Add(results["statement lines"] / (cpu + 0.001));
+        }
+
+        results["statement lines in a CPU second, first run"] = rates[0];
+        results["statement lines in a CPU second"] =
+            1 / rates.Skip(StatementRuns / 2).Average(each => 1 / each);
         results["resident memory, MB"] = ProcessUse.ResidentMb(id);
         results["peak memory, MB"] = ProcessUse.PeakMb(id);
 

@@ -14,8 +14,9 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
     /// <summary>Returns whether one page of an export lacks nothing.</summary>
     /// <param name="period">The period, or the newest one of a date range.</param>
     /// <param name="earlier">The other periods of a date range; null for a single period.</param>
-    /// <param name="page">The sources that were read.</param>
-    public bool Covers(Period period, Period[]? earlier, ChargePage page)
+    /// <param name="page">The sources that were read. Null for sums, which cannot show a loss.
+    /// </param>
+    public bool Covers(Period period, Period[]? earlier, ChargePage? page)
     {
         List<MissingBlocks> entries = Gaps(HistoryPart.Entries);
         List<MissingBlocks> records = Gaps(HistoryPart.Retired);
@@ -63,11 +64,12 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
     /// A record that left the state during a gap is lost. If the period had ended before, and its
     /// blocks wrote the charge table, that table lists all its sources, so the loss shows.
     /// </summary>
-    private bool HasRecords(Period period, List<MissingBlocks> gaps, ChargePage page)
+    private bool HasRecords(Period period, List<MissingBlocks> gaps, ChargePage? page)
     {
         List<MissingBlocks> harmful = gaps.FindAll(gap => !StayedDuring(period, gap));
         return harmful.Count == 0
-            || (harmful.TrueForAll(gap => EndedBefore(period, gap))
+            || (page is not null
+                && harmful.TrueForAll(gap => EndedBefore(period, gap))
                 && Gaps(HistoryPart.LiveCharges).TrueForAll(gap => IsOutside(period, gap))
                 && !page.Sources.Any(each => IsLost(period, each)));
     }

@@ -1,7 +1,10 @@
+using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;
@@ -12,12 +15,33 @@ namespace Tomada.Node.Statements;
 /// Reads a company's claims in a settlement period, each with the log entry that proves it.
 /// </summary>
 internal sealed class StatementPages(
-    LedgerClient ledger, HistoryReader histories, MoneyProofs moneyProofs)
+    LedgerClient ledger, HistoryReader histories, MoneyProofs moneyProofs) : IDisposable
 {
     /// <summary>
     /// A station's clock can be ahead, so a period can net a session that seems to end after it.
     /// </summary>
     private const long ClockSlackMs = 60 * 60 * 1_000;
+
+    private readonly SemaphoreSlim _updating = new(1);
+
+    /// <summary>Creates the worker that keeps this company's stored lines up to date.</summary>
+    public Worker CreateWorker() => new("statement lines", async stop =>
+    {
+        await _updating.WaitAsync(stop);
+        try
+        {
+            long began = ledger.Wall.GetTimestamp();
+            StoredLines stored = new(histories.Current, moneyProofs, ledger.Self);
+            return await Task.Run(() => stored.Update(HistoryLimits.UpdatedLinesMax), stop)
+                ? Due.In(HistoryLimits.LinesPeriod)
+                : Due.In(ledger.Wall.GetElapsedTime(began));
+        }
+        finally
+        {
+            _updating.Release();
+        }
+    })
+    { Retry = new Backoff(HistoryLimits.LinesPeriod, TimeSpan.FromMinutes(1)) };
 
     /// <summary>
     /// Opens this company's statement. All pages read one state, so that the lines of the open
@@ -27,15 +51,40 @@ internal sealed class StatementPages(
         int period, Timestamp? since, DateRange range, CancellationToken stop)
     {
         HistoryView history = await histories.ReadAsync(each => each, stop);
-        return await Statement.OpenAsync(
+        return await Statement.OpenLinesAsync(
             (before, stopped) => Task.Run(
-                () => Page(
-                    history, moneyProofs, ledger.Self, period, before ?? long.MaxValue, since,
-                    isExport: true),
+                () => Lines(
+                    history, moneyProofs, ledger.Self, period, before ?? long.MaxValue, since),
                 stopped),
             range,
             stop);
     }
+
+    /// <summary>Opens this company's statement for its totals. Its lines may be sums.</summary>
+    public async Task<Statement> OpenSumsAsync(int period, CancellationToken stop)
+    {
+        StatementPage? sums = null;
+        await _updating.WaitAsync(stop);
+        try
+        {
+            sums = await histories.ReadAsync(
+                history => Sums(history, moneyProofs, ledger.Self, period), stop);
+        }
+        catch (SqliteException)
+        {
+            // A full disk stops the update of the sums, but the lines can still be read.
+        }
+        finally
+        {
+            _updating.Release();
+        }
+
+        return await (sums is null
+            ? OpenAsync(period, since: null, range: default, stop)
+            : Statement.OpenLinesAsync((_, _) => Task.FromResult(sums), default, stop));
+    }
+
+    public void Dispose() => _updating.Dispose();
 
     public Task<StatementPageAnswer> ReadPageAsync(
         CompanyId party, int period, Timestamp? since, long? before, bool isExport,
@@ -62,7 +111,7 @@ internal sealed class StatementPages(
         return new StatementPageAnswer(
             party.Value,
             period,
-            hasSums && period.Until is null ? [.. OpenPeriod.PositionsOf(history.State)] : null,
+            hasSums ? PositionsOf(history, period) : null,
             hasSums ? proofs.HeadOf(history, period) : null,
             [.. page.Sources.SelectMany(each => Claims(history, each, proofs, party, IsIn))],
             isExport ? [] : DisputableCharges.List(
@@ -77,6 +126,55 @@ internal sealed class StatementPages(
             ? waits && period.State == PeriodState.Open
             : settledIn >= first && settledIn <= number;
     }
+
+    /// <summary>Reads the same page as an export, but from the stored lines.</summary>
+    internal static StatementPage Lines(
+        HistoryView history, MoneyProofs proofs, CompanyId party, int number, long before,
+        Timestamp? since = null)
+    {
+        const int max = MoneyOverview.TripsPerPage;
+        Period period = PeriodOf(history, number);
+        Period[]? earlier = since is { } time ? Earlier(history, period, time) : null;
+        int first = number - (earlier?.Length ?? 0);
+        long below = Math.Min(before, history.State.Size);
+        if (history.Charges(db => ChargeRows.OfCompany(db, party, first, number, below, max))
+            is not { } found)
+        {
+            return StatementPage.Of(
+                Page(history, proofs, party, number, before, since, isExport: true));
+        }
+
+        (List<StatementLine> lines, ChargeSource[] loaded) =
+            new StoredLines(history, proofs, party).Read(found);
+        ChargePage page = new(loaded, found.Count == max ? found[^1] : null);
+        bool isFirst = before == long.MaxValue;
+        int open = history.State.OpenPeriodNumber;
+        return new StatementPage(
+            new StatementPageAnswer(
+                party.Value, period, isFirst ? PositionsOf(history, period) : null,
+                isFirst ? proofs.HeadOf(history, period) : null, [], [],
+                proofs.CoverageOf(history, party).Covers(period, earlier, page), page.Next,
+                earlier),
+            lines.Where(each => each.Period >= first && each.Period <= number)
+                .Select(each => each.Period == open ? each with { Period = null } : each));
+    }
+
+    /// <summary>Reads a period's stored sums; null if only its lines show whether it is whole.
+    /// </summary>
+    internal static StatementPage? Sums(
+        HistoryView history, MoneyProofs proofs, CompanyId party, int number)
+    {
+        Period period = PeriodOf(history, number);
+        return proofs.CoverageOf(history, party).Covers(period, null, null)
+            && new StoredLines(history, proofs, party).ReadSums(number) is { } sums
+            ? new StatementPage(
+                new(party.Value, period, PositionsOf(history, period), null, [], [], true, null),
+                sums)
+            : null;
+    }
+
+    private static Position[]? PositionsOf(HistoryView history, Period period) =>
+        period.Until is null ? [.. OpenPeriod.PositionsOf(history.State)] : null;
 
     private static Period PeriodOf(HistoryView history, int number)
     {
@@ -115,7 +213,7 @@ internal sealed class StatementPages(
         return [.. found];
     }
 
-    private static IEnumerable<StatementItemAnswer> Claims(
+    internal static IEnumerable<StatementItemAnswer> Claims(
         HistoryView history, ChargeSource source, MoneyProofs proofs, CompanyId party,
         Func<int?, bool, bool> isIn)
     {

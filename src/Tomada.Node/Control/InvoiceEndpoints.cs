@@ -129,19 +129,22 @@ internal sealed class InvoiceEndpoints(
         return new(
             state.Network,
             period,
-            OpenAsync,
+            stop => OpenAsync(statements.OpenAsync(period, since: null, range: default, stop)),
             () => PaymentAccounts.LoadFrom(store.DataDirectory),
             evse => state.Evses.GetValueOrDefault(evse) is { } found
                 ? state.Locations.GetValueOrDefault(found.Published.Location)
                 : null,
             state.Rules.PeriodTimeZone ?? state.Locations.Values
-                .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone);
+                .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone)
+        {
+            OpenSumsAsync = stop => OpenAsync(statements.OpenSumsAsync(period, stop)),
+        };
 
-        async Task<Statement> OpenAsync(CancellationToken stop)
+        static async Task<Statement> OpenAsync(Task<Statement> opening)
         {
             try
             {
-                return await statements.OpenAsync(period, since: null, range: default, stop);
+                return await opening;
             }
             catch (ControlProblemException problem)
                 when (problem.Status == StatusCodes.Status404NotFound)

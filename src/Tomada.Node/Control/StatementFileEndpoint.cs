@@ -92,7 +92,7 @@ internal sealed class StatementFileEndpoint(
     {
         try
         {
-            Statement statement = await OpenAsync(period, stop);
+            Statement statement = await statements.OpenSumsAsync(period, stop);
             await statement.LinesAsync(stop).CountAsync(stop);
             statement.RequireWhole();
             return new StatementSummaryAnswer(

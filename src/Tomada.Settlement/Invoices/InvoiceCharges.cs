@@ -64,9 +64,10 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
             LineKind.NoShow => InvoiceItem.NoShow,
             _ => InvoiceItem.TimeAndFees,
         };
-        Add(new(InvoiceItem.Energy, category, corrects, 1, signed.EnergyWh, signed.EnergyNet));
-        Add(new(rest, category, corrects, 1, 0, signed.Net - signed.EnergyNet));
-        Rows++;
+        int count = line.Count;
+        Add(new(InvoiceItem.Energy, category, corrects, count, signed.EnergyWh, signed.EnergyNet));
+        Add(new(rest, category, corrects, count, 0, signed.Net - signed.EnergyNet));
+        Rows += count;
         Total += signed.Total;
         From = day < From ? day : From;
         Until = day > Until ? day : Until;
@@ -109,7 +110,7 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
         _lines[group] = _lines.GetValueOrDefault(group) is { } sum
             ? sum with
             {
-                Count = sum.Count + 1,
+                Count = sum.Count + line.Count,
                 EnergyWh = sum.EnergyWh + line.EnergyWh,
                 Net = sum.Net + line.Net,
             }

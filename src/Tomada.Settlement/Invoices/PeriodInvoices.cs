@@ -25,7 +25,13 @@ public sealed record InvoiceSource(
     Func<CancellationToken, Task<Statement>> OpenStatementAsync,
     Func<PaymentAccounts> LoadAccounts,
     Func<EvseId, PutLocation?> LocationOf,
-    string? TimeZone);
+    string? TimeZone)
+{
+    /// <summary>Opens the statement for a list of invoices, which needs only sums of its lines.
+    /// </summary>
+    public Func<CancellationToken, Task<Statement>> OpenSumsAsync { get; init; } =
+        OpenStatementAsync;
+}
 
 /// <summary>Lists, issues and exports a company's invoices for one closed period.</summary>
 /// <param name="source">The period.</param>
@@ -218,7 +224,8 @@ public sealed class PeriodInvoices(
     private async Task<(Plan Plan, Invoice[] All)> PlanDraftsAsync(
         InvoiceAnswer[] issued, Spool? spool, CancellationToken stop)
     {
-        Statement statement = await source.OpenStatementAsync(stop);
+        Statement statement =
+            await (spool is null ? source.OpenSumsAsync : source.OpenStatementAsync)(stop);
         Period period = statement.Period;
         if (period.State is not (PeriodState.Closed or PeriodState.Final))
         {

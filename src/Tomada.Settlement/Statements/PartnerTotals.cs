@@ -23,8 +23,8 @@ public sealed class PartnerTotals(CompanyId company)
                 line.IsCreditNote, line.IsReverseCharged, each.RateMicros);
             TaxPart part = line.IsCreditNote ? each.Negated() : each;
             _sums[group] = _sums.TryGetValue(group, out (int Lines, TaxPart Sum) before)
-                ? (before.Lines + 1, before.Sum.Plus(part))
-                : (1, part);
+                ? (before.Lines + line.Count, before.Sum.Plus(part))
+                : (line.Count, part);
         }
     }
 

@@ -18,10 +18,18 @@ public readonly record struct DateRange(Timestamp? From, Timestamp? Until)
     public bool Contains(Timestamp time) => !(time < From) && !(time >= Until);
 }
 
+/// <summary>A page of a statement, with its lines in place of the node's claims.</summary>
+public sealed record StatementPage(StatementPageAnswer Answer, IEnumerable<StatementLine> Lines)
+{
+    public static StatementPage Of(StatementPageAnswer answer) =>
+        new(answer, answer.Items.Select(StatementLine.Of));
+}
+
 /// <summary>Reads the claims that a company pays or is paid for, page by page.</summary>
 public sealed class Statement
 {
-    private readonly Func<long?, CancellationToken, Task<StatementPageAnswer>> _read;
+    private readonly Func<long?, CancellationToken, Task<StatementPage>> _read;
+    private readonly StatementPage _firstPage;
     private readonly StatementPageAnswer _first;
     private readonly SortedDictionary<Currency, StatementTotal> _totals = [];
 
@@ -30,11 +38,12 @@ public sealed class Statement
     private bool _lacksHistory;
 
     private Statement(
-        Func<long?, CancellationToken, Task<StatementPageAnswer>> read, StatementPageAnswer first,
+        Func<long?, CancellationToken, Task<StatementPage>> read, StatementPage first,
         DateRange range)
     {
-        (_read, _first, Range, _lacksHistory) = (read, first, range, !first.Complete);
-        Company = CompanyId.Parse(first.Company);
+        (_read, _firstPage, _first, Range) = (read, first, first.Answer, range);
+        _lacksHistory = !_first.Complete;
+        Company = CompanyId.Parse(_first.Company);
         Partners = new PartnerTotals(Company);
     }
 
@@ -71,19 +80,24 @@ public sealed class Statement
         OpenAsync(read, default, stop);
 
     /// <summary>Opens a statement that has only the lines within a date range.</summary>
-    public static async Task<Statement> OpenAsync(
+    public static Task<Statement> OpenAsync(
         Func<long?, CancellationToken, Task<StatementPageAnswer>> read, DateRange range,
+        CancellationToken stop) => OpenLinesAsync(
+        async (before, stopped) => StatementPage.Of(await read(before, stopped)), range, stop);
+
+    /// <summary>Opens a statement whose pages come with their lines.</summary>
+    public static async Task<Statement> OpenLinesAsync(
+        Func<long?, CancellationToken, Task<StatementPage>> read, DateRange range,
         CancellationToken stop) => new(read, await read(null, stop), range);
 
     /// <summary>Reads the lines. Call it only once, because it adds up the totals.</summary>
     public async IAsyncEnumerable<StatementLine> LinesAsync(
         [EnumeratorCancellation] CancellationToken stop)
     {
-        for (StatementPageAnswer page = _first; ;)
+        for (StatementPage page = _firstPage; ;)
         {
-            foreach (StatementItemAnswer each in page.Items)
+            foreach (StatementLine line in page.Lines)
             {
-                StatementLine line = StatementLine.Of(each);
                 Currency currency = line.Total.Currency;
                 (int, Currency) key =
                     ((SpansPeriods ? line.Period : null) ?? Period.Number, currency);
@@ -99,14 +113,14 @@ public sealed class Statement
                 }
             }
 
-            if (page.Before is not { } before)
+            if (page.Answer.Before is not { } before)
             {
                 yield break;
             }
 
             page = await _read(before, stop);
-            _lacksHistory |= !page.Complete;
-            if (page.Period.Until != Period.Until)
+            _lacksHistory |= !page.Answer.Complete;
+            if (page.Answer.Period.Until != Period.Until)
             {
                 throw UserException.Failed(
                     $"period {Period.Number} was closed during the export; run the command again");

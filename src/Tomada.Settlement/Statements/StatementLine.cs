@@ -81,6 +81,9 @@ public sealed record StatementLine(
     /// <summary>The period that netted the line; null while that period is open.</summary>
     public int? Period { get; init; }
 
+    /// <summary>The number of claims: more than 1 only for a sum of similar lines.</summary>
+    public int Count { get; init; } = 1;
+
     /// <summary>The charge that a credit corrects; null for other kinds.</summary>
     public CorrectedCharge? Corrects { get; init; }
 

@@ -21,6 +21,9 @@ internal sealed class ArchivingTwin
     /// <summary>What the twin went through, so that a test can require all of it.</summary>
     public HashSet<string> Reached { get; } = [];
 
+    /// <summary>The twin's newest block; null until the edition archives records.</summary>
+    public AppliedBlock? Newest { get; private set; }
+
     public void Check(LedgerState before, AppliedBlock block)
     {
         if (before.Edition.ArchivesRecords && _seal is not null)
@@ -31,6 +34,7 @@ internal sealed class ArchivingTwin
             Seal seal = block.Seal with { StateRoot = own.After.StateRoot };
             _twin = own.After.Sealed(seal, block.Digest);
             _twin = seal.Height % ReloadEvery == 0 ? BlockChecks.Reload(_twin, seal) : _twin;
+            Newest = own with { After = _twin };
             CompareEntries(block, own);
             CompareStates(block.After, _twin);
         }

@@ -46,14 +46,17 @@ internal static class ChargeRows
             Cdr? cdr = id.Session is { } session ? state.Cdrs.GetValueOrDefault(session) : null;
             BrokenLeg? broken =
                 id.Session is null ? state.Of(Tables.BrokenLegs).GetValueOrDefault(id.Leg) : null;
+            Dispute? dispute = state.Of(Tables.Disputes).GetValueOrDefault(id);
             List<Row> rows = RowsOf(
                 cdr is null ? [] : [cdr],
                 broken is null ? [] : [broken],
-                state.Of(Tables.Disputes).TryGetValue(id, out Dispute? found) ? [found] : [],
+                dispute is null ? [] : [dispute],
                 state.OpenPeriodNumber);
 
             // If its block is missing, the table has a gap there, and filling that adds the rows.
-            if (rows.Count > 0 && SourceOf(connection, state, id) is { } source)
+            // A dispute can add no row and still take a line out of the open period.
+            if ((rows.Count > 0 || dispute is not null)
+                && SourceOf(connection, state, id) is { } source)
             {
                 Write(connection, source, rows);
             }
@@ -168,6 +171,11 @@ internal static class ChargeRows
                 "INSERT OR IGNORE INTO charges VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
                 row.Period, row.Kind, source, row.Debtor, row.Creditor,
                 RowHash.Of("charges", row.KeyOf(source), []));
+        }
+
+        foreach (Row row in rows.DefaultIfEmpty(new Row(0, 0, "", "")))
+        {
+            LineRows.Mark(connection, source, row.Debtor, row.Creditor);
         }
     }
 

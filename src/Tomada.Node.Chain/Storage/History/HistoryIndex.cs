@@ -58,7 +58,7 @@ public sealed class HistoryIndex : IDisposable
         Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
-        + ChargeRows.Table + ArchiveRows.Tables +
+        + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
@@ -146,6 +146,8 @@ public sealed class HistoryIndex : IDisposable
     }
 
     internal T Read<T>(Func<SqliteConnection, T> query) => _file.Use(query);
+
+    internal void Write(Action<SqliteConnection> work) => _file.Write(work);
 
     /// <summary>The lowest height from which on it has a part of every block.</summary>
     internal long From(HistoryPart part) =>

@@ -42,6 +42,15 @@ public static class HistoryLimits
     /// <summary>Trips and ad hoc sessions that are added to the charge table at a time.</summary>
     public const int FillChargesMax = 256;
 
+    /// <summary>
+    /// Trips and ad hoc sessions whose statement lines are stored at a time. While more of them
+    /// wait, a summary adds up the lines of its period.
+    /// </summary>
+    public const int UpdatedLinesMax = 512;
+
+    /// <summary>Interval between updates of the company's stored statement lines.</summary>
+    public static readonly TimeSpan LinesPeriod = TimeSpan.FromSeconds(2);
+
     /// <summary>Interval between checks for blocks that are missing from the index.</summary>
     public static readonly TimeSpan FillPeriod = TimeSpan.FromSeconds(1);
 

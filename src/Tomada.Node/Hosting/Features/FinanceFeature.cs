@@ -1,5 +1,6 @@
 using Tomada.Node.Bank;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Peers;
@@ -16,7 +17,7 @@ internal static class FinanceFeature
         .AddStarted(all => ActivatorUtilities.CreateInstance<DisputeStatements>(
             all, all.GetRequiredService<PeerNetwork>().Calls))
         .AddSingleton(DisputeStatements.Extension)
-        .AddSingleton<StatementPages>()
+        .AddStarted(StartStatements)
         .AddSingleton(all => new MoneyProofs(
             all.GetRequiredService<ReplicationLoop>().Log,
             all.GetRequiredService<NodeStore>().Chain))
@@ -28,6 +29,13 @@ internal static class FinanceFeature
         .AddRoutes<StatementFileEndpoint>(StatementFileEndpoint.Map)
         .AddRoutes<StatementFileEndpoint>(ReconciliationEndpoint.Map)
         .AddRoutes<InvoiceEndpoints>(InvoiceEndpoints.Map);
+
+    private static StatementPages StartStatements(IServiceProvider node)
+    {
+        StatementPages pages = ActivatorUtilities.CreateInstance<StatementPages>(node);
+        node.GetRequiredService<Supervisor>().Add(pages.CreateWorker());
+        return pages;
+    }
 
     private static void MapCompanyDetails(ControlRoutes routes, IServiceProvider node)
     {
