@@ -7,6 +7,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Transparency;
@@ -97,7 +98,7 @@ public sealed class PastTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_pruned_node_builds_the_charge_table_after_an_upgrade()
+    public async Task A_pruned_node_builds_its_charges_and_sums_after_an_upgrade()
     {
         await _company.PassAsync(TimeSpan.FromDays(10));
         await _company.Client.TextAsync(
@@ -113,12 +114,25 @@ public sealed class PastTests : IAsyncLifetime
         history.Read(connection =>
         {
             connection.RunScript("DELETE FROM charges; DELETE FROM reach WHERE part = 6");
+            connection.RunScript("DELETE FROM line_owner; DELETE FROM line_sums");
             return true;
         });
 
         await Eventually.UntilAsync(() => history.Charges(_ => []) is not null);
         ChargePage page = ChargePage.ReadOf(history, OneCompany.Company, 1, 1, long.MaxValue, 9);
         Assert.Equal(_company.Session, Assert.Single(Assert.Single(page.Sources).Cdrs).Session);
+
+        using StatementPages pages = new(
+            _company.Desk, new HistoryReader(_company.Desk, _company.Store),
+            new MoneyProofs(_company.Log, _company.Store.Chain));
+        using CancellationTokenSource stop = new();
+        Task worker = pages.CreateWorker().RunAsync(_company.Wall, NullLogger.Instance, stop.Token);
+        await Eventually.UntilAsync(() => history.Read(db => LineSums.Read(db, 1)).Count > 0);
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => worker);
+        Assert.Equal(
+            page.Cdrs.Single().Total.Amount,
+            history.Read(db => LineSums.Read(db, 1)).Sum(each => each.Total.Amount));
     }
 
     [Fact]

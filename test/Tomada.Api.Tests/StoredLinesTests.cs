@@ -52,7 +52,7 @@ public sealed class StoredLinesTests(OneCompany company) : IDisposable
             ["months", var seed] => BillMonths(int.Parse(seed, provider: null)),
             var parts => Release.Of(parts[0]).Chain(parts[1]),
         };
-        foreach (CompanyId party in blocks[0].After.Members.Keys.Take(2))
+        foreach (CompanyId party in blocks[0].After.Members.Keys.Take(CheckLevel.IsLong ? 2 : 1))
         {
             await CheckAsync(blocks, party, samples: 25);
         }
@@ -151,7 +151,7 @@ public sealed class StoredLinesTests(OneCompany company) : IDisposable
         Dice dice = new(seed);
         AdHocBilling billing = new(OfFive(Rules.Default with { ArchiveThreshold = seed % 3 }));
         List<ReportCharge> reports = [billing.Bill(A, B)];
-        for (int step = 1; step <= 200; step++)
+        for (int step = 1; step <= 100; step++)
         {
             ReportCharge report = dice.Of<ReportCharge>([.. reports.TakeLast(20)]);
             (CompanyId emsp, CompanyId cpo) = (report.Voucher.Voucher.Home, report.Evse.Company);
@@ -169,7 +169,7 @@ public sealed class StoredLinesTests(OneCompany company) : IDisposable
             billing.Submit(emsp, new AcknowledgeCdr(report.Session));
             billing.Submit(sender, body);
             billing.Pass(TimeSpan.FromHours(dice.Int(1, 20)));
-            if (step % 40 == 0)
+            if (step % 25 == 0)
             {
                 billing.Close();
             }

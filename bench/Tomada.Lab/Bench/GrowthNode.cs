@@ -104,6 +104,16 @@ internal sealed class GrowthNode : IDisposable
         insert.ExecuteNonQuery();
     }
 
+    /// <summary>Returns whether the running node has statement lines left to store.</summary>
+    public bool HasMarkedLines()
+    {
+        using SqliteConnection history = new(
+            $"Data Source={Path.Combine(Folder, HistoryIndex.FileName)};Pooling=False");
+        history.Open();
+        using SqliteCommand find = new("SELECT 1 FROM lines WHERE marks > 0 LIMIT 1", history);
+        return find.ExecuteScalar() is not null;
+    }
+
     /// <summary>Returns when every block is in the files.</summary>
     public void Sync()
     {

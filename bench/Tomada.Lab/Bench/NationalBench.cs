@@ -103,7 +103,13 @@ internal static class NationalBench
         CancellationToken stop)
     {
         int id = running.Process.Id;
-        await Task.Delay(s_rest, stop);
+        do
+        {
+            // The directory was written without a node, which stores its statement lines only now.
+            await Task.Delay(s_rest, stop);
+        }
+        while (node.HasMarkedLines());
+
         NodeEndpoints endpoints = NodeEndpoints.TryLoad(node.Folder)!;
         string token =
             await File.ReadAllTextAsync(Path.Combine(node.Folder, ControlToken.FileName), stop);

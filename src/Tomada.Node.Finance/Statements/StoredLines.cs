@@ -14,7 +14,7 @@ internal sealed class StoredLines(HistoryView history, MoneyProofs proofs, Compa
 {
     private long Height => history.State.Height;
 
-    /// <summary>Computes marked lines again. Returns false if more than that many were marked.
+    /// <summary>Computes the lines of some marked sources. Returns false if more are marked.
     /// </summary>
     public bool Update(int max)
     {
