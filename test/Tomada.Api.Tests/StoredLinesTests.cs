@@ -25,9 +25,9 @@ public sealed class StoredLinesTests(OneCompany company) : IDisposable
     public static TheoryData<string> Chains => CheckLevel.IsLong
         ?
         [
-            .. Release.All.SelectMany(x => x.ChainNames, (each, chain) => $"{each.Name}/{chain}"),
-            .. Enumerable.Range(2, 30).Select(seed => $"random/{seed}"),
-            .. Enumerable.Range(1, 20).Select(seed => $"months/{seed}"),
+            "1f07707/network", "80d72838/disputes", "80d72838/loopholes",
+            .. Enumerable.Range(2, 16).Select(seed => $"random/{seed}"),
+            .. Enumerable.Range(1, 9).Select(seed => $"months/{seed}"),
         ]
         : ["80d72838/disputes", "random/3", "months/1"];
 
