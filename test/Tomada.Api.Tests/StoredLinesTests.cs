@@ -113,6 +113,28 @@ public sealed class StoredLinesTests(OneCompany company) : IDisposable
     }
 
     [Fact]
+    public void A_disputed_fee_leaves_the_sums()
+    {
+        OcpiElement fee = new(
+            [new OcpiPrice(PriceDimension.Flat, 2_000_000, 190_000, 1)],
+            new PriceRestrictions { Reservation = ReservationKind.ReservationExpires });
+        OcpiTariff tariff = new(Currency.Brl, TaxIncluded.No, [fee], null, null, ZoneData.Newest);
+        AdHocBilling billing = new(WithStations());
+        LedgerWorld world = billing.World;
+        billing.Apply(B, new PutOcpiTariff(TariffOf(B), tariff));
+        LegId leg = new(world.Confirm(A, Leg(Evse(B), 1) with { Tariff = tariff.Hash() }), 1);
+        world.AppendAt(new Timestamp(Slot(1).Until.UnixMs + Rules.Default.SessionGraceMs));
+        HistoryView history = Open(world.Blocks);
+        Assert.Equal(38, Assert.Single(Sums(history, A, 1)!.Lines).Tax.Amount);
+
+        billing.Apply(
+            A, new DisputeCdr(leg, DisputeReason.OtherSide, Digest.Zero, AdHocBilling.Brl(0)));
+        history.Index.Offer(world.Blocks[^1], isPatient: true);
+
+        Assert.Empty(Sums(history with { State = world.State }, A, 1)!.Lines);
+    }
+
+    [Fact]
     public async Task A_missing_batch_gives_no_sums_until_it_has_come()
     {
         AdHocBilling billing = new(OfFive(Rules.Default with { ArchiveThreshold = 0 }));
