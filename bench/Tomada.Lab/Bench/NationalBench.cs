@@ -14,6 +14,7 @@ namespace Tomada.Lab.Bench;
 internal static class NationalBench
 {
     private const int SessionsPerEvse = 5 * 38;
+    private const int StatementRuns = 20;
     private const double Mb = 1e6;
 
     private static readonly TimeSpan s_rest = TimeSpan.FromSeconds(20);
@@ -112,7 +113,13 @@ internal static class NationalBench
         CancellationToken stop)
     {
         int id = running.Process.Id;
-        await Task.Delay(s_rest, stop);
+        do
+        {
+            // The directory was written without a node, which stores its statement lines only now.
+            await Task.Delay(s_rest, stop);
+        }
+        while (node.HasMarkedLines());
+
         NodeEndpoints endpoints = NodeEndpoints.TryLoad(node.Folder)!;
         string token =
             await File.ReadAllTextAsync(Path.Combine(node.Folder, ControlToken.FileName), stop);
@@ -127,9 +134,18 @@ internal static class NationalBench
                 (await GetAsync(page)).CpuSeconds * 1_000;
         }
 
-        (byte[] file, double cpu) = await GetAsync("/control/v1/statements/1/file?format=csv");
-        results["statement lines"] = file.Count(each => each == '\n') - 1;
-        results["statement lines in a CPU second"] = results["statement lines"] / (cpu + 0.001);
+        // A month's statement is long, so its code is optimized early. The first half warms up.
+        List<double> rates = [];
+        for (int i = 0; i < StatementRuns; i++)
+        {
+            (byte[] file, double cpu) = await GetAsync("/control/v1/statements/1/file?format=csv");
+            results["statement lines"] = file.Count(each => each == '\n') - 1;
+            rates.Add(results["statement lines"] / (cpu + 0.001));
+        }
+
+        results["statement lines in a CPU second, first run"] = rates[0];
+        results["statement lines in a CPU second"] =
+            1 / rates.Skip(StatementRuns / 2).Average(each => 1 / each);
         results["resident memory after them, MB"] = ProcessUse.ResidentMb(id);
         results["peak memory, MB"] = ProcessUse.PeakMb(id);
 
