@@ -122,7 +122,7 @@ public sealed class PastTests : IAsyncLifetime
         ChargePage page = ChargePage.ReadOf(history, OneCompany.Company, 1, 1, long.MaxValue, 9);
         Assert.Equal(_company.Session, Assert.Single(Assert.Single(page.Sources).Cdrs).Session);
 
-        using StatementPages pages = new(
+        StatementPages pages = new(
             _company.Desk, new HistoryReader(_company.Desk, _company.Store),
             new MoneyProofs(_company.Log, _company.Store.Chain));
         using CancellationTokenSource stop = new();

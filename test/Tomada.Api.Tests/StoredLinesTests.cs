@@ -113,6 +113,41 @@ public sealed class StoredLinesTests(OneCompany company) : IDisposable
     }
 
     [Fact]
+    public async Task Any_skipped_block_that_a_restart_replays_gives_the_same_sums()
+    {
+        AdHocBilling billing = new(OfFive(Rules.Default with { ArchiveThreshold = 0 }));
+        billing.Bill(A, B);
+        billing.Close();
+        List<AppliedBlock> blocks = billing.World.Blocks;
+        HistoryView whole = Open(blocks);
+        string[] expected = await DescribeAsync(whole, FromRecords(whole, A, 1));
+        for (int skipped = Math.Max(1, blocks.Count - 7); skipped < blocks.Count - 1; skipped++)
+        {
+            HistoryView history = Open([blocks[0]]);
+            new StoredLines(history, Proofs, A).Update(10);
+            Replay(blocks.Where((_, at) => at != skipped));
+            blocks.Skip(1).ToList().ForEach(Store);
+            history = history with { State = blocks[^1].After };
+            new StoredLines(history, Proofs, A).Update(10);
+
+            Replay(blocks.Skip(skipped));
+            if (history.Charges(_ => []) is null)
+            {
+                FillCharges(history);
+            }
+
+            StatementPage sums = Sums(history, A, 1)!;
+            Assert.Equal(expected[1..], (await DescribeAsync(history, _ => sums))[1..]);
+        }
+
+        void Replay(IEnumerable<AppliedBlock> some)
+        {
+            some.ToList().ForEach(each => _store.History.Offer(each, isPatient: true));
+            _store.History.WaitUntilWritten();
+        }
+    }
+
+    [Fact]
     public void A_disputed_fee_leaves_the_sums()
     {
         OcpiElement fee = new(

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -5,6 +6,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;
@@ -14,8 +16,10 @@ namespace Tomada.Node.Statements;
 /// <summary>
 /// Reads a company's claims in a settlement period, each with the log entry that proves it.
 /// </summary>
+[SuppressMessage(
+    "Design", "CA1001", Justification = "A request may hold the semaphore when the node stops.")]
 internal sealed class StatementPages(
-    LedgerClient ledger, HistoryReader histories, MoneyProofs moneyProofs) : IDisposable
+    LedgerClient ledger, HistoryReader histories, MoneyProofs moneyProofs)
 {
     /// <summary>
     /// A station's clock can be ahead, so a period can net a session that seems to end after it.
@@ -70,9 +74,9 @@ internal sealed class StatementPages(
             sums = await histories.ReadAsync(
                 history => Sums(history, moneyProofs, ledger.Self, period), stop);
         }
-        catch (SqliteException)
+        catch (Exception failed) when (failed is SqliteException or StoreCorruptException)
         {
-            // A full disk stops the update of the sums, but the lines can still be read.
+            // A full disk or a damaged block of any period stops the sums, but not these lines.
         }
         finally
         {
@@ -83,8 +87,6 @@ internal sealed class StatementPages(
             ? OpenAsync(period, since: null, range: default, stop)
             : Statement.OpenLinesAsync((_, _) => Task.FromResult(sums), default, stop));
     }
-
-    public void Dispose() => _updating.Dispose();
 
     public Task<StatementPageAnswer> ReadPageAsync(
         CompanyId party, int period, Timestamp? since, long? before, bool isExport,

@@ -18,8 +18,9 @@ internal sealed class StoredLines(HistoryView history, MoneyProofs proofs, Compa
     /// </summary>
     public bool Update(int max)
     {
+        // During a gap, a record that cannot be loaded may only be missing from the index.
         Prepare();
-        return UpdateMarked(max);
+        return history.Charges(_ => []) is null || UpdateMarked(max);
     }
 
     /// <summary>Returns a period's sums; null if the stored ones may be incomplete.</summary>

@@ -12,7 +12,7 @@ internal static class KnownStories
     private static readonly Phase s_pause = new(Use.Declining, 150);
 
     public static Dictionary<string, Story> All { get; } =
-        new([.. Ocpp, .. Queues, .. Parking, .. Ids, .. Ocpi]);
+        new([.. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. Ids, .. Ocpi]);
 
     private static Dictionary<string, Story> Ocpp => new()
     {
@@ -91,26 +91,6 @@ internal static class KnownStories
         {
             Prices = new(209, 3_150, 0, 0),
         },
-        ["a clock that is set back to before the connection selects no old tariff"] = Tell(
-            Protocol.Ocpp201,
-            Create([s_charging], PowerCut) with { Seed = 3249263462128162053, Delay = 900 },
-            Create([], CachedCard, ClockJumps, PriceChangesBefore) with
-            {
-                Visits = [new(2, 1, 170, [new(Use.Charging, 200, 2_105)], 0)],
-                Gap = 60,
-                ClockJump = -600,
-                Times = new() { [ClockJumps] = 95 },
-                NewPrices = new(30, 0, 0, 0),
-            }),
-        ["a clock that is set back does not move a queued start into the future"] = Tell(
-            Protocol.Ocpp201,
-            Create(
-                [s_declining, new(Use.Withheld, 130), new(Use.Charging, 230, 1_628)],
-                RegainsLink, ClockJumps) with
-            {
-                Seed = 7901345913781903234,
-                ClockJump = -600,
-            }),
         ["a queued start that is dated to the present keeps its length"] =
             Tell(Protocol.Ocpp201, QueuedAhead),
         ["queued readings from the future do not replace the start reading"] =
@@ -147,32 +127,6 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Parking => new()
     {
-        ["a clock that is set back does not repeat the parking of an earlier session"] = Tell(
-            Protocol.Ocpp16,
-            Create([]) with { Visits = [new(2, 1, 0, [new(Use.Charging, 100, 436)], 50)] },
-            Create([new(Use.Charging, 170, 1_637)], PowerCut) with { Seed = 5342320368775236270 },
-            Create([], CachedCard, ClockJumps) with
-            {
-                Seed = 7864054542752864728,
-                Visits = [new(2, 1, 80, [new(Use.Withheld, 160), new(Use.Charging, 40, 324)], 0)],
-                Gap = 200,
-                ClockJump = -600,
-                Times = new() { [ClockJumps] = 75 },
-            }),
-        ["the error of a slow clock is not parking after the stop"] = Tell(
-            Protocol.Ocpp201,
-            Create([new(Use.Charging, 60, 715)], ClockJumps) with
-            {
-                Gap = 200,
-                ClockJump = -90,
-                Times = new() { [ClockJumps] = 55 },
-            },
-            Create([new(Use.Withheld, 200), new(Use.Charging, 230, 1_976)], RegainsLink, ClockWrong)
-                with
-            {
-                Seed = 3012284421963835003,
-                ClockError = -40,
-            }),
         ["a car does not pay parking for power that is withheld during an outage"] = Tell(
             Protocol.Ocpp16,
             Create([s_charging, s_declining, new(Use.Withheld, 240)], LosesLink) with
@@ -226,6 +180,56 @@ internal static class KnownStories
             Protocol.Ocpp201,
             Create([s_charging], LeavesSilently),
             Create([s_charging with { Wh = 900 }]) with { Gap = 40 }),
+    };
+
+    private static Dictionary<string, Story> SlowClocks => new()
+    {
+        ["a clock that is set back to before the connection selects no old tariff"] = Tell(
+            Protocol.Ocpp201,
+            Create([s_charging], PowerCut) with { Seed = 3249263462128162053, Delay = 900 },
+            Create([], CachedCard, ClockJumps, PriceChangesBefore) with
+            {
+                Visits = [new(2, 1, 170, [new(Use.Charging, 200, 2_105)], 0)],
+                Gap = 60,
+                ClockJump = -600,
+                Times = new() { [ClockJumps] = 95 },
+                NewPrices = new(30, 0, 0, 0),
+            }),
+        ["a clock that is set back does not move a queued start into the future"] = Tell(
+            Protocol.Ocpp201,
+            Create(
+                [s_declining, new(Use.Withheld, 130), new(Use.Charging, 230, 1_628)],
+                RegainsLink, ClockJumps) with
+            {
+                Seed = 7901345913781903234,
+                ClockJump = -600,
+            }),
+        ["a clock that is set back does not repeat the parking of an earlier session"] = Tell(
+            Protocol.Ocpp16,
+            Create([]) with { Visits = [new(2, 1, 0, [new(Use.Charging, 100, 436)], 50)] },
+            Create([new(Use.Charging, 170, 1_637)], PowerCut) with { Seed = 5342320368775236270 },
+            Create([], CachedCard, ClockJumps) with
+            {
+                Seed = 7864054542752864728,
+                Visits = [new(2, 1, 80, [new(Use.Withheld, 160), new(Use.Charging, 40, 324)], 0)],
+                Gap = 200,
+                ClockJump = -600,
+                Times = new() { [ClockJumps] = 75 },
+            }),
+        ["the error of a slow clock is not parking after the stop"] = Tell(
+            Protocol.Ocpp201,
+            Create([new(Use.Charging, 60, 715)], ClockJumps) with
+            {
+                Gap = 200,
+                ClockJump = -90,
+                Times = new() { [ClockJumps] = 55 },
+            },
+            Create([new(Use.Withheld, 200), new(Use.Charging, 230, 1_976)], RegainsLink, ClockWrong)
+                with
+            {
+                Seed = 3012284421963835003,
+                ClockError = -40,
+            }),
     };
 
     private static Dictionary<string, Story> Ids => new()

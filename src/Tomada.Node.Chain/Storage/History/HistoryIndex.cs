@@ -274,16 +274,31 @@ public sealed class HistoryIndex : IDisposable
         {
             Add(connection, blocks);
             WriteRetired(connection, blocks);
-
-            foreach (int at in Claim(connection, HistoryPart.Charges, blocks)
-                .Union(Claim(connection, HistoryPart.LiveCharges, blocks)))
-            {
-                ChargeRows.Write(connection, _gathered[at]);
-            }
+            WriteCharges(connection, blocks);
         });
         Volatile.Write(ref _newestBatch, Archive.NewestBatch(_gathered[^1].After));
         _gathered.Clear();
         MoveTo(blocks[^1].Seal.Height);
+    }
+
+    private void WriteCharges(SqliteConnection connection, List<BlockView> blocks)
+    {
+        MissingBlocks? gap = HistoryReach.Hole(
+            connection, HistoryPart.Charges, blocks[0].Seal.Height, blocks[^1].Seal.Height);
+        long? after = gap?.To + 1;
+        bool isLate = after is { } next
+            && HistoryReach.Hole(connection, HistoryPart.Charges, next, next) is null;
+        foreach (int at in Claim(connection, HistoryPart.Charges, blocks)
+            .Union(Claim(connection, HistoryPart.LiveCharges, blocks)))
+        {
+            ChargeRows.Write(connection, _gathered[at]);
+        }
+
+        if (isLate)
+        {
+            // Later blocks have skipped the charges of the trips and sessions that began here.
+            ReopenCharges(connection, after!.Value);
+        }
     }
 
     private void WriteRetired(SqliteConnection connection, List<BlockView> blocks)
