@@ -25,9 +25,9 @@ internal sealed class TransactionTime(
             new(said, now, isQueued ? now.AddTicks(1) : parts.Contact.ConnectedAt, energyTime),
             mayShift: before is { IsLate: true, IsOpen: true, Secret: null });
         OcppTransaction after = before.Shifted(step.Shift) with { Clock = step.Clock };
-        if (step.Shift > TimeSpan.Zero)
+        if (step.Shift != TimeSpan.Zero)
         {
-            after = WithoutEarlierStatuses(after, old, step.Shift);
+            after = WithPlacedStatuses(after, old, step.Shift);
         }
 
         if (step.IsUncertain)
@@ -134,27 +134,30 @@ internal sealed class TransactionTime(
     }
 
     /// <summary>
-    /// No status happens after it arrives. If a later start has moved one there, the clock was set
-    /// back in between, and the status belongs to an earlier session.
+    /// Places the statuses again that must not move with the start. One that would move past its
+    /// arrival belongs to an earlier session. One that was dated in the future has only the time
+    /// of its arrival so far.
     /// </summary>
-    private OcppTransaction WithoutEarlierStatuses(
+    private OcppTransaction WithPlacedStatuses(
         OcppTransaction shifted, TransactionClock old, TimeSpan shift)
     {
-        HashSet<DateTimeOffset> moved =
+        TransactionClock now = ClockOf(shifted);
+        HashSet<DateTimeOffset> wrong =
         [
             .. from each in connectors.Recent
                let at = old.TimeOf(each.Report.At, each.HeardAt) + shift
-               where at > each.HeardAt + OcppLimits.ClockSlack
+               where !TransactionClock.IsSame(at - now.TimeOf(each.Report.At, each.HeardAt))
                select at,
         ];
-        if (moved.Count == 0 || shifted.Power is not { } power)
+        if (wrong.Count == 0 || shifted.Power is not { } power)
         {
             return shifted;
         }
 
         // A status of this session was not recorded if it repeated one of those.
         return WithStatuses(
-            shifted with { Power = power.WithoutStatusesAt(moved) }, DateTimeOffset.MinValue);
+            shifted with { Power = power.WithoutStatusesAt(wrong) },
+            now.IsGuess ? clock.BootedAt : DateTimeOffset.MinValue);
     }
 
     /// <summary>No status comes from the future, so a new one can move a guessed start back.

@@ -75,6 +75,29 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Queues => new()
     {
+        ["a status from the future does not move back with a queued start"] = Tell(
+            Protocol.Ocpp16,
+            Create([], Offline, ClockWrong) with
+            {
+                Seed = 7070043447962294945,
+                Visits =
+                [
+                    new(2, 3, 0, [new(Use.Charging, 190, 860)], 0),
+                    new(
+                        1, 1, 10,
+                        [
+                            new(Use.Declining, 210), new(Use.Charging, 90, 608),
+                            new(Use.Charging, 60, 274),
+                        ],
+                        170),
+                ],
+                ClockError = 600,
+                Delay = 10,
+                Gap = 200,
+            }) with
+        {
+            Prices = new(44, 3_355, 1_108, 193),
+        },
         ["a stop of 1970 without an ID is not given to the other connector"] = Tell(
             Protocol.Ocpp16,
             Create([new(Use.Charging, 230, 2_012)]) with { Seed = 3384732949902544417 },
