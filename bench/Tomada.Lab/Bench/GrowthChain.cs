@@ -78,6 +78,10 @@ internal abstract class GrowthChain : IDisposable
     /// <summary>The encoded size of all blocks.</summary>
     public long BlockBytes { get; private set; }
 
+    /// <summary>Whether new transactions get real signatures, so that a node can replay them.
+    /// </summary>
+    public bool SignsTransactions { get; set; }
+
     protected static byte[] Signature { get; } = new byte[64];
 
     /// <summary>The proof that a quorum decided the newest block.</summary>
@@ -201,7 +205,14 @@ internal abstract class GrowthChain : IDisposable
     protected SignedTransaction Sign(Timestamp time, int company, Body body) =>
         SignedTransaction.Sign(new Transaction(
             State.Network, Ids[company], 0, ++_numbers[company],
-            time.Plus(TimeSpan.FromMinutes(5)), body), static _ => Signature);
+            time.Plus(TimeSpan.FromMinutes(5)), body), message => SignAs(company, message));
+
+    protected byte[] SignAs(int company, ReadOnlySpan<byte> message) => company switch
+    {
+        _ when !SignsTransactions => Signature,
+        0 => _first.SignIdentity(message.ToArray()),
+        _ => Identity(company).Sign(message),
+    };
 
     protected static PublicKey Key(int number) => new(Digest.Of(BitConverter.GetBytes(number)));
 }

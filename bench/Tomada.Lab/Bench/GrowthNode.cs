@@ -140,6 +140,7 @@ internal sealed class GrowthNode : IDisposable
 
     public void WriteSnapshot()
     {
+        Open(_world!);
         if (KeepsStates)
         {
             _store!.States.Stand(_standing!.State);

@@ -86,6 +86,7 @@ internal static class NationalBench
 
         // The node executes these at full speed, which shows its memory under load.
         Console.WriteLine($"Charging {sessions} more sessions after the snapshot");
+        world.SignsTransactions = true;
         world.ChargeByCard(sessions, SizeWorld.SessionMinutes);
         node.Close();
         return new()

@@ -190,7 +190,8 @@ internal sealed class SizeWorld(
                 minutes * WhPerMinute)),
         ];
         return new ReportCharge(
-            new SignedVoucher(voucher, Signature), 1, EvseOf(evse), s_tariff, parts,
+            new SignedVoucher(voucher, SignAs(home, voucher.SignedMessage(State.Network))), 1,
+            EvseOf(evse), s_tariff, parts,
             from.Plus(TimeSpan.FromMinutes(SessionMinutes)), ChargeWitness.Gateway);
     }
 
