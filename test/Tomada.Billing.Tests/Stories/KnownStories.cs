@@ -12,7 +12,7 @@ internal static class KnownStories
     private static readonly Phase s_pause = new(Use.Declining, 150);
 
     public static Dictionary<string, Story> All { get; } =
-        new([.. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. Ids, .. Ocpi]);
+        new([.. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. GuessedStarts, .. Ids, .. Ocpi]);
 
     private static Dictionary<string, Story> Ocpp => new()
     {
@@ -75,45 +75,6 @@ internal static class KnownStories
 
     private static Dictionary<string, Story> Queues => new()
     {
-        ["a status from the future does not move back with a queued start"] = Tell(
-            Protocol.Ocpp16,
-            Create([], Offline, ClockWrong) with
-            {
-                Seed = 7070043447962294945,
-                Visits =
-                [
-                    new(2, 3, 0, [new(Use.Charging, 190, 860)], 0),
-                    new(
-                        1, 1, 10,
-                        [
-                            new(Use.Declining, 210), new(Use.Charging, 90, 608),
-                            new(Use.Charging, 60, 274),
-                        ],
-                        170),
-                ],
-                ClockError = 600,
-                Delay = 10,
-                Gap = 200,
-            }) with
-        {
-            Prices = new(44, 3_355, 1_108, 193),
-        },
-        ["a stop of 1970 without an ID is not given to the other connector"] = Tell(
-            Protocol.Ocpp16,
-            Create([new(Use.Charging, 230, 2_012)]) with { Seed = 3384732949902544417 },
-            Create([], Offline, ClockResets, LacksIds) with
-            {
-                Seed = 6990957054615612400,
-                Visits =
-                [
-                    new(2, 2, 0, [new(Use.Charging, 200, 2_023)], 0),
-                    new(1, 3, 130, [new(Use.Charging, 230, 1_757)], 0),
-                ],
-                Delay = 7_200,
-            }) with
-        {
-            Prices = new(209, 3_150, 0, 0),
-        },
         ["a queued start that is dated to the present keeps its length"] =
             Tell(Protocol.Ocpp201, QueuedAhead),
         ["queued readings from the future do not replace the start reading"] =
@@ -253,6 +214,49 @@ internal static class KnownStories
                 Seed = 3012284421963835003,
                 ClockError = -40,
             }),
+    };
+
+    private static Dictionary<string, Story> GuessedStarts => new()
+    {
+        ["a status from the future does not move back with a queued start"] = Tell(
+            Protocol.Ocpp16,
+            Create([], Offline, ClockWrong) with
+            {
+                Seed = 7070043447962294945,
+                Visits =
+                [
+                    new(2, 3, 0, [new(Use.Charging, 190, 860)], 0),
+                    new(
+                        1, 1, 10,
+                        [
+                            new(Use.Declining, 210), new(Use.Charging, 90, 608),
+                            new(Use.Charging, 60, 274),
+                        ],
+                        170),
+                ],
+                ClockError = 600,
+                Delay = 10,
+                Gap = 200,
+            }) with
+        {
+            Prices = new(44, 3_355, 1_108, 193),
+        },
+        ["a stop of 1970 without an ID is not given to the other connector"] = Tell(
+            Protocol.Ocpp16,
+            Create([new(Use.Charging, 230, 2_012)]) with { Seed = 3384732949902544417 },
+            Create([], Offline, ClockResets, LacksIds) with
+            {
+                Seed = 6990957054615612400,
+                Visits =
+                [
+                    new(2, 2, 0, [new(Use.Charging, 200, 2_023)], 0),
+                    new(1, 3, 130, [new(Use.Charging, 230, 1_757)], 0),
+                ],
+                Delay = 7_200,
+            }) with
+        {
+            Prices = new(209, 3_150, 0, 0),
+        },
     };
 
     private static Dictionary<string, Story> Ids => new()
