@@ -32,6 +32,10 @@ public sealed class HistoryIndexTests
 
         index.Fill(new MissingBlocks(1, 4), []);
         Offer(index, 1, Height);
+
+        // Later blocks skip the charges that began in a gap, so the table is filled again.
+        Assert.Equal(new MissingBlocks(1, Height), index.Hole(HistoryPart.Charges, Height));
+        index.CompleteCharges(Height);
         HistoryPart[] ofArchive = [HistoryPart.Batches, HistoryPart.LostBatches];
         Assert.All(Enum.GetValues<HistoryPart>().Except(ofArchive), part =>
         {
