@@ -80,7 +80,7 @@ public static class NodeLimits
 
     /// <summary>State records that cost as much to write as one log entry costs to replay.
     /// </summary>
-    public const int SnapshotRecordsPerEntry = 4;
+    public const int SnapshotRecordsPerEntry = 16;
 
     /// <summary>
     /// Log entries after the newest snapshot from which a clean stop writes another one.
