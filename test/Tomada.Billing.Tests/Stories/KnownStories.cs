@@ -307,6 +307,12 @@ internal static class KnownStories
                 ClockError = -600,
                 NewPrices = new(30, 0, 0, 0),
             }),
+        ["a clock that is ahead by a session's length still finds its authorization"] = Tell(
+            Protocol.Ocpi211,
+            Create([new(Use.Charging, 590, 2_751)], OnlyCdr, ClockWrong, EmspUnreachable) with
+            {
+                ClockError = 600,
+            }),
         ["two CDRs of one card that overlap by a wrong clock can both be billed"] = Tell(
             Protocol.Ocpi211,
             Create([s_charging, s_declining, s_declining], OnlyCdr, CachedCard),

@@ -81,9 +81,7 @@ internal sealed class PayerFinder(
         DateTimeOffset now = ToWall(context.Ledger.Now());
         TimeSpan ahead = (charge.IsEnded ? charge.LastAt : charge.StartedAt) + charge.Shift - now;
         bool isAhead = ahead > BackendChargingLimits.ClockAheadMax;
-        Charge past = charge.Start - now > BackendChargingLimits.ClockAheadMax
-            ? charge with { Shift = charge.Shift - ahead }
-            : charge;
+        Charge past = isAhead ? MoveBack(charge, ahead, now) : charge;
         if (FindTicket(past) is not { } ticket)
         {
             (Charge asked, string? why) = await AskAsync(past, ct);
@@ -123,6 +121,21 @@ internal sealed class PayerFinder(
         }
 
         return (Pay(past, ticket, offset), null);
+    }
+
+    /// <summary>
+    /// Moves a session out of the future, if its start is wrong too. Otherwise the clock may have
+    /// jumped during the session, and the length is in doubt.
+    /// </summary>
+    private Charge MoveBack(Charge charge, TimeSpan ahead, DateTimeOffset now)
+    {
+        Charge moved = charge with { Shift = charge.Shift - ahead };
+        if (charge.Start - now > BackendChargingLimits.ClockAheadMax)
+        {
+            return moved;
+        }
+
+        return FindTicket(charge) is null && FindTicket(moved) is not null ? moved : charge;
     }
 
     private static Charge Pay(Charge charge, Ticket ticket, TimeSpan offset) => charge with
