@@ -14,6 +14,8 @@ namespace Tomada.Faults;
 /// </summary>
 public sealed class Machine
 {
+    private const int CrashLinesMax = 30;
+
     private static readonly TimeSpan s_statusTimeout = TimeSpan.FromSeconds(10);
 
     private readonly NetworkNamespace _namespace;
@@ -177,8 +179,17 @@ public sealed class Machine
     internal string LastError()
     {
         string[] lines = [.. File.ReadLines(LogFile).TakeLast(200)];
-        return lines.LastOrDefault(each => each.StartsWith("tomada:", StringComparison.Ordinal)
-            || each.StartsWith("Unhandled", StringComparison.Ordinal)) ?? lines[^1];
+        int last = Array.FindLastIndex(lines, each =>
+            each.StartsWith("tomada:", StringComparison.Ordinal)
+            || each.StartsWith("Unhandled", StringComparison.Ordinal));
+        if (last < 0)
+        {
+            return lines[^1];
+        }
+
+        // The log may not outlive the run, so a crash is reported with its causes and its stack.
+        bool isCrash = lines[last].StartsWith("Unhandled", StringComparison.Ordinal);
+        return string.Join('\n', lines.Skip(last).Take(isCrash ? CrashLinesMax : 1));
     }
 
     private void Signal(int signal)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.ExceptionServices;
 using System.Text;
 using System.Threading.Channels;
 using Tomada.DeviceApi;
@@ -288,8 +289,9 @@ public sealed class DeviceHandlers : IAsyncDisposable
                 run.Work();
                 break;
             case HandlerInput.Failed failed:
-                throw new InvalidOperationException(
-                    "A handler's background work failed.", failed.Why);
+                // Its type decides the node's exit code.
+                ExceptionDispatchInfo.Throw(failed.Why);
+                break;
             case HandlerInput.Tick:
                 Tick(ct);
                 break;

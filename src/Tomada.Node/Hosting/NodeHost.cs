@@ -191,7 +191,7 @@ public static class NodeHost
             services.GetRequiredService<CounterTotals>();
             await services.StartFeaturesAsync(stop);
             started?.Invoke(services);
-            bool restarts = await tasks.RunAsync(CancellationToken.None);
+            bool restarts = await RunWorkersAsync(tasks, services.GetRequiredService<NodeStore>());
             ReplicationLoop loop = services.GetRequiredService<ReplicationLoop>();
             if (restarts)
             {
@@ -211,6 +211,21 @@ public static class NodeHost
         finally
         {
             directory.Unpublish();
+        }
+    }
+
+    /// <returns>Whether the features must restart.</returns>
+    private static async Task<bool> RunWorkersAsync(Supervisor tasks, NodeStore store)
+    {
+        try
+        {
+            return await tasks.RunAsync(CancellationToken.None);
+        }
+        catch (Exception) when (store.Failed.IsFaulted)
+        {
+            // A failed write makes many workers fail, and any of them may be the first.
+            await store.Failed;
+            throw;
         }
     }
 }

@@ -26,6 +26,11 @@ public static class StartFailure
 
         for (Exception? cause = failure; cause is not null; cause = cause.InnerException)
         {
+            if (cause is StoreFailedException)
+            {
+                return new UserException(ExitCodes.Disk, cause.Message);
+            }
+
             if (IsDisk(cause, dataDirectory))
             {
                 return new UserException(

@@ -1,10 +1,14 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Xunit.Sdk;
 
@@ -34,6 +38,37 @@ public sealed class NodeHostTests : IAsyncDisposable
         await NodeHost.RunAsync(node.Data, new CancellationToken(canceled: true));
         using NodeStore free = NodeStore.Open(node.Data);
         Assert.Null(NodeEndpoints.TryLoad(node.Data));
+    }
+
+    [Fact]
+    public async Task A_failed_disk_is_reported_although_one_of_its_effects_was_seen_first()
+    {
+        InProcessNode node = _network.Add();
+
+        StoreFailedException failed = await Assert.ThrowsAsync<StoreFailedException>(
+            () => NodeHost.RunAsync(node.Data, false, TimeProvider.System, FailTwice, Stop));
+
+        Assert.Contains("votes cannot be written", failed.Message, StringComparison.Ordinal);
+
+        static void FailTwice(IServiceProvider services)
+        {
+            services.GetRequiredService<Supervisor>()
+                .Watch(Task.FromException(new InvalidOperationException("an effect")));
+            Database database = services.GetRequiredService<NodeStore>().Database;
+            Assert.Throws<StoreFailedException>(
+                () => database.WriteBeside("votes", () => throw new IOException("No space")));
+        }
+    }
+
+    [Fact]
+    public void A_failed_write_has_the_exit_code_of_a_disk_however_it_is_wrapped()
+    {
+        StoreFailedException write = new("cards.db cannot be written.");
+        InvalidOperationException wrapped = new("Later.", new AggregateException(write));
+
+        UserException? error = StartFailure.AsTemporary(wrapped, ".");
+
+        Assert.Equal((ExitCodes.Disk, write.Message), (error?.ExitCode, error?.Message));
     }
 
     [Fact]
