@@ -50,6 +50,7 @@ internal static class NodeCommand
         string directory, Func<Task> run, CancellationToken stop)
     {
         PrivateFiles.MakeDefault();
+        await using IAsyncDisposable heap = HeapWatch.Start();
         try
         {
             await run();

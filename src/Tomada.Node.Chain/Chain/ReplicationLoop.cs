@@ -174,13 +174,8 @@ public sealed partial class ReplicationLoop
         Channel<OwnInput> inputs = Channel.CreateBounded<OwnInput>(
             new BoundedChannelOptions(InputsMax) { SingleReader = true });
         SnapshotKeeper snapshots = new(store, logger, snapshotEntriesMin);
-        if ((warm ?? snapshots.LoadAtStart(genesis)) is { } standing)
-        {
-            replicator.Resume(standing);
-        }
-
         ChainStart start = new(replicator, store, peers, logger);
-        _ = start.Execute().Count(); // Nobody follows yet.
+        snapshots.Restore(replicator, start, warm);
         if (EditionRecord.Missing(store, replicator.State.Edition) is { } edition)
         {
             store.Write(new StoreBatch { Meta = [edition] });

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Keys;
@@ -57,19 +58,31 @@ internal sealed partial class SnapshotKeeper(
         .FirstOrDefault(state => state is not null);
 
     /// <summary>
-    /// Like <see cref="Newest"/>, for a process that serves nobody yet and so can pause. Loading a
-    /// large state leaves a third as much garbage, which a background collection never returns.
+    /// Brings a replicator to the stored tip, in a process that serves nobody yet and so can pause.
     /// </summary>
-    public StartPoint? LoadAtStart(Genesis genesis)
+    /// <param name="replicator">Stands at the genesis.</param>
+    /// <param name="start">Replays the blocks after the snapshot.</param>
+    /// <param name="warm">A state that the process already has, or null.</param>
+    public void Restore(Replicator replicator, ChainStart start, StartPoint? warm = null)
     {
-        StartPoint? standing = Newest(genesis);
+        Resume(replicator, warm);
+        _ = start.Execute().Count(); // Nobody follows yet.
         if (_rows >= NodeLimits.CompactedRecordsMin)
         {
+            // Loading and replaying leave garbage, which a background collection never returns.
             GC.Collect(
                 GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         }
+    }
 
-        return standing;
+    /// <summary>A method of its own, so that no variable keeps the first state alive.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void Resume(Replicator replicator, StartPoint? warm)
+    {
+        if ((warm ?? Newest(replicator.State.Genesis)) is { } standing)
+        {
+            replicator.Resume(standing);
+        }
     }
 
     /// <summary>

@@ -47,13 +47,8 @@ internal sealed class FollowedChain
             genesis);
         store.Chain.WriteGovernance(Governance.Of(_replicator.State.Members));
         _snapshots = new SnapshotKeeper(store, logger, snapshotEntriesMin);
-        if (_snapshots.LoadAtStart(genesis) is { } snapshot)
-        {
-            _replicator.Resume(snapshot);
-        }
-
         _start = new ChainStart(_replicator, store, peers, logger);
-        _ = _start.Execute().Count(); // Nobody reads the blocks yet.
+        _snapshots.Restore(_replicator, _start);
         Client = new LedgerClient(
             default, noKey, Channel.CreateBounded<OwnInput>(1).Writer, wall, _replicator.State, 0)
         {

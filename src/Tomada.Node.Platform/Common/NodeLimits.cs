@@ -87,9 +87,14 @@ public static class NodeLimits
     /// </summary>
     public const long StopSnapshotEntriesMin = 5_000;
 
-    /// <summary>Records in a snapshot from which a start compacts the memory after loading it.
-    /// </summary>
+    /// <summary>Records in a snapshot from which a start compacts the memory.</summary>
     public const long CompactedRecordsMin = 100_000;
+
+    /// <summary>The heap size from which a node starts garbage collections itself.</summary>
+    public const long WatchedHeapBytesMin = 1L << 30;
+
+    /// <summary>How much such a heap grows before the next background collection.</summary>
+    public const int HeapGrowthPercentMax = 15;
 
     /// <summary>How long a stop waits for its snapshot before it abandons it.</summary>
     public static readonly TimeSpan StopSnapshotTimeout = TimeSpan.FromSeconds(20);
