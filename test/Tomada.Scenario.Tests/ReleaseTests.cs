@@ -158,6 +158,48 @@ public sealed class ReleaseTests : IAsyncLifetime
         await CheckAsync([.. loads.SelectMany(each => each.Answers)], stop);
     }
 
+    [Fact(Timeout = TestMs)]
+    public async Task A_company_goes_back_to_the_last_release_and_updates_again()
+    {
+        CheckLevel.RequireLong();
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        string old = await ReleasedProgram.BuildAsync(ReleasedProgram.Latest, stop);
+        string today = A.Program;
+        await _network.DisposeAsync();
+        _network = new OutsideNetwork { Nodes = old, Stations = old };
+        await _network.UpAsync();
+        RecoverySteps steps = new(_network, stop);
+        Submitter trips = new(_network, C, charger: 1);
+        await C.EnrolAsync("car", "before", stop);
+        string backup = await steps.BackUpAsync(C);
+        foreach (Company company in _network.All)
+        {
+            await company.UpdateAsync(today, stop);
+        }
+
+        await C.EnrolAsync("car", "after", stop);
+        await trips.ConfirmAsync(stop);
+
+        await C.StopAsync();
+        C.Program = old;
+        await steps.RestoreAsync(C, backup);
+        await C.StartAsync(stop);
+        RecoverySteps.Expect(await C.RunAsync(stop, "restore", "confirm", "--all"), 0);
+
+        string devices = (await C.ControlAsync("/control/v1/devices", null, stop)).Text;
+        Assert.Contains("\"before\"", devices, StringComparison.Ordinal);
+        Assert.DoesNotContain("\"after\"", devices, StringComparison.Ordinal);
+        await steps.StatusAsync(C, "to vote again", seen => $"{seen["notVoting"]}" == "");
+
+        // Without B, a decision needs the vote of the node that went back.
+        await B.StopAsync();
+        await steps.DecideAsync(A);
+        await B.StartAsync(stop);
+        await C.UpdateAsync(today, stop);
+        await EditionVote.RaiseToNewestAsync([A, B], C, stop);
+        await CheckAsync([.. trips.Answers], stop);
+    }
+
     /// <summary>Each answer is on every ledger, each trip is confirmed, the log is sound.</summary>
     private async Task CheckAsync(Acknowledged[] answers, CancellationToken stop)
     {
