@@ -210,6 +210,12 @@ public static class PeerLimits
     /// </summary>
     public static readonly TimeSpan InstancePeriod = TimeSpan.FromSeconds(5);
 
+    /// <summary>
+    /// How long a restored node waits for the remaining members, once one has confirmed that the
+    /// original node is not connected.
+    /// </summary>
+    public static readonly TimeSpan RestoredWaitMax = TimeSpan.FromSeconds(10);
+
     /// <summary>How long a stale copy is reported after it last tried to connect.</summary>
     public static readonly TimeSpan DuplicateReportedFor = TimeSpan.FromMinutes(10);
 

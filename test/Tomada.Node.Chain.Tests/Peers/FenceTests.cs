@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
@@ -40,6 +41,78 @@ public sealed class FenceTests
         Assert.Equal(HealthCodes.DuplicateNode, b.Network.Fence.Findings().Single().Code);
         Assert.False(b.Network.Fence.Stale.IsCompleted);
         await b.UntilReachableAsync(1, stop);
+    }
+
+    [Fact(Timeout = TestMs)]
+    public async Task A_restored_copy_connects_only_once_its_original_is_gone()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        Room room = Room.Random(founders: 2).Silent;
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", stop);
+        await using TestPeer b =
+            await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
+        await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
+        using TempDirectory drill = new();
+        InstanceFile.BeginRestored(drill.Path, TimeProvider.System);
+        using NodeStore store = NodeStore.Open(drill.Path);
+
+        await using (PeerNetwork copy = await PeerNetwork.StartAsync(
+            b.Config, b.Keys, store, TimeProvider.System, NullLogger<PeerNetwork>.Instance, stop))
+        {
+            await Task.WhenAny(copy.Fence.Stale, b.Network.Fence.Stale).WaitAsync(stop);
+            Assert.False(b.Network.Fence.Stale.IsCompleted);
+            await Assert.ThrowsAsync<DataDirectoryException>(() => copy.Fence.Stale);
+        }
+
+        Assert.Throws<DataDirectoryException>(
+            () => InstanceFile.Open(drill.Path, takesOver: false, TimeProvider.System));
+        Assert.Null(InstanceFile.Open(drill.Path, takesOver: true, TimeProvider.System).IsRestored);
+
+        await b.StopAsync();
+        InstanceFile.BeginRestored(b.Store.DataDirectory, TimeProvider.System);
+        await b.StartAsync(stop);
+        await b.EnterAsync(stop);
+        await b.UntilReachableAsync(1, stop);
+    }
+
+    [Fact(Timeout = TestMs)]
+    [FullCheck]
+    public async Task Two_members_that_are_restored_together_connect()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        Room room = Room.Random(founders: 2).Silent;
+        await using TestPeer a = await TestPeer.StartAsync(room, "br-aaa", stop);
+        await using TestPeer b =
+            await TestPeer.StartAsync(room, "br-bbb", stop, a.Network.EndPoint);
+        await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
+        await Task.WhenAll(a.StopAsync(), b.StopAsync());
+        foreach (TestPeer each in (TestPeer[])[a, b])
+        {
+            InstanceFile.BeginRestored(each.Store.DataDirectory, TimeProvider.System);
+            await each.StartAsync(stop);
+        }
+
+        b.Network.AddSeed(HostPort.Parse($"{a.Network.EndPoint}"));
+        await Task.WhenAll(a.EnterAsync(stop), b.EnterAsync(stop));
+        await b.UntilReachableAsync(1, stop);
+    }
+
+    [Fact]
+    public void A_restored_copy_waits_for_every_member_or_for_a_time_without_a_rejection()
+    {
+        FakeTimeProvider wall = new();
+        OriginalWatch watch = new(wall);
+        CompanyId[] others = [CompanyId.Parse("br-bbb"), CompanyId.Parse("br-ccc")];
+        Original Observe(int peer, long sequence, bool isAccepted) =>
+            watch.Observe(others[peer], new InstanceMark(1, sequence, 1), isAccepted, others);
+
+        Assert.Equal(Original.Unknown, Observe(0, 3, isAccepted: true));
+        wall.Advance(PeerLimits.RestoredWaitMax);
+        Assert.Equal(Original.Unknown, Observe(1, 7, isAccepted: false));
+        Assert.Equal(Original.Unknown, Observe(0, 3, isAccepted: true));
+        wall.Advance(PeerLimits.RestoredWaitMax);
+        Assert.Equal(Original.Gone, Observe(0, 3, isAccepted: true));
+        Assert.Equal(Original.Running, Observe(1, 8, isAccepted: false));
     }
 
     [Fact(Timeout = TestMs)]

@@ -39,7 +39,8 @@ internal sealed class HandshakeExchange(
             NewNonce());
         Handshake handshake = new(mine, stream.IsDialer, invitation, links.KnownAs);
         stream.OwnProgram = NodeProgram.Own with { KeepsAllBlocks = keepsAllBlocks() };
-        await stream.WriteAsync(mine, fence.OwnClaim, inTime.Token).ConfigureAwait(false);
+        byte[] claim = fence.OwnClaim;
+        await stream.WriteAsync(mine, claim, inTime.Token).ConfigureAwait(false);
         if (await ExpectAsync<Hello>(stream, "?", inTime.Token).ConfigureAwait(false)
             is not { } theirs)
         {
@@ -82,7 +83,8 @@ internal sealed class HandshakeExchange(
             return null;
         }
 
-        return fence.Admits(theirs.Member.Member, stream) ? theirs.Member : null;
+        return await AdmitsAsync(theirs.Member.Member, stream, claim, inTime.Token)
+            .ConfigureAwait(false) ? theirs.Member : null;
     }
 
     /// <summary>Sends the peer the reason for closing the stream.</summary>
@@ -91,6 +93,32 @@ internal sealed class HandshakeExchange(
     {
         refusals.Handshake(who, reason);
         await stream.WriteAsync(new Refused(reason), stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Without a claim, this node only learns whether the peer accepts it.</summary>
+    private async Task<bool> AdmitsAsync(
+        MemberRecord peer, PeerStream stream, byte[] claim, CancellationToken stop)
+    {
+        if (claim.Length > 0)
+        {
+            return fence.Admits(peer, stream);
+        }
+
+        // A peer without a claim may be a restored copy too, which sends nothing.
+        bool isAccepted = stream.Claim.IsEmpty;
+        try
+        {
+            stream.Proven();
+            isAccepted = isAccepted
+                || await stream.ReadAsync(stop).ConfigureAwait(false) is not null;
+        }
+        catch (Exception broken) when (LinkRunner.IsBrokenStream(broken))
+        {
+            // A peer rejects a copy by ending the stream.
+        }
+
+        fence.Observe(peer.Company, stream, isAccepted);
+        return false;
     }
 
     private Digest NewNonce() => new(

@@ -38,6 +38,9 @@ internal sealed class Fence
     private volatile InstanceClaim _own;
     private volatile bool _isStale;
 
+    // Set while this is a restored copy whose original may still be running.
+    private volatile OriginalWatch? _original;
+
     /// <exception cref="DataDirectoryException">The directory is known to be stale.</exception>
     public Fence(
         string dataDirectory, bool takesOver, CompanyId self, NodeKeys keys, Digest networkTag,
@@ -48,6 +51,7 @@ internal sealed class Fence
         InstanceFile file = InstanceFile.Open(dataDirectory, takesOver, wall);
         _newest = file.Peers.DistinctBy(each => each.Key).ToDictionary(each => each.Key);
         _own = Sign(file.Own);
+        _original = file.IsRestored == true ? new OriginalWatch(wall) : null;
     }
 
     /// <summary>The first bytes of each handshake nonce, which identify this process.</summary>
@@ -56,8 +60,10 @@ internal sealed class Fence
     /// <summary>Fails when this node is proven to be a stale copy, and never succeeds.</summary>
     public Task Stale => _stale.Task;
 
-    /// <summary>This node's claim, which it sends with its Hello.</summary>
-    public byte[] OwnClaim => InstanceClaim.Codec.Encode(_own);
+    /// <summary>This node's claim, which it sends with its Hello. It is empty while a restored copy
+    /// must not stop its original, and the connection then only serves <see cref="Observe"/>.
+    /// </summary>
+    public byte[] OwnClaim => _original is null ? InstanceClaim.Codec.Encode(_own) : [];
 
     /// <summary>Whether <see cref="RunAsync"/> waits for its next tick.</summary>
     public bool IsIdle => _wait.IsIdle;
@@ -151,11 +157,39 @@ internal sealed class Fence
         return rival is null || isNewer;
     }
 
+    /// <summary>Takes the result of a connection that was made without a claim.</summary>
+    public void Observe(CompanyId peer, PeerStream stream, bool isAccepted)
+    {
+        HearOwn(stream.OwnClaim, peer.Value);
+        InstanceMark? shown = InstanceClaim.Read(stream.OwnClaim, _own.Key, _tag)?.Mark;
+
+        // Another restored copy does not know who is running, so it cannot shorten the wait.
+        IEnumerable<CompanyId>? others = stream.Claim.IsEmpty ? null : _links.Others;
+        lock (_saving)
+        {
+            Original? found = _original?.Observe(peer, shown, isAccepted, others);
+            if (found == Original.Running)
+            {
+                Refuse(shown!, peer.Value);
+            }
+            else if (found == Original.Gone && !_isStale)
+            {
+                new InstanceFile(_own.Mark, PeerClaims()).TrySave(_directory);
+                _original = null;
+            }
+        }
+    }
+
     /// <summary>Handles a connection with another process that has this node's own key.</summary>
     public void MeetCopy(PeerStream stream)
     {
         string source = $"the node at {stream.Remote}";
-        if (HearOwn(stream.Claim, source))
+        if (_original is not null
+            && InstanceClaim.Read(stream.Claim, _own.Key, _tag) is { Mark: var running })
+        {
+            Refuse(running, source);
+        }
+        else if (HearOwn(stream.Claim, source))
         {
             Note(_self, $"A stale copy of this node runs at {stream.Remote}. Disable it.");
         }
@@ -248,6 +282,22 @@ internal sealed class Fence
 
         _stale.SetException(InstanceFile.Stale(_directory, source));
         return false;
+    }
+
+    /// <summary>Stops a restored copy for good, so that it cannot start during a later outage.
+    /// </summary>
+    private void Refuse(InstanceMark running, string source)
+    {
+        lock (_saving)
+        {
+            if (!_isStale)
+            {
+                _isStale = true;
+                new InstanceFile(_own.Mark, PeerClaims(), running, IsRestored: true)
+                    .TrySave(_directory);
+                _stale.SetException(InstanceFile.Refused(_directory, source));
+            }
+        }
     }
 
     private void Raise()

@@ -10,8 +10,10 @@ namespace Tomada.Node.Peers.Fencing;
 /// <param name="Own">This directory's mark.</param>
 /// <param name="Peers">The newest claim of each other company.</param>
 /// <param name="Newer">The mark of a newer copy of this directory, once one is proven.</param>
+/// <param name="IsRestored">Set from a restore until the original is known to be gone.</param>
 public sealed record InstanceFile(
-    InstanceMark Own, ImmutableArray<InstanceClaim> Peers, InstanceMark? Newer = null)
+    InstanceMark Own, ImmutableArray<InstanceClaim> Peers, InstanceMark? Newer = null,
+    bool? IsRestored = null)
 {
     /// <summary>The file's name in the data directory.</summary>
     public const string FileName = "instance.json";
@@ -20,7 +22,8 @@ public sealed record InstanceFile(
         .Field(1, "own", x => x.Own, InstanceMark.Codec)
         .Field(
             2, "peers", x => x.Peers, Codecs.List(InstanceClaim.Codec, 0, PeerLimits.KnownPeersMax))
-        .Optional(3, "newer", x => x.Newer, InstanceMark.Codec);
+        .Optional(3, "newer", x => x.Newer, InstanceMark.Codec)
+        .OptionalValue(4, "restored", x => x.IsRestored, Codecs.Bool);
 
     /// <summary>Reads the file. A directory without one begins and saves a generation.</summary>
     /// <param name="dataDirectory">A directory whose lock this process holds.</param>
@@ -41,7 +44,12 @@ public sealed record InstanceFile(
 
         if (stored is not null && !takesOver)
         {
-            return stored.Newer is null ? stored : throw Stale(dataDirectory, "an earlier start");
+            return stored switch
+            {
+                { Newer: null } => stored,
+                { IsRestored: true } => throw Refused(dataDirectory, "an earlier start"),
+                _ => throw Stale(dataDirectory, "an earlier start"),
+            };
         }
 
         long above = (stored?.Newer ?? stored?.Own)?.Generation + 1 ?? 0;
@@ -54,6 +62,11 @@ public sealed record InstanceFile(
         begun.TrySave(dataDirectory);
         return begun;
     }
+
+    /// <summary>Begins a generation that does not replace a node that is still running.</summary>
+    public static void BeginRestored(string dataDirectory, TimeProvider wall) =>
+        (Open(dataDirectory, takesOver: true, wall) with { IsRestored = true })
+            .TrySave(dataDirectory);
 
     /// <summary>Records that a newer copy exists, so that only a takeover starts this.</summary>
     /// <param name="dataDirectory">A directory that no node uses.</param>
@@ -74,6 +87,16 @@ public sealed record InstanceFile(
         + $"company's keys more recently (proof from {source}). Disable this node. If the other "
         + "copy is gone for good, start this one once with --take-over; changes that exist only "
         + "in the other copy, such as revoked devices, are then lost.");
+
+    /// <summary>The error that stops a restored copy of a node that is still running.</summary>
+    /// <param name="dataDirectory">The restored directory.</param>
+    /// <param name="source">Where the proof came from.</param>
+    public static DataDirectoryException Refused(string dataDirectory, string source) => new(
+        $"{HealthCodes.DuplicateNode}: {dataDirectory} was restored from a backup, but another "
+        + $"node of this company was still running (proof from {source}), so this copy has "
+        + "stopped. If this was a drill, delete the directory, and use 'tomada restore --rehearse' "
+        + "next time. To replace the other node and lose its newer local changes, start this one "
+        + "once with --take-over.");
 
     /// <summary>Writes the file. Returns false if the disk is full or failing.</summary>
     public bool TrySave(string dataDirectory)

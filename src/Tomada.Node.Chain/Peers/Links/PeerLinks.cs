@@ -31,6 +31,9 @@ internal sealed class PeerLinks(CompanyId self, IncomingQueues incoming, TimePro
     /// <summary>The network that this node has entered; null before.</summary>
     public NetworkId? Network => _joined?.Network;
 
+    /// <summary>The other members; null before the network is entered.</summary>
+    public IEnumerable<CompanyId>? Others => _joined?.State().Members.Keys.Where(x => x != self);
+
     /// <summary>What this node's heartbeats report.</summary>
     public Vitals OwnVitals { get; set; } = Vitals.Starting;
 
