@@ -79,6 +79,12 @@ public static partial class Operator
     {
         string output = await site.Standby!.RunAsync([.. Promote(site), "--force", "--json"], stop);
         site.Active = site.Standby;
+        if (output.Contains("\"isSuspended\":true", StringComparison.Ordinal))
+        {
+            await RetryAsync(
+                site.Active, ["restore", "confirm", "--all", "--data", site.DataDirectory], stop);
+        }
+
         return Time(PromotedUpTo().Match(output), output);
     }
 
@@ -156,7 +162,7 @@ public static partial class Operator
             found.Groups[1].Value, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal)
         : throw UserException.Failed($"The output does not state what was lost: {output}");
 
-    [GeneratedRegex(@"complete up to ([\d-]+ [\d:]+)")]
+    [GeneratedRegex(@"(?:complete|reaches) up to ([\d-]+ [\d:]+)")]
     private static partial Regex RestoredUpTo();
 
     [GeneratedRegex("\"dataUntil\": ?\"([^\"]+)\"")]

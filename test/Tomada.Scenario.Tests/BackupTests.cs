@@ -38,6 +38,12 @@ public sealed class BackupTests
             await OutsideProcess.RunAsync(stop, ["backup", "verify", archive, .. secret]),
             0, "complete and unmodified");
         AssertEnded(await cpo.RunAsync(stop, "restore", archive, "--replace"), 3, "is in use");
+        string drill = Path.Combine(folder, "drill");
+        AssertEnded(
+            await OutsideProcess.RunAsync(
+                stop, ["restore", archive, "--rehearse", "--data", drill, .. secret]),
+            0, "The rehearsal passed");
+        Assert.False(Directory.Exists(drill));
 
         await cpo.KillAsync();
         AssertClassifiedAndPrivate(cpo.Data);

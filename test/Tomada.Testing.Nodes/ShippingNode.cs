@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
@@ -85,8 +86,21 @@ internal sealed class ShippingNode : IAsyncDisposable
     public static SqliteConnection Connect(string data, string name) =>
         SqliteFiles.Connect(Path.Combine(data, name), SqliteOpenMode.ReadWriteCreate);
 
-    public Shipment Open(string data) =>
-        new(data, Target, () => true, Wall) { ChangesMax = _changesMax };
+    /// <summary>Acts as a start of the node on its own directory or on a copy.</summary>
+    public Shipment Open(string data)
+    {
+        using NodeStore? copy = data == Data ? null : NodeHost.OpenStore(data);
+        HistoryRecord.Begin(copy ?? Store, isCopied: true);
+        return new(data, Target, () => true, Wall) { ChangesMax = _changesMax };
+    }
+
+    /// <summary>Creates a directory that has only this node's keys.</summary>
+    public string CopyKeys()
+    {
+        string copy = BackUp().Folder;
+        Array.ForEach(Directory.GetFiles(copy), File.Delete);
+        return copy;
+    }
 
     public void Write(string path, string text)
     {

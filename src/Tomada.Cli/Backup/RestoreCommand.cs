@@ -14,7 +14,8 @@ internal static class RestoreCommand
         Restore a node's data directory from a backup.
 
         Verifies the whole backup before it changes anything, and rejects a directory that is in
-        use. Run it as the node's user, and make sure that the old node cannot start again.
+        use. Run it as the node's user. The restored node exits if the old one is still running,
+        unless you start it with --take-over. To test a backup, use --rehearse.
 
         With --events, the changes after the backup are replayed. Without it, the restored devices,
         cards and staff accounts are suspended until you confirm them.
@@ -22,12 +23,16 @@ internal static class RestoreCommand
         Examples:
           tomada restore aratu.backup --data aratu --events /mnt/second/tomada
           tomada restore aratu.backup --data aratu --passphrase-file passphrase.txt
+          tomada restore aratu.backup --rehearse --events /mnt/second/tomada
         """;
 
     public static Command Create()
     {
         Argument<FileInfo> file = BackupConsole.File();
-        Option<DirectoryInfo> data = Options.Data();
+        Option<DirectoryInfo?> data = new("--data")
+        {
+            Description = "The company's data directory. Required unless you rehearse.",
+        };
         Option<FileInfo?> passphrase = BackupConsole.Passphrase();
         Option<bool> replace = new("--replace")
         {
@@ -45,31 +50,63 @@ internal static class RestoreCommand
             Description = "Suspend devices, cards and staff even after a complete replay. Use it "
                 + "if the node ran longer than it shipped.",
         };
+        Option<bool> rehearse = new("--rehearse")
+        {
+            Description = "Restore into a temporary folder, check the result and delete it, "
+                + "without contacting anyone. With --data, that folder is created there.",
+        };
         Command command = new("restore", Help)
         {
-            file, data, passphrase, replace, events, review,
+            file, data, passphrase, replace, events, review, rehearse,
             RestoreReview.Status(), RestoreReview.Confirm(),
         };
         command.SetAction((parsed, stop) => Task.Run(
-            () =>
-            {
-                DirectoryInfo directory = parsed.GetRequiredValue(data);
-                using Restoration restoration = Restoration.Stage(
-                    parsed.GetRequiredValue(file).ToString(),
-                    BackupConsole.ReadPassphrase(parsed.GetValue(passphrase)),
-                    directory.FullName,
-                    parsed.GetValue(replace),
-                    BackupConsole.Progress(stop));
-                RestoreReport report = LocalRestore.Run(
-                    restoration.Staging,
-                    restoration.Manifest.CreatedAt.ToDateTimeOffset(),
-                    parsed.GetValue(events)?.FullName,
-                    parsed.GetValue(review),
-                    BackupConsole.Progress(stop));
-                return Finish(restoration, report, directory.ToString());
-            },
+            () => Run(
+                new Request(
+                    parsed.GetRequiredValue(file), parsed.GetValue(data),
+                    parsed.GetValue(passphrase), parsed.GetValue(replace), parsed.GetValue(events),
+                    parsed.GetValue(review), parsed.GetValue(rehearse)),
+                BackupConsole.Progress(stop)),
             stop));
         return command;
+    }
+
+    private static int Run(Request request, BackupProgress progress)
+    {
+        DirectoryInfo directory = request.Data ?? (request.Rehearse
+            ? new(Path.Combine(Path.GetTempPath(), $"tomada-rehearsal-{Guid.NewGuid():N}"))
+            : throw new UserException(ExitCodes.Usage, "Option '--data' is required."));
+        using Restoration restoration = Restoration.Stage(
+            request.File.ToString(), BackupConsole.ReadPassphrase(request.Passphrase),
+            directory.FullName, request.Replace, progress);
+        RestoreReport report = LocalRestore.Run(
+            restoration.Staging, restoration.Manifest.CreatedAt.ToDateTimeOffset(),
+            request.Events?.FullName, request.Review, progress);
+        return request.Rehearse
+            ? Rehearse(restoration, report, progress)
+            : Finish(restoration, report, directory.ToString());
+    }
+
+    private static int Rehearse(
+        Restoration restoration, RestoreReport report, BackupProgress progress)
+    {
+        IReadOnlyList<Rebuilt> checks = Rehearsal.Check(restoration.Staging, progress);
+        BackupConsole.Describe(restoration.Manifest);
+        RestoreOutput.WriteExtent(report);
+        if (!checks.Any(each => each.Part == RebuildParts.State))
+        {
+            Console.WriteLine("The blocks were not executed, because the backup lacks some.");
+        }
+
+        foreach (Rebuilt failed in checks.Where(each => !each.IsIdentical))
+        {
+            Console.Error.WriteLine($"Warning: The restored data is damaged: {failed.Detail}.");
+        }
+
+        bool hasPassed = report.Problem is null && checks.All(each => each.IsIdentical);
+        Console.WriteLine(
+            $"The rehearsal {(hasPassed ? "passed" : "failed")}. The restored copy is deleted.");
+        return hasPassed ? ExitCodes.Passed : ExitCodes.Failed;
     }
 
     private static int Finish(Restoration restoration, RestoreReport report, string directory)
@@ -101,14 +138,19 @@ internal static class RestoreCommand
     {
         string from = ShellWord.Of(Path.Combine(replaced, "keys"));
         string to = ShellWord.Of(directory);
+        string copies = File.Exists(Path.Combine(replaced, "keys", "copies")) ? ",copies" : "";
         Console.Error.WriteLine(
             $$"""
             Warning: the restored identity key differs from the one that was in this directory.
             If your keys changed after the backup, run these commands before you start the node:
-              cp -p {{from}}/{identity.seed,tls.p8,tls.crt} \
+              cp -p {{from}}/{identity.seed,tls.p8,tls.crt{{copies + "}"}} \
                 {{to}}/keys/
               rm -f {{to}}/keys/*.next.* {{to}}/control.token
             Do not copy voting.seed. The node requests a new voting key.
             """);
     }
+
+    private sealed record Request(
+        FileInfo File, DirectoryInfo? Data, FileInfo? Passphrase, bool Replace,
+        DirectoryInfo? Events, bool Review, bool Rehearse);
 }

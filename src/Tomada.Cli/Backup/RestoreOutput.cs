@@ -23,9 +23,9 @@ internal static class RestoreOutput
     public static string Time(DateTimeOffset time) =>
         Display.Second(new Timestamp(time.ToUnixTimeMilliseconds()));
 
-    public static void Write(RestoreReport report, string directory)
+    /// <summary>Prints which events were replayed, and how far the data reaches.</summary>
+    public static void WriteExtent(RestoreReport report)
     {
-        string data = $"--data {ShellWord.Of(directory)}";
         if (report.Events is { } events)
         {
             Console.WriteLine($"Events:   {Path.GetFileName(events)}"
@@ -38,7 +38,15 @@ internal static class RestoreOutput
         }
 
         Console.WriteLine();
-        Console.WriteLine($"The local data is complete up to {Time(report.Record.DataAt)}.");
+        Console.WriteLine(
+            $"The local data {(report.Problem is null ? "is complete" : "reaches")} up to "
+            + $"{Time(report.Record.DataAt)}.");
+    }
+
+    public static void Write(RestoreReport report, string directory)
+    {
+        string data = $"--data {ShellWord.Of(directory)}";
+        WriteExtent(report);
         Console.WriteLine(report.Record.IsComplete
             ? "If the old node ran after that time, restore again with --replace and --review."
             : OutOfDate);

@@ -66,7 +66,7 @@ internal static class StandbyCommand
         Option<bool> review = new("--review")
         {
             Description = "After a takeover by --force, suspend devices, cards and staff until you "
-                + "confirm them. Use it if the standby has been disconnected for a while.",
+                + "confirm them. Default: only if the standby was not current until the failure.",
         };
         Option<bool> json = new("--json") { Description = "Print the result as JSON." };
         Command command = new("promote", PromoteHelp) { data, force, review, json };

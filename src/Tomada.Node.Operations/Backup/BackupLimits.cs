@@ -4,6 +4,12 @@ namespace Tomada.Node.Backup;
 public static class BackupLimits
 {
     /// <summary>
+    /// Starts of the node that the history of its local data remembers. A standby or backup from
+    /// before them counts as having changes that the node lacks.
+    /// </summary>
+    public const int BranchesMax = 128;
+
+    /// <summary>
     /// Free space that a backup leaves on each disk that it writes to. The backup fails rather than
     /// fill a disk that the node may need.
     /// </summary>

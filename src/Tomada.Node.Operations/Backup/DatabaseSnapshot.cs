@@ -147,7 +147,7 @@ internal sealed class DatabaseSnapshot : IDisposable
         foreach ((string name, SqliteConnection reader) in _databases)
         {
             progress("Checking", done, total);
-            Check(Path.Combine(folder, name), reader.DataSource);
+            Check(Path.Combine(folder, name), why => Unreadable(reader.DataSource, why));
             done += new FileInfo(Path.Combine(folder, name)).Length;
         }
 
@@ -160,7 +160,7 @@ internal sealed class DatabaseSnapshot : IDisposable
     /// The last connection that may write removes the log when it closes. The log's presence tells
     /// the node that it crashed, so this leaves it as it was.
     /// </summary>
-    private static SqliteConnection Open(string path) => SqliteFiles.Connect(
+    public static SqliteConnection Open(string path) => SqliteFiles.Connect(
         path, File.Exists(path + "-wal") ? SqliteOpenMode.ReadOnly : SqliteOpenMode.ReadWrite);
 
     private static long SizeOf(SqliteConnection database) =>
@@ -217,19 +217,20 @@ internal sealed class DatabaseSnapshot : IDisposable
         return SizeOf(copy);
     }
 
-    private static void Check(string path, string original)
+    /// <summary>Throws the given error if a database is malformed.</summary>
+    public static void Check(string path, Func<string, Exception> error)
     {
         try
         {
             using SqliteConnection copy = Open(path);
             if (SqliteFiles.WhyMalformed(copy) is { } why)
             {
-                throw Unreadable(original, $"the database is malformed ({why})");
+                throw error($"the database is malformed ({why})");
             }
         }
         catch (SqliteException failure)
         {
-            throw Unreadable(original, failure.Message);
+            throw error(failure.Message);
         }
     }
 

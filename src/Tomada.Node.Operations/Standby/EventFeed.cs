@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Configuration;
 using Tomada.Node.Storage;
@@ -18,6 +19,12 @@ internal sealed record Segment(FileStream? File, DateTimeOffset Until, HandoverT
 /// </summary>
 internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisposable
 {
+    public const string DivergedText =
+        "The standby has local changes that the active node lacks, so it has stopped copying and "
+        + "keeps its data. To keep those changes, stop the active node and run 'tomada promote "
+        + "--force' on the standby. To give them up, back up the active node and run 'tomada "
+        + "standby create' on the standby with --replace.";
+
     private readonly Lock _gate = new();
     private readonly ShippedFiles _files = new(dataDirectory, IsShared);
     private readonly List<ChangeLog> _logs = [];
@@ -65,6 +72,16 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
         }
     }
 
+    /// <summary>Rejects a standby that has changes that this node lacks.</summary>
+    public void RequireContained(EventsRequest request)
+    {
+        if (request.History is { } theirs
+            && !HistoryRecord.Inspect(dataDirectory).Contains(DataHistory.Parse(theirs)))
+        {
+            throw new PairRejectedException(DivergedText);
+        }
+    }
+
     /// <summary>Closes the databases. The next segment is then a full copy.</summary>
     public void Dispose()
     {
@@ -108,6 +125,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
 
     private Segment WriteAll(EventsRequest request, DateTimeOffset at, CancellationToken stop)
     {
+        RequireContained(request);
         Dispose();
         bool forgets = MustForget;
         foreach (string name in ShippedTables.In(dataDirectory))
@@ -183,6 +201,7 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
             _logs.ForEach(each => VotingState.WriteTables(each, segment));
         }
 
+        HistoryRecord.Ship(segment, _logs);
         return true;
     }
 

@@ -36,7 +36,7 @@ internal sealed class PairClient : IDisposable
     /// <summary>Describes such a failure in one sentence.</summary>
     public static string Explain(Exception failure) =>
         failure is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
-            ? "The TLS handshake failed. Both machines need the same keys/devices."
+            ? $"The TLS handshake failed. {PairKey.MismatchText}"
             : $"{failure.GetBaseException().Message.TrimEnd('.')}.";
 
     /// <summary>Creates a handler that authenticates both ends of its connections.</summary>

@@ -28,9 +28,10 @@ public enum PairRole
 /// <param name="Height">Its newest block; null while it is not serving.</param>
 /// <param name="DataUntil">The standby has every local change before this time.</param>
 /// <param name="Problem">Why a planned handover cannot start; null if it can.</param>
+/// <param name="History">A standby's <see cref="Backup.DataHistory"/>, once it has loaded.</param>
 public sealed record PairStatus(
     PairRole Role, string Process, long Generation, string? Ticket, string Version, long? Height,
-    DateTimeOffset? DataUntil, string? Problem)
+    DateTimeOffset? DataUntil, string? Problem, string? History = null)
 {
     public string ToJson() => JsonSerializer.Serialize(this, PairJson.Default.PairStatus);
 }
@@ -60,8 +61,12 @@ public sealed record PromoteRequest(bool Force, bool Review);
 /// <param name="Ticket">Set to request a handover.</param>
 /// <param name="Height">Its newest block. A handover includes all later ones.</param>
 /// <param name="Block">The checksum of that block, which the active node compares.</param>
+/// <param name="History">The tip of its data history, which the active node must contain.</param>
+/// <param name="Pass">See <see cref="RoleFile.Pass"/>.</param>
+/// <param name="Invitation">The <see cref="Admission"/> that its own database holds.</param>
 internal sealed record EventsRequest(
-    long Generation, string? Cursor, string? Ticket = null, long Height = 0, string? Block = null);
+    long Generation, string? Cursor, string? Ticket = null, long Height = 0, string? Block = null,
+    string? History = null, string? Pass = null, string? Invitation = null);
 
 /// <summary>What the successor must know before it uses the released voting key.</summary>
 /// <param name="Height">The old node has deleted its votes up to this block.</param>

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
+using Tomada.Node.Backup;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Peers;
@@ -66,7 +67,14 @@ internal sealed class PairNode : IDisposable
     /// <exception cref="DataDirectoryException">The directory is in use or stale.</exception>
     public async Task RunAsync(bool takesOver, CancellationToken stop)
     {
-        Load(takesOver);
+        if (Load(takesOver)
+            && await AskPartnerAsync(stop) is ({ Role: PairRole.Active } running, _))
+        {
+            // That node would otherwise exit as soon as it sees this generation.
+            InstanceFile.MarkStale(DataDirectory, running.Generation);
+            throw InstanceFile.Refused(DataDirectory, $"the node at {PartnerName}");
+        }
+
         await using WebApplication server = PairServer.Build(_config.Listen, _key, this);
         try
         {
@@ -150,7 +158,7 @@ internal sealed class PairNode : IDisposable
         };
         return new PairStatus(
             role.Role, Process, role.Generation, role.Ticket, NodeProgram.Own.Version, height,
-            until, problem);
+            until, problem, _standby.History?.ToString());
     }
 
     /// <summary>Responds to a standby's request for events or for a handover.</summary>
@@ -166,9 +174,18 @@ internal sealed class PairNode : IDisposable
             Voter voter = Voter ?? throw new PairRejectedException(ActiveRole.NotServingText);
             using CancellationTokenSource either =
                 CancellationTokenSource.CreateLinkedTokenSource(ct, voter.Stopping);
+            Admit(voter.Store, request);
             return voter.Store.Read(db => VotingState.WhyOtherChain(db, request)) is { } why
                 ? throw new PairRejectedException(why)
                 : await ReadAsync(() => Feed.Read(request, either.Token), either.Token);
+        }
+
+        // A node that an earlier release has released has admitted no standby.
+        if (DatabaseSnapshot.ReadMeta(DataDirectory, Admission.Key) is { } admitted
+            ? !Admission.IsFrom(admitted, request)
+            : Role.Role == PairRole.Active)
+        {
+            throw new PairRejectedException(Admission.RejectedText);
         }
 
         if (Role.Role == PairRole.Active)
@@ -222,6 +239,21 @@ internal sealed class PairNode : IDisposable
     private static Task<Segment> ReadAsync(Func<Segment> read, CancellationToken ct) =>
         Task.Factory.StartNew(read, ct, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
+    private void Admit(NodeStore store, EventsRequest request)
+    {
+        if (Admission.IsFrom(store.ReadMeta(Admission.Key), request))
+        {
+            return;
+        }
+
+        // This comes first, because the advice for a rejected standby would discard its data.
+        Feed.RequireContained(request);
+        if (!store.Write(db => Admission.TryAdmit(db, request)))
+        {
+            throw new PairRejectedException(Admission.RejectedText);
+        }
+    }
+
     private void RequireReleasedTo(string ticket)
     {
         if (Role is not { Role: PairRole.Released } role || role.Ticket != ticket)
@@ -230,16 +262,17 @@ internal sealed class PairNode : IDisposable
         }
     }
 
-    private void Load(bool takesOver)
+    /// <returns>Whether the directory is a restored copy that has not replaced its original.
+    /// </returns>
+    private bool Load(bool takesOver)
     {
         using DataLock held = DataLock.Take(DataDirectory);
         RoleFile role = _role = RoleFile.Read(DataDirectory);
+        InstanceFile? instance = null;
         if (role.Role == PairRole.Active)
         {
-            role = role with
-            {
-                Generation = InstanceFile.Open(DataDirectory, takesOver, Wall).Own.Generation,
-            };
+            instance = InstanceFile.Open(DataDirectory, takesOver, Wall);
+            role = role with { Generation = instance.Own.Generation };
         }
         else if (takesOver)
         {
@@ -248,6 +281,12 @@ internal sealed class PairNode : IDisposable
                 + "that option, then run 'tomada promote'.");
         }
 
-        Save(role with { Listen = _config.Listen.ToString(), Process = Process });
+        Save(role with
+        {
+            Listen = _config.Listen.ToString(),
+            Process = Process,
+            Pass = role.Pass ?? RandomNumberGenerator.GetHexString(32, lowercase: true),
+        });
+        return instance?.IsRestored == true;
     }
 }

@@ -29,7 +29,7 @@ internal static class PairServer
             ConnectionsMax = StandbyLimits.ConnectionsMax,
             ConfigureConnections = each => each.UseHttps(new HttpsConnectionAdapterOptions
             {
-                ServerCertificate = key.Certificate,
+                ServerCertificateSelector = (_, _) => key.Certificate,
                 SslProtocols = SslProtocols.Tls13,
                 HandshakeTimeout = StandbyLimits.CommandWaitMax,
                 ClientCertificateMode = ClientCertificateMode.RequireCertificate,
@@ -38,15 +38,22 @@ internal static class PairServer
             }),
         };
         WebApplication app = HttpServer.Build(options);
-        app.Run(context => ServeAsync(context, node));
+        app.Run(context => ServeAsync(context, key, node));
         return app;
     }
 
-    private static async Task ServeAsync(HttpContext context, PairNode node)
+    private static async Task ServeAsync(HttpContext context, PairKey key, PairNode node)
     {
         CancellationToken ct = context.RequestAborted;
         try
         {
+            // A connection can be older than a key replacement.
+            if (context.Request.Path.Value != StatusPath
+                && !key.IsOwn(context.Connection.ClientCertificate))
+            {
+                throw new PairRejectedException(PairKey.MismatchText);
+            }
+
             await (context.Request.Path.Value switch
             {
                 StatusPath => context.Response.WriteAsJsonAsync(
@@ -62,7 +69,7 @@ internal static class PairServer
         }
         catch (Exception failure) when (!context.Response.HasStarted
             && (failure is PairRejectedException or SqliteException or JsonException
-                || Files.IsFailure(failure)))
+                or InvalidDataException || Files.IsFailure(failure)))
         {
             context.Response.StatusCode = StatusCodes.Status409Conflict;
             await context.Response.WriteAsync(failure.Message, ct);

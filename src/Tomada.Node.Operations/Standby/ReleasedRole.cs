@@ -48,7 +48,7 @@ internal sealed partial class ReleasedRole(PairNode node)
                 if (promotion is { MayForce: true } && !isCollected)
                 {
                     Unseal();
-                    return Takeover.Force(node, promotion, role.DataUntil);
+                    return Takeover.Force(node, promotion, role.DataUntil, wasCurrent: true);
                 }
 
                 promotion?.Fail(isCollected

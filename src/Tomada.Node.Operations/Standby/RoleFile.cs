@@ -14,9 +14,10 @@ namespace Tomada.Node.Standby;
 /// was last active. Its files are then newer than any that the other node has.</param>
 /// <param name="Listen">The address at which commands reach the node.</param>
 /// <param name="Process">The <see cref="PairStatus.Process"/> of its last start.</param>
+/// <param name="Pass">A secret by which the active node recognizes its standby.</param>
 internal sealed record RoleFile(
     PairRole Role, long Generation = 0, string? Ticket = null, DateTimeOffset? DataUntil = null,
-    bool HasGateway = false, string? Listen = null, string? Process = null)
+    bool HasGateway = false, string? Listen = null, string? Process = null, string? Pass = null)
 {
     public const string FileName = "standby.json";
 

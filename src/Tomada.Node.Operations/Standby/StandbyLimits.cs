@@ -29,6 +29,18 @@ public static class StandbyLimits
     /// <summary>How long a standby may be unready before standby-not-ready is reported.</summary>
     public static readonly TimeSpan LagMax = TimeSpan.FromSeconds(10);
 
+    /// <summary>
+    /// The longest time between a standby's last copy and its first failed request. After a longer
+    /// gap, a forced takeover suspends all credentials.
+    /// </summary>
+    public static readonly TimeSpan CopyGapMax = TimeSpan.FromSeconds(12);
+
+    /// <summary>
+    /// How long after its last copy a standby can take over by force without suspending all
+    /// credentials. A silent node may have kept running behind a broken link.
+    /// </summary>
+    public static readonly TimeSpan DataAgeMax = TimeSpan.FromMinutes(15);
+
     /// <summary>How long tomada promote waits for a standby that is still catching up.</summary>
     public static readonly TimeSpan ReadyWaitMax = TimeSpan.FromSeconds(30);
 

@@ -1,3 +1,4 @@
+using Tomada.Node.Backup;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -9,13 +10,18 @@ internal sealed partial class StandbyRole(PairNode node)
 {
     private const string StartingText = "The standby has not received the local events yet.";
     private const string LoadingText = "The standby is loading the ledger.";
+    private const string LastVersionWithoutHistory = "1.1.0";
 
     private volatile NodeStore? _store;
     private volatile Progress _progress = new(null, 0, StartingText);
+    private volatile DataHistory? _history;
+    private ContactWatch _contact = new(node.Wall);
     private string? _cursor;
     private string? _logged;
 
     public long? Height => _store?.Chain.TipHeight;
+
+    public DataHistory? History => _history;
 
     public DateTimeOffset? DataUntil => _progress.Until ?? node.Role.DataUntil;
 
@@ -28,7 +34,9 @@ internal sealed partial class StandbyRole(PairNode node)
     public async Task<Promoted?> RunAsync(CancellationToken stop)
     {
         (_progress, _cursor, _logged) = (new(null, 0, StartingText), null, "");
+        _contact = new(node.Wall);
         Takeover.StandBy(node);
+        _history = HistoryRecord.Inspect(node.DataDirectory);
         LogStandby(node.Logger, node.PartnerName);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -40,14 +48,14 @@ internal sealed partial class StandbyRole(PairNode node)
         await ending.CancelAsync();
         await Task.WhenAll(following, copying)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _store = null;
+        (_store, _history) = (null, null);
         await following;
         stop.ThrowIfCancellationRequested();
         Decision decision = await copying;
         using DataLock held = DataLock.Take(node.DataDirectory);
         return decision.Handover is { Terms: { } terms } last
             ? Takeover.Accept(node, terms, last.Until)
-            : Takeover.Force(node, decision.Forced!, DataUntil);
+            : Takeover.Force(node, decision.Forced!, DataUntil, _contact.WasCurrent);
     }
 
     /// <summary>Returns whether a program may have stored data that this one cannot read.</summary>
@@ -72,6 +80,7 @@ internal sealed partial class StandbyRole(PairNode node)
             }
             catch (Exception failure) when (PairClient.IsSilence(failure))
             {
+                _contact.RecordContact(hasResponded: false);
                 Report(node.DescribeSilence(failure));
             }
             catch (PairRejectedException rejected)
@@ -101,6 +110,7 @@ internal sealed partial class StandbyRole(PairNode node)
     private async Task<Decision?> StepAsync(Promotion? promotion, CancellationToken stop)
     {
         (PairStatus? other, string? silence) = await node.AskPartnerAsync(stop);
+        _contact.RecordContact(hasResponded: other is not null);
         if (other is { Role: PairRole.Released, Ticket: { } ticket } && ticket == node.Role.Ticket)
         {
             // This completes a handover that a failure interrupted, even if no command waits.
@@ -164,10 +174,21 @@ internal sealed partial class StandbyRole(PairNode node)
 
     private async Task ReceiveAsync(PairStatus active, NodeStore store, CancellationToken stop)
     {
+        // A later release makes this comparison itself.
+        if (!IsNewer(active.Version, LastVersionWithoutHistory)
+            && !DataHistory.Unrecorded.Contains(_history!))
+        {
+            throw new PairRejectedException(
+                $"The active node runs Tomada {active.Version}, which cannot show that it has all "
+                + "of the standby's local changes. Upgrade it.");
+        }
+
         long begun = node.Wall.GetTimestamp();
         (long height, string? block) = store.Read(VotingState.ReadTip);
         Download download = await node.Partner.EventsAsync(
-            new EventsRequest(active.Generation, _cursor, null, height, block),
+            new EventsRequest(
+                active.Generation, _cursor, null, height, block, _history!.Tip.ToString(),
+                node.Role.Pass, store.Read(Admission.Read)),
             Takeover.SegmentPath(node),
             stop);
         if (download.HasSegment)
@@ -175,6 +196,7 @@ internal sealed partial class StandbyRole(PairNode node)
             // If it fails, only a full copy can follow.
             _cursor = null;
             _cursor = Takeover.ApplySegment(node, work => store.Write(work)).Generation;
+            _history = store.Read(db => HistoryRecord.Read(db)).Earlier;
         }
 
         // The stored time is only a lower bound, so it need not be written for each segment.
@@ -185,6 +207,7 @@ internal sealed partial class StandbyRole(PairNode node)
         }
 
         _progress = _progress with { Until = download.Until, At = begun };
+        _contact.RecordCopy(begun);
         long behind = (active.Height ?? 0) - store.Chain.TipHeight;
         Report(behind > StandbyLimits.BlocksBehindMax
             ? "The standby is catching up with the chain."
@@ -196,7 +219,7 @@ internal sealed partial class StandbyRole(PairNode node)
     {
         long height = Height ?? throw new PairRejectedException(LoadingText);
         Download last = await node.Partner.EventsAsync(
-            new EventsRequest(other.Generation, _cursor, ticket, height),
+            new EventsRequest(other.Generation, _cursor, ticket, height, Pass: node.Role.Pass),
             Takeover.SegmentPath(node),
             stop);
         Invariant.Require(last is { HasSegment: true, Terms: not null }, "a handover has terms");

@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Common;
+using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Sqlite;
@@ -32,6 +33,7 @@ internal static partial class Takeover
         InstanceFile.MarkStale(node.DataDirectory, node.Role.Generation);
         using Database file = node.Host.OpenFile();
         ChangeLog.RemoveAll(node.DataDirectory);
+        file.Write(new HistoryRecord(HistoryRecord.Inspect(node.DataDirectory)).Write);
         file.Write(Forfeit);
         TryApplyLeftover(node, file);
     }
@@ -64,7 +66,13 @@ internal static partial class Takeover
     }
 
     /// <summary>Takes over without the old node. The caller holds the directory's lock.</summary>
-    public static Promoted Force(PairNode node, Promotion promotion, DateTimeOffset? until)
+    /// <param name="node">The standby, or a released node.</param>
+    /// <param name="promotion">The operator's command.</param>
+    /// <param name="until">The directory has every change before this time.</param>
+    /// <param name="wasCurrent">Whether the old node is known to have failed at that time. If not,
+    /// the takeover suspends what a restore suspends.</param>
+    public static Promoted Force(
+        PairNode node, Promotion promotion, DateTimeOffset? until, bool wasCurrent)
     {
         promotion.Begin();
         bool isWhole;
@@ -75,7 +83,7 @@ internal static partial class Takeover
         }
 
         DateTimeOffset now = node.Wall.GetUtcNow();
-        bool isTrusted = isWhole && until is not null && !promotion.Request.Review;
+        bool isTrusted = isWhole && wasCurrent && !promotion.Request.Review;
         node.Host.RecordRestore(new RestoreRecord(now, until ?? now, isTrusted));
         if (!FindForeignFolders(node).Contains(GatewayFolder))
         {

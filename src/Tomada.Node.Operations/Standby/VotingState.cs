@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Recovery;
@@ -20,7 +21,7 @@ internal static class VotingState
         FROM meta WHERE key NOT IN ('{ChainStore.KeptKey}', '{EditionRecord.Key}',
             '{Salvage.VotesLostKey}', '{RecoveryStore.RestoredKey}', '{MetaRecord.GenesisKey}',
             '{MetaRecord.PostgresKey}', '{RestrictionRecord.Key}', '{Following.Lockout.Key}',
-            '{VoteLogMark.Key}', '{ChainStore.GaplessKey}')
+            '{VoteLogMark.Key}', '{ChainStore.GaplessKey}', '{HistoryRecord.Key}')
         ORDER BY key
         """;
 
@@ -34,8 +35,7 @@ internal static class VotingState
 
     public static void WriteMeta(SqliteConnection db, SegmentWriter segment)
     {
-        segment.Write(new ShippedEvent.Table(
-            StoreFile.Name, new("meta", ["key"], ["key", "bytes", "sha256"]), IsFull: false));
+        segment.Write(ShippedEvent.MetaTable);
         db.Select(
             $"SELECT key, bytes, sha256 {SharedMeta}",
             row => new ShippedEvent.Row([row.GetString(0), row.Blob(1), row.Blob(2)]))

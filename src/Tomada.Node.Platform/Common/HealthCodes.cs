@@ -21,6 +21,7 @@ public static class HealthCodes
     public const string BackupOld = "backup-old";
     public const string LastFullLog = "last-full-log";
     public const string ShippingBehind = "shipping-behind";
+    public const string EventsDiverged = "events-diverged";
     public const string PostgresBehind = "postgres-behind";
     public const string StandbyNotReady = "standby-not-ready";
     public const string RestoreUnconfirmed = "restore-unconfirmed";
@@ -81,6 +82,7 @@ public static class HealthCodes
         new(BackupOld, HealthSeverity.Warning),
         new(LastFullLog, HealthSeverity.Warning),
         new(ShippingBehind, HealthSeverity.Warning),
+        new(EventsDiverged, HealthSeverity.Warning),
         new(StandbyNotReady, HealthSeverity.Warning),
         new(RestoreUnconfirmed, HealthSeverity.Warning),
         new(PostgresBehind, HealthSeverity.Warning),

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
@@ -9,12 +10,21 @@ namespace Tomada.Node.Keys;
 /// <summary>
 /// A complete set of new keys for a company whose keys are lost or stolen. The set waits in
 /// <c>keys/replacement/</c> until the ledger has accepted it, and needs none of the old keys. A
-/// switch moves the old keys to <c>keys/previous/</c>, and replaces the control token.
+/// switch moves the old keys to <c>keys/previous/</c>, and replaces the control token and the
+/// secret of the standby link and the shipped events.
 /// </summary>
 public static class ReplacementKeys
 {
     /// <summary>The subfolder of <c>keys/</c> with the keys that the last switch retired.</summary>
     internal const string PreviousFolder = "previous";
+
+    /// <summary>Where the new keys wait, relative to the data directory.</summary>
+    internal const string WaitingPath = "keys/" + Folder;
+
+    /// <summary>The secrets of the standby link and the shipped events, newest first.</summary>
+    internal const string CopySecretsPath = "keys/copies";
+
+    internal const int CopySecretBytes = 32;
 
     private const string Folder = "replacement";
 
@@ -71,6 +81,11 @@ public static class ReplacementKeys
         NodeKeys.LoadFolder(folder).Dispose();
         Write(keys, () =>
         {
+            // This comes first, so that no new key is ever shipped under the old secret.
+            string secrets = Path.Combine(dataDirectory, CopySecretsPath);
+            byte[] retired = File.Exists(secrets) ? File.ReadAllBytes(secrets) : [];
+            byte[] rotated = [.. RandomNumberGenerator.GetBytes(CopySecretBytes), .. retired];
+            AtomicFile.Replace(secrets, rotated);
             PrivateFiles.CreateDirectory(Path.Combine(keys, PreviousFolder));
             Copy(keys, Path.Combine(keys, PreviousFolder));
             // A thief with the old token could have the node sign anything with the new keys.

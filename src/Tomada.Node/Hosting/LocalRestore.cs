@@ -12,6 +12,7 @@ using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Ocpp;
 
@@ -49,17 +50,19 @@ public static class LocalRestore
     {
         try
         {
+            DataHistory backup = HistoryRecord.Inspect(staging, isBackup: true);
             (ShippedGeneration? generation, long blocks, bool hasChain) = events is null
                 ? default
-                : Replay(staging, backupAt, events, progress);
+                : Replay(staging, backupAt, backup, events, progress);
             RestoreRecord record = new(
                 TimeProvider.System.GetUtcNow(),
-                generation?.Last.At ?? backupAt,
+                generation?.Last?.At ?? backupAt,
                 IsComplete: generation is { Problem: null } && !review);
             RestoredNumbers.Skip(Path.Combine(staging, "ocpp"), record.At);
 
             // The generation begins now, so that this copy cannot replace a later restore.
-            InstanceFile.Open(staging, takesOver: true, TimeProvider.System);
+            InstanceFile.BeginRestored(staging, TimeProvider.System);
+            WriteHistory(staging, generation?.History ?? backup);
             (List<Hold> holds, IReadOnlyList<string> staff) = Finish(staging, record);
             return new RestoreReport(
                 record, generation?.Folder, generation?.Problem, blocks,
@@ -85,7 +88,8 @@ public static class LocalRestore
     }
 
     private static (ShippedGeneration, long Blocks, bool HasChain) Replay(
-        string staging, DateTimeOffset backupAt, string events, BackupProgress progress)
+        string staging, DateTimeOffset backupAt, DataHistory backup, string events,
+        BackupProgress progress)
     {
         if (!File.Exists(Path.Combine(staging, EventKey.FilePath)))
         {
@@ -95,29 +99,53 @@ public static class LocalRestore
         }
 
         EventKey key = EventKey.Load(staging);
-        ShippedGeneration generation = ShippedGeneration.Find(
-            Path.TrimEndingDirectorySeparator(events), key, progress);
-        using EventReplay replay = new(staging, Prepare(staging, backupAt, generation.Last));
+        progress("Verifying the events", 1, 1);
+        ShippedGeneration generation =
+            ShippedGeneration.Find(Path.TrimEndingDirectorySeparator(events), key, backup);
+        RequireNotOlder(staging, backupAt, backup, generation.Last!);
+        using EventReplay replay = new(staging, Prepare(staging));
         generation.Replay(key, replay, progress);
         return (generation, replay.Blocks, replay.HasChain);
     }
 
-    /// <summary>Brings the tables to this version, and rejects events older than the backup.
-    /// </summary>
-    /// <returns>The backup's newest block; null if it has no network.</returns>
-    private static long? Prepare(string staging, DateTimeOffset backupAt, SegmentHeader events)
+    private static void RequireNotOlder(
+        string staging, DateTimeOffset backupAt, DataHistory backup, SegmentHeader events)
     {
-        Database.Open(staging, CardTables.Spec).Dispose();
-        using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
-        if (events.At < backupAt
-            || (ChangeLog.PlaceOf(staging) is var (lineage, position)
-                && lineage == events.Lineage && position > events.Position))
+        // Files have no position, so the time decides if the databases are the same.
+        bool isOlder = events.History is { } history
+            ? backup.Contains(history) && (!history.Contains(backup) || events.At < backupAt)
+            : events.At < backupAt
+                || (ChangeLog.PlaceOf(staging) is var (lineage, position)
+                    && lineage == events.Lineage && position > events.Position);
+        if (isOlder)
         {
             throw UserException.Configuration(string.Create(
                 CultureInfo.InvariantCulture,
                 $"The events end at {events.At:u}, and the backup from {backupAt:u} is newer. "
                 + $"Restore without --events."));
         }
+    }
+
+    private static void WriteHistory(string staging, DataHistory history)
+    {
+        if (File.Exists(Path.Combine(staging, StoreFile.Name)))
+        {
+            using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+            file.Write(db =>
+            {
+                // The backup does not know a standby that was admitted after it.
+                MetaRows.Remove(db, Admission.Key);
+                return new HistoryRecord(history).Write(db);
+            });
+        }
+    }
+
+    /// <summary>Brings the tables to this version.</summary>
+    /// <returns>The backup's newest block; null if it has no network.</returns>
+    private static long? Prepare(string staging)
+    {
+        Database.Open(staging, CardTables.Spec).Dispose();
+        using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
 
         // A start looks for unindexed transactions only in the newest blocks.
         ChainStore chain = new(file);

@@ -144,7 +144,7 @@ public static class Rebuild
     }
 
     /// <summary>Which blocks are not there that the state follows from; null: all are.</summary>
-    private static string? WhyNotState(NodeStore store) =>
+    internal static string? WhyNotState(NodeStore store) =>
         store.Chain.KeptHeight > 1
             ? string.Create(
                 CultureInfo.InvariantCulture,

@@ -19,8 +19,17 @@ public sealed record Restore(int Company, bool WithEvents) : Fault(Company)
         await Pacing.HoldAsync(s_backupAge, stop);
         await target.Machine.KillAsync();
         DateTimeOffset killed = DateTimeOffset.UtcNow;
-        return async healing => target.ReportLoss(
-            await Operator.RestoreAsync(target.Site, backup, WithEvents, healing), killed);
+        return async healing =>
+        {
+            target.ReportLoss(
+                await Operator.RestoreAsync(target.Site, backup, WithEvents, healing), killed);
+            if (target.Site.Standby is not null)
+            {
+                // A standby keeps the changes that the restore lost, until they are given up.
+                await target.Site.ReadyAsync(healing);
+                await Operator.CreateStandbyAsync(target.Site, healing);
+            }
+        };
     }
 }
 

@@ -25,6 +25,9 @@ public sealed class EventFeedTests : IAsyncDisposable
         _store = NodeHost.OpenStore(_standby);
     }
 
+    private EventsRequest Request =>
+        new(0, _cursor, History: HistoryRecord.Inspect(_standby).Tip.ToString());
+
     private string SegmentPath => Path.Combine(_standby, EventReceiver.FileName);
 
     public async ValueTask DisposeAsync()
@@ -47,6 +50,40 @@ public sealed class EventFeedTests : IAsyncDisposable
         AssertEqual();
         Apply();
         AssertEqual();
+    }
+
+    [Theory]
+    [InlineData("empty")]
+    [InlineData("older")]
+    [InlineData("without cards.db")]
+    public void A_node_that_lacks_a_change_of_the_standby_sends_it_nothing(string how)
+    {
+        Copy();
+        string older = _active.BackUp().Folder;
+        Enroll("ana");
+        _active.Cards.Add(new("04AABBCC"));
+        Copy();
+        string source = how switch
+        {
+            "empty" => _active.CopyKeys(),
+            "older" => older,
+            _ => _active.BackUp().Folder,
+        };
+        if (how == "without cards.db")
+        {
+            File.Delete(Path.Combine(source, Databases.Cards.FileName));
+        }
+
+        using Shipment started = _active.Open(source);
+        started.Run();
+        using SqliteConnection db = ShippingNode.Connect(source, StoreFile.Name);
+        db.Execute("INSERT INTO restore_holds VALUES (1, 'a'), (1, 'b'), (1, 'c'), (1, 'd')");
+        using EventFeed feed = new(source, _active.Wall);
+
+        Assert.Throws<PairRejectedException>(() => feed.Read(Request, CancellationToken.None));
+        _active.Restart();
+        _feed.Dispose();
+        Assert.Equal(0, Copy()!.Number);
     }
 
     [Fact]
@@ -219,7 +256,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     private bool Download()
     {
         using FileStream? segment =
-            _feed.Read(new EventsRequest(0, _cursor), CancellationToken.None).File;
+            _feed.Read(Request, CancellationToken.None).File;
         if (segment is not null)
         {
             using FileStream file = File.Create(SegmentPath);

@@ -13,6 +13,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
+using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
@@ -104,14 +105,14 @@ public sealed class HandoverTests
         await old.StopAsync();
         await old.Start().UntilAsync(status => status.Role == PairRole.Released);
         Assert.False(old.IsVoter);
-        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "another"));
+        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, next, "another"));
 
         await next.Start().RunningAsync(Stop);
         Assert.Empty(votes.Except(Votes(next, height + 1)));
         Assert.Equal(height, next.Store.Chain.TipHeight);
         Assert.True(next.Store.IsPending(pending));
         await old.StandsByAsync();
-        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, "ticket"));
+        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(old, next, "ticket"));
 
         stall.Dispose();
         await next.DecideAsync();
@@ -241,6 +242,65 @@ public sealed class HandoverTests
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    [FullCheck]
+    public async Task A_standby_keeps_what_a_restored_node_lacks_and_suspends_it_at_a_takeover()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        (PairMachine active, PairMachine standby) = (world.First, world.Second);
+        string archive = world.BackUp(active);
+        active.Devices.Enroll(DeviceKind.Car, "ana");
+        DateTimeOffset enrolledAt = DateTimeOffset.UtcNow;
+        await standby.UntilAsync(status => status.DataUntil > enrolledAt);
+        await standby.StopAsync();
+        await active.StopAsync();
+        using (Restoration restoration =
+            Restoration.Stage(archive, null, active.Data, replace: true, BackupSite.Silent))
+        {
+            LocalRestore.Run(restoration.Staging, enrolledAt, null, false, BackupSite.Silent);
+            restoration.Install();
+        }
+
+        standby.Start();
+        await active.Start().UntilAsync(status => status.Problem == EventFeed.DivergedText);
+        await active.StopAsync();
+
+        Assert.True((await standby.PromoteAsync(force: true)).IsSuspended);
+        Assert.True(standby.Store.Holds.IsHeld(HoldKind.Car, "ana"));
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task A_backup_admits_one_standby_and_a_key_replacement_locks_that_one_out()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        (PairMachine active, PairMachine standby) = (world.First, world.Second);
+        string archive = world.BackUp(active);
+        await CreateAsync(archive, null);
+        await CreateAsync(archive, Node.Standby.Admission.RejectedText);
+        await Assert.ThrowsAsync<PairRejectedException>(() => RequestAsync(active, standby, "x"));
+        await CreateAsync(world.BackUp(active), null);
+
+        ReplacementKeys.Prepare(active.Data, PairWorld.Company, "name", TimeProvider.System);
+        ReplacementKeys.Switch(active.Data);
+        await standby.UntilAsync(status =>
+            status.Problem?.EndsWith(PairKey.MismatchText, StringComparison.Ordinal) == true);
+        Assert.True(NodeKeys.HaveDifferentIdentities(active.Data, standby.Data));
+        await CreateAsync(world.BackUp(active), null);
+
+        async Task CreateAsync(string backup, string? problem)
+        {
+            await standby.StopAsync();
+            using (Restoration restoration =
+                Restoration.Stage(backup, null, standby.Data, replace: true, BackupSite.Silent))
+            {
+                StandbyDirectory.Install(restoration, standby.Data);
+            }
+
+            await standby.Start().UntilAsync(status => status.Problem == problem);
+        }
+    }
+
     [Theory]
     [InlineData("1.10.0+abc", "1.9.2+def", true)]
     [InlineData("1.2.0+abc", "1.1.0+96e8ce3", true)]
@@ -261,18 +321,20 @@ public sealed class HandoverTests
     private static async Task LoseHandoverAsync(PairMachine active, PairMachine standby)
     {
         (RoleFile.Read(standby.Data) with { Ticket = "ticket" }).Save(standby.Data);
-        Assert.True((await RequestAsync(active, "ticket")).Terms!.HasAllVotes);
+        Assert.True((await RequestAsync(active, standby, "ticket")).Terms!.HasAllVotes);
         Assert.Equal(PairRole.Released, active.Role);
     }
 
-    private static async Task<Download> RequestAsync(PairMachine machine, string ticket)
+    private static async Task<Download> RequestAsync(
+        PairMachine machine, PairMachine standby, string ticket)
     {
         RoleFile role = RoleFile.Read(machine.Data);
         using TempDirectory lost = new();
         using PairKey key = new(machine.Data);
         using PairClient client = new(key, role.Listen!, StandbyLimits.CommandWaitMax);
+        string? pass = RoleFile.Read(standby.Data).Pass;
         return await client.EventsAsync(
-            new EventsRequest(role.Generation, null, ticket), $"{lost.Path}/last", Stop);
+            new(role.Generation, null, ticket, Pass: pass), $"{lost.Path}/last", Stop);
     }
 
     private static async Task EnrollUntilRejectedAsync(PairMachine node, ConcurrentBag<string> cars)

@@ -7,6 +7,7 @@ using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Common;
 using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
+using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -235,6 +236,7 @@ public sealed class ShippingTests : IAsyncDisposable
 
         // The restored node fails, and the old machine runs until its peers fence it off.
         _node.Restart();
+        _node.Registry.Enroll(DeviceKind.Car, "caio");
         _node.Ship();
         RestoreReport report = _node.Replay(backup);
         Assert.Equal([new(HoldKind.Car, "bia")], report.Holds);
@@ -242,22 +244,70 @@ public sealed class ShippingTests : IAsyncDisposable
     }
 
     [Fact]
-    public void A_node_that_is_restored_without_its_events_does_not_delete_them_at_once()
+    public void An_older_restored_node_neither_outranks_nor_deletes_the_events_that_it_lacks()
     {
         _node.Registry.Enroll(DeviceKind.Car, "ana");
         var (restored, backup) = (_node.BackUp(), _node.BackUp());
         _node.Registry.Revoke(DeviceKind.Car, "ana");
         _node.Ship();
         string events = _node.Generation;
-        _node.Wall.Advance(3 * ShippingLimits.GenerationAge);
-        LocalRestore.Run(restored.Folder, restored.At, null, review: false, (_, _, _) => { });
-        using Shipment shipment = _node.Open(restored.Folder);
-        shipment.Run();
-        LocalRestore.Run(backup.Folder, backup.At, events, review: false, (_, _, _) => { });
-        Assert.Equal(ShippingNode.Dump(_node.Data), ShippingNode.Dump(backup.Folder));
 
-        // The newest events are those of the restored node, with its suspensions.
+        LocalRestore.Run(restored.Folder, restored.At, null, review: false, (_, _, _) => { });
+        AssertKeptAndChosen(events, restored.Folder, backup);
+        Assert.Empty(_node.Replay(backup).Holds);
+    }
+
+    [Fact]
+    public void An_empty_node_neither_outranks_nor_deletes_the_events_that_it_lacks()
+    {
+        var backup = _node.BackUp();
+        _node.Registry.Enroll(DeviceKind.Car, "ana");
+        _node.Ship();
+
+        AssertKeptAndChosen(_node.Generation, _node.CopyKeys(), backup);
         Assert.Equal([new(HoldKind.Car, "ana")], _node.Replay(backup).Holds);
+    }
+
+    [Fact]
+    public void The_position_and_not_the_clock_orders_a_backup_and_its_events()
+    {
+        _node.Ship();
+        string first = _node.Generation;
+        var backup = _node.BackUp() with { At = _node.Wall.GetUtcNow().AddYears(1) };
+        _node.Registry.Enroll(DeviceKind.Car, "ana");
+        _node.Ship();
+        _node.Restart();
+        _node.Registry.Revoke(DeviceKind.Car, "ana");
+        _node.Ship();
+
+        Assert.False(LocalRestore.Run(
+            backup.Folder, backup.At, first, review: false, (_, _, _) => { }).Record.IsComplete);
+        Assert.True(_node.Replay(backup).Record.IsComplete);
+        _node.Registry.Enroll(DeviceKind.Car, "bia");
+        AssertRejected(_node.BackUp() with { At = DateTimeOffset.UnixEpoch }, "is newer");
+    }
+
+    [Fact]
+    public void A_backup_from_before_a_key_replacement_gets_no_new_key_from_the_events()
+    {
+        CompanyId company = _node.Registry.Company;
+        NodeKeys.Create(_node.Data, company, _node.Wall).Dispose();
+        var stolen = _node.BackUp();
+        ReplacementKeys.Prepare(_node.Data, company, "name", _node.Wall);
+        _node.Ship();
+        _node.Restart();
+        _node.Ship();
+        ReplacementKeys.Switch(_node.Data);
+        var backup = _node.BackUp();
+        _node.Ship();
+
+        Assert.False(_node.Replay(stolen).Record.IsComplete);
+        Assert.True(NodeKeys.HaveDifferentIdentities(_node.Data, stolen.Folder));
+        Assert.False(ReplacementKeys.Exist(stolen.Folder));
+        Assert.True(_node.Replay(backup).Record.IsComplete);
+        _node.Wall.Advance(2 * ShippingLimits.GenerationAge);
+        _node.Ship();
+        Assert.Single(Directory.GetDirectories(_node.Target));
     }
 
     [Fact]
@@ -305,6 +355,21 @@ public sealed class ShippingTests : IAsyncDisposable
 
         using NodeStore again = NodeHost.OpenStore(backup.Folder);
         Assert.Equal([new(HoldKind.Car, "bia"), new(HoldKind.Cards)], again.Holds.All);
+    }
+
+    private void AssertKeptAndChosen(string events, string other, (string, DateTimeOffset) backup)
+    {
+        using Shipment shipment = _node.Open(other);
+        EventShipper shipper = new(_node.Target, () => shipment, _node.Wall, NullLogger.Instance);
+        shipper.ShipOnce(shipment);
+        _node.Wall.Advance(3 * ShippingLimits.GenerationAge);
+        shipper.ShipOnce(shipment);
+        Assert.StartsWith(
+            events, Assert.Single(shipper.CheckDiverged()).Message, StringComparison.Ordinal);
+
+        RestoreReport report = _node.Replay(backup);
+        Assert.Equal(events, report.Events);
+        Assert.False(report.Record.IsComplete);
     }
 
     private void Change(Random random, SqliteConnection staff)

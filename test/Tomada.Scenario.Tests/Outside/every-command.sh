@@ -381,6 +381,7 @@ operations() {
   matches '0|1' 'chain' tomada doctor --chain --bundle bundle.zip "${a[@]}" || report chain doctor
   ok 'aratu.backup' tomada backup --out aratu.backup "${secret[@]}" "${a[@]}"
   ok 'br-aaa' tomada backup verify aratu.backup "${secret[@]}"
+  ok 'rehearsal passed' tomada restore aratu.backup --rehearse "${secret[@]}"
   rejected '"directory":null' tomada backup shipping --json "${a[@]}"
   ok 'standby' tomada standby create aratu.backup "${secret[@]}" --data second
   rejected 'standby' tomada standby status "${a[@]}"

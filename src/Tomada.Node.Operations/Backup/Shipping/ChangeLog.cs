@@ -21,6 +21,11 @@ internal sealed class ChangeLog : IDisposable
         "SELECT name, tbl_name FROM sqlite_schema "
         + "WHERE type = 'trigger' AND name GLOB 'shipping_*'";
 
+    private const string Forget = """
+        DELETE FROM shipping_changes WHERE number < (SELECT max(number) FROM shipping_changes);
+        UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL;
+        """;
+
     // The shipper and the standby's feed share the triggers, and each replaces them.
     private static readonly Lock s_restarting = new();
 
@@ -61,9 +66,15 @@ internal sealed class ChangeLog : IDisposable
     public static bool IsInstalled(SqliteConnection db) =>
         db.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'shipping_lineage'") > 0;
 
+    /// <summary>Reads how many changes a database has counted. The number never falls.</summary>
+    public static long Count(SqliteConnection db) =>
+        db.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'shipping_changes'") > 0
+            ? Newest(db)
+            : 0;
+
     /// <summary>
-    /// Reads a directory's place in its history; null if it records no changes. A plain copy keeps
-    /// the lineage, so its position shows that it is older. A restore starts a greater lineage.
+    /// Reads a directory's place as releases without a data history compare it; null if it records
+    /// no changes.
     /// </summary>
     public static (string Lineage, long Position)? PlaceOf(string dataDirectory)
     {
@@ -84,15 +95,15 @@ internal sealed class ChangeLog : IDisposable
     public static (string Lineage, long Position) PlaceOf(IEnumerable<ChangeLog> logs) =>
         Combine([.. logs.Select(each => (each.Lineage, each.Written))]);
 
-    /// <summary>Removes the triggers and their tables from all databases of a directory.</summary>
+    /// <summary>Stops recording in all databases of a directory. The counters stay.</summary>
     public static void RemoveAll(string dataDirectory)
     {
         foreach (string name in ShippedTables.In(dataDirectory))
         {
             using ChangeLog log = new(dataDirectory, name);
             log.Change(
-                log.DropTriggers([])
-                + "DROP TABLE IF EXISTS shipping_changes; DROP TABLE IF EXISTS shipping_lineage;");
+                log.DropTriggers([]) + "DROP TABLE IF EXISTS shipping_lineage;"
+                + (Count(log.Connection) > 0 ? Forget : ""));
         }
     }
 
@@ -103,19 +114,18 @@ internal sealed class ChangeLog : IDisposable
     /// Another reader that has not shipped them then needs a full copy too.</param>
     public void Restart(int changesMax, DateTimeOffset now, bool forgets = true)
     {
-        const string Forget = """
-            DELETE FROM shipping_changes WHERE number < (SELECT max(number) FROM shipping_changes);
-            UPDATE shipping_changes SET source = NULL, k1 = NULL, k2 = NULL, k3 = NULL, k4 = NULL;
-            """;
         _tables = ShippedTables.Of(Connection, Name, IsForStandby);
         string lineage = FormattableString.Invariant($"{now.ToUnixTimeMilliseconds():x12}")
             + RandomNumberGenerator.GetHexString(16, lowercase: true);
         string create = FormattableString.Invariant($"""
             CREATE TABLE IF NOT EXISTS shipping_lineage (id TEXT NOT NULL);
-            INSERT INTO shipping_lineage
-                SELECT '{lineage}' WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
             CREATE TABLE IF NOT EXISTS shipping_changes (
                 number INTEGER PRIMARY KEY, source TEXT, k1, k2, k3, k4);
+            -- The changes before recording began count as one.
+            INSERT INTO shipping_changes (source)
+                SELECT NULL WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
+            INSERT INTO shipping_lineage
+                SELECT '{lineage}' WHERE NOT EXISTS (SELECT 1 FROM shipping_lineage);
             {(forgets ? Forget : "")}
             CREATE TRIGGER shipping_trim AFTER INSERT ON shipping_changes
             WHEN new.number % {TrimEvery} = 0 BEGIN

@@ -1,13 +1,16 @@
 using System.Security.Cryptography;
 using NSec.Cryptography;
+using Tomada.Node.Keys;
 
 namespace Tomada.Node.Backup.Shipping;
 
 /// <summary>
-/// Encrypts and authenticates shipped files. It derives from <c>keys/devices</c>, which never
-/// changes and is in every backup, so that any backup of a node opens all its events.
+/// Encrypts and authenticates shipped files. It derives from <c>keys/devices</c> until a key
+/// replacement writes <c>keys/copies</c>. Both are in every backup.
 /// </summary>
-internal sealed class EventKey(byte[] secret)
+/// <param name="dataDirectory">The directory that has the secrets.</param>
+/// <param name="secrets">The secret in use, the retired ones, and <c>keys/devices</c> last.</param>
+internal sealed class EventKey(string dataDirectory, byte[][] secrets)
 {
     public const string FilePath = "keys/devices";
 
@@ -16,18 +19,43 @@ internal sealed class EventKey(byte[] secret)
     private const int IdBytes = 4;
 
     /// <summary>Tells the folders of this node from those of others. It is no secret.</summary>
-    public string Id => Convert.ToHexStringLower(Derive([], "tomada-events/v1 id"u8, IdBytes));
+    public string Id =>
+        Convert.ToHexStringLower(Derive(secrets[^1], [], "tomada-events/v1 id"u8, IdBytes));
+
+    /// <summary>The key before the last replacement; null if there was none.</summary>
+    public EventKey? Retired => secrets.Length > 1 ? new(dataDirectory, secrets[1..]) : null;
+
+    /// <summary>Whether the directory still has this key.</summary>
+    public bool IsCurrent => ReadSecrets(dataDirectory)[0].AsSpan().SequenceEqual(secrets[0]);
 
     private static ReadOnlySpan<byte> Start => "tomada-events/v1\n"u8;
 
     public static EventKey Load(string dataDirectory) =>
-        new(File.ReadAllBytes(Path.Combine(dataDirectory, FilePath)));
+        new(dataDirectory, ReadSecrets(dataDirectory));
+
+    /// <summary>Reads a directory's secrets. The first is the one in use.</summary>
+    public static byte[][] ReadSecrets(string dataDirectory)
+    {
+        byte[] first = File.ReadAllBytes(Path.Combine(dataDirectory, FilePath));
+        string path = Path.Combine(dataDirectory, ReplacementKeys.CopySecretsPath);
+        if (!File.Exists(path))
+        {
+            return [first];
+        }
+
+        byte[] later = File.ReadAllBytes(path);
+        return later.Length >= ReplacementKeys.CopySecretBytes
+            ? [.. later.Chunk(ReplacementKeys.CopySecretBytes), first]
+            : throw new IOException($"{path} is truncated. Take it from a backup.");
+    }
 
     /// <summary>Writes one encrypted file.</summary>
     /// <param name="file">Receives it.</param>
     /// <param name="header">Its place.</param>
     /// <param name="write">Writes its records.</param>
     /// <param name="onMebibyte">Called after about each MiB. It may throw.</param>
+    /// <exception cref="IOException">The keys were replaced meanwhile. Discard the file, because it
+    /// may hold the new keys under the old one.</exception>
     public void Write(
         Stream file, SegmentHeader header, Action<SegmentWriter> write, Action? onMebibyte = null)
     {
@@ -42,6 +70,10 @@ internal sealed class EventKey(byte[] secret)
         write(segment);
         segment.End();
         payload.Finish();
+        if (!IsCurrent)
+        {
+            throw new IOException("The keys have just been replaced.");
+        }
     }
 
     /// <summary>Reads one encrypted file.</summary>
@@ -64,9 +96,10 @@ internal sealed class EventKey(byte[] secret)
 
     private Key KeyOf(byte[] salt) => Key.Import(
         AeadAlgorithm.ChaCha20Poly1305,
-        Derive(salt, "tomada-events/v1 payload"u8, KeyBytes),
+        Derive(secrets[0], salt, "tomada-events/v1 payload"u8, KeyBytes),
         KeyBlobFormat.RawSymmetricKey);
 
-    private byte[] Derive(byte[] salt, ReadOnlySpan<byte> purpose, int bytes) =>
+    private static byte[] Derive(
+        byte[] secret, byte[] salt, ReadOnlySpan<byte> purpose, int bytes) =>
         HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, bytes, salt, purpose.ToArray());
 }

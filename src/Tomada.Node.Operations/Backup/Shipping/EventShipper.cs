@@ -15,6 +15,7 @@ internal sealed partial class EventShipper(
     private readonly LoopWait _wait = new();
     private volatile Progress _progress = new(null, wall.GetTimestamp());
     private volatile string? _failure;
+    private volatile IReadOnlyList<string> _diverged = [];
 
     /// <summary>The target.</summary>
     public string Directory => directory;
@@ -37,6 +38,15 @@ internal sealed partial class EventShipper(
             "",
             $"Local events are not reaching {directory}, so a restore would lose them. "
                 + (Failure ?? "The directory is slow or does not respond. Check its mount."))]
+        : [];
+
+    public IEnumerable<HealthFinding> CheckDiverged() => _diverged is [var folder, ..] all
+        ? [new(
+            HealthCodes.EventsDiverged,
+            "",
+            $"{folder} has local changes that this node lacks, or cannot be read (such folders: "
+                + $"{all.Count}). To get the changes back, restore a backup with --events. To give "
+                + "them up, delete the folder.")]
         : [];
 
     /// <summary>Ships until it is stopped, and then once more.</summary>
@@ -68,7 +78,7 @@ internal sealed partial class EventShipper(
                 LogShipping(logger, directory);
             }
 
-            (_progress, _failure) = (new(until, begun), null);
+            (_progress, _failure, _diverged) = (new(until, begun), null, shipment.Diverged);
             return ShippingLimits.Period;
         }
         catch (Exception failure) when (Files.IsFailure(failure) || failure is SqliteException)

@@ -60,27 +60,37 @@ internal sealed class EventTarget(string directory, EventKey key)
         file => key.Write(file, header, _ => { }));
 
     /// <summary>
-    /// Deletes old generations. One from an earlier start stays for a while, because it can be
-    /// newer than this node's data after a restore.
+    /// Deletes old generations, but never one that may have changes that the current one lacks.
+    /// One from an earlier start stays for a while, because its files can be newer.
     /// </summary>
     /// <param name="current">The generation that is being written.</param>
+    /// <param name="history">The history that it has reached.</param>
     /// <param name="replaced">Earlier generations of this process.</param>
     /// <param name="now">The wall time.</param>
-    public void DeleteOld(string current, IReadOnlySet<string> replaced, DateTimeOffset now)
+    /// <returns>The folders that stay because of such changes.</returns>
+    public List<string> DeleteOld(
+        string current, DataHistory history, IReadOnlySet<string> replaced, DateTimeOffset now)
     {
+        List<string> diverged = [];
         IEnumerable<(string Folder, DateTime WrittenAt)> others = Generations
             .Where(each => Path.GetFileName(each) != current)
             .Select(each => (each, Supersede(each, now)));
         int kept = 0;
         foreach ((string folder, DateTime at) in others.OrderByDescending(each => each.WrittenAt))
         {
-            if (replaced.Contains(Path.GetFileName(folder))
+            if (IsGeneration(folder) && !ShippedGeneration.Inspect(folder, key).IsPartOf(history))
+            {
+                diverged.Add(folder);
+            }
+            else if (replaced.Contains(Path.GetFileName(folder))
                 || now.UtcDateTime - at > ShippingLimits.GenerationAge
                 || (IsGeneration(folder) && ++kept > ShippingLimits.GenerationsMax))
             {
                 Directory.Delete(folder, recursive: true);
             }
         }
+
+        return diverged;
     }
 
     /// <summary>Returns when a generation was last written. The first call counts as a write, so

@@ -13,10 +13,11 @@ internal sealed class SegmentReader(Stream plain) : IDisposable
 
     /// <exception cref="InvalidDataException">The segment is damaged.</exception>
     public SegmentHeader ReadHeader() =>
-        ReadValues() is [string generation, long number, long atMs, string lineage, long position]
+        ReadValues() is [string generation, long number, long atMs, string place, long position]
+        && place.Split(' ') is [var lineage, .. var rest]
             ? new(
                 generation, number, DateTimeOffset.FromUnixTimeMilliseconds(atMs), lineage,
-                position)
+                position, rest is [var history] ? DataHistory.Parse(history) : null)
             : throw Unknown();
 
     /// <summary>Reads the records that follow the header.</summary>

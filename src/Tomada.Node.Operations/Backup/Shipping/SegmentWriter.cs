@@ -36,8 +36,10 @@ internal sealed class SegmentWriter(Stream plain, Action? onMebibyte = null) : I
     private readonly BinaryWriter _out = new(plain, Encoding.UTF8, leaveOpen: true);
     private long _uncounted;
 
+    // The history shares a value with the lineage, so that earlier releases can read the file.
     public void Write(SegmentHeader header) => WriteValues(
-        header.Generation, header.Number, header.At.ToUnixTimeMilliseconds(), header.Lineage,
+        header.Generation, header.Number, header.At.ToUnixTimeMilliseconds(),
+        header.History is null ? header.Lineage : $"{header.Lineage} {header.History}",
         header.Position);
 
     public void Write(ShippedEvent shipped)

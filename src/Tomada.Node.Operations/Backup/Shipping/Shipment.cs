@@ -16,6 +16,7 @@ internal sealed class Shipment(
     private readonly HashSet<string> _replaced = [];
     private EventKey? _key;
     private string? _generation;
+    private DataHistory _history = DataHistory.Empty;
 
     // The newest segment of the generation; -1 until its full copy is at the target.
     private long _number = -1;
@@ -25,6 +26,9 @@ internal sealed class Shipment(
 
     /// <inheritdoc cref="ShippingLimits.ChangesMax"/>
     public int ChangesMax { get; init; } = ShippingLimits.ChangesMax;
+
+    /// <summary>The other generations that have changes that this node lacks.</summary>
+    public IReadOnlyList<string> Diverged { get; private set; } = [];
 
     private EventKey Key => _key ??= EventKey.Load(dataDirectory);
 
@@ -44,6 +48,12 @@ internal sealed class Shipment(
     public DateTimeOffset Run()
     {
         RequireOutside();
+        if (!Key.IsCurrent)
+        {
+            _key = null;
+            Dispose();
+        }
+
         Target.Require();
         DateTimeOffset at = wall.GetUtcNow();
         if (_number < 0
@@ -56,14 +66,15 @@ internal sealed class Shipment(
             ShipAll(at);
         }
 
-        Target.WriteHead(HeaderOf(_number, at));
+        Target.WriteHead(HeaderOf(_number, at) with { History = _history });
         if (_deletedAt is not { } last || wall.GetElapsedTime(last) >= s_deletePeriod)
         {
-            Target.DeleteOld(_generation!, _replaced, at);
+            Diverged = Target.DeleteOld(_generation!, _history, _replaced, at);
             _replaced.Clear();
             _deletedAt = wall.GetTimestamp();
         }
 
+        Diverged = [.. Diverged.Where(Directory.Exists)];
         return at;
     }
 
@@ -144,6 +155,7 @@ internal sealed class Shipment(
     {
         using FileStream spool = CreateSpool(dataDirectory);
         bool isWhole = true;
+        DataHistory reached = _history;
         Key.Write(
             spool,
             HeaderOf(number, at),
@@ -154,6 +166,7 @@ internal sealed class Shipment(
                 _files.Write(segment);
                 isWhole = _logs.TrueForAll(each => each.Write(segment, isFull: number == 0));
                 _blocks.Write(Main, segment);
+                reached = HistoryRecord.Ship(segment, _logs);
             },
             () => RequireRoom(dataDirectory));
         if (!isWhole)
@@ -166,7 +179,7 @@ internal sealed class Shipment(
         _files.Acknowledge();
         _blocks.Acknowledge();
         _logs.ForEach(each => each.Acknowledge());
-        _number = number;
+        (_number, _history) = (number, reached);
         return spool.Length;
     }
 

@@ -1,3 +1,5 @@
+using Tomada.Node.Storage;
+
 namespace Tomada.Node.Backup.Shipping;
 
 /// <summary>Says where a segment belongs, and until when it makes the events complete.</summary>
@@ -5,10 +7,13 @@ namespace Tomada.Node.Backup.Shipping;
 /// <param name="Number">0 for the full copy, then 1, 2 and so on. The head has the number of the
 /// newest segment, or -1 before the first.</param>
 /// <param name="At">Every change before this time is in this segment or an earlier one.</param>
-/// <param name="Lineage">Identifies the history of the databases. A later one is greater.</param>
-/// <param name="Position">The number of changes in that history.</param>
+/// <param name="Lineage">Orders the generations of releases without a data history.</param>
+/// <param name="Position">The number of changes in that lineage.</param>
+/// <param name="History">The history that the events reach; null if the release kept none. Only a
+/// head has it in its header, because a segment has it as its last record.</param>
 internal sealed record SegmentHeader(
-    string Generation, long Number, DateTimeOffset At, string Lineage, long Position);
+    string Generation, long Number, DateTimeOffset At, string Lineage, long Position,
+    DataHistory? History = null);
 
 /// <summary>One record of a segment. It holds a state, so replaying it twice is harmless.</summary>
 internal abstract record ShippedEvent
@@ -16,6 +21,10 @@ internal abstract record ShippedEvent
     private ShippedEvent()
     {
     }
+
+    /// <summary>Precedes single rows of the table <c>meta</c>.</summary>
+    public static Table MetaTable { get; } =
+        new(StoreFile.Name, new("meta", ["key"], ["key", "bytes", "sha256"]), IsFull: false);
 
     /// <summary>Replaces a database by an empty one, which the SQL text creates.</summary>
     public sealed record Schema(string Database, string Sql) : ShippedEvent;

@@ -1,3 +1,4 @@
+using Tomada.Node.Keys;
 using Tomada.Node.Sqlite;
 
 namespace Tomada.Node.Backup.Shipping;
@@ -73,6 +74,12 @@ internal sealed class ShippedFiles(string dataDirectory, Func<string, bool>? inc
         foreach (FileSystemInfo entry in EntriesOf(folder))
         {
             string path = prefix + entry.Name;
+            if (path == ReplacementKeys.WaitingPath)
+            {
+                // Until the switch, a thief with the old keys can read everything that is shipped.
+                continue;
+            }
+
             if (entry is DirectoryInfo inner && depth > 0 && IsShipped(path + "/file"))
             {
                 foreach ((string, FileInfo) each in List(inner, path + "/", depth - 1))

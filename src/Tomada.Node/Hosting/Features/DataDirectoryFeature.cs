@@ -1,5 +1,6 @@
 using Tomada.Api;
 using Tomada.Common;
+using Tomada.Node.Backup;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 
@@ -39,6 +40,8 @@ internal sealed partial class DataDirectoryFeature : NodeFeature
         // The database holds the directory's lock, so this file is left from a killed process.
         Unpublish();
         RestrictEarlierFiles();
+        HistoryRecord.Begin(
+            _store, _settings.Config is { Standby: not null } or { Backup.ShipTo: not null });
         if (_store.Salvaged is { } salvaged)
         {
             LogSalvaged(_logger, salvaged.Why, salvaged.Folder, salvaged.Rows);

@@ -32,6 +32,7 @@ internal sealed class ShippingFeature(
         EventShipper shipper = new(
             target, () => new Shipment(data, target, IsSoleMember, clock), clock, logger);
         health.Add(shipper.Check);
+        health.Add(shipper.CheckDiverged);
         tasks.Add(Worker.Loop("event shipping", shipper.RunAsync, () => shipper.IsIdle));
         return Task.FromResult<EventShipper?>(shipper);
     }

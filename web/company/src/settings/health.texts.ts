@@ -56,6 +56,7 @@ export const t = texts({
   'check.last-full-log': ['Full copy of the log', 'Cópia completa do log'],
   'check.postgres-behind': ['PostgreSQL copy', 'Cópia no PostgreSQL'],
   'check.shipping-behind': ['Continuous backup', 'Backup contínuo'],
+  'check.events-diverged': ['Changes not restored', 'Alterações não restauradas'],
   'check.standby-not-ready': ['Standby node', 'Nó reserva'],
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],
