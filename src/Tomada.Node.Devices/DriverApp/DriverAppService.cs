@@ -15,7 +15,7 @@ namespace Tomada.Node.DriverApp;
 internal sealed record DriverAppService(
     HandlerLedger Ledger, DeviceRegistry Registry, EmspService Emsp, OwnCards Cards,
     AppSettings Settings, FaultReports Reports, Subscriptions Subscriptions, PushSender Push,
-    TimeProvider Wall)
+    TimeProvider Wall, ILogger Logger)
 {
     public string CompanyName =>
         Ledger.State().Members.GetValueOrDefault(Ledger.Self)?.Name ?? Ledger.Self.Value;
@@ -23,7 +23,7 @@ internal sealed record DriverAppService(
     public void Map(IEndpointRouteBuilder builder)
     {
         AppRoutes routes = new(builder, Registry, Wall);
-        routes.MapSignIn(Registry, Wall);
+        routes.MapSignIn(Registry, Wall, Logger);
         new Receipts(Ledger, Emsp, Cards).Map(routes);
         routes.Open(HttpMethods.Get, "/company", _ => new AppCompany(
             CompanyName, Settings.Current.Support,
@@ -72,6 +72,7 @@ internal sealed record DriverAppService(
         }
 
         Cards.Block(filter);
+        SecurityLog.Blocked(Logger, driver, card.Number);
         return null;
     }
 }

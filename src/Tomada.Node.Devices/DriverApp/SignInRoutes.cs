@@ -7,7 +7,8 @@ internal static class SignInRoutes
 {
     private const string Session = "/session";
 
-    public static void MapSignIn(this AppRoutes routes, DeviceRegistry registry, TimeProvider wall)
+    public static void MapSignIn(
+        this AppRoutes routes, DeviceRegistry registry, TimeProvider wall, ILogger logger)
     {
         // Safari deletes what scripts store after seven days, but keeps a cookie from the server.
         // The cookie authorizes nothing but reading it back, so no request can be forged with it.
@@ -39,9 +40,15 @@ internal static class SignInRoutes
                 : AppRejection.NotFound(
                     "UNKNOWN_CODE", "The code is wrong, used or expired. Create a new one."));
         routes.Own(HttpMethods.Post, "/secret", (driver, _) =>
-            registry.RenewSecret(driver.Car, driver.Secret) is { } renewed
-                ? driver with { Secret = renewed }
-                : AppRejection.SignedOut);
+        {
+            if (registry.RenewSecret(driver.Car, driver.Secret) is not { } renewed)
+            {
+                return AppRejection.SignedOut;
+            }
+
+            SecurityLog.SignedOut(logger, driver.Car);
+            return driver with { Secret = renewed };
+        });
     }
 
     private static CookieOptions OptionsFor(HttpRequest request) => new()

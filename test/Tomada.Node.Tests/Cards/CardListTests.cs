@@ -180,6 +180,50 @@ public sealed class CardListTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData(0)]
+    [InlineData(CardLimits.PageCardsMax)]
+    public async Task A_restored_eMSP_learns_later_blocks_and_removals_from_a_CPO(int others)
+    {
+        const string Unsent = "04D1";
+        const string Found = "04E1";
+        ImportCsv(A, $"{Ana}\n{Bia}\n{Caio}\n{Found}\n{Many(others)}");
+        A.Own.Block(CardFilter.OfId(Found));
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+        A.Own.Unblock(CardFilter.OfId(Found));
+        A.Add(new(Unsent));
+        await _world.BackUpAsync(A);
+        A.Own.Block(CardFilter.OfId(Ana));
+        A.Own.Remove(CardFilter.OfId(Bia));
+        await SendAsync(A, B);
+
+        await _world.RestoreAsync(A);
+        _world.RestoredAt = Now;
+        await SendAsync(A, B);
+        await SendAsync(A, C);
+
+        Assert.All([A, B, C], each => Assert.Equal(
+            [false, false, true, true, true],
+            ((string[])[Ana, Bia, Caio, Unsent, Found]).Select(x => each.Cards.Find(x)!.IsValid)));
+        Assert.Equal(2, _world.Log.All.Count(x => x.Contains("is blocked again")));
+    }
+
+    [Fact]
+    public async Task A_CPO_that_cannot_return_its_copy_still_gets_the_list_after_a_restore()
+    {
+        A.Add(new(Ana));
+        _world.RestoredAt = Now;
+        _world.Calls.LosesReply = (_, _, kind) => kind == CardListCalls.Read.Kind;
+        for (int attempt = 1; attempt <= CardLimits.ComparisonAttemptsMax; attempt++)
+        {
+            Assert.Null(B.Cards.Find(Ana));
+            await SendAsync(A, B);
+        }
+
+        Assert.NotNull(B.Cards.Find(Ana));
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_CPO_that_lost_changes_gets_the_list_again(bool hasBackup)

@@ -25,6 +25,9 @@ internal sealed class CardWorld : IAsyncDisposable
     public List<CompanyId> Members { get; } =
         [CompanyId.Parse("br-aaa"), CompanyId.Parse("br-bbb"), CompanyId.Parse("br-ccc")];
 
+    /// <summary>When the members were restored. A service reads it when it first sends.</summary>
+    public DateTimeOffset? RestoredAt { get; set; }
+
     public CardService A => Get("br-aaa");
 
     public CardService B => Get("br-bbb");
@@ -89,8 +92,8 @@ internal sealed class CardWorld : IAsyncDisposable
             CompanyId company = CompanyId.Parse(name);
             _services[name] = service = new CardService(
                 company, Directory.CreateDirectory(Path.Combine(_directory.Path, name)).FullName,
-                Calls.Join(company), () => new CardNetwork([.. Members], true), Wall, Log,
-                cardsMax);
+                Calls.Join(company), () => new CardNetwork([.. Members], true, false, RestoredAt),
+                Wall, Log, cardsMax);
         }
 
         return service;

@@ -50,6 +50,18 @@ public static class CardLimits
     /// Until then, sessions that are reported late still reach the backend.</summary>
     public const int TokenMissesKept = 35;
 
+    /// <summary>
+    /// Attempts to read a responding CPO's copy of the list after a restore. The list is then sent
+    /// anyway, because an earlier release cannot return its copy.
+    /// </summary>
+    public const int ComparisonAttemptsMax = 3;
+
+    /// <summary>
+    /// How long after a restore a node takes card blocks from the CPOs' copies of its list. It does
+    /// so for longer while its cards are suspended.
+    /// </summary>
+    public static readonly TimeSpan ComparedFor = TimeSpan.FromDays(7);
+
     /// <summary>Interval at which an eMSP confirms that a CPO's copy of its list is current.
     /// </summary>
     public static readonly TimeSpan ConfirmPeriod = TimeSpan.FromSeconds(10);

@@ -20,6 +20,10 @@ internal static class CardListCalls
     /// <summary>Asks the CPO to erase the caller's list.</summary>
     public static PeerCall<ListWithdrawal, ListReceipt> Withdraw { get; } =
         new(2, ListWithdrawal.Codec, ListReceipt.Codec);
+
+    /// <summary>Reads the CPO's copy of the caller's list.</summary>
+    public static PeerCall<CopyRequest, CopyPage> Read { get; } =
+        new(3, CopyRequest.Codec, CopyPage.Codec);
 }
 
 internal enum CardState
@@ -70,6 +74,26 @@ internal sealed record ListPage(
         .Field(4, "isLast", x => x.IsLast, Codecs.Bool)
         .Field(5, "cards", x => x.Cards, s_entries)
         .Field(6, "blocks", x => x.Blocks, s_entries);
+}
+
+/// <summary>Asks for the cards whose IDs follow <paramref name="After"/>.</summary>
+/// <param name="After">The last ID of the previous page; absent for the first page.</param>
+internal sealed record CopyRequest(string? After)
+{
+    public static Codec<CopyRequest> Codec { get; } = RecordCodec<CopyRequest>.Versioned(1)
+        .Optional(1, "after", x => x.After, Codecs.Text(1, DeviceLimits.CardMax));
+}
+
+/// <summary>A part of the CPO's copy. A page that is not full is the last one.</summary>
+/// <param name="Stream">The stream of the copy; 0 if there is no copy.</param>
+/// <param name="Position">The change number that the copy has reached.</param>
+/// <param name="Cards">The cards, in the order of their IDs.</param>
+internal sealed record CopyPage(long Stream, long Position, ImmutableArray<ListEntry> Cards)
+{
+    public static Codec<CopyPage> Codec { get; } = RecordCodec<CopyPage>.Versioned(1)
+        .Field(1, "stream", x => x.Stream, CardListCalls.Number)
+        .Field(2, "position", x => x.Position, CardListCalls.Number)
+        .Field(3, "cards", x => x.Cards, Codecs.List(ListEntry.Codec, 0, CardLimits.PageCardsMax));
 }
 
 /// <summary>Ends the sharing of a list.</summary>

@@ -13,8 +13,10 @@ namespace Tomada.Node.Roaming.Cards;
 /// <param name="HasLists">Whether the network's edition lets members exchange lists.</param>
 /// <param name="IsHeld">Whether a restore has suspended the company's cards. The list is then not
 /// sent, because the copies at the CPOs are newer.</param>
+/// <param name="RestoredAt">When the node was last restored or lost data.</param>
 internal sealed record CardNetwork(
-    IReadOnlyCollection<CompanyId> Members, bool HasLists, bool IsHeld = false);
+    IReadOnlyCollection<CompanyId> Members, bool HasLists, bool IsHeld = false,
+    DateTimeOffset? RestoredAt = null);
 
 /// <summary>Holds the company's cards, and exchanges card lists with the other members.</summary>
 internal sealed class CardService : IAsyncDisposable
@@ -50,6 +52,7 @@ internal sealed class CardService : IAsyncDisposable
         Accepted = new AcceptedCards(self, _database, _aliases, () => Others);
         calls.Handle(CardListCalls.Send, Received.ReceiveAsync);
         calls.Handle(CardListCalls.Withdraw, (emsp, _, ct) => Received.EraseAsync(emsp, ct));
+        calls.Handle(CardListCalls.Read, Received.ReadAsync);
     }
 
     public CompanyId Self { get; }
@@ -124,8 +127,16 @@ internal sealed class CardService : IAsyncDisposable
         Own.Announce([]);
     }
 
-    public ListSender SenderTo(CompanyId cpo) =>
-        _senders.GetOrAdd(cpo, _ => new ListSender(cpo, Sent, _calls, _wall, _log));
+    public ListSender SenderTo(CompanyId cpo) => _senders.GetOrAdd(cpo, _ =>
+    {
+        CardNetwork network = _network();
+        LostBlocks lost = new(cpo, _database, Own, Sent, _calls, _log)
+        {
+            IsDue = network.IsHeld
+                || _wall.GetUtcNow() - network.RestoredAt < CardLimits.ComparedFor,
+        };
+        return new ListSender(cpo, Sent, lost, _calls, _wall, _log);
+    });
 
     public CardStatusAnswer Status() =>
         new CardStatus(this, _aliases, _network().HasLists, _wall).Read();
@@ -133,7 +144,7 @@ internal sealed class CardService : IAsyncDisposable
     /// <summary>Sends the list to every member, and erases the data of those that leave.</summary>
     public void AddWorkers(Supervisor tasks) => tasks.Add(new Worker("card lists", async stop =>
     {
-        foreach (CompanyId cpo in _network() is { HasLists: true, IsHeld: false } ? Others : [])
+        foreach (CompanyId cpo in _network().HasLists ? Others : [])
         {
             if (_sending.TryAdd(cpo, true))
             {
@@ -174,6 +185,11 @@ internal sealed class CardService : IAsyncDisposable
         if (Others.Contains(cpo))
         {
             ListSender sender = SenderTo(cpo);
+            if (_network().IsHeld)
+            {
+                return await sender.CompareAsync(stop);
+            }
+
             Task changed = Own.Changed;
 
             // The CPO accepts no card offline without a standing voucher, so that goes first.

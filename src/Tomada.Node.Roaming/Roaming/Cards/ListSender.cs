@@ -20,7 +20,8 @@ internal enum SendResult
 
 /// <summary>Keeps one CPO's copy of the company's list current, one page at a time.</summary>
 internal sealed partial class ListSender(
-    CompanyId cpo, SentLists lists, IPeerCalls calls, TimeProvider wall, ILogger log)
+    CompanyId cpo, SentLists lists, LostBlocks lost, IPeerCalls calls, TimeProvider wall,
+    ILogger log)
 {
     // Each restart resends the whole list, so a CPO must not be able to demand them without end.
     private readonly TokenBucket _restarts = new(1 / 60.0, CardLimits.RestartsMax, wall);
@@ -36,6 +37,13 @@ internal sealed partial class ListSender(
     public DateTimeOffset? ConfirmedAt { get; private set; }
 
     public bool IsResponding { get; private set; }
+
+    /// <summary>Only reads the CPO's copy, while the cards are suspended.</summary>
+    public async Task<Due> CompareAsync(CancellationToken stop)
+    {
+        await lost.TryRecoverAsync(stop);
+        return Due.In(CardLimits.MembersPeriod);
+    }
 
     /// <summary>Sends once, and returns when to send again.</summary>
     /// <param name="changed">Completes at the next change of the company's cards.</param>
@@ -64,7 +72,7 @@ internal sealed partial class ListSender(
         ListReceipt? receipt =
             await calls.CallAsync(cpo, CardListCalls.Send, page, CardLimits.PageTimeout, stop);
         Note(receipt);
-        if (receipt is null)
+        if (receipt is null || !await lost.MayReplaceAsync(stop))
         {
             _isPositionKnown = false;
             return SendResult.NoResponse;

@@ -53,6 +53,10 @@ internal sealed partial class ReceivedLists(
     public Task<ListReceipt> EraseAsync(CompanyId emsp, CancellationToken ct) =>
         RunAloneAsync(emsp, () => Erase(emsp, ct), ct);
 
+    /// <summary>Returns a part of an eMSP's own list to it.</summary>
+    public Task<CopyPage> ReadAsync(CompanyId emsp, CopyRequest request, CancellationToken ct) =>
+        RunAloneAsync(emsp, () => database.Read(db => Read(db, emsp, request.After ?? "")), ct);
+
     /// <summary>Returns the first of an eMSP's cards that have another claim.</summary>
     public List<ReceivedConflict> ConflictsOf(CompanyId emsp) => database.Read(db => db.Select(
         """
@@ -76,6 +80,25 @@ internal sealed partial class ReceivedLists(
             row.TimeOrNull(4), row.GetInt64(5), row.GetInt64(6)),
         emsp.Value).SingleOrDefault();
 
+    private static CopyPage Read(SqliteConnection db, CompanyId emsp, string after)
+    {
+        if (Find(db, emsp) is not { } list)
+        {
+            return new CopyPage(0, 0, []);
+        }
+
+        List<ListEntry> cards = db.Select(
+            "SELECT id, alias, is_blocked, type, whitelist, expires_at FROM listed "
+            + "WHERE id > ?1 AND emsp = ?2 ORDER BY id LIMIT ?3",
+            row => new ListEntry(
+                row.GetString(0), row.Blob(1),
+                row.GetBoolean(2) ? CardState.Blocked : CardState.Valid,
+                (CardType)row.GetInt32(3), (Whitelist)row.GetInt32(4),
+                row.NumberOrNull(5) is { } expiresAt ? new Timestamp(expiresAt) : null),
+            after, emsp.Value, CardLimits.PageCardsMax);
+        return new CopyPage(list.Stream, list.Position, [.. cards]);
+    }
+
     private static void Apply(
         SqliteConnection db, string emsp, long generation, ListEntry card, long nowMs)
     {
@@ -98,8 +121,7 @@ internal sealed partial class ReceivedLists(
             card.State == CardState.Blocked, generation);
     }
 
-    private async Task<ListReceipt> RunAloneAsync(
-        CompanyId emsp, Func<ListReceipt> work, CancellationToken ct)
+    private async Task<T> RunAloneAsync<T>(CompanyId emsp, Func<T> work, CancellationToken ct)
     {
         SemaphoreSlim gate = _gates.GetOrAdd(emsp, _ => new SemaphoreSlim(1));
         await gate.WaitAsync(ct);

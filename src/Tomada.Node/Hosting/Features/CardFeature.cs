@@ -29,7 +29,7 @@ internal sealed class CardFeature(
             settings.Config.Company, settings.DataDirectory, peers.Calls,
             () => new CardNetwork(
                 [.. ledger.State.Members.Keys], ledger.State.Edition.HasVouchers,
-                store.Holds.IsHeld(HoldKind.Cards)),
+                store.Holds.IsHeld(HoldKind.Cards), store.Holds.Restore?.At),
             clock, logger);
         service.AddWorkers(tasks);
         return Task.FromResult(service);

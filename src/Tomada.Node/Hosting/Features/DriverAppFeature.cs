@@ -46,7 +46,8 @@ internal sealed class DriverAppFeature(
         NoticeSource notices = new(chain, DriverOf, push.Enqueue);
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
-            chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock);
+            chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock,
+            logger);
         tasks.Add(reports.CreateWorker());
         tasks.Add(notices.CreateWorker());
         tasks.Add(Worker.Loop("push notifications", push.RunAsync, () => push.IsIdle));
