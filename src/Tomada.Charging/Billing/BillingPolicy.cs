@@ -1,3 +1,4 @@
+using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -74,6 +75,58 @@ public static class BillingPolicy
         } is { } cdr
             ? (cdr, !LegReports.IsRevoked(state, cdr.Session))
             : (null, false);
+
+    /// <summary>
+    /// Completes a station's session from a CDR that the stored session does not know, as after a
+    /// restore from a backup that was made while it ran. Returns null if there is no such CDR.
+    /// </summary>
+    public static CpoSession? TakeFromLedger(LedgerState state, CpoSession session)
+    {
+        if (session is not { Backend: null, Decided: null, Cdr: null })
+        {
+            return null;
+        }
+
+        if (FindCdr(state, session) is not ({ } cdr, var isLive))
+        {
+            return null;
+        }
+
+        bool isOutdated = session.State == CpoState.Charging
+            || (session.State is CpoState.Held or CpoState.Reporting
+                && cdr.EnergyWh != session.Last.EnergyWh);
+        if (!isOutdated)
+        {
+            return null;
+        }
+
+        EnergyReading end = new(cdr.Period.Until, cdr.EnergyWh);
+        return session with
+        {
+            Report = session.Report with
+            {
+                Readings =
+                [
+                    .. session.Report.Readings
+                        .Where(each => each.At < end.At && each.EnergyWh <= end.EnergyWh)
+                        .Take(DeviceLimits.ReadingsMax - 1),
+                    end,
+                ],
+                Reason = session.Report.Reason ?? SessionEndReason.Unknown,
+                PowerW = null,
+                Doubt = null,
+                TimeDoubt = null,
+                SignedValues = null,
+            },
+            State = isLive ? CpoState.Billed : CpoState.WrittenOff,
+            Cdr = cdr.Session,
+            Attempt = cdr.Session.Attempt,
+            Cost = cdr.DriverTotal,
+            IsEndSent = true,
+            Stop = null,
+            Review = null,
+        };
+    }
 
     /// <summary>Returns the last ledger time at which the session can be reported.</summary>
     public static Timestamp? DeadlineOf(LedgerState state, CpoSession session) => session switch

@@ -38,6 +38,10 @@ internal static class RoamingCalls
     public static PeerCall<PaymentRequest, AuthorizeResult> Request { get; } =
         new(15, PaymentRequest.Codec, AuthorizeResult.Codec);
 
+    /// <summary>From a restored CPO to the eMSP.</summary>
+    public static PeerCall<UnbilledCall, UnbilledResult> Unbilled { get; } =
+        new(16, UnbilledCall.Codec, UnbilledResult.Codec);
+
     /// <summary>From the eMSP to the CPO. INVALID means that the EVSE has no such command.
     /// </summary>
     public static PeerCall<UnlockCall, OrderResult> Unlock { get; } =
@@ -94,6 +98,23 @@ internal sealed record ProgressResult(SignedVoucher? Voucher, string? Stop)
     public static Codec<ProgressResult> Codec { get; } = RecordCodec<ProgressResult>.Versioned(1)
         .Optional(1, "voucher", x => x.Voucher, SignedVoucher.Codec)
         .Optional(2, "stop", x => x.Stop, RoamingCalls.Text);
+}
+
+/// <summary>Asks for the caller's ad hoc sessions that have no CDR.</summary>
+/// <param name="StartedBefore">The ledger time of the caller's restore.</param>
+internal sealed record UnbilledCall(Timestamp StartedBefore)
+{
+    public static Codec<UnbilledCall> Codec { get; } = RecordCodec<UnbilledCall>.Versioned(1)
+        .Field(1, "startedBefore", x => x.StartedBefore, Timestamp.Codec);
+}
+
+/// <summary>The last progress that the CPO sent for each session, the newest first.</summary>
+internal sealed record UnbilledResult(ImmutableArray<ProgressCall> Sessions)
+{
+    public static Codec<UnbilledResult> Codec { get; } = RecordCodec<UnbilledResult>.Versioned(1)
+        .Field(
+            1, "sessions", x => x.Sessions,
+            Codecs.List(ProgressCall.Codec, 0, Emsp.EmspLimits.UnbilledListedMax));
 }
 
 /// <summary>Asks a CPO to start a session, with either a voucher or a reservation.</summary>

@@ -66,6 +66,9 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
     /// <summary>Returns how a submission ends instead of reaching the ledger, or null.</summary>
     public Func<Body, Submission?> Fail { get; set; } = _ => null;
 
+    /// <summary>Set it to make the next start ask the eMSP for lost sessions.</summary>
+    public DateTimeOffset? RestoredAt { get; set; }
+
     /// <summary>The eMSP of the signed values that were stored last.</summary>
     public CompanyId? SignedFor { get; private set; }
 
@@ -208,7 +211,7 @@ internal sealed class CpoWorld : ICpoStations, IAsyncDisposable
             UnusedMax, (_, _, _) => EarlierTariff);
         Cpo.AttachStations(this);
         _tasks = new Supervisor(_clock, NullLogger.Instance, _stop.Token);
-        Cpo.AddWorkers(_tasks);
+        Cpo.AddWorkers(_tasks, RestoredAt);
         _running = _tasks.RunAsync(CancellationToken.None);
     }
 

@@ -106,6 +106,7 @@ internal sealed class FakeEmsp(LocalLedger ledger) : IPeerCalls, ICards
             AuthorizeCall asked =>
                 new AuthorizeResult(Issue(to, asked.Authorization, asked.StartedAt), null, null),
             ProgressCall progress => Follow(progress),
+            UnbilledCall => new UnbilledResult([.. Progress.TakeLast(1)]),
             _ => null,
         };
         return Task.FromResult((TReply?)reply);

@@ -45,6 +45,56 @@ public sealed class RecoveryTests : IAsyncDisposable
         Assert.Equal(5_000, Assert.Single(_world.Reports).EnergyWh);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_session_from_a_backup_takes_its_end_from_the_ledger(bool isEndedEarly)
+    {
+        ReportRequest early = _world.Charge(await _world.BeginAsync(), 10, 4_000);
+        await _world.SendAsync(early);
+        CpoSession backup = await _world.UntilAsync(early, each => each.Last.EnergyWh == 4_000);
+        CpoSession billed = await _world.FinishAsync(_world.Charge(early, 20, 16_000));
+        await _world.Cpo.Store.SaveAsync(
+            isEndedEarly ? backup with { Report = CpoWorld.Ended(early) } : backup);
+        Emsp.Progress.Clear();
+
+        await _world.RestartAsync();
+        await _world.UntilAsync(early, each => !each.IsOpen);
+        CpoSession session = await _world.FinishAsync(early);
+
+        Assert.Equal(
+            (CpoState.Billed, billed.Total, billed.Cost, billed.Cdr, (string?)null),
+            (session.State, session.Total, session.Cost, session.Cdr, session.Review));
+        Assert.Empty(Emsp.Progress);
+        Assert.Single(_world.Reports);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_running_session_is_listed_for_review_once_if_a_restore_lost_it(bool isLost)
+    {
+        await _world.SendAsync(_world.Charge(await _world.BeginAsync(), 10, 5_500));
+        await Eventually.UntilAsync(() => Emsp.Progress.Any(each => each.EnergyWh == 5_500));
+        _world.RestoredAt = _world.Cpo.Wall.GetUtcNow();
+
+        await (isLost ? _world.RestoreAsync() : _world.RestartAsync());
+        await _world.SettleAsync();
+        await _world.RestartAsync();
+        await _world.SettleAsync();
+
+        CpoSession session = Assert.Single(_world.Cpo.Store.List(new(), long.MaxValue, 9)).Session;
+        Assert.Equal(
+            (isLost ? CpoState.Held : CpoState.Charging, CpoWorld.Home, 5_500),
+            (session.State, session.Home, session.Total.EnergyWh));
+        if (isLost)
+        {
+            ReviewResult asked = await _world.Cpo.Review.BillAsync(
+                session.Id, null, null, null, new(Payer: CpoWorld.Home));
+            Assert.Equal((null, 5_500), (asked.Why, asked.Session.Request?.EnergyWh));
+        }
+    }
+
     [Fact]
     public async Task A_session_that_is_authorized_again_after_a_restore_is_billed_once()
     {

@@ -43,6 +43,25 @@ public class ProgressTests
     }
 
     [Fact]
+    public async Task A_restored_CPO_gets_only_its_own_started_sessions_without_a_CDR()
+    {
+        await using EmspWorld world = new();
+        SignedVoucher running = await world.VoucherAsync();
+        await world.VoucherAsync();
+        world.Wall.Advance(s_minute);
+        await world.ProgressAsync(running, 55);
+
+        UnbilledResult open = await world.CallAsync(RoamingCalls.Unbilled, new(world.Now));
+
+        Assert.Equal(
+            [(running.Voucher.Id, 55L)],
+            open.Sessions.Select(each => (each.Authorization!.Value, each.EnergyWh)));
+        Assert.Empty(
+            (await world.CallAsync(RoamingCalls.Unbilled, new(running.Voucher.IssuedAt))).Sessions);
+        Assert.Empty((await world.CallAsync(RoamingCalls.Unbilled, new(world.Now), Home)).Sessions);
+    }
+
+    [Fact]
     public async Task A_late_final_report_raises_the_cap_to_its_cost()
     {
         await using EmspWorld world = new();

@@ -70,6 +70,10 @@ internal static class CpoLimits
     /// <summary>How long all cards of a station get BUSY after too many unknown ones.</summary>
     public static TimeSpan UnknownCardsPause { get; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long after a restore a CPO asks the eMSPs for the sessions that it lost.
+    /// </summary>
+    public static TimeSpan LostSessionsAskedFor { get; } = TimeSpan.FromDays(7);
+
     /// <summary>How long an offline authorization is valid, in wall time.</summary>
     public static TimeSpan OfflineStartWithin { get; } = TimeSpan.FromMinutes(10);
 

@@ -21,6 +21,7 @@ internal sealed class CpoService
     private readonly HistoryIndex _index;
     private readonly SessionBook _book;
     private readonly StationRouter _stations = new();
+    private readonly LostSessions _lost;
     private readonly Func<Digest, SessionWorker> _createWorker;
 
     /// <summary>Opens the sessions in a database that has <see cref="CpoStore.Extension"/>.
@@ -48,6 +49,7 @@ internal sealed class CpoService
         Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
+        _lost = new LostSessions(ledger, wall, _book, emsp, Reports);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, billing, BackendReports, _stations);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
@@ -92,8 +94,15 @@ internal sealed class CpoService
     public void Attach(ICpoBackend? backend) => _stations.Backend = backend;
 
     /// <summary>Adds the service's workers. A failure is a defect or a failed disk.</summary>
-    public void AddWorkers(Supervisor tasks)
+    /// <param name="tasks">Runs them.</param>
+    /// <param name="restoredAt">When a restore last lost sessions; null if none did.</param>
+    public void AddWorkers(Supervisor tasks, DateTimeOffset? restoredAt = null)
     {
+        if (restoredAt is { } at)
+        {
+            tasks.Add(_lost.CreateWorker(at));
+        }
+
         tasks.Add(Worker.Loop("CPO database", WriteAsync));
         tasks.Add(new Worker("CPO pruning", async _ => Due.In(
             await Task.Run(

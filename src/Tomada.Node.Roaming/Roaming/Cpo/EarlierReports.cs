@@ -19,6 +19,13 @@ internal sealed class EarlierReports(HandlerLedger ledger)
     /// <summary>Whether it is too early to give up on batches of the archive.</summary>
     public bool MayWait => ledger.Now().Since(_startedAt) < CpoLimits.ArchiveWait;
 
+    /// <summary>
+    /// Returns how long the node has run, or null for a session that began after the node started.
+    /// </summary>
+    public TimeSpan? UptimeSince(CpoSession session) => session.Start <= _startedAt
+        ? ledger.Now().Since(_startedAt).Duration() / ledger.State().Clock.Factor
+        : null;
+
     /// <summary>Returns whether its CDR could be in a batch that this node lacks.</summary>
     public bool MayMiss(CpoSession session) =>
         session.Start <= _startedAt && ledger.Archive.HasGaps(ledger.State());

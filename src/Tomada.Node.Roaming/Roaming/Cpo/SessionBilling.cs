@@ -32,6 +32,29 @@ internal sealed class SessionBilling(
         || (BillingPolicy.NextTask(session) == SessionTask.End
             && _earlier.MayWait && _earlier.MayMiss(session));
 
+    /// <summary>Completes a session that the ledger has billed. Returns whether it did.</summary>
+    public async Task<bool> TryTakeFromLedgerAsync(CpoSession session)
+    {
+        if (_earlier.UptimeSince(session) is null
+            || BillingPolicy.TakeFromLedger(ledger.StateWith(session.LedgerId), session)
+                is not { } ended)
+        {
+            return false;
+        }
+
+        await book.UpdateAsync(session.Id, now => ReferenceEquals(now, session) ? ended : null);
+        return true;
+    }
+
+    /// <summary>
+    /// Shortens a wait for a session from before the start, whose CDR can arrive while the node
+    /// catches up. The intervals double.
+    /// </summary>
+    public TimeSpan LimitWait(CpoSession session, TimeSpan wait) =>
+        _earlier.UptimeSince(session) + CpoLimits.RetryMin is { } limit && limit < wait
+            ? limit
+            : wait;
+
     /// <summary>Returns the state that a session enters with its final report.</summary>
     public CpoSession End(CpoSession session)
     {

@@ -46,13 +46,18 @@ internal sealed class SessionWorker(
                 return Due.In(CpoLimits.RetryMin).Or(changed);
             }
 
+            if (await billing.TryTakeFromLedgerAsync(session))
+            {
+                return Due.Now;
+            }
+
             TimeSpan wait = BillingPolicy.NextTask(session) switch
             {
                 SessionTask.Advance => await AdvanceAsync(),
                 SessionTask.Ask => await AskAsync(session, ct),
                 SessionTask.UseLeg => await SubmitAsync(session, ct),
                 SessionTask.Settle => await SettleAsync(session, ct),
-                SessionTask.Follow => await FollowAsync(session, ct),
+                SessionTask.Follow => billing.LimitWait(session, await FollowAsync(session, ct)),
                 SessionTask.End => await EndAsync(session),
                 _ => TimeSpan.Zero,
             };

@@ -14,6 +14,10 @@ internal static class EmspLimits
     /// starts there are rejected.</summary>
     public const int UnbilledPerCpoMax = 1_000_000;
 
+    /// <summary>Sessions without a CDR that a restored CPO gets from one eMSP. Older ones are not
+    /// listed for review.</summary>
+    public const int UnbilledListedMax = 2_000;
+
     /// <summary>Rejected cards at one CPO that are logged each minute.</summary>
     public const int RejectionLogsMax = 60;
 

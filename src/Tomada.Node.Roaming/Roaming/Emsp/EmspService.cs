@@ -70,6 +70,7 @@ internal sealed partial class EmspService : IAsyncDisposable
         calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
         calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
         calls.Handle(RoamingCalls.Request, Requests.ReceiveAsync);
+        calls.Handle(RoamingCalls.Unbilled, ListUnbilledAsync);
         cards.Blocked += OnBlocked;
     }
 
@@ -415,6 +416,17 @@ internal sealed partial class EmspService : IAsyncDisposable
         CompanyId owner, StopCall call, CancellationToken ct) =>
         await _calls.CallAsync(owner, RoamingCalls.Stop, call, EmspLimits.OrderTimeout, ct)
             .ConfigureAwait(false) ?? Unreachable(owner, "stop the session");
+
+    private Task<UnbilledResult> ListUnbilledAsync(
+        CompanyId cpo, UnbilledCall call, CancellationToken ct) => Task.Run(
+        () => new UnbilledResult(
+        [
+            .. from each in _store.Read(
+                   rows => rows.UnbilledAt(cpo, call.StartedBefore, EmspLimits.UnbilledListedMax))
+               where each.Progress is not null
+               select each.Progress! with { Details = null },
+        ]),
+        ct);
 
     private void OnBlocked(long card) => QueueStop(ct => StopCardAsync(card, ct));
 

@@ -95,6 +95,13 @@ internal sealed class SessionRows(SqliteConnection connection)
         "SELECT count(*) FROM sessions WHERE owner = ?1 AND is_unbilled = 1",
         row => row.GetInt64(0), owner.ToString())[0];
 
+    /// <summary>Returns the newest of those that started before a time.</summary>
+    public List<DriverSession> UnbilledAt(CompanyId owner, Timestamp before, int limit) =>
+        connection.Select(
+            Select + " WHERE owner = ?1 AND is_unbilled = 1 AND started_ms < ?2 "
+            + "ORDER BY number DESC LIMIT ?3",
+            Read, owner.ToString(), before.UnixMs, limit);
+
     /// <summary>Returns ad hoc sessions that have started, the newest first.</summary>
     public List<DriverSession> List(SessionFilter filter) => connection.Select(
         Select + " WHERE is_ad_hoc AND number < ?1 AND started_ms >= ?2 AND started_ms < ?3 "

@@ -44,7 +44,8 @@ internal sealed class CpoFeature(
         {
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };
-        service.AddWorkers(tasks);
+        service.AddWorkers(
+            tasks, store.Holds.Restore is { IsComplete: false } restore ? restore.At : null);
         health.Add(settings.CheckGateway);
         return Task.FromResult(service);
     }

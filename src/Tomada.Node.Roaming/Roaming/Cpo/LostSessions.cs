@@ -1,0 +1,76 @@
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Roaming.Cpo;
+
+/// <summary>
+/// After a restore, asks each eMSP for its vouchers that have a session but no CDR. A session that
+/// this node lacks is held for review, because its last reading need not be its end.
+/// </summary>
+internal sealed class LostSessions(
+    HandlerLedger ledger, TimeProvider wall, SessionBook book, EmspCalls emsp, ReportIntake reports)
+{
+    private readonly HashSet<CompanyId> _answered = [];
+
+    /// <summary>It also asks the members that appear while the node catches up.</summary>
+    public Worker CreateWorker(DateTimeOffset restoredAt) => new("lost sessions", async stop =>
+    {
+        if (wall.GetUtcNow() - restoredAt > CpoLimits.LostSessionsAskedFor)
+        {
+            return Due.Done;
+        }
+
+        LedgerState state = ledger.State();
+        UnbilledCall call = new(state.Clock.ToLedger(new(restoredAt.ToUnixTimeMilliseconds())));
+        foreach (CompanyId home in state.Members.Keys.Except([ledger.Self, .. _answered]))
+        {
+            if (await emsp.CallAsync(home, RoamingCalls.Unbilled, call, stop) is { } result)
+            {
+                await Task.WhenAll(result.Sessions.Select(each => HoldAsync(home, each)));
+                _answered.Add(home);
+            }
+        }
+
+        return Due.In(CpoLimits.RetryMax);
+    });
+
+    /// <summary>Derives a UUID of version 7, so that a repeated response adds nothing.</summary>
+    private static MessageId NameOf(Digest authorization)
+    {
+        byte[] bytes = Digest.Tagged("tomada/v1/lost-session", authorization.ToArray()).ToArray();
+        bytes[6] = (byte)(0x70 | (bytes[6] & 0x0F));
+        bytes[8] = (byte)(0x80 | (bytes[8] & 0x3F));
+        return new MessageId(new Guid(bytes.AsSpan(0, 16), bigEndian: true));
+    }
+
+    private async Task HoldAsync(CompanyId home, ProgressCall last)
+    {
+        if (last.Authorization is not { } authorization || last.Evse.Company != ledger.Self)
+        {
+            return;
+        }
+
+        if (last is { IsEnded: true, EnergyWh: 0 } || book.FindByGrant(authorization) is not null)
+        {
+            return;
+        }
+
+        ReportRequest report = reports.Bounded(new(
+            NameOf(authorization), last.Evse, last.StartedAt, [new(last.At, last.EnergyWh)],
+            Reason: SessionEndReason.Unknown));
+        Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
+        await book.UpdateAsync(id, known => known is null && reports.Create(id, report) is { } lost
+            ? lost with
+            {
+                State = CpoState.Held,
+                Home = home,
+                Review = $"this node lost it in a restore, and {home} has no CDR for it. Compare "
+                    + $"it with the station's records, then bill it with {home} as payer",
+            }
+            : null);
+    }
+}
