@@ -15,11 +15,11 @@ public class DatabaseAccessTests
     [InlineData(@"\b(COMMIT|ROLLBACK|SAVEPOINT)\b")]
     // A full copy for a standby carries the version that the active node has.
     [InlineData(@"user_version =|INTO parts\b", "ChangeLog", "SnapshotStore")]
-    // These copy or repair whole files, or keep a transaction open across many calls.
+    // These check, copy or repair whole files, or keep a transaction open across many calls.
     [InlineData(
         @"SqliteFiles\.(Connect|Open)|\.(BeginWrite|BeginRead|Transact)\(", "BankJournal",
-        "CardBatch", "ChangeLog", "DatabaseSnapshot", "EventReceiver", "EventReplay", "Restoration",
-        "Salvage", "VotingState")]
+        "CardBatch", "ChangeLog", "DatabaseSnapshot", "EventReceiver", "EventReplay", "LostFiles",
+        "Restoration", "Salvage", "VotingState")]
     public void Only_the_Sqlite_folder_opens_transacts_and_migrates(
         string pattern, params string[] exceptions) => Faults.AssertNone(
         from file in Repository.Files("src", ".cs")

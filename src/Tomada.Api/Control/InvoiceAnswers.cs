@@ -67,5 +67,7 @@ public sealed record ExpectedInvoiceAnswer(
 /// otherwise `en`.</param>
 /// <param name="Replace">The number of an issued invoice. It is canceled and issued again with
 /// today's company details, and no draft is issued.</param>
+/// <param name="NotIssued">Confirms that these documents were not issued before. It is required for
+/// a period that ended before the node was restored or lost data.</param>
 public sealed record IssueInvoicesRequest(
-    string? Buyer = null, string? Language = null, string? Replace = null);
+    string? Buyer = null, string? Language = null, string? Replace = null, bool NotIssued = false);

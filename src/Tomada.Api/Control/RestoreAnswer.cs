@@ -2,7 +2,8 @@ namespace Tomada.Api.Control;
 
 /// <summary>What the latest restore of this node has suspended or lost.</summary>
 /// <param name="RestoredAt">When it ran; null if the node was never restored.</param>
-/// <param name="DataAt">The time of the local data that it restored.</param>
+/// <param name="DataAt">The time of the local data that it restored. It equals `restoredAt` if
+/// that time is unknown.</param>
 /// <param name="IsComplete">Whether shipped events were replayed to their end.</param>
 /// <param name="Devices">The devices that cannot log in until they are confirmed, such as
 /// "car/ana".</param>
@@ -14,6 +15,9 @@ namespace Tomada.Api.Control;
 /// <param name="LostTrips">The company's trips on the ledger whose car is no longer known.</param>
 /// <param name="LostSessions">The ad hoc sessions billed to the company whose driver is no longer
 /// known.</param>
+/// <param name="LostFiles">The databases that a start found missing, damaged or replaced, such as
+/// "bank.db". The list is cleared by the confirmation that leaves no device or card suspended.
+/// </param>
 public sealed record RestoreAnswer(
     DateTimeOffset? RestoredAt,
     DateTimeOffset? DataAt,
@@ -23,7 +27,8 @@ public sealed record RestoreAnswer(
     string[] Staff,
     bool IsCaughtUp,
     string[] LostTrips,
-    string[] LostSessions);
+    string[] LostSessions,
+    string[]? LostFiles = null);
 
 /// <summary>Confirms that credentials from a backup are still valid.</summary>
 /// <param name="Devices">Single devices, such as "car/ana".</param>

@@ -104,9 +104,15 @@ internal static class RestoreReview
             return;
         }
 
-        Console.WriteLine(
-            $"Restored at {RestoreOutput.Time(at)}, with the local data of "
-            + $"{RestoreOutput.Time(dataAt)}.");
+        Console.WriteLine(dataAt == at
+            ? $"Started at {RestoreOutput.Time(at)} with local data of an unknown age."
+            : $"Restored at {RestoreOutput.Time(at)}, with the local data of "
+                + $"{RestoreOutput.Time(dataAt)}.");
+        if (status.LostFiles is { Length: > 0 } files)
+        {
+            List("Missing, damaged or replaced:", files);
+        }
+
         List(Suspended(status, "Suspended until you run 'tomada restore confirm'"), status.Devices);
         WriteStaff(status);
         List($"Trips whose car is no longer known: {status.LostTrips.Length}.", status.LostTrips);

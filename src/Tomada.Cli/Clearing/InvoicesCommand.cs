@@ -42,6 +42,12 @@ internal static class InvoicesCommand
         HelpName = "NUMBER",
     };
 
+    private static readonly Option<bool> s_notIssued = new("--not-issued")
+    {
+        Description = "Confirm that these documents were not issued before the node was restored "
+            + "or lost data.",
+    };
+
     private static readonly Option<CompanyId?> s_buyer = new("--buyer")
     {
         Description = "With --issue, issue only the drafts to this company. Default: all.",
@@ -67,7 +73,7 @@ internal static class InvoicesCommand
     {
         Command command = new("invoices", Help)
         {
-            s_period, s_data, s_issue, s_replace, s_buyer, s_language, s_out, s_json,
+            s_period, s_data, s_issue, s_replace, s_notIssued, s_buyer, s_language, s_out, s_json,
         };
         command.SetAction(RunAsync);
         return command;
@@ -92,7 +98,8 @@ internal static class InvoicesCommand
 
         using ControlClient control = ControlClient.Open(parsed.GetRequiredValue(s_data).FullName);
         InvoiceListAnswer list = await (issues || replaced is not null
-            ? control.IssueInvoicesAsync(period, new(buyer, language, replaced), stop)
+            ? control.IssueInvoicesAsync(
+                period, new(buyer, language, replaced, parsed.GetValue(s_notIssued)), stop)
             : control.InvoicesAsync(period, stop));
         bool isJson = parsed.GetValue(s_json);
         if (isJson)

@@ -45,7 +45,7 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
         "IN_FILE" => $"It is already in the payment file {match.File}.",
         "IN_PIX_CODE" => "You have already created a Pix code for it.",
         "FOUND_UNPAID" => "You reported it and it was found unpaid, but no return was imported.",
-        "RESTORED" => "The node was restored from a backup, which may lack its payment file.",
+        "RESTORED" => "The node was restored or lost data, so it may lack its payment file.",
         "REPLACES_ORDERED" => "It is a share of a loss, and you have already ordered or paid the "
             + "payment that it replaces. Get that money back first.",
         _ => "It is on hold.",

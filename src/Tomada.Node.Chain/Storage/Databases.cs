@@ -47,23 +47,18 @@ internal static class Databases
         {
             WriterSettings = Erases,
             ReaderSettings = SmallCache,
-            Advice = "Restore the file from a backup. If you move it away instead, the node loses "
-                + "the list of your drivers' sessions.",
         };
 
     public static DatabaseSpec Cards { get; } =
         new("cards.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 4)
         {
             WriterSettings = Erases + ShrinksLog + "PRAGMA cache_size = -16384;",
-            Advice = "Restore the file from a backup, or move it away and import your cards again.",
         };
 
     public static DatabaseSpec Staff { get; } =
         new("staff.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 5)
         {
             WriterSettings = Erases,
-            Advice = "Restore the file from a backup, or move it away and create your staff "
-                + "accounts and API tokens again.",
         };
 
     public static DatabaseSpec Bank { get; } =
@@ -71,7 +66,7 @@ internal static class Databases
         {
             WriterSettings = Erases + "PRAGMA cache_size = -16000;",
 
-            // Every request opens the file, so only a backup checks it.
+            // Every request opens the file, so only a start and a backup check it.
             CheckedBytesMax = 0,
         };
 

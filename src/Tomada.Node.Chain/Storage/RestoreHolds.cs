@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Sqlite;
@@ -15,16 +16,20 @@ public enum HoldKind
 
     /// <summary>All of the company's cards.</summary>
     Cards = 3,
+
+    /// <summary>The report that a database was missing, damaged or replaced.</summary>
+    File = 4,
 }
 
 /// <summary>One suspended item.</summary>
 /// <param name="Kind">What it is.</param>
-/// <param name="Id">The device's ID; empty for the cards.</param>
+/// <param name="Id">The device's ID or the file's name; empty for the cards.</param>
 public readonly record struct Hold(HoldKind Kind, string Id = "");
 
 /// <summary>The latest restore of a data directory.</summary>
 /// <param name="At">When it ran.</param>
-/// <param name="DataAt">The time of the local data that it restored.</param>
+/// <param name="DataAt">The time of the local data that it restored. It equals
+/// <paramref name="At"/> if that time is unknown.</param>
 /// <param name="IsComplete">Whether shipped events were replayed to their end.</param>
 public sealed record RestoreRecord(DateTimeOffset At, DateTimeOffset DataAt, bool IsComplete);
 
@@ -34,19 +39,16 @@ public sealed record RestoreRecord(DateTimeOffset At, DateTimeOffset DataAt, boo
 /// </summary>
 public sealed class RestoreHolds
 {
+    private const string EmptyKey = "empty-at";
+
     private readonly Database _file;
-    private readonly ConcurrentDictionary<Hold, bool> _held;
+    private readonly ConcurrentDictionary<Hold, bool> _held = [];
+    private long? _emptyAtMs;
 
     internal RestoreHolds(Database file)
     {
         _file = file;
-        _held = new(file.Read(Read).Select(each => KeyValuePair.Create(each, true)));
-        Restore = file.Read(connection => connection.Select(
-            "SELECT at_ms, data_ms, is_complete FROM last_restore",
-            row => new RestoreRecord(
-                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)),
-                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
-                row.GetBoolean(2)))).SingleOrDefault();
+        Reload();
     }
 
     /// <summary>The tables.</summary>
@@ -61,7 +63,24 @@ public sealed class RestoreHolds
     ]);
 
     /// <summary>Null if the directory was never restored.</summary>
-    public RestoreRecord? Restore { get; }
+    public RestoreRecord? Restore { get; private set; }
+
+    /// <summary>
+    /// The wall time before which the company may have ordered payments or issued invoices that
+    /// this directory lacks, in Unix milliseconds. Null if there is no such time.
+    /// </summary>
+    public long? LostBeforeMs => new[] { Restore?.At.ToUnixTimeMilliseconds(), _emptyAtMs }.Max();
+
+    /// <summary>The suspended charging stations and cars.</summary>
+    public IReadOnlyList<Hold> Devices =>
+        [.. All.Where(each => each.Kind is HoldKind.Station or HoldKind.Car)];
+
+    /// <summary>The databases whose loss nobody has confirmed yet.</summary>
+    public IReadOnlyList<string> Files =>
+    [
+        .. _held.Keys.Where(each => each.Kind == HoldKind.File)
+            .Select(each => each.Id).Order(StringComparer.Ordinal),
+    ];
 
     public int Count => _held.Count;
 
@@ -80,6 +99,33 @@ public sealed class RestoreHolds
         {
             _held.TryRemove(each, out _);
         }
+    }
+
+    /// <summary>Reads what <see cref="Begin"/> has stored. Call it only during the start.</summary>
+    internal void Reload()
+    {
+        _file.Read(Read).ForEach(each => _held[each] = true);
+        _emptyAtMs = MetaRows.Read(_file, EmptyKey) is { } bytes
+            ? BinaryPrimitives.ReadInt64BigEndian(bytes)
+            : null;
+        Restore = _file.Read(connection => connection.Select(
+            "SELECT at_ms, data_ms, is_complete FROM last_restore",
+            row => new RestoreRecord(
+                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)),
+                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
+                row.GetBoolean(2)))).SingleOrDefault();
+    }
+
+    /// <summary>
+    /// Records a start without a ledger. A new member owes nothing for earlier periods, so this
+    /// affects only a member that starts again from its keys.
+    /// </summary>
+    internal void NoteEmpty(DateTimeOffset now)
+    {
+        byte[] bytes = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(bytes, now.ToUnixTimeMilliseconds());
+        _file.Write(db => MetaRows.Write(db, new MetaRecord(EmptyKey, bytes)));
+        Reload();
     }
 
     /// <summary>Records a restore, and adds to the suspensions that the backup had.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
 
@@ -77,7 +78,7 @@ internal static class Salvage
         string dataDirectory, ImmutableArray<StoreExtension> extensions, string why)
     {
         string path = Path.Combine(dataDirectory, StoreFile.Name);
-        string folder = FreeFolder(dataDirectory, why);
+        string folder = FreeFolder(dataDirectory, StoreFile.Name, why);
         string made = Path.Combine(dataDirectory, NewName);
         SqliteFiles.Delete(made);
         long rows;
@@ -102,17 +103,30 @@ internal static class Salvage
             to.Finish();
         }
 
-        Directory.CreateDirectory(folder);
-        foreach (string part in s_files.Reverse().Where(each => File.Exists(path + each)))
-        {
-            File.Move(path + part, Path.Combine(folder, StoreFile.Name + part));
-        }
-
+        MoveTo(folder, path);
         File.Move(made, path);
         return new Salvaged(why, folder, rows);
     }
 
-    private static string FreeFolder(string dataDirectory, string why)
+    /// <summary>Moves another malformed database aside, and returns its new folder.</summary>
+    /// <exception cref="DataDirectoryException">Too many files were already set aside.</exception>
+    public static string SetAside(string dataDirectory, string name, string why)
+    {
+        string folder = FreeFolder(dataDirectory, name, why);
+        MoveTo(folder, Path.Combine(dataDirectory, name));
+        return folder;
+    }
+
+    private static void MoveTo(string folder, string path)
+    {
+        PrivateFiles.CreateDirectory(folder);
+        foreach (string part in s_files.Reverse().Where(each => File.Exists(path + each)))
+        {
+            File.Move(path + part, Path.Combine(folder, Path.GetFileName(path) + part));
+        }
+    }
+
+    private static string FreeFolder(string dataDirectory, string name, string why)
     {
         string all = Path.Combine(dataDirectory, FolderName);
         for (int i = 1; i <= NodeLimits.SetAsideMax; i++)
@@ -125,7 +139,7 @@ internal static class Salvage
         }
 
         throw new DataDirectoryException(
-            $"{Path.Combine(dataDirectory, StoreFile.Name)} is malformed ({why}), and {all} "
+            $"{Path.Combine(dataDirectory, name)} is malformed ({why}), and {all} "
             + $"already holds {NodeLimits.SetAsideMax} malformed databases. The disk is probably "
             + "failing. Replace it, then remove that folder.");
     }

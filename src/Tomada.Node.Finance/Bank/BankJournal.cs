@@ -44,20 +44,34 @@ public sealed class BankJournal : IJournalReader, IDisposable
     private const string SelectEntries = "SELECT id, stored, sources, assigned FROM entries WHERE ";
 
     private readonly SqliteConnection _db;
+    private readonly Revision? _revision;
+    private int _savedChanges;
 
     /// <summary>Opens the file, creating it if needed, and begins the transaction.</summary>
-    /// <exception cref="DataDirectoryException">A newer version wrote the file.</exception>
+    /// <exception cref="DataDirectoryException">A newer version wrote the file, or it was replaced
+    /// while the node ran.</exception>
     /// <exception cref="SqliteException">The file is damaged, or the disk is failing.</exception>
     public BankJournal(string dataDirectory)
     {
         _db = SqliteFiles.Open(dataDirectory, Spec);
         try
         {
+            string path = Path.Combine(dataDirectory, Spec.FileName);
+            if (Revision.IsReplaced(path, _db))
+            {
+                Revision.NoteDamage(path);
+                throw new DataDirectoryException(
+                    "It was deleted or replaced, so it may lack payments that you have ordered. "
+                    + "Restart the node, which then puts open payments on hold.");
+            }
+
+            _revision = Revision.Open(path, _db);
             _db.BeginWrite();
+            _savedChanges = Revision.CountChanges(_db);
         }
         catch
         {
-            _db.Dispose();
+            Dispose();
             throw;
         }
     }
@@ -69,11 +83,18 @@ public sealed class BankJournal : IJournalReader, IDisposable
     /// <summary>Writes the changes to disk, and begins the next transaction.</summary>
     public void Save()
     {
+        _revision?.Raise(_db, _savedChanges);
         _db.Finish();
+        _revision?.Record();
+        _savedChanges = Revision.CountChanges(_db);
         _db.BeginWrite();
     }
 
-    public void Dispose() => _db.Dispose();
+    public void Dispose()
+    {
+        _db.Dispose();
+        _revision?.Dispose();
+    }
 
     /// <summary>Adds a file's entries, and returns how many of them are new.</summary>
     /// <param name="file">A file that was read.</param>

@@ -5,6 +5,7 @@ using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Settlement.Banks;
@@ -54,9 +55,7 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
         catch (Exception failure) when (failure is SqliteException or DataDirectoryException
             || (failure is not BadHttpRequestException && Files.IsFailure(failure)))
         {
-            throw ControlProblem.NotReady(
-                $"Cannot use the bank journal {BankJournal.Spec.FileName}: {failure.Message} Free "
-                + "some space, or restore the file from a backup.");
+            throw Unavailable(failure);
         }
         finally
         {
@@ -95,6 +94,19 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
         saves: true,
         stop);
 
+    private ControlProblemException Unavailable(Exception failure)
+    {
+        string name = BankJournal.Spec.FileName;
+        if (failure is SqliteException found && SqliteFiles.IsMalformed(found))
+        {
+            Revision.NoteDamage(Path.Combine(store.DataDirectory, name));
+        }
+
+        return ControlProblem.NotReady(
+            $"Cannot use the bank journal {name}: {failure.Message}"
+            + (failure is DataDirectoryException ? "" : $" {Database.AdviceFor(failure)}"));
+    }
+
     private PaymentAccounts LoadAccounts()
     {
         try
@@ -113,7 +125,7 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
     {
         HistoryView history = await histories.ReadAsync(view => view, stop);
         LedgerState state = history.State;
-        long? restoredMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds();
+        long? restoredMs = store.Holds.LostBeforeMs;
         int open = state.Periods.Keys.Last();
         return new BankLedger(
             state.Network.ToString(),

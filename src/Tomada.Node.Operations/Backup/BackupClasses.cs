@@ -41,6 +41,7 @@ public static class BackupClasses
         ("standby.json", BackupClass.Excluded),
         ("standby.events", BackupClass.Excluded),
         ("last-backup.json", BackupClass.Excluded),
+        ("revisions/*", BackupClass.Excluded),
 
         // Kept for diagnosis only.
         ("last-import.json", BackupClass.Excluded),

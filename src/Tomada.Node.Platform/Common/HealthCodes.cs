@@ -23,6 +23,7 @@ public static class HealthCodes
     public const string ShippingBehind = "shipping-behind";
     public const string PostgresBehind = "postgres-behind";
     public const string StandbyNotReady = "standby-not-ready";
+    public const string DataLost = "data-lost";
     public const string RestoreUnconfirmed = "restore-unconfirmed";
     public const string KeyChangePending = "key-change-pending";
     public const string KeysOutdated = "keys-outdated";
@@ -82,6 +83,7 @@ public static class HealthCodes
         new(LastFullLog, HealthSeverity.Warning),
         new(ShippingBehind, HealthSeverity.Warning),
         new(StandbyNotReady, HealthSeverity.Warning),
+        new(DataLost, HealthSeverity.Warning),
         new(RestoreUnconfirmed, HealthSeverity.Warning),
         new(PostgresBehind, HealthSeverity.Warning),
         new(PeerMismatch, HealthSeverity.Warning),

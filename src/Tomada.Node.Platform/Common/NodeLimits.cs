@@ -36,10 +36,17 @@ public static class NodeLimits
     public const long CheckWalBytesMax = 256L << 20;
 
     /// <summary>
-    /// Largest <c>cards.db</c>, <c>drivers.db</c>, <c>ocpi.db</c> or <c>staff.db</c> that gets an
-    /// integrity check at every start. A larger one is checked only by a backup.
+    /// Largest <c>bank.db</c>, <c>cards.db</c>, <c>drivers.db</c>, <c>ocpi.db</c> or
+    /// <c>staff.db</c> that gets an integrity check at every start. A larger one is checked only by
+    /// a backup.
     /// </summary>
     public const long CheckedDatabaseBytesMax = 32L << 20;
+
+    /// <summary>
+    /// Writes by which a database can be ahead of its record in <c>revisions/</c>, as after a power
+    /// cut. A file that is further ahead counts as replaced.
+    /// </summary>
+    public const int RevisionLeadMax = 4_096;
 
     /// <summary>Writes of OCPI or CPO sessions that wait for the disk. Further ones wait for room.
     /// </summary>

@@ -23,6 +23,7 @@ public sealed class Database : IDisposable
     private readonly TaskCompletionSource _failed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private Revision? _revision;
     private StoreFailedException? _failure;
     private volatile bool _isDisposed;
     private bool _isInWrite;
@@ -34,6 +35,16 @@ public sealed class Database : IDisposable
         _spec = spec;
         _path = Path.Combine(dataDirectory, spec.FileName);
         _writer = SqliteFiles.Open(dataDirectory, spec);
+        try
+        {
+            _revision = Revision.Open(_path, _writer);
+        }
+        catch
+        {
+            _writer.Dispose();
+            throw;
+        }
+
         _queue = new WriteQueue(this);
     }
 
@@ -64,9 +75,21 @@ public sealed class Database : IDisposable
             throw failure.SqliteErrorCode is raw.SQLITE_FULL or raw.SQLITE_IOERR
                 ? new StoreFailedException(Unwritable(path, failure), failure)
                 : new DataDirectoryException(
-                    $"Cannot open {path}: {failure.Message.TrimEnd('.')}. {spec.Advice}", failure);
+                    $"Cannot open {path}: {failure.Message.TrimEnd('.')}. {DatabaseSpec.Advice}",
+                    failure);
+        }
+        catch (IOException failure)
+        {
+            throw new StoreFailedException(
+                Unwritable(Path.Combine(dataDirectory, spec.FileName), failure), failure);
         }
     }
+
+    /// <summary>Tells the operator what to do about a failed read or write.</summary>
+    public static string AdviceFor(Exception? failure) =>
+        failure is SqliteException found && SqliteFiles.IsMalformed(found)
+            ? DatabaseSpec.Advice
+            : "Check the disk and its free space.";
 
     /// <summary>Runs slow work on its own thread, so that it delays no request.</summary>
     public static Task<T> RunLongAsync<T>(Func<T> work) => Task.Factory.StartNew(
@@ -137,6 +160,11 @@ public sealed class Database : IDisposable
             _failed.TrySetException(new StoreFailedException(why, failure));
             throw new StoreCorruptException(why, failure);
         }
+        catch (SqliteException failure) when (SqliteFiles.IsMalformed(failure))
+        {
+            Revision.NoteDamage(_path);
+            throw;
+        }
         finally
         {
             reader?.Dispose();
@@ -173,6 +201,16 @@ public sealed class Database : IDisposable
         }
 
         _writer.Dispose();
+        _revision?.Dispose();
+    }
+
+    /// <summary>Continues or begins the record of a file that was opened without one.</summary>
+    internal void ReopenRevision()
+    {
+        using Lock.Scope held = Hold();
+        SetSyncing(true);
+        _revision?.Dispose();
+        _revision = Revision.Open(_path, _writer);
     }
 
     /// <summary>Keeps other threads from writing until the result is disposed.</summary>
@@ -210,12 +248,15 @@ public sealed class Database : IDisposable
     /// <summary>Applies the failure policy, and returns the exception for the caller.</summary>
     internal Exception Translate(SqliteException failure)
     {
+        if (_spec.OnMalformed is null && SqliteFiles.IsMalformed(failure))
+        {
+            Revision.NoteDamage(_path);
+        }
+
         if (_spec.OnFailure == FailurePolicy.Reject)
         {
             return new StoreFailedException(
-                $"Cannot use {_path}: {failure.Message} Free some space, or restore the file from "
-                + "a backup.",
-                failure);
+                $"Cannot use {_path}: {failure.Message} {AdviceFor(failure)}", failure);
         }
 
         if (SqliteFiles.IsDefect(failure))
@@ -232,7 +273,7 @@ public sealed class Database : IDisposable
 
         return Stop(
             _spec.OnMalformed?.Invoke(failure)
-                ?? $"{_path} cannot be written: {failure.Message} {_spec.Advice}",
+                ?? $"{_path} cannot be written: {failure.Message} {DatabaseSpec.Advice}",
             failure);
     }
 
@@ -248,15 +289,9 @@ public sealed class Database : IDisposable
         Invariant.Require(!_isInWrite, "writes to a database are not nested");
         try
         {
-            if (sync != _syncs)
-            {
-                // NORMAL still syncs around checkpoints, so the file stays consistent.
-                _writer.RunScript($"PRAGMA synchronous = {(sync ? "FULL" : "NORMAL")}");
-                _syncs = sync;
-            }
-
+            SetSyncing(sync);
             _isInWrite = true;
-            T result = connection.Transact(work, Syncs);
+            T result = connection.Transact(work, Syncs, sync ? _revision : null);
             _isInWrite = false;
             written?.Invoke();
             Array.ForEach(TakeAfterSync(), action => action());
@@ -270,6 +305,16 @@ public sealed class Database : IDisposable
         {
             _isInWrite = false;
             _afterSync.Clear();
+        }
+    }
+
+    private void SetSyncing(bool sync)
+    {
+        if (sync != _syncs)
+        {
+            // NORMAL still syncs around checkpoints, so the file stays consistent.
+            _writer.RunScript($"PRAGMA synchronous = {(sync ? "FULL" : "NORMAL")}");
+            _syncs = sync;
         }
     }
 

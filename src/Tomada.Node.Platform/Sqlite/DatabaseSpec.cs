@@ -41,6 +41,11 @@ public enum FailurePolicy
 public sealed record DatabaseSpec(
     string FileName, FailurePolicy OnFailure, BackupClass Backup, int? ShippingOrder = null)
 {
+    /// <summary>Tells the operator what to do with a damaged file.</summary>
+    public const string Advice =
+        "Promote your standby, or stop the node and run 'tomada restore --replace'. If you have "
+        + "no backup, see docs/how-to/recover.md.";
+
     public VersionMarker Marker { get; init; }
 
     /// <summary>The tables, as the migration steps of each part.</summary>
@@ -60,9 +65,6 @@ public sealed record DatabaseSpec(
 
     /// <summary>If set, a larger file still gets a check of all tables except these.</summary>
     public IReadOnlyList<string>? UncheckedTables { get; init; }
-
-    /// <summary>Tells the operator what to do with a damaged file.</summary>
-    public string Advice { get; init; } = "Restore the file from a backup.";
 
     /// <summary>Words the error for a part with a newer version than this program knows.</summary>
     public Func<StoreExtension, long, string>? DescribeNewer { get; init; }

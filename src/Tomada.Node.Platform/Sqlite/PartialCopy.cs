@@ -37,6 +37,8 @@ internal sealed class PartialCopy(SqliteConnection source, SqliteConnection targ
         ReadSchema("sql", "type = 'trigger'").ForEach(target.RunScript);
         target.RunScript(FormattableString.Invariant(
             $"PRAGMA user_version = {source.Number("PRAGMA user_version")}"));
+        target.RunScript(
+            FormattableString.Invariant($"PRAGMA application_id = {Revision.Of(source)}"));
     }
 
     /// <summary>Copies the rows of a table that meet a condition, with their row IDs.</summary>

@@ -79,9 +79,10 @@ internal static class SqliteFiles
         }
     }
 
-    /// <summary>Deletes a file with its logs.</summary>
+    /// <summary>Deletes a file with its logs. It does not count as lost afterwards.</summary>
     public static void Delete(string path)
     {
+        Revision.Forget(path);
         foreach (string part in (string[])["-wal", "-shm", "-journal", ""])
         {
             File.Delete(path + part);

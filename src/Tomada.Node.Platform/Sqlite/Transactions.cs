@@ -10,16 +10,20 @@ internal static class Transactions
 {
     /// <summary>Runs work as one write. An exception rolls it back.</summary>
     public static T Transact<T>(
-        this SqliteConnection db, Func<SqliteConnection, T> work, SyncTimer? syncs = null)
+        this SqliteConnection db, Func<SqliteConnection, T> work, SyncTimer? syncs = null,
+        Revision? revision = null)
     {
         db.BeginWrite();
         try
         {
+            int changes = Revision.CountChanges(db);
             T result = work(db);
+            revision?.Raise(db, changes);
             syncs?.Begin();
             try
             {
                 db.Finish();
+                revision?.Record();
             }
             finally
             {

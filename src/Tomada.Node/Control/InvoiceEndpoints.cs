@@ -76,7 +76,8 @@ internal sealed class InvoiceEndpoints(
         HttpContext context, IssueInvoicesRequest request, CompanyId? buyer) => UseAsync(
         context, request.Language, each => request.Replace is { } number
             ? each.ReplaceAsync(number, ledger.Now(), context.RequestAborted)
-            : each.IssueAsync(buyer, ledger.Now(), context.RequestAborted));
+            : each.IssueAsync(buyer, ledger.Now(), context.RequestAborted),
+        request.NotIssued);
 
     private async Task DownloadAsync(HttpContext context)
     {
@@ -90,10 +91,11 @@ internal sealed class InvoiceEndpoints(
     }
 
     private async Task<T> UseAsync<T>(
-        HttpContext context, string? language, Func<PeriodInvoices, Task<T>> use)
+        HttpContext context, string? language, Func<PeriodInvoices, Task<T>> use,
+        bool isConfirmed = false)
     {
         PeriodInvoices invoices = new(
-            SourceOf((int)s_period.Number(context)!),
+            SourceOf((int)s_period.Number(context)!, isConfirmed),
             new InvoiceArchive(store.DataDirectory),
             LanguageOf(RequestLanguage.IsPortuguese(context) ? "pt" : "en")!,
             LanguageOf(language));
@@ -123,7 +125,7 @@ internal sealed class InvoiceEndpoints(
         _ => throw ControlProblem.Invalid("language", code, "en or pt", "en ou pt"),
     };
 
-    private InvoiceSource SourceOf(int period)
+    private InvoiceSource SourceOf(int period, bool isConfirmed)
     {
         LedgerState state = ledger.State;
         return new(
@@ -138,6 +140,8 @@ internal sealed class InvoiceEndpoints(
                 .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone)
         {
             OpenSumsAsync = stop => OpenAsync(statements.OpenSumsAsync(period, stop)),
+            MayLackInvoices = ended => !isConfirmed
+                && state.Clock.ToWall(ended.Until!.Value).UnixMs < store.Holds.LostBeforeMs,
         };
 
         static async Task<Statement> OpenAsync(Task<Statement> opening)

@@ -51,16 +51,15 @@ internal sealed class RestoreEndpoints(
     private Task<RestoreAnswer> ConfirmAsync(ConfirmRestoreRequest request, HttpContext context)
     {
         RestoreHolds holds = store.Holds;
-        Dictionary<string, Hold> held = holds.All
-            .Where(each => each.Kind != HoldKind.Cards)
-            .ToDictionary(NameOf);
+        Dictionary<string, Hold> held = holds.Devices.ToDictionary(NameOf);
         List<Hold> chosen =
         [
             .. holds.All.Where(each => each.Kind switch
             {
                 HoldKind.Station => request.Stations,
                 HoldKind.Car => request.Cars,
-                _ => request.Cards,
+                HoldKind.Cards => request.Cards,
+                _ => false,
             }),
         ];
         foreach (string? name in request.Devices ?? [])
@@ -74,7 +73,10 @@ internal sealed class RestoreEndpoints(
         int count = chosen.Distinct().Count(each => each.Kind != HoldKind.Cards);
         string cards = request.Cards ? " and the cards" : "";
         StaffGuard.SetLogSubject(context, $"{count} of {held.Count} devices{cards}");
-        holds.Release(chosen);
+
+        // The report of a lost file ends with the last suspension.
+        Hold[] left = [.. holds.All.Except(chosen)];
+        holds.Release(left.All(each => each.Kind == HoldKind.File) ? holds.All : chosen);
         return DescribeAsync();
     }
 
@@ -82,14 +84,14 @@ internal sealed class RestoreEndpoints(
     {
         if (store.Holds is not { Restore: { } restore } holds)
         {
-            return new RestoreAnswer(null, null, true, [], false, [], true, [], []);
+            return new RestoreAnswer(null, null, true, [], false, [], true, [], [], []);
         }
 
         RestoreAnswer answer = new(
             restore.At, restore.DataAt, restore.IsComplete,
-            [.. holds.All.Where(each => each.Kind != HoldKind.Cards).Select(NameOf)],
+            [.. holds.Devices.Select(NameOf)],
             holds.IsHeld(HoldKind.Cards), await StaffRestore.UnconfirmedAsync(staff.Database),
-            IsCaughtUp: false, [], []);
+            IsCaughtUp: false, [], [], [.. holds.Files]);
         if (devices.Current?.Registry is not { } registry)
         {
             return answer;

@@ -132,8 +132,17 @@ public static class LocalRestore
             return [];
         }
 
-        List<Hold> holds = record.IsComplete || !HasCards(staging) ? [] : [new(HoldKind.Cards)];
         using Database file = NodeStore.OpenFile(staging, NodeHost.Extensions);
+        return Record(staging, file, record, []);
+    }
+
+    /// <summary>Records a restore in an open <c>node.db</c>, with further holds.</summary>
+    internal static List<Hold> Record(
+        string directory, Database file, RestoreRecord record, IReadOnlyList<Hold> further)
+    {
+        List<Hold> holds = record.IsComplete || !HasCards(directory)
+            ? [.. further]
+            : [.. further, new(HoldKind.Cards)];
         return file.Write(db =>
         {
             // Devices behind an external broker reconnect only if this number grows.

@@ -142,6 +142,7 @@ public static class NodeHost
         .AddFeature<PostgresCheckFeature>()
         .AddFeature<DiskWatchFeature>()
         .Add(HealthFeature.Register)
+        .AddFeature<DataCheckFeature>()
         .Add(RestoreFeature.Register)
         .Add(PeerFeature.Register)
         .Add(ControlApiFeature.Register)

@@ -90,8 +90,8 @@ public sealed class InvoiceArchive(string dataDirectory)
         catch (Exception damage) when (damage is InvalidDataException or JsonException)
         {
             throw UserException.Failed(
-                $"The issued invoices in {path} are damaged. Restore this file from a backup. "
-                + damage.Message);
+                $"The issued invoices in {path} are damaged. Restore the node with 'tomada restore "
+                + $"--replace', because an older file alone may lack invoices. {damage.Message}");
         }
     }
 }

@@ -31,6 +31,10 @@ public sealed record InvoiceSource(
     /// </summary>
     public Func<CancellationToken, Task<Statement>> OpenSumsAsync { get; init; } =
         OpenStatementAsync;
+
+    /// <summary>Returns whether the archive may lack invoices that were issued for a period.
+    /// </summary>
+    public Func<Period, bool> MayLackInvoices { get; init; } = _ => false;
 }
 
 /// <summary>Lists, issues and exports a company's invoices for one closed period.</summary>
@@ -51,6 +55,7 @@ public sealed class PeriodInvoices(
     /// <param name="buyer">Limits it to the invoices to one company.</param>
     /// <param name="now">The time of issue.</param>
     /// <param name="stop">Cancels it before anything is issued.</param>
+    /// <exception cref="UserException">An invoice may have been issued already.</exception>
     public async Task<InvoiceListAnswer> IssueAsync(
         CompanyId? buyer, Timestamp now, CancellationToken stop)
     {
@@ -68,6 +73,7 @@ public sealed class PeriodInvoices(
         });
         if (issued.Length > 0)
         {
+            RequireUnused(plan, issued);
             archive.Add(list, write => WriteFiles(issued, write));
         }
 
@@ -117,6 +123,7 @@ public sealed class PeriodInvoices(
                 .. added.Select(Describe),
             ],
         });
+        RequireUnused(plan, added);
         archive.Add(list, write => WriteFiles(added, write));
         return list;
     }
@@ -248,8 +255,27 @@ public sealed class PeriodInvoices(
                 .. isSale[false].Select(each => new ExpectedInvoiceAnswer(
                     each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts)),
             ],
-            zone);
+            zone,
+            source.MayLackInvoices(period));
         return (plan, all);
+    }
+
+    /// <summary>The date and the company details of a second issue could differ from the first.
+    /// </summary>
+    private void RequireUnused(Plan plan, Invoice[] invoices)
+    {
+        if (plan.IsHeld)
+        {
+            string numbers = string.Join(", ", invoices.Select(each => each.Number));
+            throw UserException.Failed(messages[
+                $"This node was restored or lost data after period {source.Period} ended, so you "
+                + $"may already have issued {numbers}. If you have, keep that document, and choose "
+                + "the other buyers with --buyer. If you have not, run 'tomada company invoices' "
+                + "with --not-issued.",
+                $"Este nó foi restaurado ou perdeu dados após o fim do período {source.Period}, e "
+                + $"você pode já ter emitido {numbers}. Nesse caso, mantenha o documento emitido. "
+                + "Caso contrário, execute 'tomada company invoices' com --not-issued."]);
+        }
     }
 
     /// <summary>
@@ -340,5 +366,5 @@ public sealed class PeriodInvoices(
     /// <summary>The invoices of a period: those from the archive, and the new drafts.</summary>
     private sealed record Plan(
         InvoiceAnswer[] Stored, Invoice[] Drafts, ExpectedInvoiceAnswer[] Expected,
-        DateTimeZone Zone);
+        DateTimeZone Zone, bool IsHeld = false);
 }

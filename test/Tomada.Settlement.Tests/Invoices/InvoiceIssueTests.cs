@@ -137,6 +137,24 @@ public sealed class InvoiceIssueTests : IDisposable
     }
 
     [Fact]
+    public async Task After_a_restore_only_new_documents_wait_for_a_confirmation()
+    {
+        _company.Sell("de-bbb", 2_000, 19);
+        _company.Sell("nl-ccc", 1_000, 19);
+        string first = (await _company.IssueAsync(buyer: "de-bbb"))[0].Number;
+        _company.IsRestored = true;
+
+        await _company.IssueAsync(buyer: "de-bbb");
+        UserException held = await Assert.ThrowsAsync<UserException>(() => _company.IssueAsync());
+        await Assert.ThrowsAsync<UserException>(
+            () => _company.Invoices().ReplaceAsync(first, _company.Now, Stop));
+
+        Assert.Contains("already have issued AAA-DDDDDDDD-1-02.", held.Message);
+        Assert.Equal(
+            ["2027-01-04", null], (await _company.ListAsync()).Items.Select(each => each.IssuedOn));
+    }
+
+    [Fact]
     public async Task A_damaged_archive_is_reported_and_not_replaced()
     {
         _company.Sell("de-bbb", 2_000, 19);

@@ -88,6 +88,8 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
         Details[index] = change(Details[index]);
     }
 
+    public bool IsRestored { get; set; }
+
     public PeriodInvoices Invoices(int period = 1, InvoiceTexts? language = null) => new(
         new InvoiceSource(
             Digest.Parse(new string('d', 64)), period,
@@ -96,7 +98,10 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
             _ => new PutLocation(
                 LocationId.Parse($"{id}/posto"), LocationName, "BR-101, km 5", "Aracaju",
                 -10_911_000, -37_071_000, "America/Maceio"),
-            id.StartsWith("br", StringComparison.Ordinal) ? "America/Bahia" : "Europe/Berlin"),
+            id.StartsWith("br", StringComparison.Ordinal) ? "America/Bahia" : "Europe/Berlin")
+        {
+            MayLackInvoices = _ => IsRestored,
+        },
         new InvoiceArchive(Data), InvoiceTexts.English, language);
 
     public Task<InvoiceListAnswer> ListAsync(int period = 1) => Invoices(period).ListAsync(Stop);

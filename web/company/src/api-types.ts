@@ -4586,6 +4586,11 @@ export interface components {
             language?: string;
             /** @description The number of an issued invoice. It is canceled and issued again with today's company details, and no draft is issued. */
             replace?: string;
+            /**
+             * @description Confirms that these documents were not issued before. It is required for a period that ended before the node was restored or lost data.
+             * @default false
+             */
+            notIssued?: boolean;
         };
         /** @description A request to join an existing network. */
         JoinRequest: {
@@ -6999,7 +7004,7 @@ export interface components {
             restoredAt: null | string;
             /**
              * Format: date-time
-             * @description The time of the local data that it restored.
+             * @description The time of the local data that it restored. It equals `restoredAt` if that time is unknown.
              */
             dataAt: null | string;
             /** @description Whether shipped events were replayed to their end. */
@@ -7016,6 +7021,8 @@ export interface components {
             lostTrips: string[];
             /** @description The ad hoc sessions billed to the company whose driver is no longer known. */
             lostSessions: string[];
+            /** @description The databases that a start found missing, damaged or replaced, such as "bank.db". The list is cleared by the confirmation that leaves no device or card suspended. */
+            lostFiles: null | string[];
         };
         /** @description A key of this company to replace. */
         RotateKeyRequest: {

@@ -88,6 +88,5 @@ internal sealed class StaffDatabase : IAsyncDisposable
     private static ControlProblemException Unavailable(StoreFailedException failure) =>
         ControlProblem.NotReady(
             $"Cannot use {FileName}, which holds the accounts and the audit log: "
-            + $"{failure.InnerException?.Message} Free some space, or restore the file from a "
-            + "backup.");
+            + $"{failure.InnerException?.Message} {Database.AdviceFor(failure.InnerException)}");
 }

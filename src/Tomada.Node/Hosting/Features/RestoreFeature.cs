@@ -47,7 +47,7 @@ internal sealed class RestoreFeature(
     private IEnumerable<HealthFinding> Check()
     {
         bool hasCards = store.Holds.IsHeld(HoldKind.Cards);
-        int devices = store.Holds.Count - (hasCards ? 1 : 0);
+        int devices = store.Holds.Count - store.Holds.Files.Count - (hasCards ? 1 : 0);
         if (devices > 0)
         {
             yield return Finding("devices", $"Devices ({devices}) cannot log in");
@@ -66,7 +66,7 @@ internal sealed class RestoreFeature(
         static HealthFinding Finding(string subject, string effect) => new(
             HealthCodes.RestoreUnconfirmed,
             subject,
-            $"{effect} until you confirm them, because this node was restored from a backup. Run "
-                + "'tomada restore status'.");
+            $"{effect} until you confirm them, because this node was restored or has lost data. "
+                + "Run 'tomada restore status'.");
     }
 }

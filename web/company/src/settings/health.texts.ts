@@ -57,6 +57,7 @@ export const t = texts({
   'check.postgres-behind': ['PostgreSQL copy', 'Cópia no PostgreSQL'],
   'check.shipping-behind': ['Continuous backup', 'Backup contínuo'],
   'check.standby-not-ready': ['Standby node', 'Nó reserva'],
+  'check.data-lost': ['Local databases', 'Bancos de dados locais'],
   'check.restore-unconfirmed': ['Confirmation after a restore', 'Confirmação após restauração'],
   'check.peer-mismatch': ['Compatibility with other nodes', 'Compatibilidade com outros nós'],
   'check.no-peers': ['Discovery of other nodes', 'Descoberta de outros nós'],

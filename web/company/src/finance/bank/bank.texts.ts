@@ -236,8 +236,8 @@ export const t = texts({
     'Foi marcado como pago e julgado não pago, mas nenhuma devolução foi importada.',
   ],
   'hold.RESTORED': [
-    'The node was restored from a backup, which may lack its payment file.',
-    'O nó foi restaurado de um backup, que pode não ter o arquivo deste pagamento.',
+    'The node was restored or lost data, so it may lack its payment file.',
+    'O nó foi restaurado ou perdeu dados, e pode não ter o arquivo deste pagamento.',
   ],
   'hold.REPLACES_ORDERED': [
     'It is a share of a loss, and you have already ordered or paid the payment that it replaces. '

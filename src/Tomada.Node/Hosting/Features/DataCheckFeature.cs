@@ -1,0 +1,132 @@
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+using Tomada.Common;
+using Tomada.Node.Chain.Recovery;
+using Tomada.Node.Common;
+using Tomada.Node.Common.Work;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Peers.Fencing;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Features;
+
+/// <summary>
+/// Treats a missing, damaged or replaced database like a restore without events. It starts before
+/// any feature that accepts a credential.
+/// </summary>
+internal sealed partial class DataCheckFeature(
+    NodeSettings settings,
+    NodeStore store,
+    HealthSources health,
+    Supervisor tasks,
+    ILogger<NodeStore> logger) : NodeFeature
+{
+    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(10);
+
+    private volatile string[] _unusable = [];
+
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        // An empty file in place of a damaged one would be copied over the good data.
+        bool hasCopy = settings.Config is { Standby: not null } or { Backup.ShipTo: not null };
+        foreach (LostFile each in Run(store, setsAside: !hasCopy, settings.Clock.GetUtcNow()))
+        {
+            LogLost(logger, each.Name, each.Why);
+        }
+
+        health.Add(Check);
+        tasks.Add(new Worker("database check", () =>
+        {
+            _unusable = LostFiles.ListUnusable(store.DataDirectory);
+            return Due.In(s_period);
+        })
+        { Retry = new(s_period, s_period) });
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
+    internal static List<LostFile> Run(NodeStore store, bool setsAside, DateTimeOffset now)
+    {
+        try
+        {
+            bool isUnpacked = IsUnpackedBackup(store);
+            List<LostFile> lost = LostFiles.Find(store, setsAside);
+            if (isUnpacked)
+            {
+                lost.Add(new(StoreFile.Name, "was taken from a backup without 'tomada restore'"));
+            }
+
+            Suspend(store, lost, now);
+            LostFiles.Accept(store, lost);
+            return lost;
+        }
+        catch (Exception failure) when (failure is IOException
+            or SqliteException { SqliteErrorCode: raw.SQLITE_FULL or raw.SQLITE_IOERR })
+        {
+            throw new StoreFailedException(
+                $"{store.DataDirectory} cannot be written: {failure.Message.TrimEnd('.')}. Free "
+                + "some space or replace the disk, then start the node again.",
+                failure);
+        }
+        catch (Exception failure) when (Files.IsFailure(failure) || failure is SqliteException)
+        {
+            throw new DataDirectoryException(
+                $"Cannot check the databases in {store.DataDirectory}: {failure.Message} Run the "
+                + "node as the user that owns all of its files.",
+                failure);
+        }
+    }
+
+    /// <summary>Backups have neither the records of revisions nor the instance file.</summary>
+    private static bool IsUnpackedBackup(NodeStore store) =>
+        !Directory.Exists(Path.Combine(store.DataDirectory, Revision.FolderName))
+        && !File.Exists(Path.Combine(store.DataDirectory, InstanceFile.FileName))
+        && store.ReadMeta(RecoveryStore.RestoredKey) is null
+        && store.Read(Revision.Of) != 0;
+
+    private static void Suspend(NodeStore store, List<LostFile> lost, DateTimeOffset now)
+    {
+        if (store.ReadMeta(MetaRecord.GenesisKey) is null)
+        {
+            store.Holds.NoteEmpty(now);
+        }
+
+        if (lost.Count == 0)
+        {
+            return;
+        }
+
+        List<Hold> holds = [.. lost.Select(each => new Hold(HoldKind.File, each.Name))];
+
+        // An empty card list must not replace the copies at the CPOs either.
+        if (lost.Exists(each => each.Name == Databases.Cards.FileName))
+        {
+            holds.Add(new(HoldKind.Cards));
+        }
+
+        RestoreRecord record = new(now, DataAt: now, IsComplete: false);
+        LocalRestore.Record(store.DataDirectory, store.Database, record, holds);
+        StaffRestore.Suspend(store.DataDirectory);
+        store.Holds.Reload();
+    }
+
+    private IEnumerable<HealthFinding> Check() =>
+    [
+        .. _unusable.Select(name => new HealthFinding(
+            HealthCodes.DataLost,
+            name,
+            $"{name} is damaged, deleted or replaced. {DatabaseSpec.Advice}")),
+        .. store.Holds.Files.Except(_unusable).Select(name => new HealthFinding(
+            HealthCodes.DataLost,
+            name,
+            $"{name} was missing, damaged or replaced, so this node has lost data. Payments, "
+            + "invoices and credentials are on hold. Run 'tomada restore status'.")),
+    ];
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "{File} {Why}. Payments, invoices and credentials are on hold, as after a "
+            + "restore. Run 'tomada restore status'.")]
+    private static partial void LogLost(ILogger logger, string file, string why);
+}

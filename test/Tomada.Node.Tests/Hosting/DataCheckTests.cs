@@ -1,0 +1,86 @@
+using System.Formats.Tar;
+using System.Net;
+using Tomada.Api.Control;
+using Tomada.Node.Backup;
+using Tomada.Node.Common;
+
+namespace Tomada.Node.Tests.Hosting;
+
+/// <summary>A whole node treats lost data like a restore.</summary>
+public sealed class DataCheckTests : IAsyncDisposable
+{
+    private readonly TestNetwork _network = new(founders: 1);
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    public ValueTask DisposeAsync() => _network.DisposeAsync();
+
+    [Fact]
+    public async Task A_revoked_token_stays_rejected_after_one_file_from_a_backup_comes_back()
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        await PostAsync(node, "devices", """{"kind":"car","id":"ana"}""");
+        await PostAsync(node, "tokens", """{"name":"billing"}""");
+        string backup = Unpack(node);
+        await PostAsync(node, "tokens/revoked", """{"name":"billing"}""");
+        await node.StopAsync();
+        await node.StartAsync(Stop);
+        Assert.Null((await ReadAsync(node)).RestoredAt);
+
+        await node.StopAsync();
+        File.Copy(Path.Combine(backup, "staff.db"), Path.Combine(node.Data, "staff.db"), true);
+        await node.StartAsync(Stop);
+
+        RestoreAnswer held = await ReadAsync(node);
+        Assert.Equal(
+            ["staff.db", "car/ana", "token:billing"],
+            [.. held.LostFiles!, .. held.Devices, .. held.Staff]);
+        using ControlClient control = ControlClient.Open(node.Data);
+        await Eventually.UntilAsync(
+            () => control.HealthAsync(Stop),
+            health => health.Problems.Any(each => each.Code == HealthCodes.DataLost));
+        Assert.Single((await control.ConfirmRestoreAsync(new(Cards: true), Stop)).LostFiles!);
+        Assert.Empty((await control.ConfirmRestoreAsync(new(Cars: true), Stop)).LostFiles!);
+    }
+
+    [Fact]
+    public async Task A_backup_that_was_unpacked_by_hand_gets_the_holds_of_a_restore()
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        await PostAsync(node, "devices", """{"kind":"car","id":"ana"}""");
+        InProcessNode copy = _network.Own(new InProcessNode(Unpack(node)));
+        await node.StopAsync();
+
+        copy.Launch();
+        await copy.RunningAsync(Stop);
+
+        Assert.Equal(["car/ana"], (await ReadAsync(copy)).Devices);
+    }
+
+    private static async Task<RestoreAnswer> ReadAsync(InProcessNode node)
+    {
+        using ControlClient control = ControlClient.Open(node.Data);
+        return await control.RestoreAsync(Stop);
+    }
+
+    private static async Task PostAsync(InProcessNode node, string path, string body)
+    {
+        using HttpClient control = new();
+        control.DefaultRequestHeaders.Authorization =
+            new("Bearer", ControlToken.LoadOrCreate(node.Data));
+        using StringContent content = new(body);
+        using HttpResponseMessage response = await control.PostAsync(
+            new Uri($"http://{node.Addresses!.Control}/control/v1/{path}"), content, Stop);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
+
+    private string Unpack(InProcessNode node)
+    {
+        string file = Path.Combine(_network.Folder, "night.backup");
+        new BackupMaker(node.Data, BackupSite.Silent, TimeProvider.System).Run(file, null);
+        TarFile.ExtractToDirectory(file, _network.Folder, overwriteFiles: false);
+        return Path.Combine(_network.Folder, "data");
+    }
+}
