@@ -24,6 +24,7 @@ public static class HealthCodes
     public const string EventsDiverged = "events-diverged";
     public const string PostgresBehind = "postgres-behind";
     public const string StandbyNotReady = "standby-not-ready";
+    public const string DataLost = "data-lost";
     public const string RestoreUnconfirmed = "restore-unconfirmed";
     public const string KeyChangePending = "key-change-pending";
     public const string KeysOutdated = "keys-outdated";
@@ -84,6 +85,7 @@ public static class HealthCodes
         new(ShippingBehind, HealthSeverity.Warning),
         new(EventsDiverged, HealthSeverity.Warning),
         new(StandbyNotReady, HealthSeverity.Warning),
+        new(DataLost, HealthSeverity.Warning),
         new(RestoreUnconfirmed, HealthSeverity.Warning),
         new(PostgresBehind, HealthSeverity.Warning),
         new(PeerMismatch, HealthSeverity.Warning),
