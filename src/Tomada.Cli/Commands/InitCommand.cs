@@ -156,20 +156,66 @@ internal static class InitCommand
         CustomParser = result => OptionValue.Parse(result, IPEndPoint.Parse),
     };
 
+    private static readonly Option<bool> s_ifMissing = new("--if-missing")
+    {
+        Description = "If the directory already belongs to this company and network, keep it as it "
+            + "is and exit with code 0. Default: an existing data directory is an error.",
+    };
+
     public static Command Create()
     {
         Command command = new("init", Help)
         {
             s_data, s_company, s_name, s_network, s_code, s_hideCode, s_founders, s_simulated,
             s_admission, s_group, s_port, s_interface, s_seeds, s_advertise, s_peer, s_mqtt, s_http,
-            s_page, s_proxies, s_control, s_metrics,
+            s_page, s_proxies, s_control, s_metrics, s_ifMissing,
         };
-        command.SetAction(parsed => Init(
-            parsed.GetRequiredValue(s_data).FullName,
-            parsed.GetValue(s_code) is null,
-            parsed.GetValue(s_hideCode),
-            ConfigOf(parsed)));
+        command.SetAction(parsed =>
+        {
+            string directory = parsed.GetRequiredValue(s_data).FullName;
+            bool hasConfig = File.Exists(Path.Combine(directory, NodeConfig.FileName));
+            return hasConfig && parsed.GetValue(s_ifMissing)
+                ? Keep(
+                    directory, parsed.GetRequiredValue(s_company),
+                    parsed.GetRequiredValue(s_network))
+                : Init(
+                    directory, parsed.GetValue(s_code) is null, parsed.GetValue(s_hideCode),
+                    ConfigOf(parsed));
+        });
         return command;
+    }
+
+    /// <summary>Accepts the directory of an earlier init, and finishes an interrupted one.
+    /// </summary>
+    private static int Keep(string directory, CompanyId company, string network)
+    {
+        if (!NodeConfig.TryLoadFile(directory, out NodeConfig? config, out string? why))
+        {
+            throw UserException.Configuration(why);
+        }
+
+        if (config.Company != company || config.Network.Name != network)
+        {
+            throw UserException.Configuration(
+                $"{directory} belongs to {config.Company} in the network '{config.Network.Name}', "
+                + "so nothing was changed. Check --data, --company and --network.");
+        }
+
+        if (NodeKeys.Exist(directory))
+        {
+            Console.WriteLine($"Kept the data directory of {config.Name} ({config.Company}).");
+            return ExitCodes.Passed;
+        }
+
+        // A node has run here, so its keys were lost, and new ones would not be accepted.
+        if (Directory.EnumerateFiles(directory, "*.db").Any())
+        {
+            throw UserException.Configuration(
+                $"{directory} has databases but no identity key, so nothing was changed. Restore "
+                + "keys/ from a backup, or request new keys with 'tomada keys replace'.");
+        }
+
+        return CreateKeys(directory, printsCode: false, config);
     }
 
     private static NodeConfig ConfigOf(ParseResult parsed)
@@ -230,6 +276,11 @@ internal static class InitCommand
 
         PrivateFiles.CreateDirectory(directory);
         (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
+        return CreateKeys(directory, printsCode, config);
+    }
+
+    private static int CreateKeys(string directory, bool printsCode, NodeConfig config)
+    {
         DeviceKeys.Create(config.Company, directory, TimeProvider.System);
         using NodeKeys keys = NodeKeys.Create(directory, config.Company, TimeProvider.System);
         ControlToken.LoadOrCreate(directory);

@@ -107,7 +107,8 @@ internal static class NetworkChanges
 
             await control.OrderAsync("join", request, stop);
             Console.WriteLine(
-                "Invitation accepted. The members must now approve this company.");
+                "Invitation accepted. Unless this company is already a member, the members must "
+                + "now approve it.");
             return ExitCodes.Passed;
         });
         return command;

@@ -310,6 +310,7 @@ public sealed class NodeKeys : IDisposable
     private static byte[] Secret(string folder, string name)
     {
         string path = Path.Combine(folder, name);
+        UndoFsGroup(folder, path);
         if (!OperatingSystem.IsWindows()
             && (File.GetUnixFileMode(path) & ~AtomicFile.OwnerOnly) is var open and not 0)
         {
@@ -319,6 +320,22 @@ public sealed class NodeKeys : IDisposable
         }
 
         return File.ReadAllBytes(path);
+    }
+
+    /// <summary>
+    /// When Kubernetes mounts a volume with an fsGroup, it makes every file 0660 and sets the
+    /// setgid bit of every folder. Only that combination is repaired instead of rejected.
+    /// </summary>
+    private static void UndoFsGroup(string folder, string path)
+    {
+        const UnixFileMode Widened =
+            AtomicFile.OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.GroupWrite;
+        if (!OperatingSystem.IsWindows()
+            && File.GetUnixFileMode(path) == Widened
+            && File.GetUnixFileMode(folder).HasFlag(UnixFileMode.SetGroup))
+        {
+            PrivateFiles.Restrict(path);
+        }
     }
 
     // Peers pin the key, not the name or the dates. Those exist only because TLS needs a

@@ -41,6 +41,29 @@ public sealed class NodeKeysTests
         Assert.Contains("chmod 600", refused.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("660", "2770", true)]
+    [InlineData("660", "770", false)]
+    [InlineData("664", "2770", false)]
+    public void Only_the_permissions_that_an_fsGroup_adds_are_repaired(
+        string fileMode, string folderMode, bool isRepaired)
+    {
+        using TempDirectory directory = new();
+        NodeKeys.Create(directory.Path, s_company, TimeProvider.System).Dispose();
+        string folder = System.IO.Path.Combine(directory.Path, "keys");
+        string[] files = Directory.GetFiles(folder);
+        File.SetUnixFileMode(folder, (UnixFileMode)Convert.ToInt32(folderMode, 8));
+        foreach (string file in files)
+        {
+            File.SetUnixFileMode(file, (UnixFileMode)Convert.ToInt32(fileMode, 8));
+        }
+
+        Exception? failure = Record.Exception(() => NodeKeys.Load(directory.Path).Dispose());
+        Assert.Equal(isRepaired ? null : typeof(DataDirectoryException), failure?.GetType());
+        Assert.All(files, file =>
+            Assert.Equal(isRepaired, File.GetUnixFileMode(file) == AtomicFile.OwnerOnly));
+    }
+
     [Fact]
     public void Existing_keys_are_never_overwritten()
     {
