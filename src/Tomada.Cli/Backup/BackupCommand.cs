@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text;
+using Microsoft.Win32.SafeHandles;
 using Tomada.Common;
 using Tomada.Node.Backup;
 
@@ -39,8 +40,15 @@ internal static class BackupCommand
         Option<FileInfo> output = new("--out")
         {
             HelpName = "file",
-            Description = "The backup file. An existing one is replaced once the new one is whole.",
+            Description = "The backup file, or - for standard output. An existing file is replaced "
+                + "once the new one is whole.",
             Required = true,
+        };
+        Option<int> keep = new("--keep")
+        {
+            HelpName = "count",
+            Description = "How many backups to keep. Earlier ones become FILE.1, FILE.2 and so on.",
+            DefaultValueFactory = _ => 1,
         };
         Option<FileInfo?> passphrase = BackupConsole.Passphrase();
         Option<DirectoryInfo?> temp = new("--temp-dir")
@@ -56,7 +64,7 @@ internal static class BackupCommand
         };
         Command command = new("backup", Help)
         {
-            data, output, passphrase, temp, all, Verify(), ShippingCommand.Create(),
+            data, output, keep, passphrase, temp, all, Verify(), ShippingCommand.Create(),
         };
         command.SetAction((parsed, stop) => RunAtLowPriority(
             () => Run(
@@ -67,6 +75,7 @@ internal static class BackupCommand
                 {
                     TempDirectory = parsed.GetValue(temp)?.FullName,
                     CopiesAllBlocks = parsed.GetValue(all),
+                    Keep = parsed.GetValue(keep),
                 },
                 parsed.GetRequiredValue(output),
                 BackupConsole.ReadPassphrase(parsed.GetValue(passphrase))),
@@ -106,8 +115,21 @@ internal static class BackupCommand
 
     private static int Run(BackupMaker maker, FileInfo output, byte[]? passphrase)
     {
-        BackupConsole.Describe(maker.Run(output.FullName, passphrase));
-        Console.WriteLine($"Wrote the {(passphrase is null ? "" : "encrypted ")}backup {output}.");
+        bool isPiped = output.ToString() == "-";
+        if (maker.Keep < 1 || maker.Keep > (isPiped ? 1 : BackupLimits.KeepMax))
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"--keep {maker.Keep} is not allowed. Use 1 to {BackupLimits.KeepMax}, and name a "
+                + "file with --out.");
+        }
+
+        using Stream? pipe = isPiped ? TakeStandardOutput() : null;
+        BackupConsole.Describe(
+            pipe is null ? maker.Run(output.FullName, passphrase) : maker.Run(pipe, passphrase));
+        Console.WriteLine(
+            $"Wrote the {(passphrase is null ? "" : "encrypted ")}backup "
+            + (isPiped ? "to standard output." : $"{output}."));
         if (passphrase is null)
         {
             maker.Warnings.Add(
@@ -116,6 +138,24 @@ internal static class BackupCommand
 
         maker.Warnings.ForEach(warning => Console.Error.WriteLine($"Warning: {warning}"));
         return ExitCodes.Passed;
+    }
+
+    /// <summary>Opens standard output, and sends all messages to standard error.</summary>
+    private static Stream TakeStandardOutput()
+    {
+        if (!Console.IsOutputRedirected)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                "--out - would write the backup to the terminal. Pipe it into another program.");
+        }
+
+        Console.SetOut(Console.Error);
+
+        // The console's own stream ignores a broken pipe, so a lost backup would count as made.
+        return OperatingSystem.IsWindows()
+            ? Console.OpenStandardOutput()
+            : new FileStream(new SafeFileHandle(1, ownsHandle: false), FileAccess.Write, 0);
     }
 
     private static int Verify(FileInfo file, byte[]? passphrase, bool json, CancellationToken stop)

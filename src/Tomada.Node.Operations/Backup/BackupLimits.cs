@@ -3,6 +3,9 @@ namespace Tomada.Node.Backup;
 /// <summary>Limits of <c>tomada backup</c> and <c>tomada restore</c>.</summary>
 public static class BackupLimits
 {
+    /// <summary>The most backups that --keep retains. A larger number is rejected.</summary>
+    public const int KeepMax = 1_000;
+
     /// <summary>
     /// Free space that a backup leaves on each disk that it writes to. The backup fails rather than
     /// fill a disk that the node may need.

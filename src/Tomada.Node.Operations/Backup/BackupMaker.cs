@@ -31,6 +31,9 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <summary>Whether a large backup also holds the blocks that another member keeps.</summary>
     public bool CopiesAllBlocks { get; init; }
 
+    /// <summary>How many backup files to keep, including the new one.</summary>
+    public int Keep { get; init; } = 1;
+
     /// <summary>Problems of the last run that did not prevent the backup.</summary>
     public List<string> Warnings { get; } = [];
 
@@ -42,7 +45,28 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <param name="path">The backup file, as a full path.</param>
     /// <param name="passphrase">Encrypts the file; null leaves it unencrypted.</param>
     /// <exception cref="UserException">The backup failed.</exception>
-    public BackupManifest Run(string path, byte[]? passphrase)
+    public BackupManifest Run(string path, byte[]? passphrase) => Make(
+        path,
+        (scratch, manifest) => AtomicFile.Replace(path, file =>
+        {
+            Write(file, scratch, manifest, passphrase, sync: () =>
+            {
+                RequireSpace(Path.GetDirectoryName(path)!);
+                DiskSync.File(file);
+            });
+            DiskSync.File(file);
+            if (EarlierBackups.SetAside(path, manifest, passphrase, Keep) is { } warning)
+            {
+                Warnings.Add(warning);
+            }
+        }));
+
+    /// <summary>Writes a backup to a stream, which stays incomplete after a failure.</summary>
+    /// <exception cref="UserException">The backup failed.</exception>
+    public BackupManifest Run(Stream output, byte[]? passphrase) =>
+        Make(null, (scratch, manifest) => Write(output, scratch, manifest, passphrase));
+
+    private BackupManifest Make(string? path, Action<string, BackupManifest> write)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
@@ -64,7 +88,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             (Timestamp time, OmittedBlocks? omitted) = CopyTo(scratch, config);
             BackupManifest manifest = Describe(scratch, config, time) with { Omitted = omitted };
             WarnOfGaps(scratch, manifest);
-            AtomicFile.Replace(path, file => Write(file, scratch, manifest, passphrase));
+            write(scratch, manifest);
             Record(manifest);
             return manifest;
         }
@@ -77,7 +101,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         {
             throw new UserException(
                 failure is IOException ? ExitCodes.Disk : ExitCodes.Configuration,
-                $"The backup failed: {failure.Message} Check that the folders of --out and "
+                $"The backup failed: {failure.Message} Check that the targets of --out and "
                 + "--temp-dir are writable and have free space.");
         }
         finally
@@ -112,10 +136,11 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         }
     }
 
-    private void RequireOutput(string path)
+    private void RequireOutput(string? path)
     {
         string? folder = Path.GetDirectoryName(path);
-        if (!Directory.Exists(folder) || Directory.Exists(path) || folder == "/dev")
+        if (path is not null
+            && (!Directory.Exists(folder) || Directory.Exists(path) || folder == "/dev"))
         {
             throw UserException.Configuration(
                 $"Cannot write the backup to {path}. Name a regular file in an existing folder.");
@@ -288,21 +313,22 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         }
     }
 
-    private void Write(FileStream file, string scratch, BackupManifest manifest, byte[]? passphrase)
+    private void Write(
+        Stream target, string scratch, BackupManifest manifest, byte[]? passphrase,
+        Action? sync = null)
     {
-        string folder = Path.GetDirectoryName(file.Name)!;
-        long synced = 0;
+        (long written, long synced) = (0, 0);
         using CallbackStream output = new(write: bytes =>
         {
-            file.Write(bytes);
-            if (file.Position - synced >= BackupLimits.SyncBytes)
+            target.Write(bytes);
+            written += bytes.Length;
+            if (written - synced >= BackupLimits.SyncBytes)
             {
-                RequireSpace(folder);
-                DiskSync.File(file);
-                synced = file.Position;
+                sync?.Invoke();
+                synced = written;
             }
 
-            progress("Writing", Math.Min(file.Position, manifest.Bytes), manifest.Bytes);
+            progress("Writing", Math.Min(written, manifest.Bytes), manifest.Bytes);
         });
         ArchiveWriter.Write(output, scratch, manifest, passphrase, WorkFactor);
     }

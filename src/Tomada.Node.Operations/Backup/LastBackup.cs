@@ -15,10 +15,13 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
     public const string FileName = "last-backup.json";
 
     private volatile HealthFinding[] _findings = [];
-    private volatile bool _exists;
+    private volatile Func<TimeSpan>? _age;
 
     /// <summary>Whether the last check found a backup of any age.</summary>
-    public bool Exists => _exists;
+    public bool Exists => _age is not null;
+
+    /// <summary>The age of the backup that the last check found; null if it found none.</summary>
+    public TimeSpan? Age => _age?.Invoke();
 
     /// <summary>The result of the last check. Reading it never touches the disk.</summary>
     public IEnumerable<HealthFinding> Findings => _findings;
@@ -33,7 +36,7 @@ internal sealed class LastBackup(string dataDirectory, TimeSpan maxAge, TimeProv
     public void Check()
     {
         DateTimeOffset? last = ReadTime();
-        _exists = last is not null;
+        _age = last is { } made ? () => wall.GetUtcNow() - made : null;
         // Without a backup, the age counts from the creation of the directory's keys.
         DateTimeOffset since = last
             ?? new FileInfo(Path.Combine(dataDirectory, "keys", "identity.seed")).LastWriteTimeUtc;

@@ -1,0 +1,78 @@
+using Tomada.Common;
+using Tomada.Node.Backup;
+using Tomada.Primitives;
+using Tomada.Testing.Nodes.Outside;
+
+namespace Tomada.Node.Operations.Tests.Backup;
+
+/// <summary>Where a backup goes, and what happens to the files that are there.</summary>
+public sealed class BackupOutputTests : IDisposable
+{
+    private readonly BackupSite _site = new();
+
+    public void Dispose() => _site.Dispose();
+
+    [Theory]
+    [InlineData("br-aaa", null, null, false)]
+    [InlineData("br-aaa", null, 1, false)]
+    [InlineData("br-aaa", 1, 1, false)]
+    [InlineData("br-aaa", 1, 2, true)]
+    [InlineData("br-aaa", 1, null, true)]
+    [InlineData("br-zzz", null, null, true)]
+    [InlineData("br-zzz", 1, 1, true)]
+    public void A_backup_that_may_be_another_companys_is_kept(
+        string company, int? earlier, int? later, bool isKept)
+    {
+        (SampleConfig.Example with { Company = CompanyId.Parse(company) }).Save(_site.Data);
+        _site.BackUp(PassphraseOf(earlier));
+        byte[] first = File.ReadAllBytes(_site.Archive);
+
+        (SampleConfig.Example with { Company = CompanyId.Parse("br-aaa") }).Save(_site.Data);
+        Assert.Equal(isKept ? 1 : 0, _site.BackUp(PassphraseOf(later)).Warnings.Count);
+        string aside = $"{_site.Archive}.other1";
+        Assert.Equal(isKept ? first : null, File.Exists(aside) ? File.ReadAllBytes(aside) : null);
+
+        static byte[]? PassphraseOf(int? number) => number is { } known ? [(byte)known] : null;
+    }
+
+    [Fact]
+    public void Only_the_newest_backups_are_kept()
+    {
+        List<byte[]> made = [];
+        for (byte round = 0; round < 4; round++)
+        {
+            _site.Write("note", [round]);
+            new BackupMaker(_site.Data, BackupSite.Silent, TimeProvider.System) { Keep = 3 }
+                .Run(_site.Archive, null);
+            made.Insert(0, File.ReadAllBytes(_site.Archive));
+        }
+
+        Assert.Equal(
+            made[..3],
+            Directory.GetFiles(_site.Root).Order(StringComparer.Ordinal).Select(File.ReadAllBytes));
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task A_piped_backup_counts_only_if_the_pipe_takes_all_of_it()
+    {
+        // This is more than a pipe's buffer holds.
+        _site.Write("note", new byte[2_000_000]);
+        Assert.Equal(ExitCodes.Disk, (await PipeAsync("head -c 1")).ExitCode);
+        Assert.False(File.Exists(Path.Combine(_site.Data, LastBackup.FileName)));
+
+        Ended whole = await PipeAsync($"cat > '{_site.Archive}'");
+        Assert.Equal(ExitCodes.Passed, whole.ExitCode);
+        Assert.Contains("to standard output", whole.Errors, StringComparison.Ordinal);
+        _site.Restore();
+        Assert.Equal(2_000_000, new FileInfo(Path.Combine(_site.Target, "note")).Length);
+    }
+
+    private async Task<Ended> PipeAsync(string into)
+    {
+        string backup = $"{OutsideProcess.TodayInShell} backup --data '{_site.Data}' --out -";
+        await using OutsideProcess shell =
+            OutsideProcess.Start("bash", ["-o", "pipefail", "-c", $"{backup} | {into}"]);
+        return await shell.EndAsync(TestContext.Current.CancellationToken);
+    }
+}
