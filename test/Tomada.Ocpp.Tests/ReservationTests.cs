@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Tomada.DeviceApi;
 using Tomada.Primitives;
@@ -101,5 +102,8 @@ public class ReservationTests
                 "Enter a code of 20", unreadable["why"]!.GetValue<string>(),
                 StringComparison.Ordinal);
         }
+
+        JsonObject large = new() { ["code"] = new string('0', OcppLimits.PlugBytesMax) };
+        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, (await world.PostAsync(large)).Status);
     }
 }

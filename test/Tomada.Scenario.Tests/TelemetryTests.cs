@@ -230,6 +230,8 @@ public sealed partial class TelemetryTests(OutsideNetwork shared)
         }
 
         string scraped = await GetAsync(a, "/metrics", stop);
+        Assert.All(OwnMetric().Matches(scraped), each =>
+            Assert.Contains($"# HELP {each.Groups[1]} ", scraped, StringComparison.Ordinal));
         string[] used = [.. MetricName()
             .Matches(dashboard + await GetAsync(a, "/alerts.yml", stop))
             .Select(each => each.Value).Distinct()];

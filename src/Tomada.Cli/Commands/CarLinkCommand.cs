@@ -40,11 +40,12 @@ internal static class CarLinkCommand
         };
         command.SetAction(async (parsed, stop) =>
         {
-            Uri link = await DriverLink.CreateAsync(
+            (Uri link, string? warning) = await DriverLink.CreateAsync(
                 parsed.GetRequiredValue(data).FullName,
                 parsed.GetRequiredValue(car),
                 parsed.GetValue(page),
                 stop);
+            DeviceCommand.Warn(warning);
             Console.WriteLine(link);
             if (!Console.IsOutputRedirected)
             {

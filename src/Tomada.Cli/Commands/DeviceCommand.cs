@@ -79,6 +79,15 @@ internal static class DeviceCommand
         ResetKeys(),
     };
 
+    /// <summary>Prints the node's warning about a new credential, if it has one.</summary>
+    public static void Warn(string? warning)
+    {
+        if (warning is not null)
+        {
+            Console.Error.WriteLine($"tomada: warning: {warning}");
+        }
+    }
+
     private static Command ResetKeys()
     {
         Option<DirectoryInfo> data = Options.Data();
@@ -118,6 +127,7 @@ internal static class DeviceCommand
             EnrolAnswer answer = parsed.GetValue(token)
                 ? await control.TokenAsync(kind, id, stop)
                 : await control.EnrolAsync(kind, id, stop);
+            Warn(answer.Warning);
             Console.WriteLine(answer.Secret);
             return ExitCodes.Passed;
         });

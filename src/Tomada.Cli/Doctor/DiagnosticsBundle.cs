@@ -50,7 +50,7 @@ internal sealed class DiagnosticsBundle(string directory)
         Add(NodeEndpoints.FileName, () => ReadFile(NodeEndpoints.FileName));
         Add("system.json", DescribeSystem);
         Add("files.txt", ListFiles);
-        await AddAsync("health.json", (node, late) => node.HealthAsync(late), stop);
+        await AddAsync("health.json", DoctorCommand.ReadHealthAsync(directory, stop));
         await AddAsync("status.json", (node, late) => node.StatusAsync(late), stop);
         await AddAsync("network.json", (node, late) => node.NetworkAsync(late), stop);
         await AddAsync("rules.json", (node, late) => node.RulesAsync(late), stop);
@@ -116,12 +116,16 @@ internal sealed class DiagnosticsBundle(string directory)
         }
     }
 
-    private async Task AddAsync<T>(
-        string name, Func<ControlClient, CancellationToken, Task<T>> send, CancellationToken stop)
+    private Task AddAsync<T>(
+        string name, Func<ControlClient, CancellationToken, Task<T>> send,
+        CancellationToken stop) =>
+        AddAsync(name, DoctorCommand.RequestAsync(directory, send, stop));
+
+    private async Task AddAsync<T>(string name, Task<T> request)
     {
         try
         {
-            T response = await DoctorCommand.RequestAsync(directory, send, stop);
+            T response = await request;
             _parts[name] =
                 Format(JsonSerializer.SerializeToNode(response, typeof(T), ControlJson.Default));
         }

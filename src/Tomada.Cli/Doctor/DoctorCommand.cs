@@ -1,9 +1,12 @@
 using System.CommandLine;
 using System.Globalization;
+using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Cli.Publish;
 using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.Keys;
+using Tomada.Node.Standby;
 using Tomada.Primitives;
 
 namespace Tomada.Cli.Doctor;
@@ -14,7 +17,7 @@ internal static class DoctorCommand
 {
     private const string Help =
         """
-        Check the health of a running node, and collect diagnostics.
+        Check the health of a running node or standby, and collect diagnostics.
 
         Prints each problem with its code. The runbook in the manual has an entry for every
         code. Exits with code 0 if all checks pass, with code 1 if a check fails or the node has
@@ -91,6 +94,13 @@ internal static class DoctorCommand
         }
     }
 
+    /// <summary>Reads the health checks. A standby has keys, but no control API.</summary>
+    public static Task<HealthAnswer> ReadHealthAsync(string directory, CancellationToken stop) =>
+        NodeEndpoints.TryLoad(directory) is { Control: null, Http: not null }
+        && NodeKeys.Exist(directory)
+            ? StandbyDirectory.HealthAsync(directory, stop)
+            : RequestAsync(directory, (node, late) => node.HealthAsync(late), stop);
+
     private static FileInfo NameBundle() => new(string.Create(
         CultureInfo.InvariantCulture,
         $"tomada-diagnostics-{TimeProvider.System.GetUtcNow():yyyyMMdd'T'HHmmss}Z.zip"));
@@ -98,8 +108,7 @@ internal static class DoctorCommand
     private static async Task<int> CheckHealthAsync(
         string directory, FileInfo? json, CancellationToken stop)
     {
-        HealthAnswer health =
-            await RequestAsync(directory, (node, late) => node.HealthAsync(late), stop);
+        HealthAnswer health = await ReadHealthAsync(directory, stop);
         foreach (HealthProblemAnswer problem in health.Problems)
         {
             string since = Display.Second(Timestamp.Parse(problem.Since));

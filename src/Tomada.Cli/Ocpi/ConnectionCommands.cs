@@ -55,7 +55,8 @@ internal static class ConnectionCommands
         Set the address at which backends reach the node.
 
         The listener serves plain HTTP. For a backend on another machine, put a reverse proxy with
-        TLS in front of it, and set --public-url. The node keeps the address across restarts.
+        TLS in front of it, and set --public-url. The node keeps the address across restarts. If
+        tomada.json has ocpi.listen, only that setting changes the address.
 
         Example: tomada ocpi listen --data aratu --public-url https://aratu.example/ocpi
         """;

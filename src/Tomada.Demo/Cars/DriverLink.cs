@@ -28,14 +28,15 @@ public static class DriverLink
     /// <param name="car">The car's id.</param>
     /// <param name="page">The node's public address; null to look it up.</param>
     /// <param name="stop">Stops waiting.</param>
-    public static async Task<Uri> CreateAsync(
+    /// <returns>The link, and the node's warning if it has one.</returns>
+    public static async Task<(Uri Link, string? Warning)> CreateAsync(
         string directory, string car, Uri? page, CancellationToken stop)
     {
         Uri node = page ?? AddressOf(directory);
         using ControlClient control = ControlClient.Open(directory);
         StatusAnswer status = await control.StatusAsync(stop);
         EnrolAnswer token = await control.TokenAsync("car", car, stop);
-        return Of(node, CompanyId.Parse(status.Company), car, token.Secret);
+        return (Of(node, CompanyId.Parse(status.Company), car, token.Secret), token.Warning);
     }
 
     /// <summary>The link as a QR code of half blocks, for a terminal.</summary>

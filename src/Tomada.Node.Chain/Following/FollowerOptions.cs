@@ -49,6 +49,10 @@ public sealed record FollowerOptions(string DataDirectory, ImmutableArray<Uri> S
     /// <summary>Creates the connection to a source; null for ordinary HTTP.</summary>
     internal Func<Uri, HttpMessageHandler>? Connect { get; init; }
 
+    /// <summary>Asks a standby's active node whether a credential is that of a leg's driver.
+    /// </summary>
+    internal Func<string, LegId, CancellationToken, Task<bool>>? IsDriverAsync { get; init; }
+
     /// <summary>
     /// Whether the directory belongs to a company, as a standby's does. It must hold the genesis
     /// or be empty, and it is not marked as a follower's.

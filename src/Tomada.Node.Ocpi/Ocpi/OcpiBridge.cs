@@ -1,3 +1,4 @@
+using System.Net;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
@@ -16,7 +17,9 @@ internal sealed class OcpiBridge : IAsyncDisposable
     private readonly Wakeup _added = new();
 
     /// <summary>Takes ownership of the context and the modules.</summary>
-    public OcpiBridge(OcpiContext context, List<OcpiModule> modules, Func<bool> areCardsHeld)
+    public OcpiBridge(
+        OcpiContext context, List<OcpiModule> modules, Func<bool> areCardsHeld,
+        IPEndPoint? listen = null)
     {
         (Context, _modules) = (context, modules);
         OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger)
@@ -24,7 +27,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
             AreCardsHeld = areCardsHeld,
         };
         _server = new OcpiServer(context.Partners, dispatcher, _stopping.Token);
-        Listener = new OcpiListener(context.Database, context.Partners, _server);
+        Listener = new OcpiListener(context.Database, context.Partners, _server, listen);
         context.Partners.Changed += OnChanged;
     }
 

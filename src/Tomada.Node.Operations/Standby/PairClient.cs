@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Security.Authentication;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Tomada.Api.Control;
 using Tomada.Common;
 
 namespace Tomada.Node.Standby;
@@ -59,6 +60,10 @@ internal sealed class PairClient : IDisposable
     public Task<PairStatus> StatusAsync(CancellationToken stop) => CallAsync(
         PairServer.StatusPath, null, _silenceMax,
         (response, ct) => ReadAsync(response, PairJson.Default.PairStatus, ct), stop);
+
+    public Task<HealthAnswer> HealthAsync(CancellationToken stop) => CallAsync(
+        PairServer.HealthPath, null, _silenceMax,
+        (response, ct) => ReadAsync(response, ControlJson.Default.HealthAnswer, ct), stop);
 
     public Task<Promoted> PromoteAsync(PromoteRequest request, CancellationToken stop) => CallAsync(
         PairServer.PromotePath,

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -15,7 +16,11 @@ internal sealed record PairHost(
     Func<Action<Voter>, CancellationToken, Task> VoteAsync,
     Func<PairClient, Action<NodeStore>, CancellationToken, Task> FollowAsync,
     Func<Database> OpenFile,
-    Action<RestoreRecord> RecordRestore);
+    Action<RestoreRecord> RecordRestore)
+{
+    /// <summary>Returns the results of the follower's health checks.</summary>
+    public Func<HealthAnswer>? DescribeHealth { get; init; }
+}
 
 /// <summary>The features of an active node, after one start.</summary>
 /// <param name="Store">Its database.</param>

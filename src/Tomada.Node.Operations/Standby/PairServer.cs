@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Common;
 
@@ -14,6 +15,7 @@ namespace Tomada.Node.Standby;
 internal static class PairServer
 {
     public const string StatusPath = "/standby/v1/status";
+    public const string HealthPath = "/standby/v1/health";
     public const string EventsPath = "/standby/v1/events";
     public const string PromotePath = "/standby/v1/promote";
     public const string UntilHeader = "Tomada-Until";
@@ -57,6 +59,9 @@ internal static class PairServer
                     await node.PromoteAsync(
                         await ReadAsync(context, PairJson.Default.PromoteRequest), ct),
                     PairJson.Default.Promoted, cancellationToken: ct),
+                HealthPath when node.Host.DescribeHealth is { } describe =>
+                    context.Response.WriteAsJsonAsync(
+                        describe(), ControlJson.Default.HealthAnswer, cancellationToken: ct),
                 _ => RelayAsync(context, node),
             });
         }

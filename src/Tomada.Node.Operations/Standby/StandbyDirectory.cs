@@ -1,5 +1,6 @@
 using System.Net;
 using Microsoft.Data.Sqlite;
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
@@ -59,6 +60,11 @@ public static class StandbyDirectory
     /// <exception cref="UserException">It has no standby settings or does not respond.</exception>
     public static Task<PairStatus> StatusAsync(string dataDirectory, CancellationToken stop) =>
         CallAsync(dataDirectory, (_, status) => Task.FromResult(status), stop);
+
+    /// <summary>Asks the running standby of a directory for its health checks.</summary>
+    /// <exception cref="UserException">It does not respond.</exception>
+    public static Task<HealthAnswer> HealthAsync(string dataDirectory, CancellationToken stop) =>
+        CallAsync(dataDirectory, (node, _) => node.HealthAsync(stop), stop);
 
     /// <summary>Makes the running node of a directory active, and waits until it serves.</summary>
     /// <exception cref="UserException">It does not respond, or cannot take over.</exception>

@@ -44,6 +44,11 @@ internal static class ControlProblem
     public static ControlProblemException BadRequest(string detail, string? portuguese = null) =>
         new(StatusCodes.Status400BadRequest, detail, portuguese);
 
+    /// <summary>Rejects a body that is too large (413) or incomplete.</summary>
+    public static ControlProblemException BadBody(
+        BadHttpRequestException cause, string detail, string? portuguese = null) =>
+        new(cause.StatusCode, detail, portuguese);
+
     /// <summary>Rejects the value of a field or parameter.</summary>
     public static ControlProblemException Invalid(
         string name, string value, string allowed, string? allowedInPortuguese = null) =>

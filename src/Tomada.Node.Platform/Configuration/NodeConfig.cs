@@ -55,6 +55,8 @@ namespace Tomada.Node.Configuration;
 /// Default: none.</param>
 /// <param name="Standby">The link to the company's second machine, which is the standby or the
 /// active node. Default: none.</param>
+/// <param name="Ocpi">This machine's listener for the company's OCPI backends. Default: the address
+/// that <c>tomada ocpi listen</c> stored, which a standby inherits.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -78,7 +80,8 @@ public sealed record NodeConfig(
     MapConfig? Map = null,
     bool? PublicOcpiFeed = null,
     PostgresConfig? Postgres = null,
-    StandbyConfig? Standby = null)
+    StandbyConfig? Standby = null,
+    ListenConfig? Ocpi = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -115,7 +118,8 @@ public sealed record NodeConfig(
         .Optional(20, "map", x => x.Map, MapConfig.Codec)
         .OptionalValue(21, "publicOcpiFeed", x => x.PublicOcpiFeed, Codecs.Bool)
         .Optional(22, "postgres", x => x.Postgres, PostgresConfig.Codec)
-        .Optional(23, "standby", x => x.Standby, StandbyConfig.Codec);
+        .Optional(23, "standby", x => x.Standby, StandbyConfig.Codec)
+        .Optional(24, "ocpi", x => x.Ocpi, ListenConfig.Codec);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and

@@ -134,7 +134,8 @@ internal static class BankEndpoints
         catch (BadHttpRequestException unreadable)
         {
             const int mebibytes = BankJournalLimits.ImportBytesMax >> 20;
-            throw ControlProblem.BadRequest(
+            throw ControlProblem.BadBody(
+                unreadable,
                 $"Cannot read the files. Send at most {mebibytes} MiB. {unreadable.Message}",
                 $"Não foi possível ler os arquivos. Envie até {mebibytes} MiB.");
         }

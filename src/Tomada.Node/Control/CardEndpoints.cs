@@ -166,7 +166,8 @@ internal static class CardEndpoints
         }
         catch (BadHttpRequestException unreadable)
         {
-            throw ControlProblem.BadRequest(
+            throw ControlProblem.BadBody(
+                unreadable,
                 $"No card was imported, because the file cannot be read. {unreadable.Message}");
         }
         catch (ControlProblemException)

@@ -44,8 +44,12 @@ internal static class ControlServer
                 Configure = builder => builder.ExpectBusyConnections(),
             });
         StaffGuard guard = new(ControlToken.LoadOrCreate(dataDirectory), staff);
-        app.UseHealthProbes(
-            node.GetRequiredService<NodePhase>(), node.GetRequiredService<HealthReport>());
+        NodePhase phase = node.GetRequiredService<NodePhase>();
+        app.Use((context, next) =>
+            phase.IsHandingOver && context.Request.Path.Value is not ("/livez" or "/activez")
+                ? RejectAsync(context)
+                : next(context));
+        app.Use(node.GetRequiredService<HealthReport>().Probes.PassAsync);
         app.Use(next => context => guard.PassAsync(context, next));
         app.Use(StaffSite.RedirectRootAsync);
         app.UseTileServer(config.Map?.TileOrigin());
@@ -62,5 +66,15 @@ internal static class ControlServer
         }
 
         return app;
+    }
+
+    private static Task RejectAsync(HttpContext context)
+    {
+        context.Response.Headers.RetryAfter = "1";
+        return ControlProblem.NotReady(
+            "This node is handing over to its standby, and has not executed the request. Send it "
+            + "to the other node.",
+            "Este nó está passando a operação para o nó reserva e não executou a solicitação. "
+            + "Tente novamente em instantes.").WriteAsync(context);
     }
 }

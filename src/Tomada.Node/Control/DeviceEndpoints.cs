@@ -32,13 +32,11 @@ internal sealed class DeviceEndpoints(
             _ => new TextAnswer(self().Registry.Authority.Pem));
         Post(
             "/devices", "enrollDevice", "Create or replace a device's MQTT password.",
-            (registry, kind, id) =>
-                new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.Enroll(kind, id)));
+            (registry, kind, id) => registry.Enroll(kind, id));
         Post(
             "/devices/tokens", "createDeviceToken",
             "Create a token with which a device enrolls itself.",
-            (registry, kind, id) =>
-                new EnrolAnswer(DeviceAddress.KindName(kind), id, registry.IssueToken(kind, id)));
+            (registry, kind, id) => registry.IssueToken(kind, id));
         routes.Post(
             Route("/devices/revoked", "revokeDevice", "Revoke all credentials of a device."),
             (DeviceRequest device, HttpContext context) =>
@@ -53,12 +51,25 @@ internal sealed class DeviceEndpoints(
                 return erased;
             });
 
-        void Post<T>(
+        void Post(
             string path, string name, string summary,
-            Func<DeviceRegistry, DeviceKind, string, T> handle) => routes.Post(
+            Func<DeviceRegistry, DeviceKind, string, string> create) => routes.Post(
             Route(path, name, summary),
             (DeviceRequest device, HttpContext context) =>
-                handle(self().Registry, Note(device, context), device.Id));
+                self().Enroll(Note(device, context), device.Id, create));
+    }
+
+    private EnrolAnswer Enroll(
+        DeviceKind kind, string id, Func<DeviceRegistry, DeviceKind, string, string> create)
+    {
+        bool isReused = kind == DeviceKind.Car
+            && Registry.LoginOf(new DeviceAddress(Registry.Company, kind, id)) is null
+            && (devices.TripsOf(id).Count > 0 || emsp.SessionsOf(id, 1).Count > 0);
+        string? warning = isReused
+            ? $"car/{id} had no credential, but has earlier trips or receipts, which its driver "
+                + "will see. If this is another person, revoke it again and choose another name."
+            : null;
+        return new(DeviceAddress.KindName(kind), id, create(Registry, kind, id), warning);
     }
 
     private static ControlRoute Route(string path, string name, string summary) =>

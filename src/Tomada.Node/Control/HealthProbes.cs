@@ -1,33 +1,25 @@
-using Tomada.Node.Common;
-
 namespace Tomada.Node.Control;
 
 /// <summary>
-/// Serves <c>/livez</c> and <c>/readyz</c> on the control listener, where public traffic cannot
-/// crowd them out. They need no token, so they return only the codes of the checks.
+/// Serves <c>/livez</c>, <c>/readyz</c> and <c>/activez</c>. They need no token, so they return
+/// only codes.
 /// </summary>
-internal static class HealthProbes
+/// <param name="ListNotActive">Returns why this is not the node that serves the company.</param>
+/// <param name="ListNotReady">Returns why the node is not ready; null if the listener has its own
+/// route for that.</param>
+internal sealed record HealthProbes(Func<string[]> ListNotActive, Func<string[]>? ListNotReady)
 {
-    public static void UseHealthProbes(
-        this WebApplication app, NodePhase phase, HealthReport health) =>
-        app.Use(next => context => context.Request switch
-        {
-            { Path.Value: not "/livez" } when phase.IsHandingOver => RejectAsync(context),
-            { Method: not ("GET" or "HEAD") } => next(context),
-            { Path.Value: "/livez" } => WriteAsync(context.Response, []),
-            { Path.Value: "/readyz" } => WriteAsync(context.Response, health.ListNotReady()),
-            _ => next(context),
-        });
+    public const string Starting = "starting";
 
-    private static Task RejectAsync(HttpContext context)
+    public Task PassAsync(HttpContext context, RequestDelegate next) => context.Request switch
     {
-        context.Response.Headers.RetryAfter = "1";
-        return ControlProblem.NotReady(
-            "This node is handing over to its standby, and has not executed the request. Send it "
-            + "to the other node.",
-            "Este nó está passando a operação para o nó reserva e não executou a solicitação. "
-            + "Tente novamente em instantes.").WriteAsync(context);
-    }
+        { Method: not ("GET" or "HEAD") } => next(context),
+        { Path.Value: "/livez" } => WriteAsync(context.Response, []),
+        { Path.Value: "/activez" } => WriteAsync(context.Response, ListNotActive()),
+        { Path.Value: "/readyz" } when ListNotReady is { } list =>
+            WriteAsync(context.Response, list()),
+        _ => next(context),
+    };
 
     private static Task WriteAsync(HttpResponse response, string[] failed)
     {

@@ -18,6 +18,16 @@ internal sealed class HealthReport(
         HealthCodes.PeerMismatch, HealthCodes.NoPeers,
     ];
 
+    private static readonly string[] s_ofStandby =
+    [
+        HealthCodes.DiskHung, HealthCodes.DiskFull, HealthCodes.FollowerBehind,
+        HealthCodes.CheckFailed, HealthCodes.SourceUnusable, HealthCodes.DiskSlow,
+        HealthCodes.StandbyNotReady, HealthCodes.PostgresBehind, HealthCodes.PlannerLimit,
+        HealthCodes.TaskFailing,
+    ];
+
+    public HealthProbes Probes => new(ListNotActive, ListNotReady);
+
     private ImmutableArray<HealthProblem> Problems => monitor.Problems;
 
     public HealthProblemAnswer[] ListProblems() => [.. Problems.Select(Describe)];
@@ -27,28 +37,47 @@ internal sealed class HealthReport(
         [.. Problems.Where(each => s_troubles.Contains(each.Code)).Select(each => each.Message)];
 
     /// <summary>Returns why the node is not ready; empty if it is.</summary>
-    public string[] ListNotReady() => phase.HasStarted ? monitor.ListOutages() : ["starting"];
+    public string[] ListNotReady() =>
+        phase.HasStarted ? monitor.ListOutages() : [HealthProbes.Starting];
 
-    public HealthAnswer Describe()
+    public HealthAnswer Describe() => Describe(
+        config.Company, monitor, phase.HasStarted, ListNotReady() is [], IsOfMember, IsSetUp);
+
+    /// <summary>Describes a standby that has started.</summary>
+    public static HealthAnswer DescribeStandby(
+        CompanyId company, HealthMonitor monitor, bool isReady) => Describe(
+        company, monitor, hasStarted: true, isReady, check => s_ofStandby.Contains(check.Code),
+        _ => true);
+
+    private static HealthAnswer Describe(
+        CompanyId company, HealthMonitor monitor, bool hasStarted, bool isReady,
+        Func<HealthCheck, bool> runs, Func<string, bool> isSetUp)
     {
-        ImmutableArray<HealthProblem> problems = Problems;
+        ImmutableArray<HealthProblem> problems = monitor.Problems;
         return new HealthAnswer(
-            config.Company.Value,
-            Started: phase.HasStarted,
-            Ready: ListNotReady().Length == 0,
+            company.Value,
+            hasStarted,
+            isReady,
             [.. problems.Select(Describe)],
             [
-                .. HealthCodes.All.Where(IsOfMember).Select(check => new HealthCheckAnswer(
+                .. HealthCodes.All.Where(runs).Select(check => new HealthCheckAnswer(
                     check.Code,
                     NameOf(check.Severity),
                     problems.All(each => each.Code != check.Code),
-                    IsSetUp(check.Code))),
+                    isSetUp(check.Code))),
             ],
             [
                 .. monitor.Changes.Select(each => new HealthChangeAnswer(
                     Format(each.At), each.HasEnded, Describe(each.Problem))),
             ]);
     }
+
+    private string[] ListNotActive() => phase switch
+    {
+        { IsHandingOver: true } => ["handing-over"],
+        { HasStarted: false } => [HealthProbes.Starting],
+        _ => [],
+    };
 
     private static bool IsOfMember(HealthCheck check) =>
         check.Code is not (HealthCodes.FollowerBehind or HealthCodes.SourceUnusable);

@@ -11,7 +11,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes that sign reader tokens with the company's identity key.</summary>
-internal sealed class ReaderTokenEndpoints(LedgerClient ledger, NodeKeys keys)
+internal sealed class ReaderTokenEndpoints(LedgerClient ledger, NodeKeys keys, StaffServices staff)
 {
     public static void Map(ControlRoutes routes, Func<ReaderTokenEndpoints> self)
     {
@@ -20,13 +20,15 @@ internal sealed class ReaderTokenEndpoints(LedgerClient ledger, NodeKeys keys)
                 "Create a token that opens a restricted ledger."),
             (ReaderTokenRequest request, HttpContext _) => self().Create(request.ValidMs));
 
-        // The node keeps no copy to revoke, so a token must not outlast a staff account long.
+        // Other members' nodes do not learn of a revocation, so the token must expire soon.
         routes.Post(
             new("/reader-tokens/explorer", "createExplorerToken", StaffRole.Look,
                 "Create a token that opens a restricted ledger for one hour."),
-            (EmptyRequest _, HttpContext _) =>
-                self().Create((long)ReaderLimits.StaffValidity.TotalMilliseconds));
+            (EmptyRequest _, HttpContext context) => self().CreateForExplorer(context));
     }
+
+    private ReaderTokenAnswer CreateForExplorer(HttpContext context) =>
+        staff.ExplorerTokens.Issue(context, Create);
 
     private ReaderTokenAnswer Create(long validMs)
     {

@@ -86,7 +86,8 @@ internal static class ReconciliationEndpoint
         }
         catch (BadHttpRequestException unreadable)
         {
-            throw ControlProblem.BadRequest(
+            throw ControlProblem.BadBody(
+                unreadable,
                 $"Cannot read the file. Send at most {MebibytesMax} MiB. {unreadable.Message}",
                 $"Não foi possível ler o arquivo. Envie até {MebibytesMax} MiB.");
         }

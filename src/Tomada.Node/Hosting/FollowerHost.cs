@@ -5,6 +5,7 @@ using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Following;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Hosting.Follower;
@@ -98,6 +99,7 @@ public static class FollowerHost
         .AddSingleton<NodeMetrics>()
         .AddSingleton<HealthSources>()
         .AddSingleton<HealthMonitor>()
+        .AddSingleton<NodePhase>()
         .AddSingleton(_ => new DiskWatch(store.DataDirectory, store.Syncs, clock))
         .AddSingleton(all => new PostgresSource(
             all.GetRequiredService<FollowerOptions>().Postgres,
@@ -120,7 +122,7 @@ public static class FollowerHost
         try
         {
             await services.StartFeaturesAsync(stop);
-            isStarted = true;
+            isStarted = services.GetRequiredService<NodePhase>().HasStarted = true;
             started?.Invoke(services);
             await services.GetRequiredService<Supervisor>().RunAsync(CancellationToken.None);
         }

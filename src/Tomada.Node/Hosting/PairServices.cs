@@ -1,4 +1,6 @@
+using System.Diagnostics.Metrics;
 using System.Net;
+using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -6,12 +8,15 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
+using Tomada.Node.DriverApp;
 using Tomada.Node.Following;
 using Tomada.Node.Handlers;
 using Tomada.Node.Hosting.Features;
+using Tomada.Node.Hosting.Follower;
 using Tomada.Node.Keys;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
+using Tomada.Node.Telemetry;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting;
@@ -28,6 +33,8 @@ internal sealed class PairServices(
         new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
 
     private NodeSettings _next = settings with { TakesOver = false };
+    private Func<PairStatus> _status = null!;
+    private volatile Func<HealthAnswer>? _standbyHealth;
 
     public async Task RunAsync(StandbyConfig config, CancellationToken stop)
     {
@@ -36,9 +43,18 @@ internal sealed class PairServices(
             VoteAsync,
             FollowAsync,
             () => NodeStore.OpenFile(directory, NodeHost.Extensions),
-            record => LocalRestore.Finish(directory, record));
+            record => LocalRestore.Finish(directory, record))
+        {
+            DescribeHealth = () => _standbyHealth?.Invoke()
+                ?? new(settings.Config.Company.Value, Started: false, Ready: false, [], [], []),
+        };
         using PairNode node =
             new(directory, config, host, settings.Clock, logs.CreateLogger<PairNode>());
+        _status = node.Describe;
+        using Meter meter = new(NodeMetrics.MeterName);
+        NodeGauges.PublishSeconds(
+            meter, "tomada.standby.lag", () => settings.Clock.GetUtcNow() - _status().DataUntil,
+            "Age of the standby's copy of the local data.");
         await node.RunAsync(settings.TakesOver, stop);
     }
 
@@ -76,6 +92,7 @@ internal sealed class PairServices(
         PairClient active, Action<NodeStore> opened, CancellationToken stop)
     {
         NodeConfig config = settings.Config;
+        using DriverCheck drivers = new(active);
         FollowerOptions options = new(settings.DataDirectory, [active.Address])
         {
             Listen = config.Http.Listen,
@@ -84,15 +101,29 @@ internal sealed class PairServices(
             TrustedProxies = config.TrustedProxies ?? [],
             Postgres = config.Postgres,
             Connect = _ => active.CreateHandler(),
+            IsDriverAsync = drivers.AskAsync,
             IsCompanyDirectory = true,
         };
         _next = _next with
         {
-            Warm = await FollowerHost.RunAsync(
-                options, settings.Clock, logs, all => opened(all.GetRequiredService<NodeStore>()),
-                stop),
+            Warm = await FollowerHost.RunAsync(options, settings.Clock, logs, Started, stop),
         };
+        _standbyHealth = null;
+
+        void Started(IServiceProvider all)
+        {
+            opened(all.GetRequiredService<NodeStore>());
+            all.GetRequiredService<HealthSources>().Add(CheckStandby);
+            HealthMonitor monitor = all.GetRequiredService<HealthMonitor>();
+            FollowerTelemetryFeature follower = all.GetRequiredService<FollowerTelemetryFeature>();
+            _standbyHealth = () => HealthReport.DescribeStandby(
+                config.Company, monitor, follower.ListNotReady() is []);
+        }
     }
+
+    private IEnumerable<HealthFinding> CheckStandby() => _status().Problem is { } problem
+        ? [new(HealthCodes.StandbyNotReady, "", $"The standby is not ready. {problem}")]
+        : [];
 
     private Voter VoterOf(IServiceProvider all)
     {
@@ -100,13 +131,15 @@ internal sealed class PairServices(
         DeviceHandlers devices = all.GetRequiredService<DeviceHandlers>();
         NodePhase phase = all.GetRequiredService<NodePhase>();
         NodeKeys keys = all.GetRequiredService<NodeKeys>();
+        DriverAppService drivers = all.GetRequiredService<DriverAppService>();
         IPEndPoint http = HttpServer.LocalOf(
             IPEndPoint.Parse(all.GetRequiredService<DataDirectoryFeature>().Endpoints.Http!));
         return new Voter(
             all.GetRequiredService<NodeStore>(),
             all.GetRequiredService<HealthSources>(),
             stop => DrainAsync(phase, devices, ledger, stop),
-            (path, stop) => GetAsync(new Uri($"http://{http}{path}"), ledger, keys, stop),
+            async (path, stop) => DriverCheck.Respond(path, drivers.IsDriverOf)
+                ?? await GetAsync(new Uri($"http://{http}{path}"), ledger, keys, stop),
             all.GetRequiredService<Supervisor>().Stopping);
     }
 

@@ -15,4 +15,10 @@ public sealed record DriverSide(
 {
     /// <summary>Returns whether a credential is that of a leg's driver.</summary>
     public Func<string, LegId, bool>? IsDriverOf { get; init; }
+
+    /// <summary>
+    /// The same on a standby, whose own credentials may be old. It throws
+    /// <see cref="HttpRequestException"/> if the active node does not respond.
+    /// </summary>
+    public Func<string, LegId, CancellationToken, Task<bool>>? AskActiveAsync { get; init; }
 }

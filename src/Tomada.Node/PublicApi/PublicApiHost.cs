@@ -3,6 +3,7 @@ using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Log;
 using Tomada.Node.Common;
+using Tomada.Node.Control;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Pages;
 using Tomada.Node.Peers;
@@ -85,9 +86,10 @@ public sealed class PublicApiHost : IAsyncDisposable
         WebApplication application = Build(listen, proxies ?? TrustedProxies.None, metrics, logger);
         ApiGuard guard = new(metrics, rate ?? AddressRate.Default, wall);
         application.Use(next => context => guard.PassAsync(context, next));
+        application.Use(new HealthProbes((follow ??= new()).ListNotActive, null).PassAsync);
         application.Use(ReaderPlace.TakeForVisitorAsync);
         RevokedTokens revoked = new(store.DataDirectory, logger);
-        application.Use(new ReaderGuard(desk, metrics, revoked, drivers?.IsDriverOf).PassAsync);
+        application.Use(new ReaderGuard(desk, metrics, revoked, drivers).PassAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
         UsePagePolicy(application, desk, drivers?.Map?.TileOrigin());
@@ -110,13 +112,13 @@ public sealed class PublicApiHost : IAsyncDisposable
             new WitnessEndpoint(desk, log, metrics),
             new PlaceEndpoints(desk, drivers?.Roads),
             new ConsensusEndpoints(desk, log, heardOf),
-            new FollowEndpoints(desk, log, store, reads, follow ?? new(), wall, stopping),
+            new FollowEndpoints(desk, log, store, reads, follow, wall, stopping),
             new LocationEndpoints(desk, live)).Map(application);
         RequestDelegate map =
             new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application.MapGroup("").WithMetadata(Audience.Everyone));
-        await application.ListenAsync(follow?.ListenSetting ?? "http.listen", stop);
+        await application.ListenAsync(follow.ListenSetting ?? "http.listen", stop);
         return new(application, HttpServer.EndPointOf(application, listen)) { Map = map };
     }
 

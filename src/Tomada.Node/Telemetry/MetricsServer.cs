@@ -2,11 +2,12 @@ using System.Net;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
 using Tomada.Node.Common;
+using Tomada.Node.Control;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Telemetry;
 
-/// <summary>Serves <c>/metrics</c> for Prometheus on a listener of its own.</summary>
+/// <summary>Serves <c>/metrics</c> and the probes on a listener that every role has.</summary>
 internal sealed class MetricsServer : IAsyncDisposable
 {
     private const string Route = "/metrics";
@@ -16,7 +17,7 @@ internal sealed class MetricsServer : IAsyncDisposable
     private readonly IPEndPoint _listen;
 
     /// <summary>Starts to collect metrics. <see cref="StartAsync"/> opens the listener.</summary>
-    public MetricsServer(IPEndPoint listen, CompanyId company, ILogger logger)
+    public MetricsServer(IPEndPoint listen, CompanyId company, HealthProbes probes, ILogger logger)
     {
         _listen = listen;
         _provider = Sdk.CreateMeterProviderBuilder()
@@ -28,6 +29,7 @@ internal sealed class MetricsServer : IAsyncDisposable
         {
             ConnectionsMax = TelemetryLimits.MetricsConnectionsMax,
         });
+        _app.Use(probes.PassAsync);
         _app.UseOpenTelemetryPrometheusScrapingEndpoint(
             _provider,
             http => http.Request.Path == Route && HttpMethods.IsGet(http.Request.Method),
@@ -65,7 +67,8 @@ internal sealed class MetricsServer : IAsyncDisposable
         {
             http.Response.StatusCode = StatusCodes.Status404NotFound;
             await http.Response.WriteAsync(
-                $"This listener serves only GET {Route}, /alerts.yml and /dashboard.json.\n");
+                $"This listener serves only GET {Route}, /alerts.yml, /dashboard.json, /livez, "
+                + "/readyz and /activez.\n");
             return;
         }
 

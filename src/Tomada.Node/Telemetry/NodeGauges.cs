@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Tomada.Ledger;
+using Tomada.Node.Backup;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
@@ -21,10 +22,13 @@ internal sealed class NodeGauges(
     PeerNetwork peers,
     Started<ReplicationLoop> replication,
     Started<OcpiService> ocpi,
+    Started<LastBackup> backup,
     HealthMonitor health,
     DiskWatch disk,
     TimeProvider wall) : IDisposable
 {
+    private static readonly string[] s_roles = ["active", "standby", "follower"];
+
     private readonly Meter _meter = new(NodeMetrics.MeterName);
 
     /// <summary>The program's version, such as 1.1.0.</summary>
@@ -44,7 +48,9 @@ internal sealed class NodeGauges(
         _meter.CreateObservableGauge(
             "tomada.node.start_time", () => startedAt, "s",
             "When the node's services started, as Unix time.");
-        PublishHealth(_meter, health, disk);
+        PublishSeconds(
+            _meter, "tomada.backup.age", () => backup.Current?.Age, "Age of the newest backup.");
+        PublishHealth(_meter, "active", health, disk);
         PublishLedger();
         PublishMembers();
         PublishOcpi();
@@ -57,9 +63,24 @@ internal sealed class NodeGauges(
     private static IEnumerable<Measurement<long>> OneOrNone(long? value) =>
         value is { } known ? [new(known)] : [];
 
-    /// <summary>Creates the gauges that a follower has too.</summary>
-    public static void PublishHealth(Meter meter, HealthMonitor health, DiskWatch disk)
+    /// <summary>Creates a gauge that has no value while the duration is unknown.</summary>
+    public static void PublishSeconds(
+        Meter meter, string name, Func<TimeSpan?> read, string description) =>
+        meter.CreateObservableGauge(
+            name,
+            IEnumerable<Measurement<double>> () =>
+                read() is { } known ? [new(known.TotalSeconds)] : [],
+            "s", description);
+
+    /// <summary>Creates the gauges that every role has.</summary>
+    public static void PublishHealth(Meter meter, string role, HealthMonitor health, DiskWatch disk)
     {
+        // Every role has a series, so that none keeps its last value after a handover.
+        meter.CreateObservableGauge(
+            "tomada.node.role",
+            () => s_roles.Select(
+                each => new Measurement<long>(each == role ? 1 : 0, Tag("role", each))),
+            description: "1 for the role that this node has, and 0 for the others.");
         meter.CreateObservableGauge(
             "tomada.health.problems",
             () => HealthCodes.All.Select(check => new Measurement<long>(

@@ -37,7 +37,8 @@ internal static class PlugPage
             return;
         }
 
-        (byte[]? secret, bool isFromCode) = await ReadAsync(context.Request).ConfigureAwait(false);
+        (byte[]? secret, bool isFromCode, bool isTooLarge) =
+            await ReadAsync(context.Request).ConfigureAwait(false);
         PlugAnswer answer = secret is null
             ? new PlugAnswer(
                 PlugState.Refused,
@@ -48,6 +49,7 @@ internal static class PlugPage
             context,
             answer.State switch
             {
+                _ when isTooLarge => StatusCodes.Status413PayloadTooLarge,
                 PlugState.Started => StatusCodes.Status200OK,
                 PlugState.PlugIn or PlugState.Waits => StatusCodes.Status202Accepted,
                 PlugState.Unreachable => StatusCodes.Status503ServiceUnavailable,
@@ -63,18 +65,24 @@ internal static class PlugPage
         Primitives.Encoding.EnumNames.UpperSnake(state.ToString());
 
     /// <summary>The secret that is shown; null when there is none.</summary>
-    private static async Task<(byte[]? Secret, bool IsFromCode)> ReadAsync(HttpRequest request)
+    private static async Task<(byte[]? Secret, bool IsFromCode, bool IsTooLarge)> ReadAsync(
+        HttpRequest request)
     {
         try
         {
             PlugBody? body = await JsonSerializer.DeserializeAsync(
                 request.Body, PlugJson.Default.PlugBody, request.HttpContext.RequestAborted)
                 .ConfigureAwait(false);
+            byte[]? raw = Digest.TryParse(body?.Secret, out Digest given) ? given.ToArray() : null;
             return PlugCode.TryParse(body?.Code, out string? code)
-                ? (PlugCode.SecretOf(code), true)
-                : (Digest.TryParse(body?.Secret, out Digest raw) ? raw.ToArray() : null, false);
+                ? (PlugCode.SecretOf(code), true, false)
+                : (raw, false, false);
         }
-        catch (Exception unreadable) when (unreadable is JsonException or BadHttpRequestException)
+        catch (BadHttpRequestException unreadable)
+        {
+            return (null, false, unreadable.StatusCode == StatusCodes.Status413PayloadTooLarge);
+        }
+        catch (JsonException)
         {
             return default;
         }

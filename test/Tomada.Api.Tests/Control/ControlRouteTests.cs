@@ -119,7 +119,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
             ("POST /devices", """{"kind":"boat","id":"a"}""", 400, "'boat'. Use 'car' or"),
             ("POST /devices", """{"kind":"car"}""", 400, "The field 'id' is missing."),
             ("POST /devices", """{"kind":"car","id":1}""", 400, "wrong type at $.id."),
-            ("POST /devices", large, 400, "Send at most 131072 bytes"),
+            ("POST /devices", large, 413, "Send at most 131072 bytes"),
             ("POST /links", """{"roles":["admin",null]}""", 400, "Invalid roles 'admin, '."),
             ("POST /ocpp/removed", """{"charger":"a","all":1}""", 400, "Unknown field 'all'."),
             ("POST /ocpp/chargers", """{"charger":"a","evses":[null]}""", 400, "--evse: "),

@@ -41,6 +41,9 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
 
     public Action<OcpiContext> Prepare { get; init; } = _ => { };
 
+    /// <summary>The setting ocpi.listen of the next start.</summary>
+    public IPEndPoint? Configured { get; set; }
+
     public ErrorLog Log { get; } = new();
 
     public OcpiBridge Bridge { get; private set; } = null!;
@@ -61,7 +64,7 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
         Tasks = new Supervisor(clock ?? TimeProvider.System, Log, CancellationToken.None);
         OcpiContext context = new(OcpiDatabase.Open(_directory.FullName), null!, Tasks, Log, http);
         Prepare(context);
-        Bridge = new OcpiBridge(context, [], () => false);
+        Bridge = new OcpiBridge(context, [], () => false, Configured);
         _stop = new CancellationTokenSource();
         if (listens || Bridge.Listener.Listen is not null)
         {

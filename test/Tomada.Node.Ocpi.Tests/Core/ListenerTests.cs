@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Node.Ocpi.Connections;
@@ -190,6 +191,23 @@ public sealed class ListenerTests : IAsyncLifetime
         Assert.Contains("cannot listen", why, StringComparison.Ordinal);
         Assert.Null(_rig.Bridge.Listener.Failure);
         Assert.Equal(200, (await SendAsync("GET sender/tokens")).Http);
+    }
+
+    [Fact]
+    public async Task The_configured_address_replaces_the_stored_one_only_while_it_is_set()
+    {
+        IPEndPoint stored = _rig.Bridge.Listener.Listen!;
+        _rig.Configured = Ports.ReserveAddress();
+        await _rig.StartAsync();
+        Assert.Equal(_rig.Configured, _rig.Bridge.Listener.Listen);
+        Assert.Equal(200, (await SendAsync("GET sender/tokens")).Http);
+        Assert.Contains(
+            "tomada.json", await _rig.Bridge.Listener.StartAsync(stored, null, Stop),
+            StringComparison.Ordinal);
+
+        _rig.Configured = null;
+        await _rig.StartAsync();
+        Assert.Equal(stored, _rig.Bridge.Listener.Listen);
     }
 
     private static void MapRoutes(OcpiContext context)

@@ -1,6 +1,8 @@
 using System.Net;
+using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Tomada.Api;
+using Tomada.Api.Control;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Ledger;
@@ -65,8 +67,10 @@ public class RestrictedAuditTests
         await ReadAsDriversAsync(world, walk);
         await RejectTokensAsync(world);
         await RevokeTokenAsync(world);
+        await RevokeCreatorAsync(world);
         await WalkFollowerAsync(world, walk);
         await RemoveAuditorAsync(world);
+        await ReuseNameAsync(world);
     }
 
     [Fact]
@@ -266,6 +270,50 @@ public class RestrictedAuditTests
         await File.AppendAllTextAsync(file, new string(' ', ReaderLimits.RevokedBytesMax), Stop);
         await AssertDeniedAsync(world, other, "revoked-token");
         File.Delete(file);
+    }
+
+    /// <summary>An explorer token ends with the API token that created it.</summary>
+    private static async Task RevokeCreatorAsync(RestrictedWorld world)
+    {
+        WorldNode node = world.Network.B;
+        using HttpClient http = new() { BaseAddress = new($"http://{node.Endpoints.Control}") };
+        string own = ControlToken.LoadOrCreate(node.DataDirectory);
+        (string leaving, string staying) = (await CreateAsync("leo"), await CreateAsync("sara"));
+        Assert.Equal(HttpStatusCode.OK, (await world.SendAsync("/v1/trips", leaving)).Status);
+
+        await PostAsync("tokens/revoked", own, """{"name":"leo"}""");
+        await AssertDeniedAsync(world, leaving, "revoked-token");
+        Assert.Equal(HttpStatusCode.OK, (await world.SendAsync("/v1/trips", staying)).Status);
+
+        async Task<string> CreateAsync(string name)
+        {
+            JsonNode made =
+                await PostAsync("tokens", own, $$"""{"name":"{{name}}","roles":["look"]}""");
+            made = await PostAsync("reader-tokens/explorer", (string)made["secret"]!, "{}");
+            return (string)made["token"]!;
+        }
+
+        async Task<JsonNode> PostAsync(string path, string bearer, string json)
+        {
+            http.DefaultRequestHeaders.Authorization = new("Bearer", bearer);
+            using StringContent body = new(json);
+            using HttpResponseMessage response =
+                await http.PostAsync(new Uri($"/control/v1/{path}", UriKind.Relative), body, Stop);
+            response.EnsureSuccessStatusCode();
+            return (await response.Content.ReadFromJsonAsync<JsonNode>(Stop))!;
+        }
+    }
+
+    /// <summary>The next driver with a revoked name could read its trips.</summary>
+    private static async Task ReuseNameAsync(RestrictedWorld world)
+    {
+        Assert.Equal("", await LinkAsync("ana"));
+        await world.Network.B.Control.RevokeAsync("car", "ana", Stop);
+        Assert.Contains("earlier trips", await LinkAsync("ana"), StringComparison.Ordinal);
+        Assert.Equal("", await LinkAsync("caio"));
+
+        async Task<string> LinkAsync(string car) => (await InProcessCommand.RunAsync(
+            ["car", "link", $"car/{car}", "--data", world.Network.B.DataDirectory], Stop)).Errors;
     }
 
     /// <summary>A follower holds no key, so it checks tokens with the ledger alone.</summary>

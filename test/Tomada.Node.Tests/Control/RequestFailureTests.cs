@@ -22,8 +22,8 @@ public sealed class RequestFailureTests
     }
 
     [Theory]
-    [InlineData(StaffNode.Token, RequestBody.BytesMax, false, HttpStatusCode.BadRequest, true)]
-    [InlineData(StaffNode.Token, RequestBody.BytesMax, true, HttpStatusCode.BadRequest, true)]
+    [InlineData(StaffNode.Token, RequestBody.BytesMax, false, (HttpStatusCode)413, true)]
+    [InlineData(StaffNode.Token, RequestBody.BytesMax, true, (HttpStatusCode)413, true)]
     [InlineData("wrong", RequestBody.BytesMax, false, HttpStatusCode.Unauthorized, true)]
     [InlineData("wrong", RequestBody.BytesMax, true, HttpStatusCode.Unauthorized, true)]
     [InlineData("wrong", 1_000, false, HttpStatusCode.Unauthorized, false)]

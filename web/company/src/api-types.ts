@@ -4074,6 +4074,8 @@ export interface components {
             id: string;
             /** @description The MQTT password or enrollment token. It is returned only once. */
             secret: string;
+            /** @description Present if a car without a credential has earlier trips. */
+            warning?: string;
         };
         /** @description The cost of typical charging sessions under a tariff. */
         Estimate: {

@@ -9,29 +9,29 @@ internal static class BrokerMetrics
 
     private static readonly Meter s_meter = new(MeterName);
 
-    /// <summary>Messages taken in, by topic kind.</summary>
     private static readonly Counter<long> s_received = s_meter.CreateCounter<long>(
-        "tomada.mqtt.received");
+        "tomada.mqtt.received",
+        description: "Messages received from devices, by kind.");
 
-    /// <summary>What was refused, by reason.</summary>
     private static readonly Counter<long> s_refused = s_meter.CreateCounter<long>(
-        "tomada.mqtt.refused");
+        "tomada.mqtt.refused",
+        description: "Rejected logins, subscriptions and messages, by reason.");
 
-    /// <summary>Times that a device sent faster than it may, and was read more slowly.</summary>
     private static readonly Counter<long> s_held = s_meter.CreateCounter<long>(
-        "tomada.mqtt.held");
+        "tomada.mqtt.held",
+        description: "Pauses in reading from a device that sent too fast.");
 
-    /// <summary>Open connections, whether or not they have shown a credential.</summary>
-    private static readonly UpDownCounter<long> s_connections =
-        s_meter.CreateUpDownCounter<long>("tomada.mqtt.connections");
+    private static readonly UpDownCounter<long> s_connections = s_meter.CreateUpDownCounter<long>(
+        "tomada.mqtt.connections",
+        description: "Open device connections, with or without a login.");
 
-    /// <summary>Connections to a foreign broker that ended or did not come about.</summary>
     private static readonly Counter<long> s_lost = s_meter.CreateCounter<long>(
-        "tomada.mqtt.workers.lost");
+        "tomada.mqtt.workers.lost",
+        description: "Lost or failed connections to an external broker.");
 
-    /// <summary>Gaps in the numbers of a device's messages, by what came of them.</summary>
     private static readonly Counter<long> s_gaps = s_meter.CreateCounter<long>(
-        "tomada.mqtt.gaps");
+        "tomada.mqtt.gaps",
+        description: "Gaps in a device's sequence numbers, by how they ended.");
 
     public static void Lost() => s_lost.Add(1);
 

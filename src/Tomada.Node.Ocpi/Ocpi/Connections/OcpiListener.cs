@@ -9,8 +9,9 @@ using Tomada.Node.Sqlite;
 namespace Tomada.Node.Ocpi.Connections;
 
 /// <summary>
-/// The port on which backends reach the node. Its address is in <c>ocpi.db</c>, so that it can
-/// change while the node runs. A port that is in use does not stop the node. Thread-safe.
+/// The port on which backends reach the node. Unless <c>tomada.json</c> names its address, that is
+/// in <c>ocpi.db</c> and can change while the node runs. A port that is in use does not stop the
+/// node. Thread-safe.
 /// </summary>
 internal sealed class OcpiListener : IAsyncDisposable
 {
@@ -23,20 +24,26 @@ internal sealed class OcpiListener : IAsyncDisposable
     private readonly Database _database;
     private readonly OcpiPartners _partners;
     private readonly OcpiServer _requests;
+    private readonly bool _isConfigured;
+    private readonly string? _stored;
     private WebApplication? _server;
 
-    public OcpiListener(Database database, OcpiPartners partners, OcpiServer requests)
+    public OcpiListener(
+        Database database, OcpiPartners partners, OcpiServer requests, IPEndPoint? configured)
     {
         (_database, _partners, _requests) = (database, partners, requests);
-        foreach ((string listen, string? url) in database.Read(db => db.Select(
+        _isConfigured = configured is not null;
+        (_stored, string? url) = database.Read(db => db.Select(
             "SELECT listen, url FROM listener",
-            row => (row.GetString(0), row.IsDBNull(1) ? null : row.GetString(1)))))
+            row => (row.GetString(0), row.IsDBNull(1) ? null : row.GetString(1))))
+            .SingleOrDefault();
+        if ((configured ?? (_stored is null ? null : IPEndPoint.Parse(_stored))) is { } listen)
         {
-            Use(IPEndPoint.Parse(listen), url);
+            Use(listen, url);
         }
     }
 
-    /// <summary>The stored address; null before the first start.</summary>
+    /// <summary>The configured or stored address; null before the first start.</summary>
     public IPEndPoint? Listen { get; private set; }
 
     /// <summary>The URL that the operator set; null if it follows from the address.</summary>
@@ -56,6 +63,12 @@ internal sealed class OcpiListener : IAsyncDisposable
         try
         {
             IPEndPoint? wanted = listen ?? Listen;
+            if (_isConfigured && !wanted!.Equals(Listen))
+            {
+                return $"ocpi.listen in tomada.json sets the address to {Listen}. Change it there, "
+                    + "and restart the node.";
+            }
+
             if (_server is null || !wanted!.Equals(Listen))
             {
                 (IPEndPoint? bound, string? why) = await MoveAsync(wanted, ct);
@@ -69,9 +82,12 @@ internal sealed class OcpiListener : IAsyncDisposable
             }
 
             url = url is null ? ChosenUrl : url.Length == 0 ? null : url.TrimEnd('/');
+
+            // The other machine of a pair may still use the stored address.
             await _database.WriteAsync(db => db.Execute(
                 "INSERT OR REPLACE INTO listener VALUES (1, ?1, ?2)",
-                wanted.ToString(), (object?)url ?? DBNull.Value));
+                (_isConfigured ? _stored : null) ?? wanted.ToString(),
+                (object?)url ?? DBNull.Value));
             Use(wanted, url);
             return null;
         }
@@ -202,7 +218,7 @@ internal sealed class OcpiListener : IAsyncDisposable
             await server.DisposeAsync();
             return $"The node cannot listen for OCPI on {listen}: "
                 + $"{failure.GetBaseException().Message.TrimEnd('.')}. Free the port, or choose "
-                + "another with 'tomada ocpi listen'.";
+                + $"another with {(_isConfigured ? "ocpi.listen" : "'tomada ocpi listen'")}.";
         }
 
         await StopAsync(Interlocked.Exchange(ref _server, server));

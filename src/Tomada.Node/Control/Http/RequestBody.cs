@@ -74,7 +74,8 @@ internal static class RequestBody
         }
         catch (BadHttpRequestException unreadable)
         {
-            throw ControlProblem.BadRequest(
+            throw ControlProblem.BadBody(
+                unreadable,
                 $"Cannot read the request body. Send at most {BytesMax} bytes of JSON. "
                 + unreadable.Message);
         }

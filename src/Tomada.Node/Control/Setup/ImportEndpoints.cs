@@ -114,7 +114,8 @@ internal static class ImportEndpoints
         }
         catch (BadHttpRequestException unreadable)
         {
-            throw ControlProblem.BadRequest(
+            throw ControlProblem.BadBody(
+                unreadable,
                 $"Cannot read the files. Send at most {UploadLimits.ImportBytesMax >> 20} MiB, or "
                 + $"use 'tomada import'. {unreadable.Message}",
                 $"Não foi possível ler os arquivos. Envie até {UploadLimits.ImportBytesMax >> 20} "

@@ -163,7 +163,7 @@ internal static partial class SignInEndpoints
     private static async Task SignOutAsync(HttpContext context, StaffServices staff)
     {
         string cookie = staff.Site.CookieName(context);
-        if (context.Request.Cookies[cookie] is { } secret)
+        foreach (string secret in staff.Site.SignInSecrets(context))
         {
             await staff.SignIns.EndAsync(secret);
         }

@@ -70,6 +70,20 @@ internal sealed class SignIns(StaffDatabase database, AuditLog audit, TimeProvid
             row => new Caller(ActorOf(row), row.RolesAt(2), row.TimeOrNull(3), row.TextOrNull(1)),
             StaffSecret.Hash(secret), wall.NowMs()).SingleOrDefault());
 
+    /// <summary>Returns the owner of the first valid cookie, or null.</summary>
+    public async Task<Caller?> FindAsync(string[] secrets)
+    {
+        foreach (string secret in secrets)
+        {
+            if (await FindAsync(secret) is { } caller)
+            {
+                return caller;
+            }
+        }
+
+        return null;
+    }
+
     public Task<StaffSignInAnswer[]> ListAsync() => database.ReadAsync(
         connection => connection.Select(
             """

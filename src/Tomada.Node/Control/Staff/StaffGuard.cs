@@ -64,6 +64,12 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
         try
         {
             Caller? caller = await AuthenticateAsync(context, needed);
+            if (!StaffSite.IsRead(context.Request))
+            {
+                // Any change may have ended a sign-in or an API token.
+                context.Response.OnStarting(() => staff.ExplorerTokens.RevokeOrphansAsync(context));
+            }
+
             if (caller is null || needed is not { } roles || roles == StaffRole.None)
             {
                 await next(context);
@@ -127,9 +133,7 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
     }
 
     private async Task<Caller> SignedInAsync(HttpContext context) =>
-        (context.Request.Cookies[staff.Site.CookieName(context)] is { } secret
-            ? await staff.SignIns.FindAsync(secret)
-            : null)
+        await staff.SignIns.FindAsync(staff.Site.SignInSecrets(context))
         ?? throw ControlProblem.Unauthorized(
             "The request has no valid token or sign-in. Send 'Authorization: Bearer TOKEN' with "
             + $"an API token or the content of {ControlToken.FileName}, or sign in to the staff "

@@ -74,6 +74,15 @@ public static class StaffLimits
     /// <summary>How long a request runs before its entry is written to staff.db too.</summary>
     public static readonly TimeSpan AuditNoteAgeMax = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Sign-in cookies of one request that are checked. Others are ignored.</summary>
+    public const int CookiesTriedMax = 16;
+
+    /// <summary>Unexpired explorer tokens of one caller. A further one gets HTTP 429.</summary>
+    public const int ExplorerTokensPerCallerMax = 60;
+
+    /// <summary>Unexpired explorer tokens of all staff. A further one gets HTTP 429.</summary>
+    public const int ExplorerTokensMax = 600;
+
     /// <summary>Entries in one page of the audit log.</summary>
     public const int AuditPageMax = 200;
 

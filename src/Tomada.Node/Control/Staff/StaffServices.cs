@@ -18,6 +18,7 @@ internal sealed class StaffServices : IAsyncDisposable
         SignIns = new SignIns(Database, Audit, wall);
         Accounts = new StaffAccounts(Database, wall);
         Tokens = new ApiTokens(Database, wall);
+        ExplorerTokens = new ExplorerTokens(dataDirectory, this);
         Passkeys = new Passkeys(Database, Accounts, SignIns, wall);
         Oidc = config?.Oidc is { } oidc
             ? new OidcSignIn(
@@ -44,6 +45,8 @@ internal sealed class StaffServices : IAsyncDisposable
     public StaffAccounts Accounts { get; }
 
     public ApiTokens Tokens { get; }
+
+    public ExplorerTokens ExplorerTokens { get; }
 
     public Passkeys Passkeys { get; }
 

@@ -72,6 +72,24 @@ internal sealed class StaffSite(StaffConfig? config)
         return $"{(IsHttps(context.Request) ? "__Host-" : "")}tomada-{kind}-{port}";
     }
 
+    /// <summary>
+    /// Returns the secrets of the browser's sign-ins at this host, that of this port first. After a
+    /// handover, the valid one can have the other node's port.
+    /// </summary>
+    public string[] SignInSecrets(HttpContext context)
+    {
+        string own = CookieName(context);
+        string prefix = own[..(own.LastIndexOf('-') + 1)];
+        return
+        [
+            .. context.Request.Cookies
+                .Where(each => each.Key.StartsWith(prefix, StringComparison.Ordinal))
+                .OrderBy(each => each.Key != own)
+                .Select(each => each.Value)
+                .Take(StaffLimits.CookiesTriedMax),
+        ];
+    }
+
     /// <summary>Returns options that hide a cookie from scripts and from other sites.</summary>
     public CookieOptions Cookie(HttpContext context, DateTimeOffset? until = null) => new()
     {

@@ -75,7 +75,7 @@ internal sealed class OcpiFeature(
         HubModule hub = new(context, IsConnected);
         return new OcpiBridge(
             context, [feed, sites, charging, reservations, drivers, bookings, hub],
-            () => store.Holds.IsHeld(HoldKind.Cards));
+            () => store.Holds.IsHeld(HoldKind.Cards), settings.Config.Ocpi?.Listen);
     }
 
     private HistoryView ReadHistory() => history.Current;

@@ -27,6 +27,7 @@ internal sealed partial class PublicApiFeature(
     NodeStore store,
     NodeMetrics metrics,
     HealthSources health,
+    HealthReport report,
     PeerNetwork peers,
     ReplicationLoop loop,
     DeviceHandlers devices,
@@ -67,6 +68,7 @@ internal sealed partial class PublicApiFeature(
                 Forecasts = loop.Outlooks.Recent,
                 NetworkHeight = () => loop.NetworkHeight,
                 Plan = planner.Plan,
+                ListNotActive = report.Probes.ListNotActive,
             },
             stop: cancellationToken);
         tasks.Add(new PagePublisher(

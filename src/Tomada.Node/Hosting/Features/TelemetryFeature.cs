@@ -1,5 +1,6 @@
 using System.Net;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control;
 using Tomada.Node.Telemetry;
 
 namespace Tomada.Node.Hosting.Features;
@@ -8,6 +9,7 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed partial class TelemetryFeature(
     NodeConfig config,
     NodeGauges gauges,
+    HealthReport health,
     DataDirectoryFeature directory,
     ILoggerFactory logs) : NodeFeature
 {
@@ -32,7 +34,7 @@ internal sealed partial class TelemetryFeature(
             return;
         }
 
-        exporters.Server = new MetricsServer(listen, config.Company, logger);
+        exporters.Server = new MetricsServer(listen, config.Company, health.Probes, logger);
         IPEndPoint bound = await exporters.Server.StartAsync(null, cancellationToken);
         directory.Publish(directory.Endpoints with { Metrics = bound.ToString() });
         LogServing(logger, bound);

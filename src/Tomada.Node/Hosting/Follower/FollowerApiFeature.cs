@@ -46,12 +46,13 @@ internal sealed partial class FollowerApiFeature(
                     _ => Task.FromResult<IReadOnlyList<StationShown>>([]),
                     () => outlooks.View,
                     clock),
-                drivers: new DriverSide(roads, _ => { }),
+                drivers: new DriverSide(roads, _ => { }) { AskActiveAsync = options.IsDriverAsync },
                 proxies: new TrustedProxies(options.TrustedProxies),
                 follow: new FollowSide
                 {
                     Forecasts = outlooks.Recent,
                     Plan = planner.Plan,
+                    ListNotActive = telemetry.Probes.ListNotActive,
                     Follower = follow.Loop.Describe,
                     ListenSetting = options.IsCompanyDirectory ? null : "--listen",
                 },

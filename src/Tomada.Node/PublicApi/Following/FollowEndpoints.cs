@@ -30,6 +30,9 @@ public sealed record FollowSide
     /// <summary>The option that names the address, for errors; null for tomada.json.</summary>
     internal string? ListenSetting { get; init; }
 
+    /// <summary>Returns why this is not the node that serves the company.</summary>
+    internal Func<string[]> ListNotActive { get; init; } = () => [];
+
     /// <summary>Describes this node if it is a follower; null on a member.</summary>
     internal Func<FollowerAnswer>? Follower { get; init; }
 }

@@ -14,10 +14,9 @@ namespace Tomada.Node.PublicApi.Http;
 /// <param name="ledger">Has the rule, the members and the auditors.</param>
 /// <param name="metrics">Counts rejections.</param>
 /// <param name="revoked">The tokens that this node rejects.</param>
-/// <param name="isDriverOf">Returns whether a driver's credential belongs to a leg.</param>
+/// <param name="drivers">Checks drivers' credentials; null if none is accepted.</param>
 internal sealed class ReaderGuard(
-    LedgerClient ledger, NodeMetrics metrics, RevokedTokens revoked,
-    Func<string, LegId, bool>? isDriverOf)
+    LedgerClient ledger, NodeMetrics metrics, RevokedTokens revoked, DriverSide? drivers)
 {
     /// <summary>Browsers cannot add a header to an event stream or a download.</summary>
     private const string Cookie = "tomada-reader";
@@ -57,7 +56,34 @@ internal sealed class ReaderGuard(
     {
         context.Features.Set(revoked);
         context.Features.Set(this);
-        return Admit(context) is { } problem ? problem.WriteAsync(context, metrics) : next(context);
+        return drivers?.AskActiveAsync is { } ask && ledger.IsRestricted
+            && ClaimOf(context) is { } claim
+                ? AskThenPassAsync(
+                    ask(claim.Credential, claim.Leg, context.RequestAborted), claim, context, next)
+                : AdmitThenPassAsync(context, next);
+    }
+
+    private Task AdmitThenPassAsync(HttpContext context, RequestDelegate next) =>
+        Admit(context) is { } problem ? problem.WriteAsync(context, metrics) : next(context);
+
+    private async Task AskThenPassAsync(
+        Task<bool> isDriver, DriverClaim claim, HttpContext context, RequestDelegate next)
+    {
+        try
+        {
+            context.Features.Set(await isDriver ? claim : null);
+        }
+        catch (HttpRequestException)
+        {
+            // Status 401 would mean that the credential is wrong.
+            await new ApiProblem(
+                StatusCodes.Status503ServiceUnavailable, "active-unreachable",
+                "This standby cannot reach the active node, which checks drivers' credentials. "
+                    + "Try again later.").WriteAsync(context, metrics);
+            return;
+        }
+
+        await AdmitThenPassAsync(context, next);
     }
 
     private ApiProblem? Admit(HttpContext context)
@@ -74,7 +100,7 @@ internal sealed class ReaderGuard(
             return null;
         }
 
-        if (Check(context, ledger, out _) is { } problem && !IsDriver(context, audience))
+        if (Check(context, ledger, out _) is { } problem && !IsDriver(context))
         {
             context.Response.Headers.WWWAuthenticate = Scheme.Trim();
             return ledger.IsLockedOut
@@ -167,22 +193,32 @@ internal sealed class ReaderGuard(
             ? header[Scheme.Length..]
             : null;
 
-    private bool IsDriver(HttpContext context, Audience? audience)
+    /// <summary>Returns null unless a request has a driver's credential and names a leg.</summary>
+    private static DriverClaim? ClaimOf(HttpContext context)
     {
-        if (audience?.LegOf is not { } legOf || isDriverOf is null
+        if (context.GetEndpoint()?.Metadata.GetMetadata<Audience>()?.LegOf is not { } legOf
             || BearerOf(context) is not { } credential
+            || !credential.Contains(':', StringComparison.Ordinal)
             || context.GetRouteValue("id") is not string id)
         {
-            return false;
+            return null;
         }
 
         try
         {
-            return isDriverOf(credential, legOf(id));
+            return new DriverClaim(credential, legOf(id));
         }
         catch (FormatException)
         {
-            return false;
+            return null;
         }
     }
+
+    private bool IsDriver(HttpContext context) =>
+        context.Features.Get<DriverClaim>() is not null
+        || (ClaimOf(context) is { } claim
+            && drivers?.IsDriverOf?.Invoke(claim.Credential, claim.Leg) == true);
+
+    /// <summary>A request has this feature once the active node has confirmed it.</summary>
+    private sealed record DriverClaim(string Credential, LegId Leg);
 }

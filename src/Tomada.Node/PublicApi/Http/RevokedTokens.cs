@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Node.Common;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
 
 namespace Tomada.Node.PublicApi.Http;
@@ -12,9 +13,7 @@ namespace Tomada.Node.PublicApi.Http;
 /// </summary>
 internal sealed partial class RevokedTokens(string dataDirectory, ILogger logger)
 {
-    private const string FileName = "revoked-tokens";
-
-    private readonly string _path = Path.Combine(dataDirectory, FileName);
+    private readonly string _path = Path.Combine(dataDirectory, ExplorerTokens.RevokedFile);
     private readonly Lock _gate = new();
     private (DateTime WrittenAt, long Length)? _version;
     private FrozenSet<ReaderToken> _tokens = [];
