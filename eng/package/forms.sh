@@ -103,10 +103,14 @@ build_deb() ( # arch, Debian's name for it, folder, file
   mkdir -p "$3"/{DEBIAN,usr/bin,usr/lib/systemd/system,usr/share/doc/tomada}
   cp -r "$work/program-$1" "$3/usr/lib/tomada"
   ln -s ../lib/tomada/tomada "$3/usr/bin/tomada"
-  cp "$source/tomada.service" "$3/usr/lib/systemd/system/"
+  cp "$source"/tomada{.service,-backup.service,-backup.timer} "$3/usr/lib/systemd/system/"
   cp "$root/LICENSE" "$3/usr/share/doc/tomada/copyright"
   cp "$root/src/Tomada.Settlement/Invoices/Fonts/OFL.txt" "$3/usr/share/doc/tomada/"
   cp -r "$root/deploy" "$3/usr/share/tomada"
+  # The manual keeps its place in the checkout, so that its links work.
+  cp -r "$root"/{docs,*.md} "$3/usr/share/doc/tomada/"
+  install -D -m 644 -t "$3/usr/share/doc/tomada/spec" "$root"/spec/*.md
+  ln -s ../../tomada "$3/usr/share/doc/tomada/deploy"
   install -D -m 644 "$source/completion.bash" "$3/usr/share/bash-completion/completions/tomada"
   cp "$source"/{postinst,prerm,postrm} "$3/DEBIAN/"
   chmod -R u=rwX,go=rX "$3"

@@ -57,6 +57,37 @@ public sealed partial class PackageTests(OutsideNetwork network)
     }
 
     [Fact(Timeout = TestMs)]
+    public async Task A_debian_package_has_the_manual_and_a_timer_whose_command_makes_a_backup()
+    {
+        CheckLevel.RequireLong();
+        CheckLevel.RequireTool("dpkg", File.Exists("/usr/bin/dpkg-deb"));
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        (string folder, string root) = (network.NewFolder(), network.NewFolder());
+
+        // Any executable will do here, and compiling the native one takes minutes.
+        await Packages.PassAsync(
+            stop, Path.Combine(Packages.Checkout, "package"), "--out", folder, "--arch", "x64",
+            "--program", "/bin/true", "deb");
+        await Packages.PassAsync(stop, "dpkg-deb", "-x", Directory.GetFiles(folder)[0], root);
+        Assert.True(File.Exists($"{root}/usr/share/doc/tomada/docs/how-to/runbook.md"));
+        Assert.True(File.Exists($"{root}/usr/share/doc/tomada/deploy/helm/tomada/Chart.yaml"));
+        Assert.True(File.Exists($"{root}/usr/lib/systemd/system/tomada-backup.timer"));
+
+        string unit = await File.ReadAllTextAsync(
+            $"{root}/usr/lib/systemd/system/tomada-backup.service", stop);
+        string[] arguments = [.. BackupArguments().Match(unit).Groups[1].Value
+            .Split([' ', '\\', '\n'], StringSplitOptions.RemoveEmptyEntries)
+            .Select(each => each.StartsWith('/') ? root + each : each)];
+        Directory.CreateDirectory($"{root}/var/backups/tomada");
+        Directory.CreateDirectory($"{root}/etc");
+        await File.WriteAllTextAsync($"{root}/etc/tomada-passphrase", "correct horse", stop);
+        await Packages.PassAsync(stop, [.. TestedProgram.Command, "init", "--data", root + Data,
+            "--company", "br-aaa", "--name", "A", "--network", "n"]);
+        await Packages.PassAsync(stop, [.. TestedProgram.Command, .. arguments]);
+        Assert.Single(Directory.GetFiles($"{root}/var/backups/tomada"));
+    }
+
+    [Fact(Timeout = TestMs)]
     public async Task A_debian_package_plays_the_demo_and_leaves_a_companys_keys()
     {
         Packages.OnlyWithNative("mmdebstrap", "bwrap");
@@ -71,7 +102,8 @@ public sealed partial class PackageTests(OutsideNetwork network)
         Assert.True(File.Exists($"{root}/usr/share/tomada/monitoring/alerts.yml"));
         string[] machine = Machine("--bind", root, []);
         await Packages.PassAsync(
-            stop, [.. machine, "systemd-analyze", "verify", "tomada.service"]);
+            stop,
+            [.. machine, "systemd-analyze", "verify", "tomada.service", "tomada-backup.timer"]);
 
         string[] asNode = [.. Machine("--bind", root, ["--ro-bind", $"{root}/usr", "/usr"]),
             "runuser", "-u", "tomada", "--", "tomada"];
@@ -150,6 +182,9 @@ public sealed partial class PackageTests(OutsideNetwork network)
             .Select(each => $"{each.FullName} {each.LastWriteTimeUtc:O}")
             .Order(StringComparer.Ordinal),
     ];
+
+    [GeneratedRegex(@"ExecStart=/usr/bin/tomada ((?:.*\\\n)*.*)")]
+    private static partial Regex BackupArguments();
 
     // As the first release wrote it, and the edition below.
     [GeneratedRegex(@"^\d+\.\d+\.\d+(\+[0-9a-f]{40})?\nedition \d+$")]
