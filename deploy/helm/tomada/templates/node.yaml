@@ -1,0 +1,61 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ include "tomada.name" . }}
+  labels: {{- include "tomada.labels" (list . "node") | nindent 4 }}
+spec:
+  # A company has one voting key, so there is never a second replica.
+  replicas: {{ ternary 0 1 .Values.maintenance.stopped }}
+  serviceName: {{ include "tomada.name" . }}-pods
+  # With the default policy, a pod that is not ready blocks the update that would repair it.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {{- include "tomada.selector" (list . "node") | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "tomada.labels" (list . "node") | nindent 8 }}
+      annotations: {{ toJson .Values.podAnnotations }}
+    spec:
+      {{- include "tomada.pod" . | nindent 6 }}
+      affinity: {{ toJson .Values.affinity }}
+      terminationGracePeriodSeconds: 120
+      initContainers:
+        - name: init
+          {{- include "tomada.container" . | nindent 10 }}
+          args:
+            - init
+            - --if-missing
+            - --data=/data/node
+            - --company={{ .Values.company.id }}
+            - {{ printf "--name=%s" .Values.company.name | quote }}
+            - {{ printf "--network=%s" .Values.network.name | quote }}
+            - --founders={{ .Values.network.founders }}
+            - --code=$(INVITATION_CODE)
+            - --interface=none
+            - --peer=0.0.0.0:7400
+            - --http=0.0.0.0:8080
+          env:
+            - name: INVITATION_CODE
+              valueFrom: { secretKeyRef: {{ toJson .Values.network.codeSecret }} }
+          resources: {{ toJson .Values.resources }}
+          volumeMounts: {{- include "tomada.mounts" . | nindent 12 }}
+      containers:
+        - name: node
+          {{- include "tomada.container" . | nindent 10 }}
+          args: [node, --data=/data/node]
+          env: {{- include "tomada.env" . | trim | nindent 12 }}
+          ports:
+            - { name: peer, containerPort: 7400 }
+            - { name: http, containerPort: 8080 }
+            - { name: metrics, containerPort: 9464 }
+          # /readyz would take the node out of its Services whenever other members fail.
+          {{- include "tomada.probes" "/activez" | nindent 10 }}
+          resources: {{ toJson .Values.resources }}
+          volumeMounts: {{- include "tomada.mounts" . | nindent 12 }}
+      {{- $files := dict "broker-password" .Values.externalBroker.passwordSecret }}
+      {{- $_ := set $files "broker-ca.pem" .Values.externalBroker.authoritySecret }}
+      {{- $_ := set $files "postgres-password" .Values.postgres.passwordSecret }}
+      {{- $_ := set $files "postgres-ca.pem" .Values.postgres.authoritySecret }}
+      {{- $_ := set $files "backup-passphrase" .Values.backup.passphraseSecret }}
+      volumes: {{- include "tomada.volumes" $files | nindent 8 }}
+  volumeClaimTemplates: {{- include "tomada.claim" (list . .Values.persistence.size) | nindent 4 }}
