@@ -18,7 +18,7 @@ public static class ChargerStatus
 
     public static int ToExitCode(HttpStatusCode status) => status switch
     {
-        HttpStatusCode.BadRequest => ExitCodes.Usage,
+        HttpStatusCode.BadRequest or HttpStatusCode.RequestEntityTooLarge => ExitCodes.Usage,
         HttpStatusCode.ServiceUnavailable => ExitCodes.Unreachable,
         HttpStatusCode.InternalServerError => ExitCodes.Configuration,
         _ => ExitCodes.Failed,

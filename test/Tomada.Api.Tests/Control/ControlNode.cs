@@ -61,7 +61,8 @@ internal sealed class ControlNode : IAsyncDisposable
 
         JsonElement operation = OperationOf(words[0], target.Split('?')[0]);
         _called.Add(operation.GetProperty("operationId").GetString()!);
-        if (body is not null && status != (int)HttpStatusCode.BadRequest)
+        if (body is not null && response.StatusCode
+            is not (HttpStatusCode.BadRequest or HttpStatusCode.RequestEntityTooLarge))
         {
             JsonElement accepted = operation.GetProperty("requestBody");
             string type = accepted.GetProperty("content").EnumerateObject().Single().Name;
