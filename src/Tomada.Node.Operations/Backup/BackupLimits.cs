@@ -3,6 +3,9 @@ namespace Tomada.Node.Backup;
 /// <summary>Limits of <c>tomada backup</c> and <c>tomada restore</c>.</summary>
 public static class BackupLimits
 {
+    /// <summary>The most backups that --keep retains. A larger number is rejected.</summary>
+    public const int KeepMax = 1_000;
+
     /// <summary>
     /// Starts of the node that the history of its local data remembers. A standby or backup from
     /// before them counts as having changes that the node lacks.
