@@ -77,6 +77,15 @@ internal static class LostFiles
            select spec.FileName,
     ];
 
+    /// <summary>
+    /// Returns why the local data must not be copied, or null. The changes in the other databases
+    /// would soon hide the loss, and the copy would replace a complete one.
+    /// </summary>
+    public static string? WhyNotCopy(string dataDirectory) =>
+        ListUnusable(dataDirectory) is [var name, ..]
+            ? $"{name} of the active node is damaged, deleted or replaced, so nothing is copied."
+            : null;
+
     private static string? WhyLost(string dataDirectory, DatabaseSpec spec, bool setsAside)
     {
         string path = Path.Combine(dataDirectory, spec.FileName);

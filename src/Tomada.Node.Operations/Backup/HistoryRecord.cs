@@ -56,6 +56,14 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
         });
     }
 
+    /// <summary>Begins a history that contains no other copy, because data was lost.</summary>
+    /// <inheritdoc cref="Begin"/>
+    public static void Restart(NodeStore store, bool isCopied)
+    {
+        store.Write(new HistoryRecord(DataHistory.Empty).Write);
+        Begin(store, isCopied);
+    }
+
     public static HistoryRecord Read(SqliteConnection db, bool isBackup = false)
     {
         try

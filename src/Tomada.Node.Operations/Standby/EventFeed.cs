@@ -3,6 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Node.Backup;
 using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Configuration;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 
 namespace Tomada.Node.Standby;
@@ -56,6 +57,11 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
             try
             {
                 stop.ThrowIfCancellationRequested();
+                if (LostFiles.WhyNotCopy(dataDirectory) is { } why)
+                {
+                    throw new PairRejectedException($"{why} {DatabaseSpec.Advice}");
+                }
+
                 Acknowledge(request.Cursor);
                 DateTimeOffset at = wall.GetUtcNow();
                 Segment segment = (CanContinue(request) ? TryWriteChanges(request, at, stop) : null)

@@ -104,6 +104,12 @@ internal static partial class Takeover
 
     private static void Activate(PairNode node, string? ticket)
     {
+        // The records describe the databases that this node had before it copied the other's.
+        foreach (DatabaseSpec spec in Databases.All)
+        {
+            Revision.Forget(Path.Combine(node.DataDirectory, spec.FileName));
+        }
+
         InstanceFile.MarkStale(node.DataDirectory, node.Role.Generation);
         InstanceFile begun = InstanceFile.Open(node.DataDirectory, takesOver: true, node.Wall);
         if (begun.Own.Generation <= node.Role.Generation || !begun.TrySave(node.DataDirectory))

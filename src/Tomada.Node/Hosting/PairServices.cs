@@ -14,6 +14,7 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Hosting.Follower;
 using Tomada.Node.Keys;
+using Tomada.Node.Peers.Fencing;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
@@ -32,7 +33,13 @@ internal sealed class PairServices(
     private readonly HttpClient _public =
         new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
 
-    private NodeSettings _next = settings with { TakesOver = false };
+    private NodeSettings _next = settings with
+    {
+        TakesOver = false,
+        IsFirstOfPair = !File.Exists(Path.Combine(settings.DataDirectory, RoleFile.FileName))
+            && !File.Exists(Path.Combine(settings.DataDirectory, InstanceFile.FileName)),
+    };
+
     private Func<PairStatus> _status = null!;
     private volatile Func<HealthAnswer>? _standbyHealth;
 
@@ -76,7 +83,7 @@ internal sealed class PairServices(
     private Task VoteAsync(Action<Voter> serves, CancellationToken stop)
     {
         NodeSettings own = _next;
-        _next = _next with { Warm = null };
+        _next = _next with { Warm = null, IsFirstOfPair = false };
         return NodeHost.RunVoterAsync(
             own,
             logs,

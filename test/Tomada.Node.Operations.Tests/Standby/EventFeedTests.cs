@@ -87,6 +87,20 @@ public sealed class EventFeedTests : IAsyncDisposable
     }
 
     [Fact]
+    public void A_database_that_is_damaged_while_the_node_runs_stops_the_copy_and_the_shipping()
+    {
+        Copy();
+        Directory.CreateDirectory(Path.Combine(_active.Data, Revision.FolderName));
+
+        Revision.NoteDamage(Path.Combine(_active.Data, Databases.Bank.FileName));
+        Enroll("ana");
+
+        Assert.Throws<PairRejectedException>(() => Download());
+        using Shipment shipment = _active.Open(_active.Data);
+        Assert.Contains("bank.db", Assert.Throws<IOException>(() => shipment.Run()).Message);
+    }
+
+    [Fact]
     public void A_delayed_request_cannot_acknowledge_changes_that_the_standby_lacks()
     {
         Copy();

@@ -96,6 +96,25 @@ public sealed class RecoveryTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_report_of_its_station_replaces_a_session_that_a_restore_lost()
+    {
+        ReportRequest early = _world.Charge(await _world.BeginAsync(), 10, 5_500);
+        await _world.SendAsync(early);
+        await Eventually.UntilAsync(() => Emsp.Progress.Any(each => each.EnergyWh == 5_500));
+        _world.RestoredAt = _world.Cpo.Wall.GetUtcNow();
+        await _world.RestoreAsync();
+        await _world.SettleAsync();
+
+        await _world.SendAsync(CpoWorld.Ended(_world.Charge(early, 20, 9_000)));
+        await _world.SettleAsync();
+
+        Assert.Equal(
+            [(5_500, CpoState.WrittenOff), (9_000, CpoState.Held)],
+            _world.Cpo.Store.List(new(), long.MaxValue, 9)
+                .Select(each => (each.Session.Last.EnergyWh, each.Session.State)).Order());
+    }
+
+    [Fact]
     public async Task A_session_that_is_authorized_again_after_a_restore_is_billed_once()
     {
         // The station's restored journal has the card, but not the authorization.

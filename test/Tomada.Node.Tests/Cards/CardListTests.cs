@@ -208,6 +208,25 @@ public sealed class CardListTests : IAsyncDisposable
         Assert.Equal(2, _world.Log.All.Count(x => x.Contains("is blocked again")));
     }
 
+    [Theory]
+    [InlineData(CardLimits.LostBlocksMax, CardLimits.LostBlocksMax)]
+    [InlineData(CardLimits.LostBlocksMax + 1, 0)]
+    public async Task One_CPO_can_block_only_a_few_cards_after_a_restore(int claimed, int blocked)
+    {
+        string[] ids = [.. Enumerable.Range(0, claimed).Select(each => $"04F0{each:X4}")];
+        ImportCsv(A, string.Join('\n', ids));
+        await _world.BackUpAsync(A);
+        Array.ForEach(ids, each => A.Own.Block(CardFilter.OfId(each)));
+        await SendAsync(A, B);
+
+        await _world.RestoreAsync(A);
+        _world.RestoredAt = Now;
+        await SendAsync(A, B);
+
+        Assert.Equal(blocked, ids.Count(each => !A.Cards.Find(each)!.IsValid));
+        Assert.Equal(blocked == 0, _world.Log.All.Any(each => each.Contains("was ignored")));
+    }
+
     [Fact]
     public async Task A_CPO_that_cannot_return_its_copy_still_gets_the_list_after_a_restore()
     {

@@ -29,9 +29,11 @@ public sealed class DataCheckTests : IAsyncDisposable
         Assert.Null((await ReadAsync(node)).RestoredAt);
 
         await node.StopAsync();
+        DataHistory whole = HistoryRecord.Inspect(node.Data);
         File.Copy(Path.Combine(backup, "staff.db"), Path.Combine(node.Data, "staff.db"), true);
         await node.StartAsync(Stop);
 
+        Assert.False(HistoryRecord.Inspect(node.Data).Contains(whole));
         RestoreAnswer held = await ReadAsync(node);
         Assert.Equal(
             ["staff.db", "car/ana", "token:billing"],

@@ -103,10 +103,18 @@ internal sealed class Fence
     {
         using PeriodicTimer timer = new(PeerLimits.AlivePeriod, _wall);
         long? raisedAt = null;
+        long startedAt = _wall.GetTimestamp();
         try
         {
             while (await _wait.For(timer.WaitForNextTickAsync(stop).AsTask()).ConfigureAwait(false))
             {
+                // A sole member has nobody to ask about its original.
+                if (_original is not null && _links.Others?.Any() == false
+                    && _wall.GetElapsedTime(startedAt) >= PeerLimits.RestoredWaitMax)
+                {
+                    ReplaceOriginal();
+                }
+
                 bool isDue = raisedAt is not { } at
                     || _wall.GetElapsedTime(at) >= PeerLimits.InstancePeriod;
                 if (isDue && !_links.Reachable.IsEmpty)
@@ -172,10 +180,9 @@ internal sealed class Fence
             {
                 Refuse(shown!, peer.Value);
             }
-            else if (found == Original.Gone && !_isStale)
+            else if (found == Original.Gone)
             {
-                new InstanceFile(_own.Mark, PeerClaims()).TrySave(_directory);
-                _original = null;
+                ReplaceOriginal();
             }
         }
     }
@@ -282,6 +289,18 @@ internal sealed class Fence
 
         _stale.SetException(InstanceFile.Stale(_directory, source));
         return false;
+    }
+
+    private void ReplaceOriginal()
+    {
+        lock (_saving)
+        {
+            if (!_isStale)
+            {
+                new InstanceFile(_own.Mark, PeerClaims()).TrySave(_directory);
+                _original = null;
+            }
+        }
     }
 
     /// <summary>Stops a restored copy for good, so that it cannot start during a later outage.

@@ -48,6 +48,11 @@ internal sealed class Shipment(
     public DateTimeOffset Run()
     {
         RequireOutside();
+        if (LostFiles.WhyNotCopy(dataDirectory) is { } why)
+        {
+            throw new IOException(why);
+        }
+
         if (!Key.IsCurrent)
         {
             _key = null;

@@ -56,6 +56,13 @@ public static class CardLimits
     /// </summary>
     public const int ComparisonAttemptsMax = 3;
 
+    /// <summary>Cards that one CPO's copy of a small list may block after a restore. A copy that
+    /// would block more is ignored, with a warning.</summary>
+    public const int LostBlocksMax = 20;
+
+    /// <summary>The same for a large list, as a share of its cards.</summary>
+    public const int LostBlocksPercentMax = 1;
+
     /// <summary>
     /// How long after a restore a node takes card blocks from the CPOs' copies of its list. It does
     /// so for longer while its cards are suspended.

@@ -20,6 +20,10 @@ internal sealed partial class LostBlocks(
     /// <summary>Whether the CPO's copy has yet to be read.</summary>
     public bool IsDue { get; set; }
 
+    // The copy is not signed, so a competitor could use it to block every card.
+    private long LostMax => Math.Max(
+        CardLimits.LostBlocksMax, own.Count * CardLimits.LostBlocksPercentMax / 100);
+
     /// <summary>Call it when the CPO responds. Returns whether its copy may be replaced.</summary>
     public async Task<bool> MayReplaceAsync(CancellationToken stop)
     {
@@ -36,6 +40,7 @@ internal sealed partial class LostBlocks(
     public async Task<bool> TryRecoverAsync(CancellationToken stop)
     {
         string? after = null;
+        List<long> lost = [];
         for (int pages = 0; IsDue && pages < PagesMax; pages++)
         {
             if (await calls.CallAsync(
@@ -46,11 +51,18 @@ internal sealed partial class LostBlocks(
 
             (SentList sent, string from) = (lists.Open(cpo), after ?? "");
             after = page.Cards.Length == CardLimits.PageCardsMax ? page.Cards[^1].Id : null;
-            Block(await Database.RunLongAsync(
+            lost.AddRange(await Database.RunLongAsync(
                 () => database.Read(db => FindLost(db, sent, page, from, after))));
             IsDue = after is not null;
+            if (lost.Count > LostMax)
+            {
+                LogTooMany(log, cpo, LostMax);
+                IsDue = false;
+                return true;
+            }
         }
 
+        Block(lost);
         return !IsDue;
     }
 
@@ -101,6 +113,12 @@ internal sealed partial class LostBlocks(
         Message = "Card {Number} is blocked again, because it is blocked or removed in the list "
             + "that {Cpo} received before this node was restored.")]
     private static partial void LogBlocked(ILogger logger, long number, CompanyId cpo);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The card list that {Cpo} returned would block more than {Limit} cards, so it "
+            + "was ignored. Block again the cards that were blocked after the backup.")]
+    private static partial void LogTooMany(ILogger logger, CompanyId cpo, long limit);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

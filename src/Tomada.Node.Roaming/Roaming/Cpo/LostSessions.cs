@@ -39,7 +39,7 @@ internal sealed class LostSessions(
     });
 
     /// <summary>Derives a UUID of version 7, so that a repeated response adds nothing.</summary>
-    private static MessageId NameOf(Digest authorization)
+    public static MessageId NameOf(Digest authorization)
     {
         byte[] bytes = Digest.Tagged("tomada/v1/lost-session", authorization.ToArray()).ToArray();
         bytes[6] = (byte)(0x70 | (bytes[6] & 0x0F));
@@ -68,8 +68,8 @@ internal sealed class LostSessions(
             {
                 State = CpoState.Held,
                 Home = home,
-                Review = $"this node lost it in a restore, and {home} has no CDR for it. Compare "
-                    + $"it with the station's records, then bill it with {home} as payer",
+                Review = $"this node lost it in a restore, and {home} has no CDR for it. Unless "
+                    + $"the station has reported it since, bill it with {home} as payer",
             }
             : null);
     }

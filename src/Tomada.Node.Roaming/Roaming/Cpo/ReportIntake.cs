@@ -21,6 +21,21 @@ internal sealed class ReportIntake(
         CpoSession? stored = await book.UpdateAsync(id, known => known is null
             ? Create(id, report)
             : Merge(known, report));
+        if (stored is { Grant: null, Leg: null } && report.Authorization is { } lost)
+        {
+            // The station's own report replaces the session that its eMSP listed after a restore.
+            await book.UpdateAsync(
+                CpoSession.IdOf(report.Evse, LostSessions.NameOf(lost).ToString()),
+                listed => listed is { State: CpoState.Held, Decided: null }
+                    ? listed with
+                    {
+                        State = CpoState.WrittenOff,
+                        Decided = listed.Total,
+                        Review = null,
+                    }
+                    : null);
+        }
+
         return stored is null ? null : new ReportReply(report.Reason is null ? stored.Stop : null);
     }
 

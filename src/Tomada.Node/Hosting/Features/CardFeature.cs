@@ -29,7 +29,8 @@ internal sealed class CardFeature(
             settings.Config.Company, settings.DataDirectory, peers.Calls,
             () => new CardNetwork(
                 [.. ledger.State.Members.Keys], ledger.State.Edition.HasVouchers,
-                store.Holds.IsHeld(HoldKind.Cards), store.Holds.Restore?.At),
+                store.Holds.IsHeld(HoldKind.Cards),
+                store.Holds.Restore is { IsComplete: false } restore ? restore.At : null),
             clock, logger);
         service.AddWorkers(tasks);
         return Task.FromResult(service);

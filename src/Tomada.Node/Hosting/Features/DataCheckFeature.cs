@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 using Tomada.Common;
+using Tomada.Node.Backup;
 using Tomada.Node.Chain.Recovery;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
@@ -30,7 +31,8 @@ internal sealed partial class DataCheckFeature(
     {
         // An empty file in place of a damaged one would be copied over the good data.
         bool hasCopy = settings.Config is { Standby: not null } or { Backup.ShipTo: not null };
-        foreach (LostFile each in Run(store, setsAside: !hasCopy, settings.Clock.GetUtcNow()))
+        DateTimeOffset now = settings.Clock.GetUtcNow();
+        foreach (LostFile each in Run(store, setsAside: !hasCopy, now, settings.IsFirstOfPair))
         {
             LogLost(logger, each.Name, each.Why);
         }
@@ -46,11 +48,12 @@ internal sealed partial class DataCheckFeature(
     }
 
     /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
-    internal static List<LostFile> Run(NodeStore store, bool setsAside, DateTimeOffset now)
+    internal static List<LostFile> Run(
+        NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false)
     {
         try
         {
-            bool isUnpacked = IsUnpackedBackup(store);
+            bool isUnpacked = IsUnpackedBackup(store, isFirstOfPair);
             List<LostFile> lost = LostFiles.Find(store, setsAside);
             if (isUnpacked)
             {
@@ -58,6 +61,11 @@ internal sealed partial class DataCheckFeature(
             }
 
             Suspend(store, lost, now);
+            if (lost.Count > 0)
+            {
+                HistoryRecord.Restart(store, isCopied: !setsAside);
+            }
+
             LostFiles.Accept(store, lost);
             return lost;
         }
@@ -79,9 +87,9 @@ internal sealed partial class DataCheckFeature(
     }
 
     /// <summary>Backups have neither the records of revisions nor the instance file.</summary>
-    private static bool IsUnpackedBackup(NodeStore store) =>
+    private static bool IsUnpackedBackup(NodeStore store, bool isFirstOfPair) =>
         !Directory.Exists(Path.Combine(store.DataDirectory, Revision.FolderName))
-        && !File.Exists(Path.Combine(store.DataDirectory, InstanceFile.FileName))
+        && (isFirstOfPair || !File.Exists(Path.Combine(store.DataDirectory, InstanceFile.FileName)))
         && store.ReadMeta(RecoveryStore.RestoredKey) is null
         && store.Read(Revision.Of) != 0;
 
