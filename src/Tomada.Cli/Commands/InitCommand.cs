@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography;
-using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
 using Tomada.Ledger;
@@ -283,7 +282,6 @@ internal static class InitCommand
     {
         DeviceKeys.Create(config.Company, directory, TimeProvider.System);
         using NodeKeys keys = NodeKeys.Create(directory, config.Company, TimeProvider.System);
-        ControlToken.LoadOrCreate(directory);
         Console.WriteLine($"Created the data directory for {config.Name} ({config.Company}).");
         Console.WriteLine($"Identity key: {keys.IdentityKey}");
         if (printsCode)

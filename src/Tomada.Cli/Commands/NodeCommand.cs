@@ -29,7 +29,8 @@ internal static class NodeCommand
         Option<bool> takeOver = new("--take-over")
         {
             Description = "Make this directory the company's node, although a newer copy has run. "
-                + "That copy stops if it is still running. Use it once, never in a service file.",
+                + "That copy stops if it is still running. Payments, invoices and credentials are "
+                + "then on hold, as after a restore. Use it once, never in a service file.",
         };
         Command command = new("node", Help) { data, takeOver };
         FollowOptions follow = new(command, takeOver);

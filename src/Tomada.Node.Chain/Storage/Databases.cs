@@ -25,6 +25,7 @@ internal static class Databases
         new("ocpi.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 1)
         {
             Marker = VersionMarker.Parts,
+            HasPageChecksums = true,
             WriterSettings = Erases + ShrinksLog + "PRAGMA cache_size = -2048;",
             ReaderSettings = SmallCache,
         };
@@ -52,18 +53,21 @@ internal static class Databases
     public static DatabaseSpec Cards { get; } =
         new("cards.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 4)
         {
+            HasPageChecksums = true,
             WriterSettings = Erases + ShrinksLog + "PRAGMA cache_size = -16384;",
         };
 
     public static DatabaseSpec Staff { get; } =
         new("staff.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 5)
         {
+            HasPageChecksums = true,
             WriterSettings = Erases,
         };
 
     public static DatabaseSpec Bank { get; } =
         new("bank.db", FailurePolicy.Reject, BackupClass.Essential, ShippingOrder: 6)
         {
+            HasPageChecksums = true,
             WriterSettings = Erases + "PRAGMA cache_size = -16000;",
 
             // Every request opens the file, so only a start and a backup check it.
@@ -88,4 +92,7 @@ internal static class Databases
 
     public static ImmutableArray<DatabaseSpec> All { get; } =
         [Ocpi, Main, Drivers, Cards, Staff, Bank, Outages, Snapshots, Log, History, EvseStatus];
+
+    public static bool HasPageChecksums(string fileName) =>
+        All.Any(each => each.HasPageChecksums && each.FileName == fileName);
 }

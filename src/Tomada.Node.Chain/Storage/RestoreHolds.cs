@@ -40,6 +40,8 @@ public sealed record RestoreRecord(DateTimeOffset At, DateTimeOffset DataAt, boo
 public sealed class RestoreHolds
 {
     private const string EmptyKey = "empty-at";
+    private const string HoldTable = "restore_holds";
+    private const string RestoreTable = "last_restore";
 
     private readonly Database _file;
     private readonly ConcurrentDictionary<Hold, bool> _held = [];
@@ -59,6 +61,10 @@ public sealed class RestoreHolds
         CREATE TABLE last_restore (
             only INTEGER PRIMARY KEY CHECK (only = 1), at_ms INTEGER NOT NULL,
             data_ms INTEGER NOT NULL, is_complete INTEGER NOT NULL) STRICT;
+        """,
+        """
+        ALTER TABLE restore_holds ADD COLUMN sha256 BLOB;
+        ALTER TABLE last_restore ADD COLUMN sha256 BLOB;
         """,
     ]);
 
@@ -109,11 +115,16 @@ public sealed class RestoreHolds
             ? BinaryPrimitives.ReadInt64BigEndian(bytes)
             : null;
         Restore = _file.Read(connection => connection.Select(
-            "SELECT at_ms, data_ms, is_complete FROM last_restore",
-            row => new RestoreRecord(
-                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)),
-                DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
-                row.GetBoolean(2)))).SingleOrDefault();
+            "SELECT at_ms, data_ms, is_complete, sha256 FROM last_restore",
+            row =>
+            {
+                (long at, long dataAt) = (row.GetInt64(0), row.GetInt64(1));
+                Verify(row, RestoreTable, KeyOf(at, dataAt, row.GetBoolean(2)));
+                return new RestoreRecord(
+                    DateTimeOffset.FromUnixTimeMilliseconds(at),
+                    DateTimeOffset.FromUnixTimeMilliseconds(dataAt),
+                    row.GetBoolean(2));
+            })).SingleOrDefault();
     }
 
     /// <summary>
@@ -133,20 +144,43 @@ public sealed class RestoreHolds
     internal static List<Hold> Begin(
         SqliteConnection connection, RestoreRecord restore, IEnumerable<Hold> holds)
     {
+        long at = restore.At.ToUnixTimeMilliseconds();
+        long dataAt = restore.DataAt.ToUnixTimeMilliseconds();
         connection.Execute(
-            "INSERT OR REPLACE INTO last_restore VALUES (1, ?1, ?2, ?3)",
-            restore.At.ToUnixTimeMilliseconds(), restore.DataAt.ToUnixTimeMilliseconds(),
-            restore.IsComplete);
+            "INSERT OR REPLACE INTO last_restore VALUES (1, ?1, ?2, ?3, ?4)",
+            at, dataAt, restore.IsComplete,
+            RowHash.Of(RestoreTable, KeyOf(at, dataAt, restore.IsComplete), []));
         foreach (Hold each in holds)
         {
             connection.Execute(
-                "INSERT OR IGNORE INTO restore_holds VALUES (?1, ?2)", (int)each.Kind, each.Id);
+                "INSERT OR IGNORE INTO restore_holds VALUES (?1, ?2, ?3)",
+                (int)each.Kind, each.Id, RowHash.Of(HoldTable, KeyOf(each), []));
         }
 
         return Read(connection);
     }
 
     private static List<Hold> Read(SqliteConnection connection) => connection.Select(
-        "SELECT kind, id FROM restore_holds ORDER BY kind, id",
-        row => new Hold((HoldKind)row.GetInt32(0), row.GetString(1)));
+        "SELECT kind, id, sha256 FROM restore_holds ORDER BY kind, id",
+        row =>
+        {
+            Hold hold = new((HoldKind)row.GetInt32(0), row.GetString(1));
+            Verify(row, HoldTable, KeyOf(hold));
+            return hold;
+        });
+
+    private static string KeyOf(Hold hold) =>
+        FormattableString.Invariant($"{(int)hold.Kind}/{hold.Id}");
+
+    private static string KeyOf(long atMs, long dataMs, bool isComplete) =>
+        FormattableString.Invariant($"{atMs}/{dataMs}/{isComplete}");
+
+    /// <summary>The checksum is the last column. Rows of an earlier release have none.</summary>
+    private static void Verify(SqliteDataReader row, string table, string key)
+    {
+        if (!row.IsDBNull(row.FieldCount - 1))
+        {
+            RowHash.Check(table, key, [], row.Blob(row.FieldCount - 1));
+        }
+    }
 }

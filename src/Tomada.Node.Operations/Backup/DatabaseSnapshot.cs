@@ -170,8 +170,9 @@ internal sealed class DatabaseSnapshot : IDisposable
     private static void Copy(SqliteConnection source, string path, Action<double> progress)
     {
         PrivateFiles.Create(path).Dispose();
-        using SqliteConnection copy = SqliteFiles.Connect(path, SqliteOpenMode.ReadWrite);
-        copy.RunScript("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;");
+        using SqliteConnection copy = SqliteFiles.Connect(
+            path, SqliteOpenMode.ReadWrite, "PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;",
+            PageChecksums.AreIn(source));
         using sqlite3_backup backup =
             raw.sqlite3_backup_init(copy.Handle, "main", source.Handle, "main");
         Invariant.Require(!backup.IsInvalid, "a new database accepts a backup");

@@ -107,7 +107,8 @@ internal sealed class EventReceiver : EventApplier
 
     private SqliteConnection Open(string name, string path, SqliteOpenMode mode)
     {
-        SqliteConnection database = Connections[name] = SqliteFiles.Connect(path, mode);
+        SqliteConnection database = Connections[name] = SqliteFiles.Connect(
+            path, mode, addsChecksums: Databases.HasPageChecksums(name));
 
         // The segment also holds the rows that the active node's triggers wrote.
         Invariant.Require(

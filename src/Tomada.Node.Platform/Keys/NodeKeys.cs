@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
@@ -95,7 +96,7 @@ public sealed class NodeKeys : IDisposable
         }
     }
 
-    /// <summary>Makes new keys and writes them.</summary>
+    /// <summary>Makes new keys and a control token, and writes them.</summary>
     /// <exception cref="DataDirectoryException">Keys already exist, and are never
     /// overwritten.</exception>
     public static NodeKeys Create(string dataDirectory, CompanyId company, TimeProvider wall)
@@ -107,6 +108,8 @@ public sealed class NodeKeys : IDisposable
                 + "directory.");
         }
 
+        PrivateFiles.CreateDirectory(dataDirectory);
+        ControlToken.LoadOrCreate(dataDirectory);
         Generate(FolderOf(dataDirectory), company, wall);
         return Load(dataDirectory);
     }

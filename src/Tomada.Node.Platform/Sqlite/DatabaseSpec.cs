@@ -60,6 +60,9 @@ public sealed record DatabaseSpec(
     /// <summary>Pragmas for connections that only read.</summary>
     public string ReaderSettings { get; init; } = "";
 
+    /// <summary>Whether its pages have checksums (<see cref="ChecksumVfs"/>).</summary>
+    public bool HasPageChecksums { get; init; }
+
     /// <summary>The largest file that gets an integrity check when it is opened.</summary>
     public long CheckedBytesMax { get; init; } = NodeLimits.CheckedDatabaseBytesMax;
 

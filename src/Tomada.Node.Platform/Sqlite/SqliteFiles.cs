@@ -17,9 +17,7 @@ internal static class SqliteFiles
         SqliteConnection db = ConnectWriter(path, spec);
         try
         {
-            // Temporary files can hold card IDs and can be large. This setting is process-wide.
-            string folder = Path.GetFullPath(dataDirectory);
-            db.RunScript($"PRAGMA temp_store_directory = '{folder.Replace("'", "''")}'");
+            KeepTemporaryFilesIn(dataDirectory, db);
             string? why = new FileInfo(path).Length <= spec.CheckedBytesMax ? WhyMalformed(db)
                 : spec.UncheckedTables is { } skipped ? WhyMalformed(db, skipped)
                 : null;
@@ -38,14 +36,25 @@ internal static class SqliteFiles
         }
     }
 
+    /// <summary>They can hold card IDs and can be large. This setting is process-wide.</summary>
+    public static void KeepTemporaryFilesIn(string folder, SqliteConnection db) => db.RunScript(
+        $"PRAGMA temp_store_directory = '{Path.GetFullPath(folder).Replace("'", "''")}'");
+
     /// <summary>FULL syncs the log at each write, so a write survives a power cut.</summary>
     public static SqliteConnection ConnectWriter(string path, DatabaseSpec spec) => Connect(
         path,
         SqliteOpenMode.ReadWriteCreate,
-        $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; {spec.WriterSettings}");
+        $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; {spec.WriterSettings}",
+        spec.HasPageChecksums);
 
     /// <summary>Opens a connection, and runs its pragmas. A new file is private.</summary>
-    public static SqliteConnection Connect(string path, SqliteOpenMode mode, string settings = "")
+    /// <param name="path">The file.</param>
+    /// <param name="mode">Whether to write it, and whether to create it.</param>
+    /// <param name="settings">The pragmas.</param>
+    /// <param name="addsChecksums">Whether a new file gets page checksums. Those of an existing
+    /// file are always verified and kept up to date.</param>
+    public static SqliteConnection Connect(
+        string path, SqliteOpenMode mode, string settings = "", bool addsChecksums = false)
     {
         if (mode == SqliteOpenMode.ReadWriteCreate)
         {
@@ -58,6 +67,7 @@ internal static class SqliteFiles
             DataSource = path,
             Mode = mode,
             Pooling = false,
+            Vfs = ChecksumVfs.Name,
 
             // Otherwise the change log would miss the rows that INSERT OR REPLACE deletes.
             RecursiveTriggers = mode != SqliteOpenMode.ReadOnly,
@@ -65,6 +75,11 @@ internal static class SqliteFiles
         try
         {
             connection.Open();
+            if (addsChecksums)
+            {
+                PageChecksums.Begin(connection);
+            }
+
             if (settings.Length > 0)
             {
                 connection.RunScript(settings);

@@ -55,6 +55,7 @@ public static class NodeHost
         using ILoggerFactory logs = NodeLogging.Create(config.Log);
         using OtlpExport? otlp = signals.IsAny ? new(signals, config.Company, logs) : null;
         NodeLogging.LogEnvironment(logs);
+        CopyCheck.Run(dataDirectory, takesOver, clock);
         NodeSettings settings = new(dataDirectory, config, clock, SnapshotLook.Default, takesOver);
         if (config.Standby is { } standby)
         {

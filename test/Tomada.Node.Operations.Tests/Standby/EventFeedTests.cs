@@ -77,7 +77,8 @@ public sealed class EventFeedTests : IAsyncDisposable
         using Shipment started = _active.Open(source);
         started.Run();
         using SqliteConnection db = ShippingNode.Connect(source, StoreFile.Name);
-        db.Execute("INSERT INTO restore_holds VALUES (1, 'a'), (1, 'b'), (1, 'c'), (1, 'd')");
+        db.Execute(
+            "INSERT INTO restore_holds (kind, id) VALUES (1, 'a'), (1, 'b'), (1, 'c'), (1, 'd')");
         using EventFeed feed = new(source, _active.Wall);
 
         Assert.Throws<PairRejectedException>(() => feed.Read(Request, CancellationToken.None));
@@ -121,7 +122,7 @@ public sealed class EventFeedTests : IAsyncDisposable
     {
         Copy();
         _active.Store.Write(db => Enumerable.Range(0, changes).Sum(
-            at => db.Execute("INSERT INTO restore_holds VALUES (1, ?1)", $"station-{at}")));
+            at => db.Execute("INSERT INTO restore_holds VALUES (1, ?1, NULL)", $"station-{at}")));
         if (shipsToo)
         {
             // The first shipment to a directory erases the keys of earlier changes.
@@ -228,7 +229,7 @@ public sealed class EventFeedTests : IAsyncDisposable
         Copy();
         List<string> before = ShippingNode.Dump(_standby);
         _active.Store.Write(db => db.Execute(
-            "INSERT INTO restore_holds VALUES (1, ?1)", new string('x', 200_000)));
+            "INSERT INTO restore_holds VALUES (1, ?1, NULL)", new string('x', 200_000)));
         _cursor = null;
         Download();
         File.WriteAllBytes(SegmentPath, File.ReadAllBytes(SegmentPath)[..^1]);

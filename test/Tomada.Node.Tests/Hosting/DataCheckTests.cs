@@ -3,6 +3,10 @@ using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
+using Tomada.Node.Hosting;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers.Fencing;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Hosting;
 
@@ -59,6 +63,59 @@ public sealed class DataCheckTests : IAsyncDisposable
         await copy.RunningAsync(Stop);
 
         Assert.Equal(["car/ana"], (await ReadAsync(copy)).Devices);
+    }
+
+    [Fact]
+    public async Task A_changed_value_gets_the_holds_of_a_restore()
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        await PostAsync(node, "tokens", """{"name":"billing"}""");
+        await node.StopAsync();
+        string file = Path.Combine(node.Data, "staff.db");
+        byte[] bytes = await File.ReadAllBytesAsync(file, Stop);
+        bytes[bytes.AsSpan().LastIndexOf("billing"u8)] ^= 1;
+        await File.WriteAllBytesAsync(file, bytes, Stop);
+
+        await node.StartAsync(Stop);
+
+        Assert.Equal(["staff.db"], (await ReadAsync(node)).LostFiles!);
+    }
+
+    [Fact]
+    public async Task A_copy_that_takes_over_gets_the_holds_of_a_restore_once()
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        await PostAsync(node, "devices", """{"kind":"car","id":"ana"}""");
+        await node.StopAsync();
+
+        CopyCheck.Run(node.Data, takesOver: true, TimeProvider.System);
+        await node.StartAsync(Stop);
+
+        Assert.Equal(["car/ana"], (await ReadAsync(node)).Devices);
+        using (ControlClient control = ControlClient.Open(node.Data))
+        {
+            await control.ConfirmRestoreAsync(new(Cars: true), Stop);
+        }
+
+        await node.StopAsync();
+        await node.StartAsync(Stop);
+        Assert.Empty((await ReadAsync(node)).Devices);
+    }
+
+    [Fact]
+    public void Copied_keys_wait_for_their_original_and_new_keys_do_not()
+    {
+        using TempDirectory data = new();
+        NodeKeys.Create(data.Path, CompanyId.Parse("br-aaa"), TimeProvider.System).Dispose();
+        CopyCheck.Run(data.Path, takesOver: false, TimeProvider.System);
+        Assert.False(InstanceFile.IsJustRestored(data.Path));
+
+        File.Delete(Path.Combine(data.Path, ControlToken.FileName));
+        CopyCheck.Run(data.Path, takesOver: false, TimeProvider.System);
+
+        Assert.True(InstanceFile.IsJustRestored(data.Path));
     }
 
     private static async Task<RestoreAnswer> ReadAsync(InProcessNode node)

@@ -232,7 +232,8 @@ public sealed class DatabaseTests : IDisposable
                     "devices" => part with { Migrations = part.Migrations[..5] },
                     "cpo" => part with { Migrations = part.Migrations[..3] },
                     "charging" => part with { Migrations = part.Migrations[..2] },
-                    "kept-legs" or "sites" => part with { Migrations = part.Migrations[..1] },
+                    "kept-legs" or "sites" or "restore" =>
+                        part with { Migrations = part.Migrations[..1] },
                     _ when file is "cards.db" or "drivers.db" =>
                         part with { Migrations = part.Migrations[..2] },
                     _ => part,

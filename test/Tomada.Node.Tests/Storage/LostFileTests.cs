@@ -98,6 +98,24 @@ public sealed class LostFileTests
         Assert.Equal((7_000, null), (store.Holds.LostBeforeMs, store.Holds.Restore));
     }
 
+    [Theory]
+    [InlineData("UPDATE restore_holds SET id = 'bia'")]
+    [InlineData("UPDATE last_restore SET is_complete = 1")]
+    public void A_changed_hold_stops_the_start(string damage)
+    {
+        using TempDirectory data = new();
+        using (NodeStore store = NodeHost.OpenStore(data.Path))
+        {
+            RestoreRecord record = new(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch, false);
+            store.Write(db => RestoreHolds.Begin(db, record, [new(HoldKind.Car, "ana")]));
+            store.Write(db => db.Execute(damage));
+        }
+
+        Assert.Contains(
+            "checksum",
+            Assert.Throws<DataDirectoryException>(() => NodeHost.OpenStore(data.Path)).Message);
+    }
+
     /// <summary>A data directory, and a model that names each content of a file by a number.
     /// </summary>
     private sealed class Site : IDisposable

@@ -79,7 +79,8 @@ internal sealed class EventReplay(string staging, long? tip) : EventApplier
         {
             // Erased drivers are overwritten. Rows arrive in any order, so references wait.
             database = Connections[name] = SqliteFiles.Connect(
-                PathOf(name), mode, "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF;");
+                PathOf(name), mode, "PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF;",
+                Databases.HasPageChecksums(name));
             database.BeginWrite();
         }
 

@@ -37,6 +37,7 @@ internal sealed partial class DataCheckFeature(
             LogLost(logger, each.Name, each.Why);
         }
 
+        AddChecksums();
         health.Add(Check);
         tasks.Add(new Worker("database check", () =>
         {
@@ -60,6 +61,12 @@ internal sealed partial class DataCheckFeature(
                 lost.Add(new(StoreFile.Name, "was taken from a backup without 'tomada restore'"));
             }
 
+            string takeover = CopyCheck.TakeoverMark(store.DataDirectory);
+            if (File.Exists(takeover) && !lost.Exists(each => each.Name == StoreFile.Name))
+            {
+                lost.Add(new(StoreFile.Name, "may be older than the copy that it has taken over"));
+            }
+
             Suspend(store, lost, now);
             if (lost.Count > 0)
             {
@@ -67,6 +74,7 @@ internal sealed partial class DataCheckFeature(
             }
 
             LostFiles.Accept(store, lost);
+            File.Delete(takeover);
             return lost;
         }
         catch (Exception failure) when (failure is IOException
@@ -119,6 +127,27 @@ internal sealed partial class DataCheckFeature(
         store.Holds.Reload();
     }
 
+    /// <summary>The files of earlier releases have none. The node also works without them.
+    /// </summary>
+    private void AddChecksums()
+    {
+        foreach (DatabaseSpec spec in Databases.All.Where(each => each.HasPageChecksums))
+        {
+            string path = Path.Combine(store.DataDirectory, spec.FileName);
+            try
+            {
+                if (File.Exists(path) && !Revision.IsDamaged(path))
+                {
+                    PageChecksums.AddTo(path, spec);
+                }
+            }
+            catch (SqliteException failure)
+            {
+                LogNoChecksums(logger, spec.FileName, failure.Message);
+            }
+        }
+    }
+
     private IEnumerable<HealthFinding> Check() =>
     [
         .. _unusable.Select(name => new HealthFinding(
@@ -137,4 +166,10 @@ internal sealed partial class DataCheckFeature(
         Message = "{File} {Why}. Payments, invoices and credentials are on hold, as after a "
             + "restore. Run 'tomada restore status'.")]
     private static partial void LogLost(ILogger logger, string file, string why);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Cannot add checksums to {File}: {Why} The next start tries again. It needs free "
+            + "space for two more copies of the file.")]
+    private static partial void LogNoChecksums(ILogger logger, string file, string why);
 }
