@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -96,7 +97,8 @@ internal sealed class InvoiceEndpoints(
     {
         PeriodInvoices invoices = new(
             SourceOf((int)s_period.Number(context)!, isConfirmed),
-            new InvoiceArchive(store.DataDirectory),
+            new InvoiceArchive(
+                store.DataDirectory, Path.Combine(store.DataDirectory, Revision.FolderName)),
             LanguageOf(RequestLanguage.IsPortuguese(context) ? "pt" : "en")!,
             LanguageOf(language));
         try
@@ -140,8 +142,9 @@ internal sealed class InvoiceEndpoints(
                 .FirstOrDefault(each => each.Location.Company == ledger.Self)?.TimeZone)
         {
             OpenSumsAsync = stop => OpenAsync(statements.OpenSumsAsync(period, stop)),
-            MayLackInvoices = ended => !isConfirmed
-                && state.Clock.ToWall(ended.Until!.Value).UnixMs < store.Holds.LostBeforeMs,
+            MayLackInvoices = ended =>
+                state.Clock.ToWall(ended.Until!.Value).UnixMs < store.Holds.LostBeforeMs,
+            IsNotIssued = isConfirmed,
         };
 
         static async Task<Statement> OpenAsync(Task<Statement> opening)

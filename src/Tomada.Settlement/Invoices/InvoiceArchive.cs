@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -10,7 +11,10 @@ namespace Tomada.Settlement.Invoices;
 /// Keeps the issued invoices in the data directory, as one zip file for each period. Issuing
 /// replaces the zip file atomically and copies the files that it has, so they never change.
 /// </summary>
-public sealed class InvoiceArchive(string dataDirectory)
+/// <param name="dataDirectory">The node's directory.</param>
+/// <param name="records">A folder for the number of documents that each period has had, by which a
+/// deleted or older zip file is noticed.</param>
+public sealed class InvoiceArchive(string dataDirectory, string? records = null)
 {
     private const string IndexName = "index.json";
 
@@ -58,7 +62,15 @@ public sealed class InvoiceArchive(string dataDirectory)
             write(IndexName, to =>
                 JsonSerializer.Serialize(to, index, ControlJson.Default.InvoiceListAnswer));
         }));
+        if (records is not null && CountIssued(index) > CountRecorded(index.Period))
+        {
+            AtomicFile.Replace(
+                RecordOf(index.Period), Encoding.ASCII.GetBytes($"{CountIssued(index)}"));
+        }
     }
+
+    /// <summary>Returns whether a period lacks documents that this directory has issued.</summary>
+    internal bool HasLost(int period) => CountRecorded(period) > CountIssued(ReadIndex(period));
 
     internal static void WriteZip(Stream to, Action<WriteInvoiceFile> writeFiles)
     {
@@ -69,6 +81,17 @@ public sealed class InvoiceArchive(string dataDirectory)
             write(entry);
         });
     }
+
+    private static int CountIssued(InvoiceListAnswer? index) =>
+        index?.Items.Count(each => each.IssuedOn is not null) ?? 0;
+
+    private int CountRecorded(int period) => records is not null
+        && File.Exists(RecordOf(period))
+        && int.TryParse(File.ReadAllBytes(RecordOf(period)), out int count)
+            ? count
+            : 0;
+
+    private string RecordOf(int period) => Path.Combine(records!, $"invoices-{period}");
 
     private string PathOf(int period) => Path.Combine(_folder, $"{period}.zip");
 

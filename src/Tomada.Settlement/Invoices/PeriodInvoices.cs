@@ -35,6 +35,9 @@ public sealed record InvoiceSource(
     /// <summary>Returns whether the archive may lack invoices that were issued for a period.
     /// </summary>
     public Func<Period, bool> MayLackInvoices { get; init; } = _ => false;
+
+    /// <summary>Whether the user confirms that the new documents were not issued before.</summary>
+    public bool IsNotIssued { get; init; }
 }
 
 /// <summary>Lists, issues and exports a company's invoices for one closed period.</summary>
@@ -256,7 +259,7 @@ public sealed class PeriodInvoices(
                     each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts)),
             ],
             zone,
-            source.MayLackInvoices(period));
+            source.MayLackInvoices(period) || archive.HasLost(source.Period));
         return (plan, all);
     }
 
@@ -264,7 +267,7 @@ public sealed class PeriodInvoices(
     /// </summary>
     private void RequireUnused(Plan plan, Invoice[] invoices)
     {
-        if (plan.IsHeld)
+        if (plan.IsHeld && !source.IsNotIssued)
         {
             string numbers = string.Join(", ", invoices.Select(each => each.Number));
             throw UserException.Failed(messages[

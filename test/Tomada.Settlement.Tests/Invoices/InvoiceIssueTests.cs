@@ -154,6 +154,28 @@ public sealed class InvoiceIssueTests : IDisposable
             ["2027-01-04", null], (await _company.ListAsync()).Items.Select(each => each.IssuedOn));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_number_is_not_issued_again_after_its_file_was_lost(bool isDeleted)
+    {
+        _company.Sell("de-bbb", 2_000, 19);
+        _company.Sell("nl-ccc", 1_000, 19);
+        string zip = Path.Combine(_company.Data, "invoices", "1.zip");
+        await _company.IssueAsync(buyer: "de-bbb");
+        byte[] older = await File.ReadAllBytesAsync(zip, Stop);
+        await _company.IssueAsync();
+
+        File.Delete(zip);
+        if (!isDeleted)
+        {
+            await File.WriteAllBytesAsync(zip, older, Stop);
+        }
+
+        UserException held = await Assert.ThrowsAsync<UserException>(() => _company.IssueAsync());
+        Assert.Contains("AAA-DDDDDDDD-1-02.", held.Message);
+    }
+
     [Fact]
     public async Task A_damaged_archive_is_reported_and_not_replaced()
     {

@@ -102,7 +102,7 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
         {
             MayLackInvoices = _ => IsRestored,
         },
-        new InvoiceArchive(Data), InvoiceTexts.English, language);
+        new InvoiceArchive(Data, records: Data), InvoiceTexts.English, language);
 
     public Task<InvoiceListAnswer> ListAsync(int period = 1) => Invoices(period).ListAsync(Stop);
 
