@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
@@ -65,6 +66,49 @@ public sealed class CorrectedStatementTests(OneCompany company) : IDisposable
             [PaymentState.Overdue, PaymentState.SetOff],
             history.Period(4)!.Payments.Select(each => each.State));
         Assert.Contains(history.Period(5)!.Payments, each => each.Kind == PaymentKind.Direct);
+    }
+
+    [Theory]
+    [InlineData("br-bbb", "br-aaa", 178)]
+    [InlineData("br-bbb", "br-ccc", 0)]
+    [InlineData("br-ccc", "br-aaa", 178)]
+    [InlineData("br-ccc", "br-bbb", 178)]
+    public async Task Both_companies_compute_the_same_rebates_which_add_up_to_that_of_what_stands(
+        string seller, string buyer, long expected)
+    {
+        LedgerWorld world = AdHocBilling.CreateCorrections();
+        using HistoryIndex index = HistoryIndex.Open(_folder);
+        world.Blocks.ForEach(each => index.Offer(each, isPatient: true));
+        index.Stand(world.Blocks.Count);
+        index.WaitUntilWritten();
+        HistoryView history = new(world.State, index);
+        (CompanyId cpo, CompanyId emsp) = (CompanyId.Parse(seller), CompanyId.Parse(buyer));
+
+        // A whole CDR of 11.90 costs 10.12 at this price. One that is capped at 5.95 gets nothing.
+        Agreement terms = new(
+            cpo, emsp, cpo, 1, default, null, 0, 1, [new(Currency.Brl, null, null, 850_000, 0)],
+            "Volume", null);
+        AgreementStep[] steps = [new(cpo, emsp, default, terms), new(emsp, cpo, default, terms)];
+        long sum = 0;
+        foreach (int period in Enumerable.Range(1, world.State.OpenPeriodNumber))
+        {
+            Rebate own = await ComputeAsync(new(cpo, emsp, steps), period);
+            Assert.Equal(own.Hash(), (await ComputeAsync(new(emsp, cpo, steps), period)).Hash());
+            sum += own.Totals.Sum(each => each.Amount);
+        }
+
+        Assert.Equal(expected, sum);
+
+        async Task<Rebate> ComputeAsync(AgreementBook book, int period)
+        {
+            RebateLines lines =
+                new(book, cpo, period, book.SpansOf(cpo, world.State.Time), history.CurrentOf);
+            Statement statement = await OpenAsync(history, book.Self, period);
+            IEnumerable<StatementLine> stored = (await statement.ReadAllAsync(Stop))
+                .Select(each => each with { Period = period });
+            LineBytes.Decode(LineBytes.Encode(stored)).ForEach(each => lines.Add(each));
+            return lines.Result;
+        }
     }
 
     private static long Sum(IEnumerable<StatementLine> lines, Func<StatementLine, Money> value) =>

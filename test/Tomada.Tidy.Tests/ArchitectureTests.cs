@@ -40,7 +40,7 @@ public partial class ArchitectureTests
             ["Ocpp"] = ["Primitives", "Transparency", "DeviceApi", "Ledger", "Common", "Devices"],
             ["OcpiSimulator"] = ["Common"],
             ["Audit"] = [.. s_pure, "Common"],
-            ["Node.Platform"] = ["Api", "Charging"],
+            ["Node.Platform"] = ["Api"],
             ["Node.Chain"] = ["Node.Platform"],
             ["Node.Roaming"] = ["Node.Chain", "Settlement"],
             ["Node.Devices"] = ["Node.Roaming", "Ocpp"],

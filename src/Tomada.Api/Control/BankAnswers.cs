@@ -41,6 +41,8 @@ public sealed record BankReviewAnswer(
 /// `REPLACES_ORDERED`.</param>
 /// <param name="File">The ID of the latest payment file that has it.</param>
 /// <param name="OffersPix">Whether the node can return a Pix code for it.</param>
+/// <param name="Rebate">Whether it pays the rebate of a roaming agreement. Such a payment is not on
+/// the ledger, and its number is always 1000.</param>
 public sealed record BankPaymentAnswer(
     string Reference,
     string ShortReference,
@@ -56,7 +58,8 @@ public sealed record BankPaymentAnswer(
     Money? ToPay,
     string? Hold,
     string? File,
-    bool OffersPix);
+    bool OffersPix,
+    bool Rebate = false);
 
 /// <summary>An entry of the bank journal.</summary>
 /// <param name="Id">Its ID.</param>

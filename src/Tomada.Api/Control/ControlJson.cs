@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
 
@@ -15,8 +16,14 @@ namespace Tomada.Api.Control;
         typeof(CdrPriceConverter), typeof(DisputeConverter), typeof(PaymentConverter),
         typeof(PaymentContestConverter), typeof(PeriodConverter), typeof(PositionConverter),
         typeof(PriceLineConverter), typeof(RulesConverter), typeof(SessionConverter),
+        typeof(AgreementConverter), typeof(PriceRuleConverter),
     ])]
 [JsonSerializable(typeof(AddCardRequest))]
+[JsonSerializable(typeof(AgreementListAnswer))]
+[JsonSerializable(typeof(AgreementRequest))]
+[JsonSerializable(typeof(ProposeAgreementRequest))]
+[JsonSerializable(typeof(RebateDifferenceAnswer[]))]
+[JsonSerializable(typeof(RebateRequest))]
 [JsonSerializable(typeof(AddChargerRequest))]
 [JsonSerializable(typeof(ReaderTokenAnswer))]
 [JsonSerializable(typeof(ReaderTokenRequest))]
@@ -171,6 +178,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(UpgradeAnswer))]
 public sealed partial class ControlJson : JsonSerializerContext;
 
+internal sealed class AgreementConverter() : CodecConverter<Agreement>(Agreement.Codec);
+
 internal sealed class BodyConverter() : CodecConverter<Body>(Body.Codec);
 
 internal sealed class BrokenLegConverter() : CodecConverter<BrokenLeg>(BrokenLeg.Codec);
@@ -191,6 +200,8 @@ internal sealed class PeriodConverter() : CodecConverter<Period>(Period.Codec);
 internal sealed class PositionConverter() : CodecConverter<Position>(Position.Codec);
 
 internal sealed class PriceLineConverter() : CodecConverter<PriceLine>(PriceLine.Codec);
+
+internal sealed class PriceRuleConverter() : CodecConverter<PriceRule>(PriceRule.Codec);
 
 internal sealed class RulesConverter() : CodecConverter<Rules>(Rules.Codec);
 

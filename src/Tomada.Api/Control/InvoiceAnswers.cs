@@ -7,7 +7,7 @@ namespace Tomada.Api.Control;
 /// <param name="Items">The invoices and credit notes from this company, issued or not.</param>
 /// <param name="Expected">Those that the other companies should send to this company. In each
 /// currency, the totals of `items` minus those of `expected` equal the position on the
-/// ledger.</param>
+/// ledger, without those of rebates.</param>
 public sealed record InvoiceListAnswer(
     int Period, InvoiceAnswer[] Items, ExpectedInvoiceAnswer[] Expected);
 
@@ -24,6 +24,8 @@ public sealed record InvoiceListAnswer(
 /// </param>
 /// <param name="Replaces">The number of the canceled document whose place it takes.</param>
 /// <param name="CanceledBy">The number of the document that has canceled it.</param>
+/// <param name="Rebate">Whether it is the rebate of a roaming agreement, which is not netted.
+/// </param>
 public sealed record InvoiceAnswer(
     string Number,
     string Buyer,
@@ -35,7 +37,8 @@ public sealed record InvoiceAnswer(
     string[] Warnings,
     string? Cancels = null,
     string? Replaces = null,
-    string? CanceledBy = null);
+    string? CanceledBy = null,
+    bool Rebate = false);
 
 /// <summary>The sums of an invoice. Those of a credit note are negative.</summary>
 /// <param name="Net">The amount without tax.</param>
@@ -58,8 +61,9 @@ public sealed record InvoiceFilesAnswer(
 /// <param name="Seller">The ID of that company.</param>
 /// <param name="Untaxed">Whether it holds the charges that have no tax rate.</param>
 /// <param name="Amounts">Its sums.</param>
+/// <param name="Rebate">Whether it is the rebate of a roaming agreement.</param>
 public sealed record ExpectedInvoiceAnswer(
-    string Seller, bool Untaxed, InvoiceAmountsAnswer Amounts);
+    string Seller, bool Untaxed, InvoiceAmountsAnswer Amounts, bool Rebate = false);
 
 /// <summary>A request to issue the drafts of a period that have no problems.</summary>
 /// <param name="Buyer">Issue only the invoices to this company. Default: all.</param>

@@ -23,29 +23,42 @@ internal sealed record BankLedger(
     /// <summary>Adds what other tables of the ledger have about a payment.</summary>
     public Func<OwnPayment, Period, OwnPayment> Complete { get; init; } = (own, _) => own;
 
+    /// <summary>The rebates of roaming agreements that a transfer can pay.</summary>
+    public IReadOnlyList<(PaymentReference Reference, Payment Payment)> Rebates { get; init; } = [];
+
     public DateOnly Today => DayOf(Now);
 
-    public IEnumerable<OwnPayment> Open() =>
+    public IEnumerable<OwnPayment> Open() => (
         from period in Unpaid
         from payment in period.Payments
         where payment.IsOpen && IsParty(payment)
-        select Own(period, payment);
+        select Own(period, payment, payment.Number)).Concat(
+        Rebates.Where(each => each.Payment.IsOpen)
+            .Select(each => Find(new PaymentId(each.Reference.Period, each.Reference.Number)))
+            .OfType<OwnPayment>());
 
     public OwnPayment? Find(PaymentId id) =>
         id.Period is > 0 and <= LedgerLimits.PeriodMax
         && FindPeriod(id.Period) is { State: PeriodState.Closed or PeriodState.Final } period
-        && period.Payments.ElementAtOrDefault(id.Number - 1) is { } payment
+        && (period.Payments.ElementAtOrDefault(id.Number - 1) ?? FindRebate(id)) is { } payment
         && IsParty(payment)
-            ? Own(period, payment)
+            ? Own(period, payment, id.Number)
             : null;
 
     public OwnPayment Own(int period, Payment payment, DateOnly closedOn) => new(
         PaymentReference.Of(Network, period, payment.Number), payment, payment.To == Company,
         closedOn);
 
-    private OwnPayment Own(Period period, Payment payment)
+    /// <summary>Two rebates with the same number would be confused, so neither is found.</summary>
+    private Payment? FindRebate(PaymentId id) =>
+        Rebates.Where(x => (x.Reference.Period, x.Reference.Number) == (id.Period, id.Number))
+            .ToArray() is [var only] ? only.Payment : null;
+
+    private OwnPayment Own(Period period, Payment payment, int number)
     {
-        OwnPayment own = Own(period.Number, payment, DayOf(period.Until!.Value));
+        OwnPayment own = new(
+            PaymentReference.Of(Network, period.Number, number), payment, payment.To == Company,
+            DayOf(period.Until!.Value));
         return payment.IsOpen ? Complete(own, period) : own;
     }
 

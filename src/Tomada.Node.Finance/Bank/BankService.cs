@@ -3,6 +3,7 @@ using Microsoft.Data.Sqlite;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Sqlite;
@@ -17,7 +18,8 @@ namespace Tomada.Node.Bank;
 /// Runs requests on the bank journal, one at a time. An import therefore cannot change the evidence
 /// between the decision to confirm a payment and the confirmation.
 /// </summary>
-internal sealed class BankService(LedgerClient client, HistoryReader histories, NodeStore store)
+internal sealed class BankService(
+    LedgerClient client, HistoryReader histories, NodeStore store, RebateAccounts rebates)
 {
     // Holds one item while a request runs.
     private readonly Channel<bool> _running = Channel.CreateBounded<bool>(1);
@@ -77,22 +79,34 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
                     .Where(each => chosen?.Contains(each.Own.Id) ?? true)
                     .Take(BankJournalLimits.SubmissionsMax),
             ];
-            TransactionResult[] results =
-                await Task.WhenAll(ready.Select(each => client.SubmitAsync(each.ToBody()!, stop)));
+            string?[] failures =
+                await Task.WhenAll(ready.Select(each => SubmitAsync(each, isPortuguese, stop)));
             BankSession after = new(session.Journal, await ReadLedgerAsync(stop), session.Accounts);
-            after.NoteReports(ready.Where((_, i) => results[i].IsApplied));
+            after.NoteReports(ready.Where((_, i) => failures[i] is null));
             return new BankSubmitAnswer(
                 [
-                    .. ready.Zip(results, (match, result) => new BankSubmissionAnswer(
-                        session.Describe(match),
-                        result.IsApplied
-                            ? null
-                            : RejectionText.Of(result, isPortuguese) ?? result.Explain())),
+                    .. ready.Zip(failures, (match, failure) =>
+                        new BankSubmissionAnswer(session.Describe(match), failure)),
                 ],
                 after.Review());
         },
         saves: true,
         stop);
+
+    /// <summary>Returns why the step failed, or null. A rebate's step goes only to the partner.
+    /// </summary>
+    private async Task<string?> SubmitAsync(
+        PaymentMatch match, bool isPortuguese, CancellationToken stop)
+    {
+        if (match.Own.Reference.IsRebate)
+        {
+            rebates.MarkPaid(match.Own.Reference.ToString());
+            return null;
+        }
+
+        TransactionResult result = await client.SubmitAsync(match.ToBody()!, stop);
+        return result.IsApplied ? null : RejectionText.Of(result, isPortuguese) ?? result.Explain();
+    }
 
     private ControlProblemException Unavailable(Exception failure)
     {
@@ -135,6 +149,11 @@ internal sealed class BankService(LedgerClient client, HistoryReader histories, 
             state.Periods.Values.Where(each => each.State == PeriodState.Closed),
             number => number < open ? history.Period(number) : null)
         {
+            Rebates =
+            [
+                .. rebates.List().Where(each => each.IsPayable)
+                    .Select(each => (each.Reference, each.ToPayment())),
+            ],
             Complete = (own, period) => own with
             {
                 PartnerName = state.Members.GetValueOrDefault(own.Partner)?.Name,

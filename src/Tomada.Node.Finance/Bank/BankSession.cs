@@ -18,7 +18,8 @@ internal sealed class BankSession(BankJournal journal, BankLedger ledger, Paymen
     public BankMatches Match()
     {
         BankMatches matches = PaymentMatching.Match(Input(), journal);
-        foreach (PaymentMatch closed in matches.Payments.Where(each => !each.Own.Payment.IsOpen))
+        foreach (PaymentMatch closed in matches.Payments
+            .Where(each => each.Own is { Payment.IsOpen: false, Reference.IsRebate: false }))
         {
             journal.KeepClosed(closed.Own);
         }

@@ -35,7 +35,8 @@ internal static class BankViews
             toPay,
             match.Hold is { } hold ? NameOf(hold) : null,
             match.Orders.LastOrDefault(each => each.Group is not null)?.File,
-            offersPix);
+            offersPix,
+            own.Reference.IsRebate);
     }
 
     public static BankEntryAnswer Of(UnmatchedEntry unmatched, string network) =>

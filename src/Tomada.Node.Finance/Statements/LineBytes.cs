@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;
@@ -11,7 +13,7 @@ internal static class LineBytes
     /// Raise it when these bytes change, or the way in which a line is computed. Each node then
     /// computes its stored lines again.
     /// </summary>
-    public const int Format = 1;
+    public const int Format = 2;
 
     private const long None = -1;
 
@@ -29,14 +31,9 @@ internal static class LineBytes
             Write(
                 to, (int)line.Kind, line.Time.UnixMs, line.EnergyWh, line.Net.Amount,
                 line.Total.Amount, line.Entry ?? None, line.IsReverseCharged ? 1 : 0,
-                line.Period!.Value, line.Count, line.Taxes.Length);
-            foreach (TaxPart part in line.Taxes)
-            {
-                Write(
-                    to, part.RateMicros ?? None, part.EnergyWh, part.EnergyNet.Amount,
-                    part.Net.Amount, part.Tax.Amount);
-            }
-
+                line.Period!.Value, line.Count, line.NettedBefore);
+            Write(to, line.Taxes);
+            Write(to, line.CorrectedTaxes);
             to.Write(line.Corrects is not null);
             if (line.Corrects is { } was)
             {
@@ -73,11 +70,9 @@ internal static class LineBytes
             IsReverseCharged = Number() == 1,
             Period = (int)Number(),
             Count = (int)Number(),
-            Taxes =
-            [
-                .. Enumerable.Range(0, (int)Number()).Select(
-                    _ => new TaxPart((int?)Optional(), Number(), Amount(), Amount(), Amount())),
-            ],
+            NettedBefore = Number(),
+            Taxes = Parts(),
+            CorrectedTaxes = Parts(),
             Corrects = from.ReadBoolean()
                 ? new((LineKind)Number(), new Timestamp(Number()), Amount(), (int?)Optional())
                 : null,
@@ -88,6 +83,22 @@ internal static class LineBytes
         long? Optional() => Number() is var number and not None ? number : null;
 
         Money Amount() => new(Number(), currency);
+        ImmutableArray<TaxPart> Parts() =>
+        [
+            .. Enumerable.Range(0, (int)Number()).Select(
+                _ => new TaxPart((int?)Optional(), Number(), Amount(), Amount(), Amount())),
+        ];
+    }
+
+    private static void Write(BinaryWriter to, ImmutableArray<TaxPart> parts)
+    {
+        Write(to, parts.Length);
+        foreach (TaxPart part in parts)
+        {
+            Write(
+                to, part.RateMicros ?? None, part.EnergyWh, part.EnergyNet.Amount,
+                part.Net.Amount, part.Tax.Amount);
+        }
     }
 
     private static void Write(BinaryWriter to, params ReadOnlySpan<long> numbers)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Node.Storage.History;
 using Tomada.Settlement.Statements;
 

@@ -50,6 +50,8 @@ public static class HealthCodes
     public const string SessionRequested = "session-requested";
     public const string CdrUnaccepted = "cdr-unaccepted";
     public const string PaymentUnconfirmed = "payment-unconfirmed";
+    public const string AgreementWaiting = "agreement-waiting";
+    public const string RebateOpen = "rebate-open";
     public const string SettlementRulesMissing = "settlement-rules-missing";
     public const string AuditBecomingPublic = "audit-becoming-public";
 
@@ -101,6 +103,8 @@ public static class HealthCodes
         new(SessionRequested, HealthSeverity.Notice),
         new(CdrUnaccepted, HealthSeverity.Notice),
         new(PaymentUnconfirmed, HealthSeverity.Notice),
+        new(AgreementWaiting, HealthSeverity.Notice),
+        new(RebateOpen, HealthSeverity.Notice),
         new(SettlementRulesMissing, HealthSeverity.Notice),
         new(AuditBecomingPublic, HealthSeverity.Notice),
     ];

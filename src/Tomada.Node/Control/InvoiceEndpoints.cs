@@ -1,6 +1,7 @@
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Ledger;
+using Tomada.Node.Agreements;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
@@ -17,7 +18,7 @@ namespace Tomada.Node.Control;
 
 /// <summary>The routes that list, issue and download the company's invoices.</summary>
 internal sealed class InvoiceEndpoints(
-    LedgerClient ledger, StatementPages statements, NodeStore store)
+    LedgerClient ledger, StatementPages statements, NodeStore store, RebateCalculator rebates)
 {
     private const string ZipType = "application/zip";
 
@@ -145,6 +146,7 @@ internal sealed class InvoiceEndpoints(
             MayLackInvoices = ended =>
                 state.Clock.ToWall(ended.Until!.Value).UnixMs < store.Holds.LostBeforeMs,
             IsNotIssued = isConfirmed,
+            Rebates = rebates.AgreedIn(period),
         };
 
         static async Task<Statement> OpenAsync(Task<Statement> opening)

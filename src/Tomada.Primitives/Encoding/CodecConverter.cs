@@ -15,7 +15,8 @@ public abstract class CodecConverter<T>(Codec<T> codec) : JsonConverter<T>
             : throw new JsonException(
                 why.Contains(codec.Allowed, StringComparison.Ordinal)
                     ? why
-                    : $"{why.TrimEnd('.')}. Expected {codec.Allowed}");
+                    : $"{why.TrimEnd('.')}. Expected {codec.Allowed}",
+                new DecodeException(why));
     }
 
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>

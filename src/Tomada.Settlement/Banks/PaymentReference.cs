@@ -1,14 +1,17 @@
+using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
+using Tomada.Charging;
 using Tomada.Primitives;
 
 namespace Tomada.Settlement.Banks;
 
 /// <summary>
 /// Identifies a settlement payment in bank transfers. It has a long form, such as
-/// TOMADA-1a2b3c4d-3-1, whose hash is on the ledger, and a <see cref="Short"/> form.
+/// TOMADA-1a2b3c4d-3-1, whose hash is on the ledger, and a <see cref="Short"/> form. The payment of
+/// a rebate has only a short form.
 /// </summary>
 /// <param name="Network">The first eight digits of the network's ID.</param>
 /// <param name="Period">The settlement period.</param>
@@ -20,9 +23,19 @@ public sealed record PaymentReference(string Network, int Period, int Number)
     /// <summary>The length of <see cref="Short"/>.</summary>
     public const int ShortLength = 4 + NetworkDigits + PeriodDigits + NumberDigits;
 
+    /// <summary>The length of a rebate's <see cref="Short"/>.</summary>
+    public const int RebateLength = ShortLength - NumberDigits + 1 + RebateDigits;
+
+    /// <summary>Follows the network in a rebate's reference. No period begins with it.</summary>
+    internal const char RebateMark = 'R';
+
+    private const int RebateDigits = 6;
+    private const int RebateNumberMin = 1_000_000;
     private const int PeriodDigits = 4;
     private const int NumberDigits = 2;
     private const string Base36 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+    public bool IsRebate => Number >= RebateNumberMin;
 
     /// <summary>The hash of the long form, which the ledger stores.</summary>
     public Digest Hash => Digest.Of(Encoding.UTF8.GetBytes(ToString()));
@@ -35,8 +48,10 @@ public sealed record PaymentReference(string Network, int Period, int Number)
     {
         get
         {
-            string body = Network.ToUpperInvariant()
-                + ToBase36(Period, PeriodDigits) + ToBase36(Number, NumberDigits);
+            string period = ToBase36(Period, PeriodDigits);
+            string body = Network.ToUpperInvariant() + (IsRebate
+                ? RebateMark + period + ToBase36(Number, RebateDigits)
+                : period + ToBase36(Number, NumberDigits));
             return string.Create(
                 CultureInfo.InvariantCulture, $"RF{CheckDigits.Of("RF", body):00}{body}");
         }
@@ -44,6 +59,16 @@ public sealed record PaymentReference(string Network, int Period, int Number)
 
     public static PaymentReference Of(string network, int period, int number) =>
         new(network[..NetworkDigits], period, number);
+
+    /// <summary>Both companies derive the number, because no ledger record gives them one.
+    /// </summary>
+    public static PaymentReference OfRebate(Digest network, Rebate rebate, Currency currency)
+    {
+        byte[] hash = Digest.Of(
+            Encoding.UTF8.GetBytes($"{rebate.Cpo} {rebate.Emsp} {currency}")).ToArray();
+        uint place = BinaryPrimitives.ReadUInt32BigEndian(hash) % (int.MaxValue - RebateNumberMin);
+        return Of(network.ToString(), rebate.Period, RebateNumberMin + (int)place);
+    }
 
     /// <summary>Finds a reference of any network, in either form, that has one reading.</summary>
     public static bool TryFind(string text, [NotNullWhen(true)] out PaymentReference? found)
@@ -65,22 +90,33 @@ public sealed record PaymentReference(string Network, int Period, int Number)
         IEnumerable<string> texts, string? network = null) =>
         ReferenceSearch.FindAll(texts, network?[..NetworkDigits]);
 
-    public override string ToString() =>
-        string.Create(CultureInfo.InvariantCulture, $"TOMADA-{Network}-{Period}-{Number}");
+    public override string ToString() => IsRebate
+        ? Short
+        : string.Create(CultureInfo.InvariantCulture, $"TOMADA-{Network}-{Period}-{Number}");
 
     /// <summary>Decodes a short form in upper case; null if its check digits are wrong.</summary>
-    internal static PaymentReference? FromShort(string text) => CheckDigits.AreValid(text)
-        ? new PaymentReference(
+    internal static PaymentReference? FromShort(string text)
+    {
+        bool isRebate = text.Length == RebateLength;
+        int split = text.Length - (isRebate ? RebateDigits : NumberDigits);
+        long number = FromBase36(text[split..]);
+        if (!CheckDigits.AreValid(text) || number > int.MaxValue)
+        {
+            return null;
+        }
+
+        PaymentReference read = new(
             text.Substring(4, NetworkDigits).ToLowerInvariant(),
-            FromBase36(text.Substring(4 + NetworkDigits, PeriodDigits)),
-            FromBase36(text[^NumberDigits..]))
-        : null;
+            (int)FromBase36(text[(split - PeriodDigits)..split]),
+            (int)number);
+        return read.IsRebate == isRebate ? read : null;
+    }
 
     private static string ToBase36(int value, int digits) =>
         digits == 0 ? "" : ToBase36(value / 36, digits - 1) + Base36[value % 36];
 
-    private static int FromBase36(string text) => text.Aggregate(
-        0, (value, digit) => (value * 36) + Base36.IndexOf(digit, StringComparison.Ordinal));
+    private static long FromBase36(string text) => text.Aggregate(
+        0L, (value, digit) => (value * 36) + Base36.IndexOf(digit, StringComparison.Ordinal));
 }
 
 /// <summary>A place in a text that names a payment.</summary>

@@ -142,11 +142,15 @@ internal sealed partial class ReferenceSearch
 
     private (ImmutableArray<PaymentReference> Readings, int End) ReadShort(int start)
     {
-        int end = Math.Min(start + PaymentReference.ShortLength, _compact.Length);
+        bool isRebate =
+            _compact.ElementAtOrDefault(start + 4 + NetworkDigits) == PaymentReference.RebateMark;
+        int length = isRebate ? PaymentReference.RebateLength : PaymentReference.ShortLength;
+        int end = Math.Min(start + length, _compact.Length);
         string text = _compact[start..end];
         PaymentReference? read =
             ShortForm().IsMatch(text) ? PaymentReference.FromShort(text) : null;
-        return (read is not null && IsInRange(read) ? [read] : [], end);
+        bool isValid = read is not null && IsInRange(isRebate ? read with { Number = 1 } : read);
+        return (isValid ? [read!] : [], end);
     }
 
     /// <param name="network">The index of the network's first digit.</param>
@@ -242,7 +246,7 @@ internal sealed partial class ReferenceSearch
     [GeneratedRegex("^" + Prefix + "-[0-9A-F]{8}-[0-9A-F]{12}", RegexOptions.IgnoreCase)]
     private static partial Regex MessageId();
 
-    [GeneratedRegex("^RF[0-9]{2}[0-9A-F]{8}[0-9A-Z]{6}$")]
+    [GeneratedRegex("^RF[0-9]{2}[0-9A-F]{8}(R[0-9A-Z]{10}|[0-9A-QS-Z][0-9A-Z]{5})$")]
     private static partial Regex ShortForm();
 
     [GeneratedRegex("^[0-9A-F]{8}$")]

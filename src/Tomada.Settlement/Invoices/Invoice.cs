@@ -11,6 +11,7 @@ internal enum InvoiceItem
     TimeAndFees = 2,
     NoShow = 3,
     Penalty = 4,
+    Rebate = 5,
 }
 
 /// <summary>How a charge is taxed.</summary>
@@ -38,12 +39,13 @@ internal readonly record struct TaxCategory(string Code, decimal Percent)
 /// <param name="Currency">Its currency.</param>
 /// <param name="IsUntaxed">Whether it holds the charges of category O, which EN 16931 does not
 /// allow next to other categories (BR-O-11).</param>
+/// <param name="IsRebate">Whether it holds the rebate of an agreement, which is not netted.</param>
 internal readonly record struct InvoiceKey(
-    CompanyId Seller, CompanyId Buyer, Currency Currency, bool IsUntaxed)
+    CompanyId Seller, CompanyId Buyer, Currency Currency, bool IsUntaxed, bool IsRebate = false)
 {
     public bool Matches(InvoiceAnswer invoice) =>
         invoice.Buyer == Buyer.Value && invoice.Amounts.Total.Currency == Currency
-        && invoice.Untaxed == IsUntaxed;
+        && invoice.Untaxed == IsUntaxed && invoice.Rebate == IsRebate;
 }
 
 /// <summary>The sum of similar charges. The amounts of a credit are negative.</summary>

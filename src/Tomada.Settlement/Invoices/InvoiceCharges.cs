@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -16,6 +17,12 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
     private readonly Spool.Rows? _annex = spool is null ? null : new(spool);
 
     public InvoiceKey Key => key;
+
+    /// <summary>The reference with which a rebate is paid.</summary>
+    public string? Reference { get; init; }
+
+    /// <summary>Whether this node's lines no longer give the rebate that was agreed.</summary>
+    public bool DiffersFromAgreed { get; set; }
 
     /// <summary>The number of rows in the annex.</summary>
     public int Rows { get; private set; }
@@ -57,9 +64,10 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
     public void Add(StatementLine line, TaxPart part, TaxCategory category, DateOnly day)
     {
         TaxPart signed = line.IsCreditNote ? part.Negated() : part;
-        int? corrects = line.Corrects?.Period;
+        int? corrects = key.IsRebate ? line.Period : line.Corrects?.Period;
         InvoiceItem rest = line.ChargeKind switch
         {
+            _ when key.IsRebate => InvoiceItem.Rebate,
             LineKind.Penalty => InvoiceItem.Penalty,
             LineKind.NoShow => InvoiceItem.NoShow,
             _ => InvoiceItem.TimeAndFees,

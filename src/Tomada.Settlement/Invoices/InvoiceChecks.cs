@@ -8,6 +8,15 @@ internal static class InvoiceChecks
 {
     public static IEnumerable<string> Problems(Invoice invoice, InvoiceTexts t)
     {
+        if (invoice.Charges.DiffersFromAgreed)
+        {
+            yield return t[
+                "This node's history no longer gives the rebate that was agreed. Run 'tomada "
+                + "rebuild'.",
+                "O histórico deste nó não resulta mais no desconto acordado. Execute 'tomada "
+                + "rebuild'."];
+        }
+
         InvoiceParty[] parties = [invoice.Seller, invoice.Buyer];
         foreach (string problem in parties.SelectMany(each => Problems(invoice, each, t)))
         {
@@ -27,7 +36,8 @@ internal static class InvoiceChecks
     public static IEnumerable<string> Warnings(Invoice invoice, InvoiceTexts t)
     {
         InvoiceCharges charges = invoice.Charges;
-        foreach (int period in charges.CorrectedPeriods.Except(invoice.Corrected.Keys))
+        foreach (int period in charges.CorrectedPeriods.Except(invoice.Corrected.Keys)
+            .Where(each => each != invoice.Period))
         {
             yield return t[
                 $"It credits charges of period {period}, whose invoice is not issued. Issue that "

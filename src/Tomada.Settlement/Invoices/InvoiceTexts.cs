@@ -36,6 +36,7 @@ public sealed class InvoiceTexts
         InvoiceItem.Energy => this["Energy for EV charging", "Energia para recarga de veículos"],
         InvoiceItem.TimeAndFees => this["Time and session fees", "Tempo e taxas de recarga"],
         InvoiceItem.NoShow => this["No-show fees", "Taxas de não comparecimento"],
+        InvoiceItem.Rebate => this["Agreed roaming discount", "Desconto de roaming acordado"],
         _ => this["Penalties for reservations not honored", "Multas por reservas não cumpridas"],
     };
 
@@ -51,15 +52,22 @@ public sealed class InvoiceTexts
         _ => $"{Number(category.Percent, "0.####")}%",
     };
 
-    internal string Terms(Invoice invoice) => invoice.Cancels is { Number: var old }
-        ? this[
+    internal string Terms(Invoice invoice) => invoice switch
+    {
+        { Cancels.Number: var old } => this[
             $"This document cancels {old} in full. A new one replaces it, and no payment changes.",
-            $"Este documento cancela {old}. Outro o substitui, e nenhum pagamento muda."]
-        : this[
+            $"Este documento cancela {old}. Outro o substitui, e nenhum pagamento muda."],
+        { Charges.Reference: { } reference } => this[
+            "This amount is not netted. It is paid by a separate transfer with the reference "
+            + $"{reference}, under the roaming agreement.",
+            "Este valor não é compensado. Ele é pago em uma transferência separada, com a "
+            + $"referência {reference}, conforme o acordo de roaming."],
+        _ => this[
             $"This amount is settled by netting in Tomada settlement period {invoice.Period}. Do "
             + "not pay it separately. Make only the payments that the period lists.",
             $"Este valor é liquidado por compensação no período {invoice.Period} do Tomada. Não o "
-            + "pague separadamente. Faça apenas os pagamentos listados no período."];
+            + "pague separadamente. Faça apenas os pagamentos listados no período."],
+    };
 
     internal string Annex => this["List of charges", "Relação das cobranças"];
 

@@ -19,6 +19,7 @@ internal sealed class InvoiceUbl(Invoice invoice)
 
     // UNTDID 4461. The Dutch rule NL-R-008 does not allow the first.
     private const string ClearingBetweenPartners = "97";
+    private const string NotDefined = "1";
     private const string StandingAgreement = "57";
 
     private static readonly XNamespace s_cac = Ubl + "CommonAggregateComponents-2";
@@ -38,9 +39,12 @@ internal sealed class InvoiceUbl(Invoice invoice)
             Header(),
             Group("AccountingSupplierParty", Party(invoice.Seller)),
             Group("AccountingCustomerParty", Party(invoice.Buyer)),
-            Group("PaymentMeans", Field(
-                "PaymentMeansCode",
-                invoice.IsWithin("NL") ? StandingAgreement : ClearingBetweenPartners)),
+            Group("PaymentMeans", Field("PaymentMeansCode", invoice switch
+            {
+                _ when invoice.IsWithin("NL") => StandingAgreement,
+                { Charges.Key.IsRebate: true } => NotDefined,
+                _ => ClearingBetweenPartners,
+            })),
             Group("PaymentTerms", Field("Note", _texts.Terms(invoice))),
             Totals(invoice.Charges.Amounts),
             invoice.Charges.Lines.Select(Line)).Save(writer);

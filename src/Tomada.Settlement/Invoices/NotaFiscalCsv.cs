@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;

@@ -36,6 +36,9 @@ public sealed record InvoiceSource(
     /// </summary>
     public Func<Period, bool> MayLackInvoices { get; init; } = _ => false;
 
+    /// <summary>The period's rebates that this company pays or receives.</summary>
+    public IReadOnlyList<AgreedRebate> Rebates { get; init; } = [];
+
     /// <summary>Whether the user confirms that the new documents were not issued before.</summary>
     public bool IsNotIssued { get; init; }
 }
@@ -67,8 +70,9 @@ public sealed class PeriodInvoices(
         ILookup<bool, Invoice> isReady = plan.Drafts.ToLookup(each =>
             (buyer is null || each.Buyer.Company == buyer)
             && !InvoiceChecks.Problems(each, messages).Any());
-        Invoice[] issued =
-            [.. isReady[true].Select(each => each with { IssuedOn = DayOf(now, plan.Zone) })];
+        DateOnly today = InvoiceSums.DayOf(now, plan.Zone);
+        Invoice[] issued = [.. isReady[true].Select(each => each with { IssuedOn = today })];
+        issued = [.. issued.Select(each => WithCorrected(each, issued.Select(Describe)))];
         InvoiceListAnswer list = ListOf(plan with
         {
             Stored = [.. plan.Stored, .. issued.Select(Describe)],
@@ -102,10 +106,11 @@ public sealed class PeriodInvoices(
                 $"O período {source.Period} não tem uma fatura emitida {number} para substituir."]);
         using Spool spool = archive.CreateSpool();
         (Plan plan, Invoice[] all) = await PlanDraftsAsync(issued, spool, stop);
-        Invoice draft = all.Single(each => each.Charges.Key.Matches(old)) with
-        {
-            IssuedOn = DayOf(now, plan.Zone),
-        };
+        Invoice draft = all.FirstOrDefault(each => each.Charges.Key.Matches(old))
+            ?? throw UserException.Failed(messages[
+                $"This node has not fetched the rebate of {number} from its partner again yet.",
+                $"Este nó ainda não recuperou do parceiro o desconto de {number}."]);
+        draft = draft with { IssuedOn = InvoiceSums.DayOf(now, plan.Zone) };
         if (string.Join(' ', InvoiceChecks.Problems(draft, messages)) is { Length: > 0 } problems)
         {
             throw UserException.Failed(problems);
@@ -169,47 +174,26 @@ public sealed class PeriodInvoices(
     private static bool Stands(InvoiceAnswer invoice) =>
         invoice is { IssuedOn: not null, Cancels: null, CanceledBy: null };
 
-    private static DateOnly DayOf(Timestamp time, DateTimeZone zone) =>
-        Instant.FromUnixTimeMilliseconds(time.UnixMs).InZone(zone).Date.ToDateOnly();
-
-    /// <summary>Sums the statement for each invoice that the company sends or receives.</summary>
-    private static async Task<InvoiceCharges[]> SumAsync(
-        Statement statement, DateTimeZone zone, Spool? spool, CancellationToken stop)
+    /// <summary>A rebate names its period's invoice, also if both are issued together.</summary>
+    private static Invoice WithCorrected(Invoice invoice, IEnumerable<InvoiceAnswer> issued)
     {
-        Dictionary<InvoiceKey, InvoiceCharges> sums = [];
-        await foreach (StatementLine line in statement.LinesAsync(stop))
-        {
-            bool isSale = line.Seller == statement.Company;
-            foreach (TaxPart part in line.Taxes.Where(each =>
-                line.Seller != line.Buyer && each.Total.Amount != 0))
-            {
-                TaxCategory category = TaxCategory.Of(part.RatePercent, line.IsReverseCharged);
-                InvoiceKey key = new(
-                    line.Seller, line.Buyer, line.Total.Currency, category == TaxCategory.Untaxed);
-                if (!sums.TryGetValue(key, out InvoiceCharges? sum))
-                {
-                    sums[key] = sum = new(key, isSale ? spool : null);
-                }
-
-                // A sale that was reduced before netting keeps the day of its session.
-                Timestamp time = line.IsCreditNote ? line.Time : line.Corrects?.Time ?? line.Time;
-                sum.Add(line, part, category, DayOf(time, zone));
-            }
-        }
-
-        statement.RequireWhole();
-        return
-        [
-            .. sums.Values.OrderBy(each =>
-                (each.Key.Seller, each.Key.Buyer, each.Key.Currency, each.Key.IsUntaxed)),
-        ];
+        InvoiceKey key = invoice.Charges.Key;
+        return key.IsRebate
+            && issued.FirstOrDefault((key with { IsRebate = false }).Matches) is { } corrected
+                ? invoice with { Corrected = invoice.Corrected.SetItem(invoice.Period, corrected) }
+                : invoice;
     }
 
     private async Task<Plan> PlanAsync(Spool? spool, CancellationToken stop)
     {
         InvoiceListAnswer? index = archive.ReadIndex(source.Period);
         InvoiceAnswer[] issued = [.. index?.Items.Where(each => each.IssuedOn is not null) ?? []];
-        if (index is not null && issued.Length == index.Items.Length)
+
+        // A rebate can be agreed after the period's other documents were issued.
+        int rebates = issued.Count(each => each.Rebate && Stands(each))
+            + (index?.Expected.Count(each => each.Rebate) ?? 0);
+        if (index is not null && issued.Length == index.Items.Length
+            && rebates >= InvoiceSums.KeysOf(source.Rebates).Count())
         {
             return new(issued, [], index.Expected, DateTimeZone.Utc);
         }
@@ -247,7 +231,9 @@ public sealed class PeriodInvoices(
         PaymentAccounts accounts = source.LoadAccounts();
         DateTimeZone zone = ZoneData.Of(ZoneData.Newest)
             .GetZoneOrNull(period.TimeZone ?? source.TimeZone ?? "UTC") ?? DateTimeZone.Utc;
-        ILookup<bool, InvoiceCharges> isSale = (await SumAsync(statement, zone, spool, stop))
+        InvoiceSums sums = new(source.Network, statement.Company, zone, spool);
+        ILookup<bool, InvoiceCharges> isSale =
+            (await sums.ReadAsync(statement, source.Rebates, stop))
             .ToLookup(each => each.Key.Seller == statement.Company);
         Invoice[] all = [.. isSale[true].Select((each, index) => Draft(each, index + 1, accounts))];
         RequireSame(issued, all);
@@ -256,7 +242,7 @@ public sealed class PeriodInvoices(
             [.. all.Where(each => !issued.Any(each.Charges.Key.Matches))],
             [
                 .. isSale[false].Select(each => new ExpectedInvoiceAnswer(
-                    each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts)),
+                    each.Key.Seller.Value, each.Key.IsUntaxed, each.Amounts, each.Key.IsRebate)),
             ],
             zone,
             source.MayLackInvoices(period) || archive.HasLost(source.Period));
@@ -287,7 +273,7 @@ public sealed class PeriodInvoices(
     /// </summary>
     private void RequireSame(InvoiceAnswer[] issued, Invoice[] all)
     {
-        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null)
+        if (issued.Where(old => (old.Cancels ?? old.Replaces) is null && !old.Rebate)
             .FirstOrDefault(old => !all.Any(each => each.Number == old.Number
                 && each.Charges.Key.Matches(old) && each.Charges.Total == old.Amounts.Total))
             is { Number: var number })
@@ -308,9 +294,14 @@ public sealed class PeriodInvoices(
     {
         InvoiceKey key = charges.Key;
         InvoiceParty buyer = new(key.Buyer, accounts.DetailsOf(key.Buyer));
+
+        // Rebates are agreed in any order, so their numbers name the buyer instead.
+        string last = key.IsRebate
+            ? $"D-{key.Buyer.Value.ToUpperInvariant()}-{key.Currency}{(key.IsUntaxed ? "-O" : "")}"
+            : $"{place:00}";
         return new(
             $"{key.Seller.PartyId}-{source.Network.ToString()[..8].ToUpperInvariant()}"
-                + $"-{source.Period}-{place:00}",
+                + $"-{source.Period}-{last}",
             source.Period,
             new(key.Seller, accounts.DetailsOf(key.Seller)),
             buyer,
@@ -318,7 +309,7 @@ public sealed class PeriodInvoices(
             (
                 from period in charges.CorrectedPeriods
                 from each in archive.ReadIndex(period)?.Items ?? []
-                where Stands(each) && key.Matches(each)
+                where Stands(each) && (key with { IsRebate = false }).Matches(each)
                 select KeyValuePair.Create(period, each)
             ).ToImmutableSortedDictionary(),
             language ?? InvoiceTexts.For(buyer.Country));
@@ -345,7 +336,8 @@ public sealed class PeriodInvoices(
         [.. InvoiceChecks.Problems(invoice, messages)],
         invoice.IssuedOn is null ? [.. InvoiceChecks.Warnings(invoice, messages)] : [],
         invoice.Cancels?.Number,
-        invoice.Replaces?.Number);
+        invoice.Replaces?.Number,
+        Rebate: invoice.Charges.Key.IsRebate);
 
     private void WriteFiles(Invoice[] invoices, WriteInvoiceFile write)
     {

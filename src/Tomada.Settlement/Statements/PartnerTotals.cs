@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Primitives;
 
 namespace Tomada.Settlement.Statements;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Tomada.Charging;
 using Tomada.Primitives;
 
 namespace Tomada.Settlement.Statements;

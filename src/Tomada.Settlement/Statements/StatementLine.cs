@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -87,6 +88,13 @@ public sealed record StatementLine(
     /// <summary>The charge that a credit corrects; null for other kinds.</summary>
     public CorrectedCharge? Corrects { get; init; }
 
+    /// <summary>The parts of the whole charge that a credit corrects; empty for other kinds.
+    /// </summary>
+    public ImmutableArray<TaxPart> CorrectedTaxes { get; init; } = [];
+
+    /// <summary>The amount of that charge that was netted before this credit.</summary>
+    public long NettedBefore { get; init; }
+
     /// <summary>Whether the seller returns part of a charge that an earlier period netted.
     /// </summary>
     public bool IsCreditNote => Corrects?.Period is not null;
@@ -129,7 +137,11 @@ public sealed record StatementLine(
 
     public static StatementLine Of(BrokenLeg broken, FeePriceAnswer? fee, long? entry)
     {
-        ImmutableArray<TaxPart> taxes = TaxSplit.Of(broken, fee);
+        ImmutableArray<TaxPart> taxes = fee is null
+            ? TaxSplit.Of(broken.Penalty)
+            : TaxSplit.Split(
+                broken.Penalty, 0, [.. fee.Lines], fee.BeforeTaxes, fee.AfterTaxes,
+                isReverseCharged: broken.ReverseChargedTax is not null);
         return new(
             broken.Reason == BreakReason.NotUsed ? LineKind.NoShow : LineKind.Penalty,
             broken.Leg.ToString(), broken.Leg, broken.Claim.Debtor, broken.Claim.Creditor, null,
@@ -180,6 +192,8 @@ public sealed record StatementLine(
             Taxes = taxes,
             Period = credited.SettledIn,
             Corrects = new(charge.Kind, charge.Time, charge.Total, credited.Corrects),
+            CorrectedTaxes = charge.Taxes,
+            NettedBefore = credited.Corrects is null ? follows?.Amount ?? 0 : credited.Total.Amount,
         };
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Reflection;
 using Microsoft.OpenApi;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
@@ -22,6 +23,8 @@ internal sealed class CodecSchemas(OpenApiDocument document, bool listsTransacti
         [typeof(Timestamp)] = "Time",
         [typeof(Money)] = "Money",
         [typeof(TimeWindow)] = "Window",
+        [typeof(Agreement)] = "AgreementTerms",
+        [typeof(PriceRule)] = "PriceRule",
     };
 
     /// <summary>The name of a type's schema; null of one that is written in its place.</summary>

@@ -1,4 +1,5 @@
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 using Tomada.Settlement.Statements;

@@ -1200,6 +1200,110 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/agreements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the company's roaming agreements and their rebates.
+         * @description Role: `money`.
+         */
+        get: operations["listAgreements"];
+        put?: never;
+        /**
+         * Propose a private discount to another member.
+         * @description Role: `money`.
+         */
+        post: operations["proposeAgreement"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/agreements/accepted": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept a partner's proposal.
+         * @description Role: `money`.
+         */
+        post: operations["acceptAgreement"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/agreements/ended": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Withdraw or decline a proposal, or give notice to end an agreement.
+         * @description Role: `money`.
+         */
+        post: operations["endAgreement"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/rebates/paid": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Report a rebate as its payer, or confirm it as its payee.
+         * @description Role: `money`.
+         */
+        post: operations["markRebatePaid"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/rebates/{reference}/differences": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List charges for which the partner computes another rebate.
+         * @description Role: `money`.
+         */
+        get: operations["listRebateDifferences"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/money": {
         parameters: {
             query?: never;
@@ -3148,6 +3252,66 @@ export interface components {
             /** @description The payment; null for OFFSET and NETTING. */
             payment: null | components["schemas"]["AdvicePayment"];
         };
+        /** @description A roaming agreement. All times are on the ledger's clock. */
+        Agreement: {
+            /** @description The hash of its terms. */
+            id: components["schemas"]["Digest"];
+            /** @description The other company. */
+            partner: string;
+            /** @description What was proposed. */
+            terms: components["schemas"]["AgreementTerms"];
+            /** @description `PROPOSED`, `DECLINED`, `WITHDRAWN`, `ACCEPTED` before its start, `ACTIVE` or `ENDED`. */
+            state: string;
+            /** @description It applies to the sessions that end from this time on. */
+            start: null | components["schemas"]["Time"];
+            /** @description Its end by its terms, a notice or a replacement. */
+            end: null | components["schemas"]["Time"];
+            /** @description The company that has withdrawn it, declined it or given notice. */
+            endedBy: null | string;
+            /** @description The time that this step states. */
+            noticeAt: null | components["schemas"]["Time"];
+            /** @description When this node stored that step. */
+            noticeReceivedAt: null | components["schemas"]["Time"];
+        };
+        /** @description The company's private roaming agreements and their rebates. */
+        AgreementList: {
+            /** @description The agreements, the newest first. */
+            agreements: components["schemas"]["Agreement"][];
+            /** @description The rebates, the newest first. */
+            rebates: components["schemas"]["Rebate"][];
+            /** @description The partners that may not have this company's latest steps yet. */
+            unreachable: string[];
+        };
+        /** @description Names an agreement. */
+        AgreementRequest: {
+            /** @description The hash of its terms. */
+            id: components["schemas"]["Digest"];
+        };
+        /** @description A private discount that a CPO gives to one eMSP. The ledger keeps clearing at the list price, and the CPO pays the difference back as a Rebate. */
+        AgreementTerms: {
+            /** @description The company that gives the discount. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            cpo: string;
+            /** @description The company that gets it. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            emsp: string;
+            /** @description One of the two. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            proposedBy: string;
+            /** @description A higher number replaces a lower one from its own start. An integer from 1 to 400. */
+            number: number;
+            /** @description Its start, unless it is accepted later. */
+            from: components["schemas"]["Time"];
+            /** @description Its end, if it has one. */
+            until?: components["schemas"]["Time"];
+            /** @description The days from a notice to its end. An integer from 0 to 366. */
+            noticeDays: number;
+            /** @description The days within which a rebate is paid. An integer from 1 to 366. */
+            paymentDays: number;
+            /** @description The prices. The first rule that matches a session applies. A list of 1 to 200 items. */
+            rules: components["schemas"]["PriceRule"][];
+            /** @description Why the price differs from the list price. Text of 1 to 2000 UTF-8 bytes without control characters. */
+            reason: string;
+            /** @description The SHA-256 hash of a written contract. */
+            contractHash?: components["schemas"]["Digest"];
+        };
         /** @description A named API token. */
         ApiToken: {
             /** @description Its name. */
@@ -3314,6 +3478,11 @@ export interface components {
             file: null | string;
             /** @description Whether the node can return a Pix code for it. */
             offersPix: boolean;
+            /**
+             * @description Whether it pays the rebate of a roaming agreement. Such a payment is not on the ledger, and its number is always 1000.
+             * @default false
+             */
+            rebate: boolean;
         };
         /** @description The result of comparing the bank journal with the ledger. */
         BankReview: {
@@ -4249,6 +4418,11 @@ export interface components {
             untaxed: boolean;
             /** @description Its sums. */
             amounts: components["schemas"]["InvoiceAmounts"];
+            /**
+             * @description Whether it is the rebate of a roaming agreement.
+             * @default false
+             */
+            rebate: boolean;
         };
         /** @description A fault that a driver reported. */
         FaultReport: {
@@ -4543,6 +4717,11 @@ export interface components {
             replaces: null | string;
             /** @description The number of the document that has canceled it. */
             canceledBy: null | string;
+            /**
+             * @description Whether it is the rebate of a roaming agreement, which is not netted.
+             * @default false
+             */
+            rebate: boolean;
         };
         /** @description The sums of an invoice. Those of a credit note are negative. */
         InvoiceAmounts: {
@@ -4577,7 +4756,7 @@ export interface components {
             period: number;
             /** @description The invoices and credit notes from this company, issued or not. */
             items: components["schemas"]["Invoice"][];
-            /** @description Those that the other companies should send to this company. In each currency, the totals of `items` minus those of `expected` equal the position on the ledger. */
+            /** @description Those that the other companies should send to this company. In each currency, the totals of `items` minus those of `expected` equal the position on the ledger, without those of rebates. */
             expected: components["schemas"]["ExpectedInvoice"][];
         };
         /** @description A request to issue the drafts of a period that have no problems. */
@@ -6691,6 +6870,27 @@ export interface components {
             /** @description Its response to the last limit, if it did not accept it. */
             error: null | string;
         };
+        /** @description Derives a price from the list price. All prices are without tax, in millionths of the currency's unit, and 10,000 basis points are the list amount. */
+        PriceRule: {
+            /** @description The currency of the sessions to which it applies. An ISO 4217 code such as BRL. */
+            currency: string;
+            /** @description Limits it to AC or DC. One of AC, DC. */
+            current?: string;
+            /** @description The share of the list amount for energy. Give either this or `energyPriceMicros`. An integer from 0 to 100000. */
+            energyBasisPoints?: number;
+            /** @description A fixed price per kWh. An integer from 0 to 1000000000000. */
+            energyPriceMicros?: number;
+            /** @description The share of the list amount for time and fees. An integer from 0 to 100000. */
+            otherBasisPoints: number;
+            /** @description A retail plan's fee per kWh. An integer from 0 to 1000000000000. */
+            plusPerKwhMicros?: number;
+            /** @description A retail plan's fee per session. An integer from 0 to 1000000000000. */
+            plusPerSessionMicros?: number;
+            /** @description The highest list price per kWh at which drivers may charge. A retail plan with a fixed price needs it. An integer from 0 to 1000000000000. */
+            listMaxPerKwhMicros?: number;
+            /** @description Limits a retail plan's rule to one CPO. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
+            cpo?: string;
+        };
         /** @description An open membership change. */
         Proposal: {
             /** @description The proposal ID. */
@@ -6733,6 +6933,35 @@ export interface components {
             newKey: null | string;
             /** @description When an announced key takes effect; null for changes without a delay. */
             notBefore: null | string;
+        };
+        /** @description A request to propose an agreement. This company must be its CPO or its eMSP. */
+        ProposeAgreementRequest: {
+            /** @description The company that gives the discount. */
+            cpo: string;
+            /** @description The company that gets it. */
+            emsp: string;
+            /** @description The prices. The first rule that matches a session applies. */
+            rules: components["schemas"]["PriceRule"][];
+            /** @description Why the price differs from the list price. */
+            reason: string;
+            /** @description Its start. Default: when it is accepted. */
+            from?: components["schemas"]["Time"];
+            /** @description Its end. Default: none. */
+            until?: components["schemas"]["Time"];
+            /**
+             * Format: int32
+             * @description The days from a notice to its end. Default: 30.
+             * @default 30
+             */
+            noticeDays?: number;
+            /**
+             * Format: int32
+             * @description The days within which a rebate is paid. Default: 30.
+             * @default 30
+             */
+            paymentDays?: number;
+            /** @description The SHA-256 hash of a written contract. */
+            contractHash?: components["schemas"]["Digest"];
         };
         /** @description Rules that members have voted for. */
         ProposedRules: {
@@ -6777,6 +7006,44 @@ export interface components {
              * @description The meter's register, in Wh; null for an ad hoc session.
              */
             meterWh: null | number;
+        };
+        /** @description One period's rebate between two companies, in one currency. */
+        Rebate: {
+            /** @description The reference of its payment. */
+            reference: string;
+            /**
+             * Format: int32
+             * @description The settlement period.
+             */
+            period: number;
+            /** @description The company that gives the discount. */
+            cpo: string;
+            /** @description The company that gets it. */
+            emsp: string;
+            /** @description This node's result without tax. */
+            net: components["schemas"]["Money"];
+            /** @description This node's result. The CPO pays it, and the eMSP pays a negative one. */
+            total: components["schemas"]["Money"];
+            /** @description The partner's result; null until it has sent one. */
+            partnersTotal: null | components["schemas"]["Money"];
+            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, or `PAID`. */
+            state: string;
+            /** @description The end of the time to pay; null until the results are equal. */
+            due: null | components["schemas"]["Time"];
+        };
+        /** @description A charge for which the two nodes compute different rebates. */
+        RebateDifference: {
+            /** @description The session. */
+            id: string;
+            /** @description This node's rebate; null if it has none. */
+            own: null | components["schemas"]["Money"];
+            /** @description The partner's rebate; null if it has none. */
+            partners: null | components["schemas"]["Money"];
+        };
+        /** @description Names a rebate. */
+        RebateRequest: {
+            /** @description The reference of its payment. */
+            reference: string;
         };
         /** @description This node's copy of another eMSP's card list. */
         ReceivedCards: {
@@ -9358,6 +9625,157 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["MeterKey"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listAgreements: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgreementList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    proposeAgreement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProposeAgreementRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgreementList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    acceptAgreement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgreementRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgreementList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    endAgreement: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AgreementRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgreementList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    markRebatePaid: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RebateRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AgreementList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listRebateDifferences: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The reference of a rebate's payment. */
+                reference: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RebateDifference"][];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -58,7 +58,7 @@ public sealed class HistoryIndex : IDisposable
         Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
-        + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables +
+        + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables + CurrentRows.Table +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),

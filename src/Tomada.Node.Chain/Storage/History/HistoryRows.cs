@@ -72,6 +72,7 @@ internal static class HistoryRows
     /// <summary>Adds what a block's entries say.</summary>
     public static void Write(SqliteConnection connection, BlockView block)
     {
+        CurrentRows.Write(connection, block);
         Dictionary<CompanyId, AnswerCounts> answers = [];
         foreach (EntryView entry in block.Entries)
         {

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -109,6 +110,11 @@ internal sealed record HistoryView(LedgerState State, HistoryIndex Index)
     public string? SiteOf(EvseId id) => State.Evses.TryGetValue(id, out Evse? evse)
         ? evse.Published.Location.ToString()
         : Read(connection => HistoryRows.ReadSite(connection, id));
+
+    /// <summary>Returns whether an EVSE was AC or DC at a time; null if that is unknown.</summary>
+    public CurrentKind? CurrentOf(EvseId id, Timestamp at) =>
+        Read(connection => CurrentRows.Read(connection, id, at))
+        ?? (State.Evses.TryGetValue(id, out Evse? now) ? PriceRule.CurrentOf(now.Published) : null);
 
     /// <summary>What concerned a trip so far.</summary>
     public TripSteps Steps(Trip trip) => new(

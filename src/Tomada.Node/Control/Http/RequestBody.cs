@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Tomada.Ledger;
 using Tomada.Node.Common;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Control.Http;
 
@@ -44,6 +45,11 @@ internal static class RequestBody
         try
         {
             return json.Deserialize(type)!;
+        }
+        catch (JsonException invalid) when (invalid.InnerException is DecodeException why)
+        {
+            throw ControlProblem.BadRequest(
+                $"The request body has an invalid value at {invalid.Path}: {why.Message}");
         }
         catch (JsonException wrongType)
         {

@@ -1,8 +1,11 @@
+using Tomada.Node.Agreements;
 using Tomada.Node.Bank;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Disputes;
 using Tomada.Node.Statements;
@@ -10,7 +13,7 @@ using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
 
-/// <summary>Serves statements, invoices, bank files and the statements in disputes.</summary>
+/// <summary>Serves statements, invoices, bank files, agreements and dispute statements.</summary>
 internal static class FinanceFeature
 {
     public static IServiceCollection Register(IServiceCollection services) => services
@@ -21,6 +24,15 @@ internal static class FinanceFeature
         .AddSingleton(all => new MoneyProofs(
             all.GetRequiredService<ReplicationLoop>().Log,
             all.GetRequiredService<NodeStore>().Chain))
+        .AddSingleton(AgreementStore.Extension)
+        .AddStarted(all => ActivatorUtilities.CreateInstance<AgreementStore>(
+            all, all.GetRequiredService<NodeKeys>().SignIdentity))
+        .AddSingleton<RebateCalculator>()
+        .AddSingleton<RebateAccounts>()
+        .AddStarted(all => ActivatorUtilities.CreateInstance<RebateComparison>(
+            all, all.GetRequiredService<PeerNetwork>().Calls))
+        .AddStarted(StartAgreements)
+        .AddRoutes<AgreementEndpoints>(AgreementEndpoints.Map)
         .AddRoutes<MoneyEndpoints>(MoneyEndpoints.Map)
         .AddRoutes(MapCompanyDetails)
         .AddRoutes<BankService>(BankEndpoints.Map)
@@ -35,6 +47,18 @@ internal static class FinanceFeature
         StatementPages pages = ActivatorUtilities.CreateInstance<StatementPages>(node);
         node.GetRequiredService<Supervisor>().Add(pages.CreateWorker());
         return pages;
+    }
+
+    private static AgreementExchange StartAgreements(IServiceProvider node)
+    {
+        AgreementExchange exchange = ActivatorUtilities.CreateInstance<AgreementExchange>(
+            node, node.GetRequiredService<PeerNetwork>().Calls);
+        Supervisor tasks = node.GetRequiredService<Supervisor>();
+        tasks.Add(node.GetRequiredService<RebateCalculator>().CreateWorker());
+        tasks.Add(exchange.CreateWorker());
+        node.GetRequiredService<HealthSources>()
+            .Add(node.GetRequiredService<RebateAccounts>().Check);
+        return exchange;
     }
 
     private static void MapCompanyDetails(ControlRoutes routes, IServiceProvider node)

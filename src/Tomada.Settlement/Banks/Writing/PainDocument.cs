@@ -88,7 +88,9 @@ internal sealed class PainDocument(PainVersion version, Func<CreditTransfer, Tra
             Party("Cdtr", route.Payee, route),
             Account("CdtrAcct", route.Payee),
             // A payee with an older version of Tomada recognizes only the long form.
-            Part("RmtInf", Part("Ustrd", $"{transfer.Reference} {transfer.Reference.Short}")));
+            Part("RmtInf", Part("Ustrd", transfer.Reference.IsRebate
+                ? transfer.Reference.Short
+                : $"{transfer.Reference} {transfer.Reference.Short}")));
     }
 
     /// <summary>The control sum adds all amounts, whatever their currencies.</summary>

@@ -5,6 +5,7 @@
   import type { Facts } from '../answers';
   import SessionList from '../sessions/SessionList.svelte';
   import CompanyDetails from './accounts/CompanyDetails.svelte';
+  import Agreements from './agreements/Agreements.svelte';
   import Balances from './Balances.svelte';
   import PeriodBooks from './books/PeriodBooks.svelte';
   import Bank from './bank/Bank.svelte';
@@ -20,7 +21,7 @@
 
   const tabs = [
     'balances', 'payments', 'bank', 'disputes', 'penalties', 'limits', 'periods', 'invoices',
-    'accounts',
+    'agreements', 'accounts',
   ] as const;
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? 'balances');
   const period = $derived(Number($address.parts[2]));
@@ -43,6 +44,7 @@
   <Navigation {items} label={$t('title')} />
   {#if tab === 'payments'}<Payments {accounts} {self} />
   {:else if tab === 'accounts'}<CompanyDetails {facts} />
+  {:else if tab === 'agreements'}<Agreements {facts} />
   {:else if tab === 'bank'}<Bank />
   {:else if tab === 'disputes'}<Disputes {accounts} {self} />
   {:else if tab === 'penalties'}<SessionList fees />

@@ -25,18 +25,29 @@
   const dayOf = (day: string) =>
     new Date(day).toLocaleDateString($language === 'en' ? 'en-GB' : $language, { dateStyle: 'medium', timeZone: 'UTC' });
 
-  async function issue() {
-    await control.post(
-      '/invoices/{period}/issued', { buyer: buyer || null, language: chosenLanguage || null }, { period });
-    buyer = '';
+  /** After a restore, the node issues a number only if staff confirm that it is unused. */
+  let isHeld = $state(false);
+  let notIssued = $state(false);
+
+  async function send(request: { buyer?: string | null; language?: string | null; replace?: string }) {
+    try {
+      await control.post('/invoices/{period}/issued', { ...request, notIssued }, { period });
+    } catch (cause) {
+      isHeld ||= cause instanceof Error && cause.message.includes('--not-issued');
+      throw cause;
+    }
+    [buyer, isHeld, notIssued] = ['', false, false];
     list.refresh();
   }
 
-  async function replace(number: string) {
-    await control.post('/invoices/{period}/issued', { replace: number }, { period });
-    list.refresh();
-  }
+  const issue = () => send({ buyer: buyer || null, language: chosenLanguage || null });
 </script>
+
+{#snippet confirmation()}
+  {#if isHeld}
+    <label class="row"><input type="checkbox" bind:checked={notIssued} />{$t('notIssued')}</label>
+  {/if}
+{/snippet}
 
 {#snippet sums({ net, tax, rounding }: Amounts)}
   <p class="soft small">
@@ -76,12 +87,13 @@
                   <span>{each.number}, {$named(each.buyer)}</span><strong>{$cash(each.amounts.total)}</strong>
                 </p>
               {/each}
+              {@render confirmation()}
             </Action>
           {/if}
         </div>
       </div>
       <ul class="rows">
-        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy } (number)}
+        {#each items as { number, buyer: company, issuedOn, amounts, files, problems, warnings, cancels, canceledBy, rebate } (number)}
           <li class="stack" aria-label={number}>
             <div>
               <p class="row spread">
@@ -90,6 +102,7 @@
               </p>
               <p class="row">
                 <code>{number}</code>
+                {#if rebate}<Badge text={$t('rebate')} />{/if}
                 {#if canceledBy}<Badge text={$t('canceled', { number: canceledBy })} tone="wait" />
                 {:else if issuedOn !== null}<Badge text={$t('issued', { day: dayOf(issuedOn) })} tone="good" />
                 {:else if problems.length > 0}<Badge text={$t('blocked')} tone="bad" />
@@ -118,7 +131,8 @@
                   meaning={$t('replaceMeans', { number })}
                   needs="money"
                   quiet
-                  act={() => replace(number)}
+                  act={() => send({ replace: number })}
+                  children={confirmation}
                 />
               {/if}
             </div>
@@ -133,10 +147,11 @@
         <h2 id="expected">{$t('expected')}</h2>
         <p class="soft">{$t('expectedHint')}</p>
         <ul class="rows">
-          {#each expected as { seller, untaxed, amounts } (`${seller} ${amounts.total.currency} ${untaxed}`)}
+          {#each expected as { seller, untaxed, amounts, rebate } (`${seller} ${amounts.total.currency} ${untaxed} ${rebate}`)}
             <li>
               <p class="row spread">
                 {$t(amounts.total.amount < 0 ? 'expectedCreditNote' : 'expectedInvoice', { company: $named(seller) })}
+                {#if rebate}<Badge text={$t('rebate')} />{/if}
                 <strong>{$cash(amounts.total)}</strong>
               </p>
               {@render sums(amounts)}

@@ -18,6 +18,7 @@ export const t = texts({
   'tab.disputes': ['Disputes', 'Contestações'],
   'tab.penalties': ['Penalties', 'Multas'],
   'tab.invoices': ['Invoices', 'Faturas'],
+  'tab.agreements': ['Agreements', 'Acordos'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],
   'tab.periods': ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],

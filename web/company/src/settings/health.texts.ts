@@ -50,6 +50,8 @@ export const t = texts({
   'check.session-requested': ['Sessions to accept', 'Sessões para aceitar'],
   'check.cdr-unaccepted': ['Acceptance of CDRs', 'Aceite de CDRs'],
   'check.payment-unconfirmed': ['Confirmation of payments', 'Confirmação de pagamentos'],
+  'check.agreement-waiting': ['Proposed agreements', 'Acordos propostos'],
+  'check.rebate-open': ['Rebates of agreements', 'Devoluções de acordos'],
   'check.settlement-rules-missing': ['Settlement rules', 'Regras de liquidação'],
   'check.audit-becoming-public': ['End of the restricted audit', 'Fim da auditoria restrita'],
   'check.backup-old': ['Recent backup', 'Backup recente'],

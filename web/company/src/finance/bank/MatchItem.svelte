@@ -31,13 +31,21 @@
   </div>
   <p>
     {$nameOf(`means.${result}`, values)}
-    {#if isStillReported}{$t(review.canWithdraw ? 'stillReported' : 'stillReported.old')}{/if}
+    {#if isStillReported && !match.rebate}{$t(review.canWithdraw ? 'stillReported' : 'stillReported.old')}{/if}
     {#if payment.state === 'CONFIRMED'}{$t('confirmed')}{/if}
   </p>
   {#if match.isCountUncertain}<p class="soft small">{$t('uncertain')}</p>{/if}
   {#each match.entries as entry (entry.id)}<EntryItem {entry} {review} {decide} {match} />{/each}
   <div class="actions">
-    {#if isStillReported && review.canWithdraw}
+    {#if isStillReported && match.rebate}
+      <Action
+        label={$t('release')}
+        meaning={$t('release.means')}
+        needs="money"
+        primary
+        act={() => decide('RELEASE', match.reference)}
+      />
+    {:else if isStillReported && review.canWithdraw}
       <Action label={$t('withdraw')} meaning={$t('withdraw.means')} needs="money" primary act={withdraw} />
     {/if}
     <Action

@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
 using System.Numerics;
-using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
-namespace Tomada.Settlement.Statements;
+namespace Tomada.Charging;
 
 /// <summary>The part of a claim that has one tax rate.</summary>
 /// <param name="RateMicros">The rate in millionths, so 19 % is 190,000. Null if the tariff has no
@@ -34,7 +33,7 @@ public sealed record TaxPart(int? RateMicros, long EnergyWh, Money EnergyNet, Mo
 /// Splits the amount that the ledger rounded once into parts by tax rate. The parts always add up
 /// to that amount, also if a price cap or a dispute reduced it.
 /// </summary>
-internal static class TaxSplit
+public static class TaxSplit
 {
     private const int Million = 1_000_000;
 
@@ -54,11 +53,9 @@ internal static class TaxSplit
         return [Part(null, cdr.EnergyWh, energy, cdr.Total.Amount, 0, cdr.Total.Currency)];
     }
 
-    public static ImmutableArray<TaxPart> Of(BrokenLeg broken, FeePriceAnswer? fee) => fee is null
-        ? [Part(null, 0, 0, broken.Penalty.Amount, 0, broken.Penalty.Currency)]
-        : Split(
-            broken.Penalty, 0, [.. fee.Lines], fee.BeforeTaxes, fee.AfterTaxes,
-            isReverseCharged: broken.ReverseChargedTax is not null);
+    /// <summary>Splits a penalty or a fee that has no tariff lines.</summary>
+    public static ImmutableArray<TaxPart> Of(Money untaxed) =>
+        [Part(null, 0, 0, untaxed.Amount, 0, untaxed.Currency)];
 
     /// <summary>Scales the parts down to a smaller total.</summary>
     public static ImmutableArray<TaxPart> Reduce(ImmutableArray<TaxPart> parts, Money total)
@@ -79,7 +76,8 @@ internal static class TaxSplit
         ];
     }
 
-    private static ImmutableArray<TaxPart> Split(
+    /// <summary>Splits a total by the priced lines and their sums before and after tax.</summary>
+    public static ImmutableArray<TaxPart> Split(
         Money total, long energyWh, ImmutableArray<PriceLine> lines, Money before, Money after,
         bool isReverseCharged)
     {
@@ -194,7 +192,7 @@ internal static class TaxSplit
         return shares;
     }
 
-    private static long Share(long amount, BigInteger part, BigInteger whole) => whole.IsZero
+    internal static long Share(long amount, BigInteger part, BigInteger whole) => whole.IsZero
         ? 0
         : (long)TariffEngine.HalfEven((Int128)(amount * part), (Int128)whole);
 

@@ -1,0 +1,90 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+
+namespace Tomada.Charging;
+
+/// <summary>Names the payment of a rebate between two companies.</summary>
+public sealed record RebatePayment(CompanyId Cpo, int Period, Currency Currency)
+{
+    public static Codec<RebatePayment> Codec { get; } = RecordCodec<RebatePayment>.Part()
+        .Field(1, "cpo", x => x.Cpo, CompanyId.Codec)
+        .Field(2, "period", x => x.Period, Codecs.Int(1, LedgerLimits.PeriodMax))
+        .Field(3, "currency", x => x.Currency, Currency.Codec);
+}
+
+/// <summary>
+/// One statement of a company to its partner. Exactly one of the last four fields is set. Steps are
+/// only ever added, so two nodes agree once each has all of them.
+/// </summary>
+/// <param name="Signer">The company that makes it.</param>
+/// <param name="Partner">The only other company that gets it.</param>
+/// <param name="At">The signer's ledger time.</param>
+/// <param name="Agrees">It proposes or accepts these terms.</param>
+/// <param name="Ends">It withdraws or declines this proposal, or gives notice.</param>
+/// <param name="Computes">It has computed this rebate.</param>
+/// <param name="Paid">It has paid or received this rebate.</param>
+public sealed record AgreementStep(
+    CompanyId Signer,
+    CompanyId Partner,
+    Timestamp At,
+    Agreement? Agrees = null,
+    Digest? Ends = null,
+    Rebate? Computes = null,
+    RebatePayment? Paid = null)
+{
+    // Adding a notice period to a later time could leave the range of times.
+    private static readonly Timestamp s_latest = Timestamp.Parse("9000-01-01T00:00:00Z");
+
+    public static Codec<AgreementStep> Codec { get; } = RecordCodec<AgreementStep>.Versioned(1)
+        .Field(1, "signer", x => x.Signer, CompanyId.Codec)
+        .Field(2, "partner", x => x.Partner, CompanyId.Codec)
+        .Field(3, "at", x => x.At, Timestamp.Codec)
+        .Optional(4, "agrees", x => x.Agrees, Agreement.Codec)
+        .OptionalValue(5, "ends", x => x.Ends, Digest.Codec)
+        .Optional(6, "computes", x => x.Computes, Rebate.Codec)
+        .Optional(7, "paid", x => x.Paid, RebatePayment.Codec);
+
+    public bool IsWellFormed => Signer != Partner && At < s_latest && this switch
+    {
+        { Agrees: { } terms, Ends: null, Computes: null, Paid: null } => IsValid(terms),
+        { Agrees: null, Ends: not null, Computes: null, Paid: null } => true,
+        { Agrees: null, Ends: null, Computes: { } rebate, Paid: null } =>
+            IsBetween(rebate.Cpo, rebate.Emsp)
+            && rebate.Sums.All(each => each.Net.Currency == each.Tax.Currency)
+            && rebate.Totals.All(each => Math.Abs(each.Amount) <= Money.AmountMax),
+        { Agrees: null, Ends: null, Computes: null, Paid: { } paid } =>
+            paid.Cpo == Signer || paid.Cpo == Partner,
+        _ => false,
+    };
+
+    public bool IsBetween(CompanyId one, CompanyId other) =>
+        (Signer, Partner) == (one, other) || (Signer, Partner) == (other, one);
+
+    /// <summary>What the signer's identity key signs.</summary>
+    public byte[] SignedMessage(Digest network) =>
+        Signing.Message("tomada/v1/agreement-step", network.ToArray(), Codec.Encode(this));
+
+    private bool IsValid(Agreement terms) =>
+        IsBetween(terms.Cpo, terms.Emsp)
+        && (terms.ProposedBy == Signer || terms.ProposedBy == Partner)
+        && !(terms.Until <= terms.From)
+        && terms.Rules.All(each => each.FindFault(isRetail: false) is null);
+}
+
+/// <summary>A step with its signer's Ed25519 signature.</summary>
+public sealed record SignedStep(AgreementStep Step, byte[] Signature)
+{
+    public static Codec<SignedStep> Codec { get; } = RecordCodec<SignedStep>.Versioned(1)
+        .Field(1, "step", x => x.Step, AgreementStep.Codec)
+        .Field(2, "signature", x => x.Signature, Signing.SignatureCodec);
+
+    /// <summary>A replaced key does not count, because a thief could give it any date.</summary>
+    public bool IsAuthentic(LedgerState state, VerifySignature verify)
+    {
+        byte[] message = Step.SignedMessage(state.Network);
+        return IdentityKeyHistory.Of(state, Step.Signer).Any(key =>
+            !IdentityKeyHistory.IsRevoked(state, Step.Signer, key)
+            && verify(key, message, Signature));
+    }
+}

@@ -1,0 +1,102 @@
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging;
+
+/// <summary>How far a rebate has come.</summary>
+public enum RebateState
+{
+    /// <summary>One of the two results is missing.</summary>
+    Comparing = 1,
+
+    Differs,
+
+    /// <summary>The money that it returns has not been paid yet.</summary>
+    Waiting,
+
+    Due,
+    Overdue,
+
+    /// <summary>The payer has reported the transfer.</summary>
+    Reported,
+
+    /// <summary>The payee has confirmed it, or it is zero.</summary>
+    Paid,
+}
+
+/// <summary>One period's rebate in one currency.</summary>
+/// <param name="Book">The two companies' records.</param>
+/// <param name="Status">Their results.</param>
+/// <param name="Total">This company's result. The eMSP owes a negative one.</param>
+public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money Total)
+{
+    public Rebate Rebate => Status.Own ?? Status.Partners!;
+
+    public RebatePayment Payment => new(Status.Cpo, Status.Period, Total.Currency);
+
+    public CompanyId Payer => Total.Amount < 0 ? Rebate.Emsp : Rebate.Cpo;
+
+    public CompanyId Payee => Total.Amount < 0 ? Rebate.Cpo : Rebate.Emsp;
+
+    /// <summary>The end of the newest agreement's time to pay; null until it is agreed.</summary>
+    public Timestamp? Due => Status.AgreedAt?.Plus(TimeSpan.FromDays(
+        Book.Find(Rebate.Spans[^1].Agreement)?.Terms.PaymentDays ?? PriceLimits.DaysMax));
+
+    /// <summary>Lists the rebates in which either company has found an amount, oldest first.
+    /// </summary>
+    public static IEnumerable<RebateDebt> List(AgreementBook book) =>
+        from status in book.Rebates
+        let own = status.Own?.Totals ?? []
+        from currency in own.Concat(status.Partners?.Totals ?? [])
+            .Select(each => each.Currency).Distinct()
+        select new RebateDebt(
+            book, status, own.FirstOrDefault(x => x.Currency == currency, Money.Zero(currency)));
+
+    /// <param name="findPeriod">Finds a period on the ledger.</param>
+    /// <param name="now">The ledger's time.</param>
+    public RebateState StateAt(Func<int, Period?> findPeriod, Timestamp now)
+    {
+        if (Status.AgreedAt is null)
+        {
+            return Status is { Own: not null, Partners: not null }
+                ? RebateState.Differs
+                : RebateState.Comparing;
+        }
+
+        if (IsPaid())
+        {
+            return RebateState.Paid;
+        }
+
+        if (Book.SaysPaid(Payer, Payment))
+        {
+            return RebateState.Reported;
+        }
+
+        if (!HasReceived(findPeriod))
+        {
+            return RebateState.Waiting;
+        }
+
+        return now > Due ? RebateState.Overdue : RebateState.Due;
+    }
+
+    private bool IsPaid() => Total.Amount == 0 || Book.SaysPaid(Payee, Payment);
+
+    /// <summary>Nobody returns money that they did not get.</summary>
+    private bool HasReceived(Func<int, Period?> findPeriod)
+    {
+        if (Total.Amount < 0)
+        {
+            return List(Book).All(earlier => earlier.Status.Cpo != Status.Cpo
+                || earlier.Status.Period >= Status.Period
+                || earlier.Total.Currency != Total.Currency
+                || earlier.Total.Amount <= 0
+                || earlier.IsPaid());
+        }
+
+        return findPeriod(Status.Period) is { } period
+            && !period.Payments.Any(each => each.From == Rebate.Emsp
+                && (each.IsOpen || each.State == PaymentState.WrittenOff));
+    }
+}

@@ -1,0 +1,63 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Sqlite;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Storage.History;
+
+/// <summary>Whether each EVSE was AC or DC at a time, also after it was withdrawn.</summary>
+internal static class CurrentRows
+{
+    public const string Table =
+        """
+        CREATE TABLE IF NOT EXISTS currents (
+            evse TEXT NOT NULL, at_ms INTEGER NOT NULL, kind INTEGER NOT NULL, sha256 BLOB NOT NULL,
+            PRIMARY KEY (evse, at_ms)) WITHOUT ROWID, STRICT;
+        """;
+
+    /// <summary>Adds the EVSEs that a block published.</summary>
+    public static void Write(SqliteConnection connection, BlockView block)
+    {
+        // An index that began at a snapshot or in an earlier release lacks the publications.
+        if (block.After is { } state
+            && connection.Number("SELECT EXISTS (SELECT 1 FROM currents)") == 0)
+        {
+            foreach (Evse each in state.Evses.Values)
+            {
+                Write(connection, each.Published, atMs: 0);
+            }
+        }
+
+        foreach (EntryView entry in block.Entries)
+        {
+            if (entry is { Transaction.Content.Body: PutEvse put, Outcome.IsApplied: true })
+            {
+                Write(connection, put, block.Seal.Time.UnixMs);
+            }
+        }
+    }
+
+    public static CurrentKind? Read(SqliteConnection connection, EvseId evse, Timestamp at) =>
+        connection.Select(
+            "SELECT at_ms, kind, sha256 FROM currents WHERE evse = ?1 AND at_ms <= ?2 "
+            + "ORDER BY at_ms DESC LIMIT 1",
+            CurrentKind? (row) =>
+            {
+                string key = KeyOf(evse, row.GetInt64(0), row.GetInt32(1));
+                RowHash.Check("currents", key, [], row.Blob(2));
+                return (CurrentKind)row.GetInt32(1);
+            },
+            evse.ToString(), at.UnixMs).SingleOrDefault();
+
+    private static void Write(SqliteConnection connection, PutEvse evse, long atMs)
+    {
+        int kind = (int)PriceRule.CurrentOf(evse);
+        connection.Execute(
+            "INSERT OR REPLACE INTO currents VALUES (?1, ?2, ?3, ?4)", evse.Evse.ToString(), atMs,
+            kind, RowHash.Of("currents", KeyOf(evse.Evse, atMs, kind), []));
+    }
+
+    private static string KeyOf(EvseId evse, long atMs, int kind) =>
+        FormattableString.Invariant($"{evse}/{atMs}/{kind}");
+}

@@ -1,0 +1,138 @@
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.Common;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Common;
+using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Banks;
+
+namespace Tomada.Node.Agreements;
+
+/// <summary>A rebate with its payment reference and its state.</summary>
+internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, RebateState State)
+{
+    /// <summary>Above every number on the ledger, so that no transaction can name it.</summary>
+    private const int PaymentNumber = 1_000;
+
+    /// <summary>Whether a bank transfer can pay it. A payee accepts an early one.</summary>
+    public bool IsPayable => Debt.Total.Amount != 0
+        && State >= (Debt.Payee == Debt.Book.Self ? RebateState.Waiting : RebateState.Due);
+
+    /// <summary>Gives it the form of a ledger payment, which bank matching works with.</summary>
+    public Payment ToPayment() => new(
+        PaymentNumber, Debt.Payer, Debt.Payee,
+        Debt.Total with { Amount = Math.Abs(Debt.Total.Amount) },
+        State switch
+        {
+            RebateState.Paid => PaymentState.Confirmed,
+            RebateState.Reported => PaymentState.Reported,
+            RebateState.Overdue => PaymentState.Overdue,
+            _ => PaymentState.Instructed,
+        },
+        State >= RebateState.Reported ? Reference.Hash : null);
+
+    public RebateAnswer ToAnswer() => new(
+        Reference.ToString(), Debt.Status.Period, Debt.Rebate.Cpo.Value, Debt.Rebate.Emsp.Value,
+        Sum(Debt.Status.Own, each => each.Net), Debt.Total,
+        Debt.Status.Partners is { } partners ? Sum(partners, each => each.Net + each.Tax) : null,
+        EnumNames.UpperSnake(State.ToString()), Debt.Due);
+
+    private Money Sum(Rebate? rebate, Func<RebateSum, Money> amountOf) => Debt.Total with
+    {
+        Amount = (rebate?.Sums ?? []).Select(amountOf)
+            .Where(each => each.Currency == Debt.Total.Currency).Sum(each => each.Amount),
+    };
+}
+
+/// <summary>Lists the company's rebates, and records their payments.</summary>
+internal sealed class RebateAccounts(
+    AgreementStore store, RebateCalculator calculator, LedgerClient ledger, HistoryReader histories)
+{
+    /// <summary>Lists the rebates, the oldest first.</summary>
+    public List<OwnRebate> List() => List(histories.Current.Period);
+
+    /// <exception cref="ControlProblemException">The company has no such rebate.</exception>
+    public OwnRebate Require(string reference) =>
+        List().Find(each => each.Reference.ToString() == reference)
+        ?? throw ControlProblem.NotFound(
+            $"This company has no rebate with the reference '{ControlProblem.Shorten(reference)}'.",
+            "Sua empresa não tem um desconto com essa referência.");
+
+    /// <summary>Reports the payment as its payer, or confirms it as its payee.</summary>
+    /// <exception cref="ControlProblemException">The rebate is unknown or not agreed.</exception>
+    public void MarkPaid(string reference)
+    {
+        RebateDebt debt = Require(reference).Debt;
+        if (debt.Status.AgreedAt is null)
+        {
+            throw ControlProblem.Unprocessable(
+                $"Rebate {reference} cannot be paid until both nodes have the same result.",
+                "O desconto só pode ser pago quando os dois nós tiverem o mesmo resultado.");
+        }
+
+        store.Sign(debt.Book.Partner, (book, step) =>
+            book.SaysPaid(book.Self, debt.Payment) ? null : step with { Paid = debt.Payment });
+    }
+
+    /// <summary>Finds what waits for staff. It reads only memory.</summary>
+    public IEnumerable<HealthFinding> Check()
+    {
+        Timestamp now = ledger.Now();
+        IEnumerable<HealthFinding> proposals =
+            from book in store.Books
+            from each in book.Agreements
+            where each is { AcceptedAt: null, Ending: null } && each.Terms.ProposedBy != book.Self
+            where !(each.End <= now)
+            select new HealthFinding(
+                HealthCodes.AgreementWaiting, each.Id.ToShortString(),
+                $"{book.Partner} proposes a roaming agreement. Accept or decline it in the staff "
+                + "app, under Finance.");
+        IEnumerable<HealthFinding> missing =
+            from each in calculator.Open
+            where now.Since(each.Period.Until!.Value) > AgreementLimits.MissingAfter
+            let status = store.Of(each.Book.Partner).Book.Find(each.Cpo, each.Period.Number)
+            where status is not { Own: not null, Partners: not null }
+            where status?.Own?.Sums is not []
+            select new HealthFinding(
+                HealthCodes.RebateOpen, $"{each.Book.Partner}/{each.Cpo}/{each.Period.Number}",
+                status?.Own is null
+                    ? $"This node cannot compute the rebate of period {each.Period.Number} with "
+                        + $"{each.Book.Partner}, because its history lacks charges of that period."
+                    : $"{each.Book.Partner} has not sent its result for the rebate of period "
+                        + $"{each.Period.Number}. Ask that company to check its node.");
+        return proposals.Concat(missing).Concat(List(FindInState).SelectMany(Describe));
+    }
+
+    private static IEnumerable<HealthFinding> Describe(OwnRebate rebate)
+    {
+        (RebateDebt debt, string reference) = (rebate.Debt, rebate.Reference.ToString());
+        string name = $"The rebate of period {debt.Status.Period} with {debt.Book.Partner}";
+        string? text = rebate.State switch
+        {
+            RebateState.Differs => $"{name} differs between the two nodes. Compare their lines in "
+                + "the staff app, under Finance.",
+            RebateState.Overdue => $"{name}, {rebate.ToPayment().Amount}, was due from "
+                + $"{debt.Payer} on {Display.Time(debt.Due!.Value)}.",
+            RebateState.Reported when debt.Payee == debt.Book.Self =>
+                $"{name} was reported as paid. Check your bank account, and confirm it.",
+            _ => null,
+        };
+        return text is null ? [] : [new(HealthCodes.RebateOpen, reference, text)];
+    }
+
+    /// <summary>A period leaves the state only when it has no open payment.</summary>
+    private Period FindInState(int number) => ledger.State.Periods.GetValueOrDefault(number)
+        ?? new Period(number, PeriodState.Final, default, null, [], []);
+
+    private List<OwnRebate> List(Func<int, Period?> findPeriod) =>
+    [
+        .. from debt in store.Books.SelectMany(RebateDebt.List)
+           orderby debt.Status.Period
+           select new OwnRebate(
+               debt,
+               PaymentReference.OfRebate(ledger.State.Network, debt.Rebate, debt.Total.Currency),
+               debt.StateAt(findPeriod, ledger.Now())),
+    ];
+}

@@ -1,0 +1,138 @@
+using CsCheck;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Charging.Tests;
+
+/// <summary>Which agreement applies when, and when a rebate is owed.</summary>
+public sealed class AgreementBookTests
+{
+    private static readonly CompanyId s_cpo = CompanyId.Parse("br-aaa");
+    private static readonly CompanyId s_emsp = CompanyId.Parse("br-bbb");
+
+    [Fact]
+    public void An_agreement_applies_from_its_acceptance_until_its_notice_has_run()
+    {
+        Agreement terms = Terms(1, from: 5);
+
+        Assert.Empty(Spans(Propose(terms)));
+        Assert.Equal([(5, 101)], Spans(Propose(terms), Accept(terms, 2)));
+        Assert.Equal([(8, 101)], Spans(Propose(terms), Accept(terms, 8)));
+        Assert.Equal([(8, 30)], Spans(Propose(terms), Accept(terms, 8), End(terms, 20)));
+        Assert.Empty(Spans(Propose(terms), Accept(terms, 8), End(terms, 7)));
+    }
+
+    [Fact]
+    public void One_company_cannot_make_an_agreement_alone()
+    {
+        Agreement terms = Terms(1, from: 5);
+
+        Assert.Empty(Spans(Accept(terms, 2), Accept(terms, 3)));
+        Assert.Empty(Spans(Propose(terms), Propose(terms) with { At = Day(2) }));
+    }
+
+    [Fact]
+    public void A_replaced_agreement_does_not_return_unless_its_replacement_never_began()
+    {
+        (Agreement first, Agreement second) = (Terms(1, from: 5), Terms(2, from: 40));
+        AgreementStep[] both =
+            [Propose(first), Accept(first, 1), Propose(second), Accept(second, 9)];
+
+        Assert.Equal([(5, 40), (40, 60)], Spans([.. both, End(second, 50)]));
+        Assert.Equal([(5, 101)], Spans([.. both, End(second, 20)]));
+    }
+
+    [Fact]
+    public void Both_nodes_derive_the_same_spans_in_any_order_and_they_never_overlap() =>
+        Gen.Select(Gen.Int[1, 3], Gen.Int[1, 60], Gen.Int[1, 60], Gen.Int[1, 120]).Array[1, 5]
+            .Select(all => all.SelectMany(each =>
+            {
+                Agreement terms = Terms(each.Item1, each.Item2);
+                return new[] { Propose(terms), Accept(terms, each.Item3), End(terms, each.Item4) };
+            }).ToArray())
+            .SelectMany(steps => Gen.Shuffle(steps.ToArray()).Select(other => (steps, other)))
+            .Sample(
+                (steps, other) =>
+                {
+                    AgreementSpan[] spans =
+                        [.. new AgreementBook(s_cpo, s_emsp, steps).SpansOf(s_cpo, Day(100))];
+                    Assert.Equal(
+                        spans, new AgreementBook(s_emsp, s_cpo, other).SpansOf(s_cpo, Day(100)));
+                    Assert.All(
+                        spans.Zip(spans.Skip(1)), x => Assert.True(x.First.Until <= x.Second.From));
+                },
+                iter: 300);
+
+    [Fact]
+    public void A_rebate_is_due_once_it_is_agreed_and_the_emsp_has_paid()
+    {
+        Agreement terms = Terms(1, from: 5);
+        List<AgreementStep> steps = [Propose(terms), Accept(terms, 1), Compute(s_cpo, terms, 900)];
+        RebatePayment payment = new(s_cpo, 1, Currency.Brl);
+
+        Assert.Equal(RebateState.Comparing, StateOf(steps));
+        steps.Add(Compute(s_emsp, terms, 950));
+        Assert.Equal(RebateState.Differs, StateOf(steps));
+        steps.Add(Compute(s_emsp, terms, 900));
+        Assert.Equal(RebateState.Waiting, StateOf(steps, PaymentState.Reported));
+        Assert.Equal(RebateState.Waiting, StateOf(steps, PaymentState.WrittenOff));
+        Assert.Equal(RebateState.Overdue, StateOf(steps, day: 131));
+
+        // A later result does not undo the one that both have signed.
+        steps.Add(Compute(s_emsp, terms, 990));
+        Assert.Equal(RebateState.Due, StateOf(steps));
+        steps.Add(new(s_cpo, s_emsp, Day(102), Paid: payment));
+        Assert.Equal(RebateState.Reported, StateOf(steps));
+        steps.Add(new(s_emsp, s_cpo, Day(103), Paid: payment));
+        Assert.Equal(RebateState.Paid, StateOf(steps));
+    }
+
+    [Fact]
+    public void The_emsp_returns_a_negative_rebate_only_after_it_got_the_earlier_one()
+    {
+        Agreement terms = Terms(1, from: 5);
+        List<AgreementStep> steps =
+        [
+            Propose(terms), Accept(terms, 1),
+            Compute(s_cpo, terms, 900), Compute(s_emsp, terms, 900),
+            Compute(s_cpo, terms, -400, period: 2), Compute(s_emsp, terms, -400, period: 2),
+        ];
+
+        Assert.Equal(RebateState.Waiting, StateOf(steps));
+        steps.Add(new(s_emsp, s_cpo, Day(103), Paid: new(s_cpo, 1, Currency.Brl)));
+        Assert.Equal(RebateState.Due, StateOf(steps));
+        Assert.Equal(s_emsp, RebateDebt.List(new(s_cpo, s_emsp, steps)).Last().Payer);
+    }
+
+    private static RebateState StateOf(
+        List<AgreementStep> steps, PaymentState paid = PaymentState.Confirmed, int day = 101) =>
+        RebateDebt.List(new(s_cpo, s_emsp, steps)).Last().StateAt(
+            number => new Period(
+                number, PeriodState.Closed, Day(0), Day(100), [],
+                [new(1, s_emsp, s_cpo, new Money(7_020, Currency.Brl), paid, null)]),
+            Day(day));
+
+    private static Timestamp Day(int day) => new(day * 86_400_000L);
+
+    private static Agreement Terms(int number, int from) => new(
+        s_cpo, s_emsp, s_cpo, number, Day(from), null, NoticeDays: 10, PaymentDays: 30,
+        [new PriceRule(Currency.Brl, null, 9_000, null, PriceRule.Whole)], "Volume", null);
+
+    private static AgreementStep Propose(Agreement terms) => new(s_cpo, s_emsp, Day(0), terms);
+
+    private static AgreementStep Accept(Agreement terms, int day) =>
+        new(s_emsp, s_cpo, Day(day), terms);
+
+    private static AgreementStep End(Agreement terms, int day) =>
+        new(s_cpo, s_emsp, Day(day), Ends: terms.Hash());
+
+    private static AgreementStep Compute(CompanyId by, Agreement terms, long net, int period = 1) =>
+        new(by, by == s_cpo ? s_emsp : s_cpo, Day(100), Computes: new Rebate(
+            s_cpo, s_emsp, period, [new(terms.Hash(), Day(5), Day(101))],
+            [new(null, false, 1, new Money(net, Currency.Brl), Money.Zero(Currency.Brl))],
+            default));
+
+    private static IEnumerable<(long From, long Until)> Spans(params AgreementStep[] steps) =>
+        new AgreementBook(s_cpo, s_emsp, steps).SpansOf(s_cpo, Day(100))
+            .Select(each => (each.From.UnixMs / 86_400_000, each.Until.UnixMs / 86_400_000));
+}
