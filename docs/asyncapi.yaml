@@ -443,6 +443,32 @@ channels:
         enum: ["car"]
       id:
         description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  request-check:
+    address: "tomada/1/{company}/{kind}/{id}/up/request/check"
+    messages:
+      request-check:
+        "$ref": "#/components/messages/request-check"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
+  reply-check:
+    address: "tomada/1/{company}/{kind}/{id}/dn/reply/check"
+    messages:
+      reply-check:
+        "$ref": "#/components/messages/reply-check"
+    parameters:
+      company:
+        description: "The id of the device's company, such as br-abc."
+      kind:
+        description: "The kind of device."
+        enum: ["car"]
+      id:
+        description: "The device's id: 1 to 40 characters of a-z, 0-9 and '-'."
   request-trip:
     address: "tomada/1/{company}/{kind}/{id}/up/request/trip"
     messages:
@@ -1216,6 +1242,26 @@ operations:
         qos: 1
         retain: false
         bindingVersion: "0.2.0"
+  request-check:
+    action: "send"
+    channel:
+      "$ref": "#/channels/request-check"
+    summary: "Check the rest of a trip after a change."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
+  reply-check:
+    action: "receive"
+    channel:
+      "$ref": "#/channels/reply-check"
+    summary: "The reply to the check request. One final reply follows PENDING."
+    bindings:
+      mqtt:
+        qos: 1
+        retain: false
+        bindingVersion: "0.2.0"
   request-trip:
     action: "send"
     channel:
@@ -1921,6 +1967,28 @@ components:
             properties:
               body:
                 "$ref": "#/components/schemas/reply-preview"
+    request-check:
+      name: "request-check"
+      summary: "Check the rest of a trip after a change."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/request-check"
+    reply-check:
+      name: "reply-check"
+      summary: "The reply to the check request. One final reply follows PENDING."
+      payload:
+        allOf:
+          -
+            "$ref": "#/components/schemas/envelope"
+          -
+            properties:
+              body:
+                "$ref": "#/components/schemas/reply-check"
     request-trip:
       name: "request-trip"
       summary: "Get a trip with its codes and itinerary."
@@ -5722,10 +5790,346 @@ components:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
                     description: "a time such as 2026-11-23T14:00:00.000Z"
+                  estimate:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  takenUntil:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
                 required: ["tariff","priceCap","noShowFee","freeUntil"]
               minItems: 1
               maxItems: 16
           required: ["legs"]
+        reason:
+          type: ["string","null"]
+        noPlan:
+          type: ["object","null"]
+          properties:
+            reason:
+              type: "string"
+              anyOf:
+                -
+                  enum: ["OFF_MAP","SAME_PLACE","NO_ROAD","OUT_OF_RANGE","TOO_COMPLEX"]
+                -
+                  pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+            field:
+              type: ["string","null"]
+            from:
+              type: ["string","null"]
+            to:
+              type: ["string","null"]
+            needWh:
+              type: ["integer","null"]
+            haveWh:
+              type: ["integer","null"]
+            startSocPermille:
+              type: ["integer","null"]
+            reserveSocPermille:
+              type: ["integer","null"]
+            arrivalSocPermille:
+              type: ["integer","null"]
+            waitMaxMs:
+              type: ["integer","null"]
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+            companies:
+              type: ["array","null"]
+              items:
+                type: "string"
+          required: ["reason"]
+      required: ["re","ok","code"]
+    request-check:
+      type: "object"
+      properties:
+        plan:
+          type: "object"
+          properties:
+            from:
+              type: "string"
+              minLength: 1
+              maxLength: 200
+            to:
+              type: "string"
+              minLength: 1
+              maxLength: 200
+            startSocPermille:
+              type: "integer"
+              minimum: 0
+              maximum: 1000
+            vehicle:
+              type: "object"
+            departure:
+              type: "string"
+              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
+            reserveSocPermille:
+              type: ["integer","null"]
+              minimum: 0
+              maximum: 900
+            chargeMaxPermille:
+              type: ["integer","null"]
+              minimum: 100
+              maximum: 1000
+            objective:
+              type: "string"
+              enum: ["FASTEST","CHEAPEST","FEWEST_STOPS","GREENEST"]
+            avoidCompanies:
+              type: ["array","null"]
+              items:
+                type: "string"
+              minItems: 0
+              maxItems: 100
+            via:
+              type: ["array","null"]
+              items:
+                type: "object"
+                properties:
+                  place:
+                    type: "string"
+                    minLength: 1
+                    maxLength: 200
+                  stayMs:
+                    type: ["integer","null"]
+                    minimum: 0
+                    maximum: 172800000
+                required: ["place"]
+              minItems: 0
+              maxItems: 8
+            arrivalSocPermille:
+              type: ["integer","null"]
+              minimum: 0
+              maximum: 1000
+            connectors:
+              type: ["array","null"]
+              items:
+                type: "string"
+              minItems: 0
+              maxItems: 20
+            preferCompanies:
+              type: ["array","null"]
+              items:
+                type: "string"
+              minItems: 0
+              maxItems: 100
+            priceMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            pricePerKwhMax:
+              type: "object"
+              description: "minor units of the currency"
+              properties:
+                amount:
+                  type: "integer"
+                currency:
+                  type: "string"
+                  pattern: "^[A-Z]{3}$"
+                  description: "ISO 4217"
+              required: ["amount","currency"]
+            payloadKg:
+              type: ["integer","null"]
+              minimum: 0
+              maximum: 5000
+            temperatureC:
+              type: ["integer","null"]
+              minimum: -40
+              maximum: 55
+            plansMax:
+              type: ["integer","null"]
+              minimum: 1
+              maximum: 5
+            waitMaxMs:
+              type: ["integer","null"]
+              minimum: 0
+              maximum: 86400000
+          required: ["from","to","startSocPermille","vehicle"]
+        stops:
+          type: "array"
+          items:
+            type: "object"
+            properties:
+              evse:
+                type: "string"
+                pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+              window:
+                type: "object"
+                properties:
+                  from:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  until:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                required: ["from","until"]
+              energyWh:
+                type: "integer"
+                minimum: 0
+                maximum: 1000000
+              departureSocPermille:
+                type: "integer"
+                minimum: 0
+                maximum: 1000
+              viasBefore:
+                type: ["integer","null"]
+                minimum: 0
+                maximum: 8
+              extraWh:
+                type: ["integer","null"]
+                minimum: 0
+                maximum: 1000000
+              stayUntil:
+                type: "string"
+                pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                description: "a time such as 2026-11-23T14:00:00.000Z"
+              instead:
+                type: "string"
+                pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+            required: ["evse","window","energyWh","departureSocPermille"]
+          minItems: 0
+          maxItems: 16
+        started:
+          type: ["boolean","null"]
+        move:
+          type: ["boolean","null"]
+      required: ["plan","stops"]
+    reply-check:
+      type: "object"
+      properties:
+        re:
+          type: "string"
+          pattern: "^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}$"
+          description: "a UUID of version 7 in lower case"
+        ok:
+          type: "boolean"
+        code:
+          type: "string"
+          anyOf:
+            -
+              enum: ["OK","PENDING","INVALID","UNAUTHORIZED","NOT_FOUND","CONFLICT","OCCUPIED","EXPIRED","BUSY","UNAVAILABLE","INTERNAL"]
+            -
+              pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+        retryAfterMs:
+          type: ["integer","null"]
+          minimum: 0
+          maximum: 86400000
+        why:
+          type: ["string","null"]
+        body:
+          type: "object"
+          properties:
+            stops:
+              type: "array"
+              items:
+                type: "object"
+                properties:
+                  evse:
+                    type: "string"
+                    pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
+                    description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  window:
+                    type: "object"
+                    properties:
+                      from:
+                        type: "string"
+                        pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
+                      until:
+                        type: "string"
+                        pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                        description: "a time such as 2026-11-23T14:00:00.000Z"
+                    required: ["from","until"]
+                  arrivalSocPermille:
+                    type: "integer"
+                  departure:
+                    type: "string"
+                    pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+                    description: "a time such as 2026-11-23T14:00:00.000Z"
+                  departureSocPermille:
+                    type: "integer"
+                  energyWh:
+                    type: "integer"
+                  price:
+                    type: "object"
+                    description: "minor units of the currency"
+                    properties:
+                      amount:
+                        type: "integer"
+                      currency:
+                        type: "string"
+                        pattern: "^[A-Z]{3}$"
+                        description: "ISO 4217"
+                    required: ["amount","currency"]
+                  connector:
+                    type: ["integer","null"]
+                required: ["evse","window","arrivalSocPermille","departure","departureSocPermille","energyWh"]
+              minItems: 0
+              maxItems: 16
+            arrival:
+              type: "string"
+              pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
+              description: "a time such as 2026-11-23T14:00:00.000Z"
+            arrivalSocPermille:
+              type: ["integer","null"]
+            problem:
+              type: ["object","null"]
+              properties:
+                reason:
+                  type: "string"
+                  anyOf:
+                    -
+                      enum: ["LOW_BATTERY","OUT_OF_RANGE","LATE","UNAVAILABLE"]
+                    -
+                      pattern: "^[A-Z][A-Z0-9_]{0,39}$"
+                stop:
+                  type: "integer"
+                socPermille:
+                  type: ["integer","null"]
+              required: ["reason","stop"]
+          required: ["stops"]
         reason:
           type: ["string","null"]
         noPlan:

@@ -184,6 +184,12 @@ public static class RoutingLimits
     /// </summary>
     public const int LeftOutMax = 6;
 
+    /// <summary>
+    /// Combinations of fast and frugal drives that the check of a changed trip follows. It keeps
+    /// the soonest ones and the one with the most energy.
+    /// </summary>
+    public const int RestWaysMax = 16;
+
     /// <summary>Maximum number of other EVSEs that are suggested for a stop.</summary>
     public const int OtherStopsMax = 3;
 

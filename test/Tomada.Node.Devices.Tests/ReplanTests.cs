@@ -128,6 +128,36 @@ public sealed class ReplanTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_checked_replacement_can_be_reserved_and_a_missing_stop_is_reported()
+    {
+        PlanRequest journey = Journey();
+        PlanBody plan = await PlanAsync(journey);
+        Assert.True((await _car.ReserveAsync(plan, Stop)).Ok);
+        StopBody old = plan.Stops.Single();
+        EvseId other = old.Evse == s_one ? s_two : s_one;
+        CheckStopBody held = new(
+            old.Evse, old.Window, old.EnergyWh + 10_000, old.DepartureSocPermille, Instead: other);
+
+        Assert.True((await CheckAsync(held)).TryRead(out CheckReply? replaced, out _));
+        CheckedStopBody offer = Assert.Single(replaced.Stops);
+        Assert.Equal((other, null), (offer.Evse, replaced.Problem));
+        Assert.InRange(offer.Price!.Value.Amount - old.Price.Amount, 0, 10);
+        ReserveRequest request = new([new LegBody(offer.Evse, offer.Window, offer.EnergyWh)]);
+        Assert.True((await _car.ReserveAsync(request, Stop)).Ok);
+
+        Assert.True((await CheckAsync()).TryRead(out CheckReply? without, out _));
+        Assert.Equal(new CheckProblemBody(CheckProblem.OutOfRange, 0), without.Problem);
+
+        Reply unknown = await CheckAsync(held with { Instead = EvseId.Parse("br-aaa/none") });
+        Assert.StartsWith("body.stops: br-aaa/none is not", unknown.Why, StringComparison.Ordinal);
+        Timestamp never = Timestamp.Parse("9999-12-31T23:00:00Z");
+        Assert.Equal(ReplyCode.Invalid, (await CheckAsync(held with { StayUntil = never })).Code);
+
+        Task<Reply> CheckAsync(params CheckStopBody[] stops) =>
+            _car.QueryAsync(RequestOp.Check, new CheckRequest(journey, [.. stops]), Stop);
+    }
+
+    [Fact]
     public async Task A_stop_that_its_owner_refused_is_not_planned_with_again()
     {
         PlanRequest journey = Journey();

@@ -44,6 +44,23 @@ public class TripQueryTests
     }
 
     [Fact]
+    public async Task A_preview_estimates_what_the_window_allows_and_skips_taken_time()
+    {
+        await using TripWorld world = await TripWorld.StartAsync();
+        await world.ConfirmedAsync(40);
+        await world.ConfirmedAsync(41);
+        LegTermsBody free = await PreviewAsync(world, new(TripWorld.Evse, world.Slot(39), 5_000));
+        Assert.Equal((1_000L, null), (free.Estimate?.Amount, free.TakenUntil));
+
+        // Half an hour gives less than 500 kWh.
+        LegTermsBody taken =
+            await PreviewAsync(world, new(TripWorld.Evse, world.Slot(40), 500_000));
+        int powerW = world.Ledger.State.Evses[TripWorld.Evse].Published.Connectors[0].MaxPowerW;
+        Assert.Equal(powerW / 2 / 5, taken.Estimate?.Amount);
+        Assert.Equal(world.Slot(42).From, taken.TakenUntil);
+    }
+
+    [Fact]
     public async Task A_trip_is_returned_with_its_code_and_itinerary_until_it_is_canceled()
     {
         await using TripWorld world = await TripWorld.StartAsync();

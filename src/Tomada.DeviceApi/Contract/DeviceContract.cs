@@ -120,6 +120,8 @@ public static class DeviceContract
         Answer<CostsReply>(RequestOp.Costs, s_car),
         Ask<PreviewRequest>(RequestOp.Preview, s_car, "Get the terms of legs before reserving."),
         Answer<PreviewReply>(RequestOp.Preview, s_car),
+        Ask<CheckRequest>(RequestOp.Check, s_car, "Check the rest of a trip after a change."),
+        Answer<CheckReply>(RequestOp.Check, s_car),
         Ask<TripRequest>(RequestOp.Trip, s_car, "Get a trip with its codes and itinerary."),
         Answer<TripReply>(RequestOp.Trip, s_car),
         Ask<HistoryRequest>(RequestOp.History, s_car, "List the car's latest trips."),

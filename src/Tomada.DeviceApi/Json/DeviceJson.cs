@@ -62,6 +62,8 @@ namespace Tomada.DeviceApi.Json;
 [JsonSerializable(typeof(CostsReply))]
 [JsonSerializable(typeof(PreviewRequest))]
 [JsonSerializable(typeof(PreviewReply))]
+[JsonSerializable(typeof(CheckRequest))]
+[JsonSerializable(typeof(CheckReply))]
 [JsonSerializable(typeof(TripRequest))]
 [JsonSerializable(typeof(TripReply))]
 [JsonSerializable(typeof(StopRequest))]

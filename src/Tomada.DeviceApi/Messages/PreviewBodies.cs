@@ -31,5 +31,14 @@ public sealed record PreviewReply(ImmutableArray<LegTermsBody> Legs) : IDeviceBo
 /// <param name="NoShowFee">The fee if the driver does not arrive. A late cancellation costs at most
 /// this much.</param>
 /// <param name="FreeUntil">The ledger time until which cancellation is free.</param>
+/// <param name="Estimate">The cost of the leg's energy at the connector's full power, or of as much
+/// as the window allows.</param>
+/// <param name="TakenUntil">Present if the window is taken: the next time at which the EVSE has no
+/// reservation for as long.</param>
 public sealed record LegTermsBody(
-    Digest Tariff, Money PriceCap, Money NoShowFee, Timestamp FreeUntil);
+    Digest Tariff,
+    Money PriceCap,
+    Money NoShowFee,
+    Timestamp FreeUntil,
+    Money? Estimate = null,
+    Timestamp? TakenUntil = null);

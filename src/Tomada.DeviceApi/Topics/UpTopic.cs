@@ -26,6 +26,7 @@ public enum RequestOp
     Preview = 18,
     Trip = 19,
     Quote = 20,
+    Check = 21,
 }
 
 /// <summary>What a company asks of its station.</summary>

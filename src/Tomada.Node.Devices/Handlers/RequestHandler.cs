@@ -100,7 +100,9 @@ internal sealed class RequestHandler(
                 Send(message, op, Enroll(message, enroll));
                 break;
             case RequestOp.Plan when message.TryRead(out PlanRequest? plan):
-                Plan(message, plan, ct);
+                Plan(message, op, answer => plans.TryBegin(
+                    envelope.Id, plan, [], answer, ct,
+                    begun: () => Send(message, op, Reply.Pending(envelope.Id))));
                 break;
             case RequestOp.Reserve when message.TryRead(out ReserveRequest? reserve):
                 trips.OnReserve(message, reserve, ct);
@@ -133,6 +135,9 @@ internal sealed class RequestHandler(
         {
             case RequestOp.Preview when message.TryRead(out PreviewRequest? preview):
                 Send(message, op, Queries.Preview(envelope.Id, preview));
+                break;
+            case RequestOp.Check when message.TryRead(out CheckRequest? check):
+                Plan(message, op, answer => plans.TryCheck(envelope.Id, check, answer, ct));
                 break;
             case RequestOp.Trip when message.TryRead(out TripRequest? trip):
                 Send(message, op, Queries.Describe(envelope.Id, message.From, trip.Trip));
@@ -218,23 +223,17 @@ internal sealed class RequestHandler(
             : Reply.Refused(id, ReplyCode.Invalid, $"body.{why}");
     }
 
-    private void Plan(Received message, PlanRequest request, CancellationToken ct)
+    /// <summary>Starts work of the planner, which replies later unless it is rejected.</summary>
+    private void Plan(Received message, RequestOp op, Func<Func<Reply, Task>, Reply?> begin)
     {
-        MessageId id = message.Envelope.Id;
-        Reply? refusal = plans.TryBegin(
-            id,
-            request,
-            [],
-            reply =>
-            {
-                Send(message, RequestOp.Plan, reply);
-                return Task.CompletedTask;
-            },
-            ct,
-            begun: () => Send(message, RequestOp.Plan, Reply.Pending(id)));
+        Reply? refusal = begin(reply =>
+        {
+            Send(message, op, reply);
+            return Task.CompletedTask;
+        });
         if (refusal is not null)
         {
-            Send(message, RequestOp.Plan, refusal);
+            Send(message, op, refusal);
         }
     }
 

@@ -11,6 +11,11 @@ namespace Tomada.Routing;
 /// </summary>
 public sealed class TripPlanner
 {
+    private static readonly PlanResult.InvalidQuery s_tooManyDrives = new(
+        "sites",
+        "this car can drive between more locations than this node can plan with; ask a "
+            + "follower, or your own company over MQTT");
+
     private readonly RoadGraph _roads;
     private readonly ImmutableArray<(ChargingSite Site, int Node)> _sites;
     private readonly ImmutableArray<int> _nodes;
@@ -77,10 +82,7 @@ public sealed class TripPlanner
         VehicleModel car = DrivingConditions.Of(query);
         if (_legs.Get(car, query.SpeedMaxKmh, _nodes) is not { } legs)
         {
-            return new PlanResult.InvalidQuery(
-                "sites",
-                "this car can drive between more locations than this node can plan with; ask a "
-                    + "follower, or your own company over MQTT");
+            return s_tooManyDrives;
         }
 
         BestPlan found = Search(query);
@@ -97,6 +99,37 @@ public sealed class TripPlanner
 
         // The searches for advice change neither the car nor its conditions.
         BestPlan Search(TripQuery asked) => new(new Journey(asked, car, legs, _sites, view));
+    }
+
+    /// <summary>Checks the rest of a trip. Returns null, with the reason, if it cannot.</summary>
+    public RestOfTrip? Check(RestQuery query, PlannerView view, out PlanResult.InvalidQuery? why)
+    {
+        why = QueryCheck.Refuse(query.Trip, _roads) is { } invalid
+            ? invalid with { Field = "plan." + invalid.Field }
+            : null;
+        Dictionary<EvseId, (ChargingSite Site, int Node)> sites = [];
+        foreach (EvseId evse in query.Stops.SelectMany(
+            stop => (EvseId[])[stop.Evse, stop.Instead ?? stop.Evse]).Distinct())
+        {
+            sites[evse] = _sites.FirstOrDefault(at => at.Site.Evses.Any(each => each.Id == evse));
+            why ??= sites[evse].Site is null
+                ? new("stops", $"{evse} is not among the EVSEs that this node plans with")
+                : null;
+        }
+
+        if (why is not null)
+        {
+            return null;
+        }
+
+        VehicleModel car = DrivingConditions.Of(query.Trip);
+        if (_legs.Get(car, query.Trip.SpeedMaxKmh, _nodes) is not { } legs)
+        {
+            why = s_tooManyDrives;
+            return null;
+        }
+
+        return new RestCheck(query, car, legs, view, sites).Run();
     }
 
     /// <summary>

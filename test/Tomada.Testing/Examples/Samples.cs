@@ -203,6 +203,24 @@ internal static class Samples
             $$"""{"legs":[{"tariff":"{{B}}","priceCap":{{M}},"noShowFee":{{M}}"""
             + $$""","freeUntil":{{T}}}]}""",
             seen);
+        One(
+            new CheckRequest(
+                new PlanRequest("salvador", "recife", 900, Vehicle),
+                [new CheckStopBody(Evse, Window, 20_000, 680)],
+                Move: true),
+            """{"plan":{"from":"salvador","to":"recife","startSocPermille":900"""
+            + $$$""","vehicle":{"id":"car"}},"stops":[{"evse":"br-bbb/dc-1","window":{{{W}}}"""
+            + ""","energyWh":20000,"departureSocPermille":680}],"move":true}""",
+            seen);
+        One(
+            new CheckReply(
+                [new CheckedStopBody(Evse, Window, 70, Time, 680, 20_000, Price)], Time, 120,
+                new CheckProblemBody(CheckProblem.LowBattery, 0, 70)),
+            $$"""{"stops":[{"evse":"br-bbb/dc-1","window":{{W}},"arrivalSocPermille":70"""
+            + $$""","departure":{{T}},"departureSocPermille":680,"energyWh":20000"""
+            + $$""","price":{{M}}}],"arrival":{{T}},"arrivalSocPermille":120"""
+            + ""","problem":{"reason":"LOW_BATTERY","stop":0,"socPermille":70}}""",
+            seen);
         One(new TripRequest(Trip), $$"""{"trip":"{{A}}"}""", seen);
         One(
             new TripReply(

@@ -48,7 +48,31 @@ internal sealed partial class PlanHandler(
         ImmutableArray<MissedBody> missed,
         Func<Reply, Task> answer,
         CancellationToken ct,
-        Action? begun = null)
+        Action? begun = null) => TryRun(
+        re,
+        request,
+        (planning, world) => PlanAroundAsync(
+            planning, re, request,
+            world with { Removed = [.. missed.Select(each => (each.Evse, each.Window))] }, ct),
+        answer,
+        begun,
+        ct);
+
+    /// <summary>Begins to check the rest of a trip. Returns the rejection, or null.</summary>
+    public Reply? TryCheck(
+        MessageId re, CheckRequest request, Func<Reply, Task> answer, CancellationToken ct) =>
+        TryRun(
+            re, request.Plan,
+            (planning, world) => Task.FromResult(planning.Check(re, request, world)), answer,
+            null, ct);
+
+    private Reply? TryRun(
+        MessageId re,
+        PlanRequest request,
+        Func<RoutePlanning, PlanWorld, Task<Reply>> work,
+        Func<Reply, Task> answer,
+        Action? begun,
+        CancellationToken ct)
     {
         if (_planning is not { } planning)
         {
@@ -66,19 +90,14 @@ internal sealed partial class PlanHandler(
                 (long)HandlerLimits.PlanRetry.TotalMilliseconds);
         }
 
-        PlanWorld world = World() with
-        {
-            Removed = [.. missed.Select(each => (each.Evse, each.Window))],
-        };
+        PlanWorld world = World();
         begun?.Invoke();
         _ = Task.Run(
             async () =>
             {
                 try
                 {
-                    await answer(
-                        await PlanAroundAsync(planning, re, request, world, ct)
-                            .ConfigureAwait(false))
+                    await answer(await work(planning, world).ConfigureAwait(false))
                         .ConfigureAwait(false);
                 }
                 catch (Exception defect) when (defect is not OperationCanceledException)

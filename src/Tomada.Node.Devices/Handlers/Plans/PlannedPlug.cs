@@ -16,6 +16,6 @@ internal static class PlannedPlug
 
     /// <summary>Its number, where its price is not that of the EVSE; null: none need be named.
     /// </summary>
-    public static int? NumberOf(LedgerState state, PlanStop stop) =>
-        Of(state, stop.Evse, stop.Connector) is { Tariff: not null } plug ? plug.Number : null;
+    public static int? NumberOf(LedgerState state, EvseId evse, PlannerConnector planned) =>
+        Of(state, evse, planned) is { Tariff: not null } plug ? plug.Number : null;
 }

@@ -73,9 +73,41 @@ public sealed class RoutePlanning
         }
 
         PlanReply plans = PlanBodies.Fit(
-            found.Plans, stop => PlannedPlug.NumberOf(world.State, stop), _roads, world.IsLocked);
+            found.Plans, stop => PlannedPlug.NumberOf(world.State, stop.Evse, stop.Connector),
+            _roads, world.IsLocked);
         return Reply.Done(
             re, positions.Snapped.IsEmpty ? plans : plans with { Snapped = positions.Snapped });
+    }
+
+    /// <summary>Checks whether the car can drive the rest of a trip.</summary>
+    public Reply Check(MessageId re, CheckRequest request, PlanWorld world)
+    {
+        PlanRequest plan = new PlanPositions(_snap).Resolve(request.Plan);
+        if (!PlanReading.TryRead(
+            plan, world.Now, world.Currencies(), out TripQuery? trip, out string? why))
+        {
+            return Reply.Refused(re, ReplyCode.Invalid, $"body.plan{why["body".Length..]}");
+        }
+
+        if (CheckBodies.RejectTimes(request, world) is { } tooFar)
+        {
+            return Reply.Refused(re, ReplyCode.Invalid, tooFar);
+        }
+
+        lock (_planning)
+        {
+            if (_sites.PlannerOf(world.State, out why) is not { } planner)
+            {
+                return Reply.Refused(re, ReplyCode.Unavailable, why!);
+            }
+
+            RestOfTrip? rest = planner.Check(
+                CheckBodies.Read(request, trip, world), world.View(),
+                out PlanResult.InvalidQuery? invalid);
+            return rest is null
+                ? Reject(re, invalid!)
+                : Reply.Done(re, CheckBodies.Of(rest, world.State));
+        }
     }
 
     /// <summary>Plans a query; the answer is one of now, kept or not.</summary>

@@ -30,7 +30,9 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
                 leg.Request.Tariff,
                 leg.Request.PriceCap,
                 NoShowRules.CostOf(state, trip, leg, null),
-                new Timestamp(asked.Window.From.UnixMs - state.Rules.LeadMs));
+                new Timestamp(asked.Window.From.UnixMs - state.Rules.LeadMs),
+                Estimate(state, asked),
+                TakenUntil(state, asked));
         }
     }
 
@@ -63,6 +65,34 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
             new TripReply(
                 asked, now, kept.Request, legs, ReservationMaking.DecodeItinerary(kept.Legs),
                 trip?.Waiting?.SnoozedUntil));
+    }
+
+    private static Money Estimate(LedgerState state, LegBody leg)
+    {
+        const long HourMs = 3_600_000;
+        ImmutableArray<Connector> all = state.Evses[leg.Evse].Published.Connectors;
+        Connector? named = all.FirstOrDefault(each => each.Number == leg.Connector);
+        long powerW = named?.MaxPowerW ?? all.Max(each => each.MaxPowerW);
+        long fromMs = leg.Window.From.UnixMs;
+        long lengthMs = leg.Window.Until.UnixMs - fromMs;
+        long energyWh = Math.Min(leg.EnergyWh, powerW * lengthMs / HourMs);
+        Timestamp until = new(fromMs + Math.Max(1_000, energyWh * HourMs / powerW));
+        return TariffBook.Estimate(
+            state, leg.Evse, leg.Window with { Until = until }, energyWh, named?.Tariff);
+    }
+
+    private static Timestamp? TakenUntil(LedgerState state, LegBody leg)
+    {
+        TimeWindow free = leg.Window;
+        foreach (Booking booking in state.Calendar.GetValueOrDefault(leg.Evse, []))
+        {
+            if (booking.Window.Overlaps(free))
+            {
+                free = new TimeWindow(booking.Window.Until, booking.Window.Until.Plus(free.Length));
+            }
+        }
+
+        return free == leg.Window ? null : free.From;
     }
 
     private Reply? RejectWindow(MessageId id, LedgerState state, TimeWindow window)
