@@ -186,6 +186,81 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
   await expect(page.getByRole('link', { name: /^Salvador → Alagoinhas.*Not used/ })).toBeVisible();
 });
 
+test('a changed trip is checked and planned again, and one charger is reserved', async ({
+  page, companies: [company],
+}) => {
+  const arrival = page.getByText(/^Arrival .+ with \d+%$/);
+  await signIn(page, company, 'trip-7');
+  await fill(page, 'Salvador', 'Recife');
+  const { ledgerNow } = await ask(company, '/status') as { ledgerNow: string };
+  const inDays = (days: number) =>
+    `${new Date(Date.parse(ledgerNow) + days * 86_400_000).toISOString().slice(0, 10)}T09:00`;
+  await page.getByRole('combobox', { name: 'Departure' }).selectOption('date');
+  await page.getByLabel('Date and time').fill(inDays(20));
+  await button(page, 'Find routes').click();
+  await reserve(page);
+  const planned = await arrival.innerText();
+  const count = await states(page).count();
+
+  await test.step('a longer stay warns, and the later stops move', async () => {
+    await button(next(page), 'Add time or energy').click();
+    await dialog(page).getByRole('radio').last().check();
+    await expect(dialog(page).getByRole('alert')).toContainText('too late to charge');
+    await glance(page, 'a stay that is too long');
+    await button(page, 'Confirm change').click();
+    await expect(button(page, 'Move stops')).toBeVisible();
+    await expect(arrival).toHaveCount(0);
+    await glance(page, 'a trip that is too late');
+    await button(page, 'Move stops').click();
+    await expect(dialog(page)).toContainText('With this change, you arrive in Recife');
+    await glance(page, 'moved stops');
+    await button(dialog(page), /^Reserve/).click();
+    await expect(arrival).toBeVisible();
+    await expect(arrival).not.toHaveText(planned);
+    await expect(states(page)).toHaveText(Array<string>(count).fill('Reserved'));
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  });
+
+  await test.step('a necessary stop is canceled, and the rest is planned again', async () => {
+    await button(next(page), 'Cancel stop').click();
+    await expect(dialog(page).getByRole('alert')).toContainText('Your battery would run out');
+    await glance(page, 'a necessary stop');
+    await button(page, 'Cancel reservation').click();
+    await expect(states(page).first()).toHaveText('Canceled');
+    await expect(page.getByRole('alert')).toContainText('Your battery would run out');
+    await expect(arrival).toHaveCount(0);
+    await button(page, 'Plan the rest again').click();
+    await expect(page.getByText('The new plan replaces your remaining stops')).toBeVisible();
+    await glance(page, 'a new plan');
+    await button(page, 'Find routes').click();
+    await reserve(page);
+    await expect(arrival).toBeVisible();
+    await tab(page, 'Activity');
+    await expect(page.getByRole('list', { name: 'Trips' }).locator('.badge'))
+      .toHaveText(['Reserved', 'Canceled']);
+  });
+
+  await test.step('one charger is reserved on the terms shown, and is then taken', async () => {
+    const open = async () => {
+      await page.goto(`${company.address}/drive#/location/br-aaa/conde-linha-verde`);
+      await button(page, 'Reserve for later').click();
+      await dialog(page).getByLabel('Start').fill(inDays(25));
+    };
+    await open();
+    await expect(fact(dialog(page), 'Reserved for')).toContainText(/0?9:00.*10:00/);
+    await expect(fact(dialog(page), 'No-show fee')).toBeVisible();
+    const estimate = await fact(dialog(page), 'Estimate').innerText();
+    await glance(page, 'one charger');
+    await button(dialog(page), 'Reserve').click();
+    await expect(fact(next(page), 'Reserved for')).toContainText(/0?9:00.*10:00/);
+    await expect(fact(next(page), 'Estimate')).toHaveText(estimate);
+    await open();
+    await expect(button(dialog(page), 'Reserve')).toBeDisabled();
+    await button(page, /^Start at .*10:00.* instead$/).click();
+    await expect(button(dialog(page), 'Reserve')).toBeEnabled();
+  });
+});
+
 test('a driver sees that a stop is only promised, and where it was moved', async ({
   page, companies,
 }) => {

@@ -24,6 +24,53 @@ export interface Requests {
     untilFull?: boolean;
     tariff?: string;
   };
+  check: {
+    plan: {
+      from: string;
+      to: string;
+      startSocPermille: number;
+      vehicle: object;
+      departure?: string;
+      reserveSocPermille?: number;
+      chargeMaxPermille?: number;
+      objective?: 'FASTEST' | 'CHEAPEST' | 'FEWEST_STOPS' | 'GREENEST';
+      avoidCompanies?: string[];
+      via?: {
+        place: string;
+        stayMs?: number;
+      }[];
+      arrivalSocPermille?: number;
+      connectors?: string[];
+      preferCompanies?: string[];
+      priceMax?: {
+        amount: number;
+        currency: string;
+      };
+      pricePerKwhMax?: {
+        amount: number;
+        currency: string;
+      };
+      payloadKg?: number;
+      temperatureC?: number;
+      plansMax?: number;
+      waitMaxMs?: number;
+    };
+    stops: {
+      evse: string;
+      window: {
+        from: string;
+        until: string;
+      };
+      energyWh: number;
+      departureSocPermille: number;
+      viasBefore?: number;
+      extraWh?: number;
+      stayUntil?: string;
+      instead?: string;
+    }[];
+    started?: boolean;
+    move?: boolean;
+  };
   costs: {
     trip: string;
   };
@@ -427,6 +474,31 @@ export interface Replies {
       }[];
     };
   };
+  check: {
+    stops: {
+      evse: string;
+      window: {
+        from: string;
+        until: string;
+      };
+      arrivalSocPermille: number;
+      departure: string;
+      departureSocPermille: number;
+      energyWh: number;
+      price?: {
+        amount: number;
+        currency: string;
+      };
+      connector?: number;
+    }[];
+    arrival?: string;
+    arrivalSocPermille?: number;
+    problem?: {
+      reason: string;
+      stop: number;
+      socPermille?: number;
+    };
+  };
   costs: {
     trip: string;
     legs: {
@@ -582,6 +654,11 @@ export interface Replies {
         currency: string;
       };
       freeUntil: string;
+      estimate?: {
+        amount: number;
+        currency: string;
+      };
+      takenUntil?: string;
     }[];
   };
   quote: {

@@ -60,4 +60,5 @@ export type Reservation = Events['reservation'];
 export type LegCosts = Item<Replies['costs']['legs']>;
 export type Extension = Item<LegCosts['more']>;
 export type Price = Events['price'];
+export type CheckReply = Replies['check'];
 export type Alternative = Item<Events['leg-broken']['alternatives']>;

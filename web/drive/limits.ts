@@ -14,6 +14,11 @@ export const Limits = {
   tripsKept: 30,
   /** How often the alternatives for a charger that is out of service are refreshed. */
   problemRefreshMs: 30_000,
+  /** The check of a changed trip counts as impossible after this long, and is repeated this often. */
+  checkTimeoutMs: 15_000,
+  checkPeriodMs: 60_000,
+  /** A changed trip may wait at least this long for a charger, because the driver needs the stop. */
+  changeWaitMs: 2 * 3_600_000,
   /** Via points of a plan. This is the node's maximum. */
   viasMax: 8,
   /** Points of a route that are stored with a trip. A longer route is thinned evenly. */

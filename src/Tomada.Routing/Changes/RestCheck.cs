@@ -14,14 +14,14 @@ internal sealed class RestCheck
     private readonly LegTable _legs;
     private readonly LegSearch _search;
     private readonly PlannerView _view;
-    private readonly IReadOnlyDictionary<EvseId, (ChargingSite Site, int Node)> _sites;
+    private readonly Dictionary<EvseId, (ChargingSite Site, int Node)> _sites;
     private readonly int _chargeMaxWh;
     private readonly List<Point> _points = [];
     private readonly Dictionary<(int From, int To), Leg[]> _drives = [];
 
     public RestCheck(
         RestQuery query, VehicleModel car, LegTable legs, PlannerView view,
-        IReadOnlyDictionary<EvseId, (ChargingSite Site, int Node)> sites)
+        Dictionary<EvseId, (ChargingSite Site, int Node)> sites)
     {
         (_query, _car, _legs, _view, _sites) = (query, car, legs, view, sites);
         _search = legs.NewSearch();

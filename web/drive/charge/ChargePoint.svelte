@@ -10,6 +10,7 @@
   import { watchStatuses } from './availability.svelte';
   import { t } from './charge.texts';
   import Missing from './Missing.svelte';
+  import ReserveButton from './ReserveButton.svelte';
   import { sessions } from './sessions.svelte';
   import StartForm from './StartForm.svelte';
   import Status from './Status.svelte';
@@ -32,7 +33,10 @@
   >
     <Status statuses={[statusOf(id)]} />
   </PageHeader>
-  {#key id}<StartForm {evse} status={statusOf(id)} />{/key}
+  {#key id}
+    <StartForm {evse} status={statusOf(id)} />
+    <ReserveButton evses={[evse]} />
+  {/key}
   <div><ReportFault evse={id} /></div>
 {:else}
   {#key id}<Missing {id} />{/key}

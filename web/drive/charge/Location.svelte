@@ -16,6 +16,7 @@
   import Missing from './Missing.svelte';
   import { loadMap, pinOf } from './pins';
   import { position } from './position.svelte';
+  import ReserveButton from './ReserveButton.svelte';
   import { summarize } from './search';
   import Status from './Status.svelte';
 
@@ -71,6 +72,7 @@
   <a class="button primary large" href={navigateUrl(location.at, location.name)} target="_blank" rel="noreferrer">
     <Navigation aria-hidden="true" />{$t('navigate')}
   </a>
+  {#key id}<ReserveButton {evses} />{/key}
   <section class="card">
     <h2>{$t('choose')}</h2>
     <p class="soft small">{$t(evses.every((each) => each.label) ? 'chooseHint' : 'chooseUnlabeled')}</p>

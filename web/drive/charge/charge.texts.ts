@@ -48,6 +48,22 @@ export const t = texts({
     'Reserve este carregador a partir de agora e digite o código da reserva nele.',
   ],
   reserveNow: ['Reserve now', 'Reservar agora'],
+  'reserve.later': ['Reserve for later', 'Reservar para mais tarde'],
+  'reserve.title': ['Reserve a charger', 'Reservar um carregador'],
+  'reserve.charger': ['Charger', 'Carregador'],
+  'reserve.start': ['Start', 'Início'],
+  'reserve.length': ['Duration', 'Duração'],
+  'reserve.confirm': ['Reserve', 'Reservar'],
+  'reserve.most': [
+    'This charger delivers at most {n} kWh in that time.',
+    'Este carregador fornece no máximo {n} kWh nesse tempo.',
+  ],
+  'reserve.past': ['Choose a start time in the future.', 'Escolha um horário de início no futuro.'],
+  'reserve.taken': [
+    'This charger is already reserved at that time.',
+    'Este carregador já está reservado nesse horário.',
+  ],
+  'reserve.next': ['Start at {time} instead', 'Começar em {time}'],
 
   plugIn: ['Plug in your car', 'Conecte seu carro'],
   plugInHint: [

@@ -33,6 +33,9 @@ export const ChargeLimits = {
   startTimeoutMs: 30_000,
   /** A charger waits this much ledger time for the car; with a fast clock, at least one minute. */
   plugInMs: 5 * 60_000,
+  /** A reservation starts on a multiple of this time; by default, an hour from now. */
+  gridMs: 5 * 60_000,
+  reserveAheadMs: 3_600_000,
   /** The range of the energy slider. It grows for a larger battery. */
   energyMinKwh: 2,
   energyMaxKwh: 120,

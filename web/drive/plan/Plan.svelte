@@ -4,14 +4,17 @@
   import { formatDistance } from '../../shared/map/geo';
   import { snappedText } from '../../shared/map/noPlan';
   import { language, wallMs, when } from '../../shared/reader';
+  import { address } from '../../shared/router';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import type { Plan, Stop } from '../contract';
   import { driver } from '../driver.svelte';
   import { network } from '../network.svelte';
+  import { openStops } from '../trips/changes';
   import { duration } from '../trips/format';
+  import { journeyOf, rootOf } from '../trips/model';
   import Navigate from '../trips/Navigate.svelte';
   import Options from '../trips/Options.svelte';
-  import { routeName, sceneOf, spotOf } from '../trips/places';
+  import { journeyName, routeName, sceneOf, spotOf } from '../trips/places';
   import { trips } from '../trips/store.svelte';
   import WithMap from '../trips/WithMap.svelte';
   import { pathOf, swapped } from './itinerary';
@@ -28,8 +31,13 @@
   const results = $derived(planner.results);
   const plan = $derived(results?.plans[planner.chosen]);
   const isLate = $derived(Date.parse(plan?.stops[0]?.window.from ?? '') < driver.now($wallMs));
-  const isReserving = $derived(
-    trips.orders.some((each) => each.operation === 'reserve' && !each.body.wait));
+  const isReserving = $derived(trips.orders.some((each) => each.body.journey && !each.body.wait));
+  /** The address names the trip that the new plan replaces, if any. */
+  const old = $derived.by(() => {
+    const trip = rootOf($address.parts[1] ?? '', trips.all);
+    return trip && journeyOf(trip, trips.all, driver.now($wallMs));
+  });
+  const replaced = $derived(openStops(old?.stops ?? [], driver.now($wallMs)));
   const canSearch = $derived(planner.draft.from && planner.draft.to && driver.vehicle
     && driver.state === 'online' && !planner.isSearching);
   const scene = $derived.by(() => {
@@ -81,6 +89,9 @@
         <p class="note small">{snappedText(each, $language)}</p>
       {/each}
     {:else}
+      {#if old && replaced.length > 0}
+        <p class="note small">{$t('replaces', { trip: journeyName(old) })}</p>
+      {/if}
       <PlanForm />
     {/if}
   {/snippet}
@@ -136,5 +147,5 @@
 {/snippet}
 
 {#if isReviewing && results && plan}
-  <Review {plan} {results} close={() => (isReviewing = false)} />
+  <Review {plan} {results} {replaced} close={() => (isReviewing = false)} />
 {/if}

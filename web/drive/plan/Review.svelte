@@ -6,7 +6,10 @@
   import { resource } from '../../shared/resource.svelte';
   import Dialog from '../../shared/ui/Dialog.svelte';
   import type { Plan } from '../contract';
+  import Cancellations from '../trips/Cancellations.svelte';
+  import { replacing } from '../trips/changes';
   import Charger from '../trips/Charger.svelte';
+  import type { ShownStop } from '../trips/model';
   import Offer from '../trips/Offer.svelte';
   import { spotOf } from '../trips/places';
   import Previewed from '../trips/Previewed.svelte';
@@ -17,12 +20,19 @@
   import { t } from './plan.texts';
   import type { Results } from './planner.svelte';
 
-  const { plan, results, close }: { plan: Plan; results: Results; close: () => void } = $props();
+  interface Props {
+    plan: Plan;
+    results: Results;
+    /** The stops of an earlier plan that this one replaces. */
+    replaced: ShownStop[];
+    close: () => void;
+  }
+  const { plan, results, replaced, close }: Props = $props();
 
   let allowance = $state<Allowance>('margin');
   const offered = resource(async () => {
     const asked = allowance;
-    const legs = legsOf(plan, results.journey.plan.vehicle.batteryWh, asked);
+    const legs = legsOf(plan.stops, results.journey.plan.vehicle.batteryWh, asked);
     return { asked, result: await untrack(() => preview(legs)) };
   });
   // The terms of the previous choice must not be shown or reserved while the new ones load.
@@ -31,11 +41,15 @@
   const maximum = $derived(sumsOf(terms.map((each) => each.priceCap)));
 
   function act() {
-    trips.place('reserve', {
-      legs: terms.map((each) => each.leg),
-      journey: results.journey,
-      itinerary: itineraryOf(plan, results.places, spotOf),
-    });
+    const { journey, places } = results;
+    const legs = terms.map((each) => each.leg);
+    const itinerary = itineraryOf(plan, places, journey.plan, legs, spotOf);
+    if (replaced.length > 0) {
+      const { target, releases } = replacing(replaced, replaced);
+      trips.place('replace', { ...target, legs, journey, itinerary: { ...itinerary, releases } });
+    } else {
+      trips.place('reserve', { legs, journey, itinerary });
+    }
     return Promise.resolve();
   }
 </script>
@@ -73,6 +87,7 @@
       <Offer terms={each} estimate={plan.stops[i]?.price} />
     </section>
   {/each}
+  <Cancellations stops={replaced} isReplaced />
 </Dialog>
 
 <style>

@@ -1,6 +1,6 @@
 // Turns a plan into what is reserved and stored. Nothing here does any IO.
 import { decodePath, type Position } from '../../shared/map/geo';
-import type { Leg, Plan } from '../contract';
+import type { Leg, Plan, PlanRequest } from '../contract';
 import { Limits } from '../limits';
 import { lossFactor, type Itinerary, type Places, type Planned } from '../trips/model';
 
@@ -10,9 +10,9 @@ export type Allowance = 'margin' | 'battery';
 /** For a driver who arrives with less charge than planned, as a share of the battery. */
 const marginShare = 0.15;
 
-export function legsOf(plan: Plan, batteryWh: number, allowance: Allowance): Leg[] {
+export function legsOf(stops: readonly Leg[], batteryWh: number, allowance: Allowance): Leg[] {
   const fullWh = batteryWh * lossFactor;
-  return plan.stops.map(({ evse, window, energyWh, connector }) => {
+  return stops.map(({ evse, window, energyWh, connector }) => {
     const wantedWh = allowance === 'battery' ? fullWh : energyWh + batteryWh * marginShare;
     const limitWh = Math.max(energyWh, Math.min(wantedWh, fullWh));
     return {
@@ -60,6 +60,9 @@ export function distinct(plans: readonly Plan[]): Plan[] {
   return plans.filter((plan, i) => plans.findIndex((each) => keyOf(each) === keyOf(plan)) === i);
 }
 
+/** Room for the legs that a new plan releases. */
+const releasesBytes = 1_200;
+
 /** The node escapes these characters as \uXXXX. */
 const bytesOf = (value: object) =>
   JSON.stringify(value).replace(/[^ -~]|[<>&'+`\\]/g, '\\uXXXX').length;
@@ -68,6 +71,8 @@ const bytesOf = (value: object) =>
 export function itineraryOf(
   plan: Plan,
   places: Places,
+  request: PlanRequest,
+  legs: readonly Leg[],
   spotOf: (stop: { evse: string }) => Pick<Planned, 'name' | 'address' | 'at'>,
 ): Itinerary {
   const points = pathOf(plan);
@@ -79,19 +84,21 @@ export function itineraryOf(
   const plain = ({ id, name, at }: Places['to']) => ({ id, name, at });
   const route = {
     from: plain(places.from), to: plain(places.to), vias: places.vias.map(plain),
-    departure, arrival, arrivalSocPermille, path,
+    departure, arrival, arrivalSocPermille, path, request,
   };
-  const stops = plan.stops.map((stop): Planned => ({
+  const stops = plan.stops.map((stop, i): Planned => ({
     ...spotOf(stop),
     price: stop.price,
     arrivalSocPermille: stop.arrivalSocPermille,
     departureSocPermille: stop.departureSocPermille,
     others: stop.others,
+    viasBefore: plan.vias?.filter((via) => Date.parse(via.arrival) <= Date.parse(stop.arrival)).length,
+    reserved: { until: stop.window.until, energyWh: legs[i]?.energyWh ?? stop.energyWh },
   }));
   const bare = { ...route, path: [] };
   return [
     { route, stops },
     { route: bare, stops },
     { route: bare, stops: stops.map((each) => ({ ...each, others: undefined })) },
-  ].find((each) => bytesOf(each) <= Limits.itineraryBytesMax) ?? { route: bare, stops: [] };
+  ].find((each) => bytesOf(each) <= Limits.itineraryBytesMax - releasesBytes) ?? { route: bare, stops: [] };
 }

@@ -31,6 +31,12 @@ export const t = texts({
     'You need a connection to plan or reserve a trip.',
     'É preciso ter conexão para planejar ou reservar uma viagem.',
   ],
+  replaces: [
+    'The new plan replaces your remaining stops of {trip}. Check that the start and the battery '
+      + 'level are still right.',
+    'O novo plano substitui as paradas restantes de {trip}. Confira se a origem e o nível da '
+      + 'bateria ainda estão corretos.',
+  ],
   edit: ['Edit trip', 'Editar viagem'],
   routes: ['Routes', 'Rotas'],
   arrive: ['Arrive {time}', 'Chegada às {time}'],

@@ -1,10 +1,14 @@
 // The trip being planned. The form survives a reload; the plans do not, because they age quickly.
 import type { NoPlan, Snapped } from '../../shared/map/noPlan';
 import type { Place } from '../../shared/map/places';
+import { go, link } from '../../shared/router';
 import type { Journey, Objective, Plan, PlanRequest, Reply } from '../contract';
 import { driver } from '../driver.svelte';
 import { recall, remember } from '../memory';
-import type { Places } from '../trips/model';
+import { lastUsed, type Checked } from '../trips/changes';
+import { localInput } from '../trips/format';
+import type { Journey as ShownJourney, Places } from '../trips/model';
+import { spotOf } from '../trips/places';
 import { distinct } from './itinerary';
 
 export interface Draft {
@@ -49,6 +53,41 @@ class Planner {
 
   show(results: Results | null): void {
     [this.results, this.chosen, this.failure] = [results, 0, null];
+  }
+
+  /** Opens the form for the rest of a trip, from the last stop that the driver used. */
+  resume({ trip, stops }: ShownJourney, checked?: Checked | null): void {
+    const route = trip.itinerary?.route;
+    if (route) {
+      const { request } = route;
+      const used = lastUsed(stops);
+      const { name, at } = used ? spotOf(used) : route.from;
+      const left = used && checked?.stops[0];
+      const leaveMs = Date.parse(used ? left?.departure ?? '' : route.departure);
+      const usual = emptyDraft();
+      this.draft = {
+        from: used ? (at ? { id: `${at.latitude},${at.longitude}`, name, at } : null) : route.from,
+        to: route.to,
+        vias: route.vias
+          .map((place, i) => ({ place, stayMinutes: (request?.via?.[i]?.stayMs ?? 0) / minuteMs }))
+          .slice(used?.planned?.viasBefore),
+        arrivalSocPermille: request?.arrivalSocPermille ?? usual.arrivalSocPermille,
+        reserveSocPermille: request?.reserveSocPermille ?? usual.reserveSocPermille,
+        waitMinutes: request?.waitMaxMs ? request.waitMaxMs / minuteMs : usual.waitMinutes,
+        objective: this.draft.objective,
+        ...(leaveMs > driver.now(Date.now())
+          ? { leave: 'date', date: localInput(leaveMs) }
+          : { leave: 0, date: '' }),
+      };
+      const permille = used ? (left ?? used.planned)?.departureSocPermille : request?.startSocPermille;
+      driver.setBattery(Math.floor((permille ?? driver.socPermille) / 10) * 10);
+      if (request) {
+        driver.choose(request.vehicle);
+      }
+      remember('draft', $state.snapshot(this.draft));
+    }
+    this.show(null);
+    go(link(['plan', trip.id]));
   }
 
   async search(): Promise<void> {

@@ -5,9 +5,10 @@ import type { Plan, Stop as PlanStop } from '../contract';
 import { distinct, itineraryOf, legsOf, swapped } from '../plan/itinerary';
 import { rejectionText } from '../rejections';
 import { Stored } from '../stored.svelte';
+import { checkOf, isChanged, movesOf, replacing } from '../trips/changes';
 import { cancellationText } from '../trips/format';
 import {
-  journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip, usefulLimits,
+  journeyOf, journeysOf, merge, nextStop, statusOf, withRecord, type Stop, type Trip, usefulLimits,
 } from '../trips/model';
 
 const brl = (amount: number) => ({ amount, currency: 'BRL' });
@@ -20,6 +21,11 @@ const stop = (leg: string, from: number, more: Partial<Stop> = {}): Stop => ({
 });
 const trip = (id: string, legs: Stop[], more: Partial<Trip> = {}): Trip =>
   ({ id, state: 'CONFIRMED', legs, ...more });
+
+const place = { id: 'recife', name: 'Recife', at: { latitude: -8, longitude: -35 } };
+const places = { from: place, to: place, vias: [] };
+const request =
+  { from: 'a', to: 'b', startSocPermille: 800, vehicle: { id: 'c', name: 'C', batteryWh: 40_000 } };
 
 describe('a stop', () => {
   test.each<[Partial<Stop>, number, string]>([
@@ -91,6 +97,73 @@ describe('a trip', () => {
   });
 });
 
+describe('a change', () => {
+  const route = { ...places, departure: iso(8), arrival: iso(18), arrivalSocPermille: 120, path: [] };
+  const planned = (from: number) => ({
+    name: '', address: '', arrivalSocPermille: 120, departureSocPermille: 680,
+    reserved: { until: iso(from + 1), energyWh: 20_000 },
+  });
+  const root = (changes: Partial<Stop>[], hasRequest = true) => trip(
+    'a', [10, 12, 14].map((from, i) => stop(`a/${i + 1}`, from, changes[i])),
+    { itinerary: { route: { ...route, ...(hasRequest && { request }) }, stops: [10, 12, 14].map(planned) } });
+  const journey = (first: Trip, ...more: Trip[]) => journeyOf(first, [first, ...more], at(9));
+  const by = {
+    evse: 'br-ccc/two', location: 'br-ccc/b', distanceM: 0, window: hour(11), energyWh: 20_000,
+    price: brl(6897),
+  };
+
+  test.each<[Partial<Stop>, boolean]>([
+    [{}, false], [{ state: 'FULFILLED' }, false], [{ state: 'CANCELED' }, true],
+    [{ energyWh: 30_000 }, true], [{ window: { from: iso(10), until: iso(12) } }, true],
+  ])('to %j outdates the planned arrival: %s', (change, expected) => {
+    expect(isChanged(journey(root([change])), at(9))).toBe(expected);
+  });
+
+  test('is checked from the last used stop, with what was added and without what was canceled', () => {
+    const more = { energyWh: 25_000 };
+    const longer = { ...more, state: 'CHARGING', window: { from: iso(10), until: iso(12) } };
+    expect(checkOf(journey(root([longer, { state: 'CANCELED' }, more])), at(10))?.request).toMatchObject({
+      started: true,
+      plan: { startSocPermille: 120 },
+      stops: [{ extraWh: 0, stayUntil: iso(12) }, { window: hour(14), extraWh: 5000 }],
+    });
+  });
+
+  test('of a trip without a stored plan is not checked, and its limit is no estimate', () => {
+    const old = journey(root([], false));
+    expect(checkOf(old, at(9))).toBeUndefined();
+    const [move] = old.stops.flatMap((each) => movesOf(old, null, { stop: each, by }));
+    expect(move).toMatchObject({ leg: { window: hour(11) }, planned: { price: undefined } });
+  });
+
+  test('reserves only the stops that the node priced, and cancels what the ledger cannot replace', () => {
+    const shown = journey(root([]));
+    const found = (from: number) => ({
+      evse: 'br-ccc/two', window: hour(from), arrivalSocPermille: 110, departure: iso(from + 1),
+      departureSocPermille: 700, energyWh: 23_000,
+    });
+    const stops = [{ ...found(11), price: brl(5356) }, { ...found(13), price: brl(1) }, found(14)];
+    const moves = movesOf(shown, { asked: shown.stops, stops });
+    expect(moves).toMatchObject([
+      { leg: { energyWh: 29_000 }, planned: { price: brl(5356), replaces: 'a/1' } },
+      { planned: { departureSocPermille: 700, replaces: 'a/2' } },
+    ]);
+    const { target, releases } = replacing(moves.map((each) => each.old), shown.stops);
+    expect([target, releases]).toEqual([{ trip: 'a', leg: 1 }, ['a/2']]);
+    expect(replacing(shown.stops, shown.stops)).toEqual({ target: { trip: 'a' }, releases: [] });
+
+    // A reservation that can still cost a fee stays visible.
+    const moved = trip('b', [stop('b/1', 11), stop('b/2', 13)], {
+      within: { trip: 'a', leg: 1 },
+      itinerary: { releases, stops: moves.map((each) => ({ name: '', address: '', ...each.planned })) },
+    });
+    const legs = (second: Partial<Stop>) =>
+      journey(root([{ state: 'REPLACED' }, second]), moved).stops.map((each) => each.leg);
+    expect(legs({})).toEqual(['b/1', 'a/2', 'b/2', 'a/3']);
+    expect(legs({ state: 'CANCELED' })).toEqual(['b/1', 'b/2', 'a/3']);
+  });
+});
+
 describe('a plan', () => {
   const other = {
     evse: 'br-ccc/two', location: 'br-ccc/b', window: hour(11), energyWh: 16_000, price: brl(2500),
@@ -109,7 +182,7 @@ describe('a plan', () => {
 
   test('reserves a margin, but no more than a battery with its losses', () => {
     const limit = (batteryWh: number, allowance: 'margin' | 'battery') =>
-      legsOf(plan, batteryWh, allowance)[0]?.energyWh;
+      legsOf(plan.stops, batteryWh, allowance)[0]?.energyWh;
     expect([limit(50_000, 'margin'), limit(50_000, 'battery'), limit(15_000, 'margin')])
       .toEqual([23_000, 55_000, 17_000]);
   });
@@ -127,9 +200,8 @@ describe('a plan', () => {
   });
 
   test('keeps its destination when its itinerary is too large for the node', () => {
-    const place = { id: 'recife', name: 'Recife', at: { latitude: -8, longitude: -35 } };
     const itinerary = (name: string) =>
-      itineraryOf(plan, { from: place, to: place, vias: [] }, () => ({ name, address: '' }));
+      itineraryOf(plan, places, request, [], () => ({ name, address: '' }));
     expect(itinerary('e'.repeat(3000)).stops).toMatchObject([{ departureSocPermille: 460 }]);
     expect(itinerary('é'.repeat(3000))).toMatchObject({ route: { to: place }, stops: [] });
   });

@@ -1,21 +1,24 @@
 <script lang="ts">
-  import { wallMs } from '../../shared/reader';
   import Dialog from '../../shared/ui/Dialog.svelte';
-  import { driver } from '../driver.svelte';
-  import { cancellationText, period } from './format';
-  import { numberOf, tripOf, type ShownStop } from './model';
-  import { spotOf } from './places';
+  import Cancellations from './Cancellations.svelte';
+  import { watchCheck } from './check.svelte';
+  import { numberOf, tripOf, type Journey, type ShownStop } from './model';
+  import Outlook from './Outlook.svelte';
   import { trips } from './store.svelte';
   import { t } from './trips.texts';
 
   interface Props {
+    journey: Journey;
     stops: ShownStop[];
     /** Whether these are all the reserved stops of their trips. */
     isWhole: boolean;
     close: () => void;
   }
-  const { stops, isWhole, close }: Props = $props();
+  const { journey, stops, isWhole, close }: Props = $props();
   const n = $derived(stops.length);
+  const checked = watchCheck(() => isWhole
+    ? undefined
+    : { ...journey, stops: journey.stops.filter((each) => each.leg !== stops[0]?.leg) });
 
   function act() {
     if (isWhole) {
@@ -31,17 +34,11 @@
   title={$t('cancel.title', { n })}
   confirm={$t('cancel.confirm', { n })}
   dismiss={$t('cancel.keep', { n })}
+  ready={isWhole || checked() !== undefined}
   danger
   {act}
   {close}
 >
-  <ul class="rows">
-    {#each stops as stop (stop.leg)}
-      <li>
-        <strong>{spotOf(stop).name}</strong>
-        <p class="soft">{$period(stop.window)}</p>
-        <p>{$cancellationText(stop.costs?.notCome, stop.costs?.freeUntil, driver.now($wallMs))}</p>
-      </li>
-    {/each}
-  </ul>
+  <Cancellations {stops} />
+  {#if !isWhole}<Outlook {journey} checked={checked()} />{/if}
 </Dialog>

@@ -3,21 +3,29 @@
   import { language, when } from '../../shared/reader';
   import Dialog from '../../shared/ui/Dialog.svelte';
   import { driver } from '../driver.svelte';
-  import { usefulLimits, type Stop } from './model';
+  import { watchCheck } from './check.svelte';
+  import { usefulLimits, type Journey, type Stop } from './model';
   import Options from './Options.svelte';
+  import Outlook from './Outlook.svelte';
   import { trips } from './store.svelte';
   import { t } from './trips.texts';
 
-  const { stop, close }: { stop: Stop; close: () => void } = $props();
+  const { journey, stop, close }: { journey: Journey; stop: Stop; close: () => void } = $props();
 
   let chosen = $state(0);
   const offers = $derived([
     ...usefulLimits(stop.costs?.moreEnergy ?? [], stop.energyWh, driver.vehicle?.batteryWh),
     ...stop.costs?.more ?? [],
   ]);
+  const offer = $derived(offers[chosen]);
+  const checked = watchCheck(() => offer && {
+    ...journey,
+    stops: journey.stops.map((each) => each.leg === stop.leg
+      ? { ...each, energyWh: offer.energyWh, window: { ...each.window, until: offer.until } }
+      : each),
+  });
 
   function act() {
-    const offer = offers[chosen];
     if (offer) {
       trips.place('extend', { leg: stop.leg, until: offer.until, energyWh: offer.energyWh });
     }
@@ -28,7 +36,7 @@
 <Dialog
   title={$t('extend')}
   confirm={offers.length > 0 ? $t('extend.confirm') : undefined}
-  ready={chosen < offers.length}
+  ready={checked() !== undefined}
   {act}
   {close}
 >
@@ -42,5 +50,6 @@
         <span class="soft">{$t('extend.max', { price: money(cap, $language) })}</span>
       {/snippet}
     </Options>
+    <Outlook {journey} checked={checked()} />
   {/if}
 </Dialog>

@@ -5,11 +5,16 @@
   import Facts from './Facts.svelte';
   import type { Terms } from './terms';
 
-  const { terms, estimate }: { terms: Terms; estimate: Money | undefined } = $props();
-  const { leg, priceCap, noShowFee, freeUntil } = $derived(terms);
+  interface Props {
+    terms: Terms;
+    estimate: Money | undefined;
+    targetPermille?: number | undefined;
+  }
+  const { terms, estimate, targetPermille }: Props = $props();
+  const { leg: { window, energyWh }, priceCap, noShowFee, freeUntil } = $derived(terms);
 </script>
 
-<Facts window={leg.window} energyWh={leg.energyWh} {estimate} {priceCap} {noShowFee} {freeUntil} />
+<Facts {window} {energyWh} {targetPermille} {estimate} {priceCap} {noShowFee} {freeUntil} />
 <div class="prices small"><Prices tariff={terms.prices} /></div>
 
 <style>

@@ -19,13 +19,14 @@
 
   function open(trip: string) {
     planner.show(null);
-    if ($address.parts[0] === 'plan') {
+    if (['plan', 'location', 'charge'].includes($address.parts[0] ?? '')) {
       go(link(['trips', trip]));
     }
   }
 
   onMount(() => driver.on('order', ({ order, reply }: Result) => {
-    if (order.operation === 'reserve' && reply.ok && reply.body?.trip && !order.body.wait) {
+    const isNewTrip = order.operation === 'reserve' || order.body.journey !== undefined;
+    if (isNewTrip && reply.ok && reply.body?.trip && !order.body.wait) {
       open(reply.body.trip);
     }
   }));
@@ -38,7 +39,7 @@
 
   /** Shows the route that the node offers instead, or plans again. The driver then reviews it. */
   function replan({ order, reply }: Result) {
-    const { journey, itinerary } = order.body;
+    const { journey, itinerary, trip } = order.body;
     const offer = reply.body?.replan;
     if (offer && journey && itinerary?.route) {
       const { plan, replans, missed } = offer;
@@ -52,7 +53,7 @@
       void planner.search();
     }
     trips.rejection = null;
-    go('#/plan');
+    go(trip ? link(['plan', trip]) : '#/plan');
   }
 
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' });
@@ -71,15 +72,15 @@
     <strong>{$t(`rejected.${kindOf(order)}`)}</strong>
     <p>{$rejectionText(reply)}</p>
     <div class="actions">
-      {#if order.operation === 'reserve'}
+      {#if order.body.journey}
         <button type="button" class="button primary" onclick={() => replan(rejection)}>
           {$t(reply.body?.replan ? 'rejected.alternative' : 'rejected.again')}
         </button>
-        {#if reply.code === 'OCCUPIED' && !order.body.wait}
-          <button type="button" class="button" onclick={() => wait(rejection)}>
-            {$t('waiting.join')}
-          </button>
-        {/if}
+      {/if}
+      {#if order.operation === 'reserve' && reply.code === 'OCCUPIED' && !order.body.wait}
+        <button type="button" class="button" onclick={() => wait(rejection)}>
+          {$t('waiting.join')}
+        </button>
       {/if}
       <button type="button" class="button" onclick={() => (trips.rejection = null)}>
         {$t('dismiss')}

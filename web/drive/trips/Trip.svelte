@@ -9,14 +9,19 @@
   import { driver } from '../driver.svelte';
   import { Limits } from '../limits';
   import { network } from '../network.svelte';
+  import { planner } from '../plan/planner.svelte';
   import CancelDialog from './CancelDialog.svelte';
+  import { isChanged } from './changes';
   import Charger from './Charger.svelte';
+  import { watchCheck } from './check.svelte';
   import ExtendDialog from './ExtendDialog.svelte';
   import { moment, percent } from './format';
   import {
-    isReserved, nextStop, replacementsOf, statusOf, tones, tripOf, type Journey, type ShownStop,
+    isActive, isReserved, nextStop, replacementsOf, statusOf, tones, tripOf,
+    type Journey, type ShownStop,
   } from './model';
   import Navigate from './Navigate.svelte';
+  import Outlook from './Outlook.svelte';
   import { journeyName, sceneOf, spotOf } from './places';
   import ReplaceDialog from './ReplaceDialog.svelte';
   import StopDetails from './StopDetails.svelte';
@@ -31,7 +36,7 @@
   const { trip, stops, status } = $derived(journey);
 
   type Change = 'cancel' | 'extend' | 'replace';
-  let dialog = $state.raw<{ kind: Change; leg: string } | 'cancelAll' | null>(null);
+  let dialog = $state.raw<{ kind: Change; leg: string } | 'cancelAll' | 'move' | null>(null);
 
   const now = $derived(driver.now($wallMs));
   const route = $derived(trip.itinerary?.route);
@@ -43,7 +48,15 @@
   const isBusy = $derived(trips.orders.some((order) =>
     stops.some((stop) => tripOf(stop) === targetOf(order))));
   const changed = $derived(
-    stops.find((each) => dialog !== 'cancelAll' && each.leg === dialog?.leg));
+    stops.find((each) => typeof dialog === 'object' && each.leg === dialog?.leg));
+  const wasChanged = $derived(isChanged(journey, now));
+  // A replaced stop is listed only if a new plan has taken over the rest of the trip.
+  const isAhead = $derived(stops.every((each) => each.state !== 'REPLACED')
+    && (isActive(status) || (status === 'completed' && now < Date.parse(route?.arrival ?? ''))));
+  const needsCheck = $derived(
+    route !== undefined && wasChanged && isAhead && problems.length === 0 && !isBusy);
+  const checked = watchCheck(() => (needsCheck ? journey : undefined));
+  const end = $derived(wasChanged ? checked() : route);
   const scene = $derived(sceneOf(
     route ? [route.from, ...route.vias, route.to] : [],
     stops.map(spotOf),
@@ -74,9 +87,9 @@
   {#snippet first()}
     <PageHeader
       title={journeyName(journey)}
-      subtitle={route && status !== 'canceled' && status !== 'unused'
+      subtitle={end?.arrival
         ? $t('arrival', {
-          time: $moment(route.arrival), battery: percent(route.arrivalSocPermille),
+          time: $moment(end.arrival), battery: percent(end.arrivalSocPermille ?? 0),
         })
         : undefined}
     >
@@ -91,7 +104,10 @@
           })}
         </strong>
         {#if replacementsOf(stop, now).length === 0}
-          <p>{$t('problem.none')} <a href="#/plan">{$t('plan')}</a></p>
+          <p>{$t('problem.none')}</p>
+          <button type="button" class="button" onclick={() => planner.resume(journey)}>
+            {$t('rest.plan')}
+          </button>
         {:else}
           <button
             type="button"
@@ -102,6 +118,16 @@
         {/if}
       </div>
     {/each}
+
+    {#if checked() === null || checked()?.problem}
+      <Outlook {journey} checked={checked()}>
+        {#if checked()?.problem?.reason === 'LATE'}
+          <button type="button" class="button primary" onclick={() => (dialog = 'move')}>
+            {$t('rest.move')}
+          </button>
+        {/if}
+      </Outlook>
+    {/if}
 
     {#each reserved.filter((each) => each.movedFrom) as stop (stop.leg)}
       <p class="note" role="status">
@@ -133,7 +159,7 @@
             <p class="soft small">{$t('notDue', { time: $moment(next.window.from) })}</p>
           {/if}
         {/if}
-        <StopFacts stop={next} />
+        <StopFacts stop={next} checked={checked()} />
         <StopDetails stop={next} {isBusy} change={(kind) => void change(kind, next)} />
       </section>
     {:else if route && status === 'completed' && now < Date.parse(route.arrival)}
@@ -152,7 +178,7 @@
               <summary>{$t('details')}</summary>
               <div class="next">
                 <div><p class="soft">{spotOf(stop).address}</p><Charger evse={stop.evse} /></div>
-                <StopFacts {stop} />
+                <StopFacts {stop} checked={checked()} />
                 <Navigate place={spotOf(stop)} />
                 <StopDetails {stop} {isBusy} change={(kind) => void change(kind, stop)} />
               </div>
@@ -176,13 +202,16 @@
 </WithMap>
 
 {#if dialog === 'cancelAll'}
-  <CancelDialog stops={reserved} isWhole {close} />
+  <CancelDialog {journey} stops={reserved} isWhole {close} />
+{:else if dialog === 'move'}
+  <ReplaceDialog {journey} {close} />
 {:else if changed && dialog?.kind === 'cancel'}
-  <CancelDialog stops={[changed]} isWhole={false} {close} />
+  <CancelDialog {journey} stops={[changed]} isWhole={false} {close} />
 {:else if changed && dialog?.kind === 'extend'}
-  <ExtendDialog stop={changed} {close} />
+  <ExtendDialog {journey} stop={changed} {close} />
 {:else if changed && replacementsOf(changed, now).length > 0}
-  <ReplaceDialog stop={changed} candidates={replacementsOf(changed, now)} {close} />
+  {@const swaps = replacementsOf(changed, now).map((by) => ({ stop: changed, by }))}
+  <ReplaceDialog {journey} {swaps} {close} />
 {/if}
 
 <style>

@@ -20,6 +20,10 @@ export function duration(ms: number): string {
 export const moment = derived(when, ($when) => (at: string) =>
   `${$when(at, 'date')}, ${$when(at, 'hour')}`);
 
+/** The value of a datetime-local input. */
+export const localInput = (ms: number) =>
+  new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+
 export const period = derived([when, moment], ([$when, $moment]) =>
   ({ from, until }: { from: string; until: string }) => $when(from, 'date') === $when(until, 'date')
     ? `${$moment(from)}–${$when(until, 'hour')}`

@@ -2,7 +2,7 @@
 import type { Position } from '../../shared/map/geo';
 import type { Place } from '../../shared/map/places';
 import type { Tone } from '../../shared/ui/types';
-import type { Alternative, LegCosts, Money, OtherStop, Window } from '../contract';
+import type { Alternative, LegCosts, Money, OtherStop, PlanRequest, Window } from '../contract';
 
 export interface Stop {
   /** TRIP/NUMBER */
@@ -24,6 +24,8 @@ export interface Stop {
   /** Billed for a no-show or a late cancellation. */
   fee?: Money;
   chargedWh?: number;
+  /** Whether this device saw the stop extended. */
+  isExtended?: boolean;
   price?: Money;
 }
 
@@ -32,10 +34,16 @@ export interface Planned {
   name: string;
   address: string;
   at?: Position | undefined;
-  price: Money;
+  price?: Money | undefined;
   arrivalSocPermille?: number | undefined;
   departureSocPermille?: number | undefined;
   others?: OtherStop[] | undefined;
+  /** The number of via points that come before it. */
+  viasBefore?: number | undefined;
+  /** Its end and energy limit before any extension. */
+  reserved?: { until: string; energyWh: number } | undefined;
+  /** The leg that it replaces. */
+  replaces?: string;
 }
 
 export interface Places {
@@ -50,6 +58,8 @@ export interface Route extends Places {
   arrivalSocPermille: number;
   /** Latitude and longitude. */
   path: [number, number][];
+  /** What was planned. Without it, changes to the trip cannot be checked. */
+  request?: PlanRequest;
 }
 
 /** The node stores this with the trip, so that the driver's other devices get it too. */
@@ -57,6 +67,8 @@ export interface Itinerary {
   route?: Route | undefined;
   stops: Planned[];
   within?: Trip['within'];
+  /** Replaced legs that the ledger leaves in place. The app cancels them after the confirmation. */
+  releases?: string[];
 }
 
 export interface Trip {
@@ -88,16 +100,23 @@ export const isLive = (trip: Trip) => trip.legs.some(({ state }) =>
 /** Whether a trip in this state was reserved or is on the waiting list. */
 export const isListed = (state: string) => !unreserved.has(state);
 
+export const isUsed = ({ state }: Stop) => state === 'CHARGING' || state === 'FULFILLED';
+
 /** Returns a trip's stops in driving order, with each replacement in the place of its original. */
 export function stopsOf(trip: Trip, trips: readonly Trip[]): ShownStop[] {
-  return trip.legs.flatMap((leg, i) => {
-    const stop = { ...leg, planned: trip.itinerary?.stops[i] };
-    const replacement = trips.find((each) => isListed(each.state)
-      && each.within?.trip === trip.id && each.within.leg === numberOf(leg));
-    const wasUsed = leg.state === 'CHARGING' || leg.state === 'FULFILLED'
-      || (leg.fee?.amount ?? 0) > 0;
-    return replacement ? [...(wasUsed ? [stop] : []), ...stopsOf(replacement, trips)] : [stop];
-  });
+  const own = ({ legs, itinerary }: Trip) =>
+    legs.map((leg, i) => ({ ...leg, planned: itinerary?.stops[i] }));
+  const listed = trips.filter((each) => each.within && isListed(each.state));
+  const shown = (stop: ShownStop): ShownStop[] => {
+    const replacements = listed.flatMap((each) => own(each).filter(({ planned }) =>
+      (planned?.replaces ?? `${each.within?.trip ?? ''}/${each.within?.leg ?? 0}`) === stop.leg));
+    const isStillHeld = stop.state === 'CONFIRMED' && !stop.canceledAt
+      && listed.some((each) => each.itinerary?.releases?.includes(stop.leg));
+    const isKept =
+      replacements.length === 0 || isUsed(stop) || (stop.fee?.amount ?? 0) > 0 || isStillHeld;
+    return [...(isKept ? [stop] : []), ...replacements.flatMap(shown)];
+  };
+  return own(trip).flatMap(shown);
 }
 
 /** Returns the trip that shows a given trip: the original, for a replacement. */
@@ -201,8 +220,13 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
   const itinerary =
     Array.isArray(reply.itinerary?.stops) ? reply.itinerary as Itinerary : undefined;
   const legs = reply.legs.map((leg, i) => {
-    const { chargedWh, price, fee } = known?.legs[i] ?? {};
-    return { ...(price && { price, chargedWh: chargedWh ?? 0 }), ...(fee && { fee }), ...leg };
+    const { chargedWh, price, fee, ...before } = known?.legs[i] ?? leg;
+    const isExtended = before.isExtended === true
+      || before.energyWh !== leg.energyWh || before.window.until !== leg.window.until;
+    return {
+      ...(price && { price, chargedWh: chargedWh ?? 0 }), ...(fee && { fee }),
+      ...(isExtended && { isExtended }), ...leg,
+    };
   });
   return {
     id: reply.trip,

@@ -7,7 +7,7 @@ import { Limits } from '../limits';
 import { network } from '../network.svelte';
 import { Stored } from '../stored.svelte';
 import {
-  isListed, isLive, journeysOf, merge, tripOf, withRecord,
+  isListed, isLive, journeysOf, merge, numberOf, tripOf, withRecord,
   type Itinerary, type PublicLeg, type Trip,
 } from './model';
 
@@ -115,6 +115,9 @@ class Trips {
         id, state, itinerary, request: order.id, within: itinerary?.within,
         legs: legs.map(({ secret: _, ...leg }) => ({ ...leg, state: 'CONFIRMED' })),
       });
+    }
+    for (const leg of reply.ok ? order.body.itinerary?.releases ?? [] : []) {
+      this.place('cancel', { trip: tripOf({ leg }), leg: numberOf({ leg }) });
     }
     // Leaving the waiting list ends its request, but is no rejection.
     if (!reply.ok && state !== 'CANCELED') {

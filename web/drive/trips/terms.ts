@@ -1,15 +1,10 @@
 // The prices that the driver sees before reserving.
 import type { Tariff } from '../../shared/prices';
-import type { Leg, Money, Reply } from '../contract';
+import type { Leg, Replies, Reply } from '../contract';
 import { driver } from '../driver.svelte';
 import { network } from '../network.svelte';
 
-interface Previewed {
-  tariff: string;
-  priceCap: Money;
-  noShowFee: Money;
-  freeUntil: string;
-}
+type Previewed = Replies['preview']['legs'][number];
 
 export interface Terms extends Previewed {
   /** Names the tariff, so the node reserves it on these terms or not at all. */

@@ -105,11 +105,51 @@ export const t = texts({
     'Não é possível estender esta reserva agora.',
   ],
   replace: ['Change charger', 'Trocar de carregador'],
-  'replace.confirm': ['Reserve this charger', 'Reservar este carregador'],
-  'replace.old': [
-    'Your current reservation is canceled once the new one is confirmed. Cancellation: {fee}.',
-    'Sua reserva atual é cancelada quando a nova for confirmada. Cancelamento: {fee}.',
+  'replace.confirm': [
+    'Reserve {n|this charger|# stops}',
+    'Reservar {n|este carregador|# paradas}',
   ],
+  'replace.old': [
+    '{n|This reservation is|These reservations are} canceled once the change is confirmed:',
+    '{n|Esta reserva será cancelada|Estas reservas serão canceladas} quando a alteração for '
+      + 'confirmada:',
+  ],
+  'rest.checking': ['Checking the rest of your trip…', 'Verificando o restante da viagem…'],
+  'rest.unknown': [
+    'The rest of this trip could not be checked. Make sure that you can reach each stop in time '
+      + 'and with enough battery.',
+    'Não foi possível verificar o restante desta viagem. Confira se você chega a cada parada a '
+      + 'tempo e com bateria suficiente.',
+  ],
+  'rest.fine': [
+    'With this change, you arrive in {place} on {time} with {battery}.',
+    'Com esta alteração, você chega a {place} em {time} com {battery}.',
+  ],
+  'rest.LOW_BATTERY': [
+    'Your battery would drop to {battery} on the way to {place}, which is below your minimum.',
+    'A bateria cairia para {battery} no caminho até {place}, abaixo do seu mínimo.',
+  ],
+  'rest.OUT_OF_RANGE': [
+    'Your battery would run out before {place}.',
+    'A bateria acabaria antes de {place}.',
+  ],
+  'rest.LATE': [
+    'You would reach {place} too late to charge within your reservation.',
+    'Você chegaria a {place} tarde demais para recarregar dentro da sua reserva.',
+  ],
+  'rest.UNAVAILABLE': [
+    'The charger at {place} is not available when you arrive, or does not fit your car.',
+    'O carregador em {place} não está disponível na sua chegada ou não é compatível com seu carro.',
+  ],
+  'rest.low': ['Battery below your minimum', 'Bateria abaixo do seu mínimo'],
+  'rest.broken': ['Does not fit your trip', 'Incompatível com a sua viagem'],
+  'rest.moves': ['Moves {n|# other stop|# other stops}', 'Remarca mais {n|# parada|# paradas}'],
+  'rest.all': [
+    'These stops get new times so that you can reach them. If one is unavailable, nothing changes.',
+    'Estas paradas são remarcadas para você chegar a tempo. Se uma não estiver disponível, nada muda.',
+  ],
+  'rest.move': ['Move stops', 'Remarcar paradas'],
+  'rest.plan': ['Plan the rest again', 'Planejar o restante de novo'],
   away: ['{distance} away', 'a {distance}'],
   'problem.failed': [
     'The operator canceled your reservation at {place}.',

@@ -1,0 +1,128 @@
+<script lang="ts">
+  // Reserves one charger for a chosen time, as a trip with one stop.
+  import { untrack } from 'svelte';
+  import { visible } from '../../shared/format';
+  import { language } from '../../shared/reader';
+  import { resource } from '../../shared/resource.svelte';
+  import { evseLabel } from '../../shared/station';
+  import Dialog from '../../shared/ui/Dialog.svelte';
+  import { driver } from '../driver.svelte';
+  import type { Evse } from '../node';
+  import { duration, localInput, moment } from '../trips/format';
+  import Offer from '../trips/Offer.svelte';
+  import { spotOf } from '../trips/places';
+  import Previewed from '../trips/Previewed.svelte';
+  import { trips } from '../trips/store.svelte';
+  import { preview } from '../trips/terms';
+  import { t as tripText } from '../trips/trips.texts';
+  import { t } from './charge.texts';
+  import { describeConnector } from './describe';
+  import { ChargeLimits } from './limits';
+  import { load } from './storage';
+
+  const { evses, close }: { evses: Evse[]; close: () => void } = $props();
+
+  const { gridMs, reserveAheadMs, energyMinKwh, energyMaxKwh } = ChargeLimits;
+  const onGrid = (ms: number) => Math.ceil(ms / gridMs) * gridMs;
+  const plugs = untrack(() =>
+    evses.flatMap((evse) => evse.connectors.map((connector) => ({ evse, connector }))));
+  const { standard } = load('filters', { standard: '' });
+  const batteryKwh = Math.ceil((driver.vehicle?.batteryWh ?? 40_000) / 1000);
+
+  let chosen = $state(Math.max(0, plugs.findIndex((each) => each.connector.standard === standard)));
+  let start = $state(localInput(onGrid(driver.now(Date.now()) + reserveAheadMs)));
+  let minutes = $state(60);
+  let kwh = $state(batteryKwh);
+
+  const plug = $derived(plugs[chosen]);
+  const mostKwh = $derived(Math.floor((plug?.connector.maxPowerW ?? 0) * minutes / 60_000));
+  const leg = $derived.by(() => {
+    const fromMs = onGrid(Date.parse(start));
+    const [from, until] = [fromMs, fromMs + minutes * 60_000].map((ms) => new Date(ms).toJSON());
+    return plug && from && until && fromMs > driver.now(Date.now())
+      ? { evse: plug.evse.id, connector: plug.connector.number, window: { from, until }, energyWh: kwh * 1000 }
+      : undefined;
+  });
+  const offered = resource(async (signal) => {
+    const asked = leg;
+    await new Promise((resume) => setTimeout(resume, ChargeLimits.settleMs));
+    signal.throwIfAborted();
+    return { asked, result: asked && await preview([asked]) };
+  });
+  // The terms of the previous choice must not be shown or reserved while the new ones load.
+  const result = $derived(offered.data?.asked === leg ? offered.data?.result : undefined);
+  const terms = $derived(result && 'terms' in result ? result.terms[0] : undefined);
+
+  function act() {
+    if (terms) {
+      const itinerary = { stops: [{ ...spotOf(terms.leg), price: terms.estimate }] };
+      trips.place('reserve', { legs: [terms.leg], itinerary });
+    }
+    return Promise.resolve();
+  }
+</script>
+
+<Dialog
+  title={$t('reserve.title')}
+  confirm={$t('reserve.confirm')}
+  ready={terms !== undefined && !terms.takenUntil}
+  {act}
+  {close}
+>
+  <label class="field">
+    <span>{$t('reserve.charger')}</span>
+    <select bind:value={chosen}>
+      {#each plugs as { evse, connector }, i (i)}
+        <option value={i}>{visible(evseLabel(evse))} · {describeConnector(connector, $language)}</option>
+      {/each}
+    </select>
+    {#if plug?.evse.keeps === 'PROMISED'}<small>{$tripText('promised')}</small>{/if}
+  </label>
+  <div class="pair">
+    <label class="field">
+      <span>{$t('reserve.start')}</span>
+      <input type="datetime-local" required bind:value={start} />
+    </label>
+    <label class="field">
+      <span>{$t('reserve.length')}</span>
+      <select bind:value={minutes}>
+        {#each [15, 30, 45, 60, 90, 120, 180, 240, 480, 720] as each (each)}
+          <option value={each}>{duration(each * 60_000)}</option>
+        {/each}
+      </select>
+    </label>
+  </div>
+  <label class="field">
+    <span class="row spread">{$t('energy')} <b>{kwh} kWh</b></span>
+    <input type="range" min={energyMinKwh} max={Math.max(energyMaxKwh, batteryKwh)} bind:value={kwh} />
+    {#if mostKwh < kwh}<small>{$t('reserve.most', { n: mostKwh })}</small>{/if}
+  </label>
+  {#if !leg}
+    <p class="note bad" role="alert">{$t('reserve.past')}</p>
+  {:else if terms?.takenUntil}
+    {@const free = terms.takenUntil}
+    <div class="note stack" role="alert">
+      <p>{$t('reserve.taken')}</p>
+      <button type="button" class="button" onclick={() => (start = localInput(Date.parse(free)))}>
+        {$t('reserve.next', { time: $moment(free) })}
+      </button>
+    </div>
+  {:else}
+    <Previewed data={result} error={offered.error} />
+    {#if terms}<Offer {terms} estimate={terms.estimate} />{/if}
+  {/if}
+</Dialog>
+
+<style>
+  .pair {
+    display: grid;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
+    gap: 0.6rem;
+  }
+
+  input[type='range'] {
+    width: 100%;
+    height: 28px;
+    margin: 0;
+  }
+</style>
