@@ -17,9 +17,6 @@ public sealed record TaxPart(int? RateMicros, long EnergyWh, Money EnergyNet, Mo
 {
     public Money Total => Net + Tax;
 
-    /// <summary>The rate in percent.</summary>
-    public decimal? RatePercent => RateMicros / 10_000m;
-
     public TaxPart Plus(TaxPart other) => new(
         RateMicros, EnergyWh + other.EnergyWh, EnergyNet + other.EnergyNet, Net + other.Net,
         Tax + other.Tax);

@@ -84,7 +84,7 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
             return;
         }
 
-        EvseSale sale = new(line.ChargeKind, line.Evse, part.RatePercent, corrects);
+        EvseSale sale = new(line.ChargeKind, line.Evse, part.RatePercent(), corrects);
         _sales[sale] = _sales.TryGetValue(sale, out (int Count, TaxPart Sum) before)
             ? (before.Count + 1, before.Sum.Plus(signed))
             : (1, signed);

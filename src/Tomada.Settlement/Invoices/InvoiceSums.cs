@@ -63,7 +63,7 @@ internal sealed class InvoiceSums(
 
     private static InvoiceKey KeyOf(StatementLine line, TaxPart part, bool isRebate) => new(
         line.Seller, line.Buyer, line.Total.Currency,
-        TaxCategory.Of(part.RatePercent, line.IsReverseCharged) == TaxCategory.Untaxed, isRebate);
+        TaxCategory.Of(part.RatePercent(), line.IsReverseCharged) == TaxCategory.Untaxed, isRebate);
 
     /// <summary>Keeps the signed amounts in a draft that cannot be issued.</summary>
     private void Replace(Rebate agreed)
@@ -105,7 +105,7 @@ internal sealed class InvoiceSums(
 
             // A sale that was reduced before netting keeps the day of its session.
             Timestamp time = line.IsCreditNote ? line.Time : line.Corrects?.Time ?? line.Time;
-            TaxCategory category = TaxCategory.Of(part.RatePercent, line.IsReverseCharged);
+            TaxCategory category = TaxCategory.Of(part.RatePercent(), line.IsReverseCharged);
             sum.Add(line, part, category, DayOf(time, zone));
         }
     }

@@ -39,7 +39,7 @@ public sealed class PartnerTotals(CompanyId company)
                key.IsReverseCharged, key.RateMicros
            select new PartnerTotalAnswer(
                key.Partner.Value, key.Side, StatementTables.NameOf(key.Kind), key.IsCreditNote,
-               (double?)sum.RatePercent, key.IsReverseCharged, each.Value.Lines, sum.EnergyWh,
+               (double?)sum.RatePercent(), key.IsReverseCharged, each.Value.Lines, sum.EnergyWh,
                sum.EnergyNet, sum.Net, sum.Tax, sum.Total,
                key.Side switch
                {

@@ -45,7 +45,7 @@ internal sealed class StatementJson : IStatementFile
         foreach (TaxPart each in line.Taxes)
         {
             _json.WriteStartObject();
-            Write("taxRate", each.RatePercent);
+            Write("taxRate", each.RatePercent());
             WriteSums(each.EnergyWh, each.Net, each.Total);
             Write("energyNet", each.EnergyNet);
             _json.WriteEndObject();

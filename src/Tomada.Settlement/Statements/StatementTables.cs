@@ -31,7 +31,7 @@ internal static class StatementTables
         line.Creditor.Value, line.Evse?.ToString(), line.Time, line.EnergyWh, line.Net, line.Tax,
         line.Total, line.Total.Currency.Code, line.PositionOf(statement.Company), line.Entry,
         statement.HeadSize, statement.HeadRoot, line.Period, TypeOf(line),
-        line.Taxes is [var only] ? only.RatePercent : RatesOf(line), line.IsReverseCharged,
+        line.Taxes is [var only] ? only.RatePercent() : RatesOf(line), line.IsReverseCharged,
         line.EnergyNet, line.Corrects is null ? null : line.Id, line.Corrects?.Period,
         line.Corrects?.Total,
     ];
@@ -101,7 +101,7 @@ internal static class StatementTables
     public static string? RatesOf(StatementLine line) => line.Taxes is [{ RateMicros: null }]
         ? null
         : string.Join('+', line.Taxes.Select(
-            each => each.RatePercent?.ToString(CultureInfo.InvariantCulture) ?? "none"));
+            each => each.RatePercent()?.ToString(CultureInfo.InvariantCulture) ?? "none"));
 
     /// <summary>Converts an amount to a decimal with the currency's number of places.</summary>
     public static decimal Exact(Money money)

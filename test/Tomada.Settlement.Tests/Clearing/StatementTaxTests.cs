@@ -139,7 +139,7 @@ public class StatementTaxTests
                 Assert.Equal((line.Total, line.EnergyWh), (sum.Total, sum.EnergyWh));
                 Assert.All(line.Taxes, each => Assert.True(each.Net.Amount >= 0));
                 Assert.All(line.Taxes, each => Assert.InRange(
-                    each.Tax.Amount - (each.Net.Amount * (each.RatePercent ?? 0) / 100), -3, 3));
+                    each.Tax.Amount - (each.Net.Amount * (each.RatePercent() ?? 0) / 100), -3, 3));
                 Assert.All(line.Taxes, each => Assert.True(each.Tax.Amount >= 0));
             }
         }

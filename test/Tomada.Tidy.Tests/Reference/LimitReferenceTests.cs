@@ -23,6 +23,8 @@ public partial class LimitReferenceTests
         ("Archive", "Ledger", "ArchiveLimits"),
         ("Bank files and accounts", "Settlement", "BankFileLimits"),
         ("Bank journal", "Settlement", "BankJournalLimits"),
+        ("Price rules and agreements", "Charging", "PriceLimits"),
+        ("Exchange of agreements", "Node.Finance", "AgreementLimits"),
         ("Keys", "Ledger", "KeyLimits"),
         ("Vouchers", "Ledger", "VoucherLimits"),
         ("Admission, reservations, faults and billing", "Charging", "ChargingLimits"),
