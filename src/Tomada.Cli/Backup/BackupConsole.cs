@@ -50,7 +50,10 @@ internal static class BackupConsole
             : passphrase.ToArray();
     }
 
-    /// <summary>Prints the end of each step, and its progress once a second.</summary>
+    /// <summary>
+    /// Prints the end of each step, and its progress once a second. A step without a size has
+    /// nothing new to show, so it is printed once.
+    /// </summary>
     public static BackupProgress Progress(CancellationToken stop)
     {
         Stopwatch silent = Stopwatch.StartNew();
@@ -58,16 +61,16 @@ internal static class BackupConsole
         return (step, done, total) =>
         {
             stop.ThrowIfCancellationRequested();
-            if (step == finished || (done < total && silent.Elapsed < s_progressPeriod))
+            string name = total > 1 ? step : $"{step}…";
+            if (name == finished || (done < total && silent.Elapsed < s_progressPeriod))
             {
                 return;
             }
 
-            finished = done < total ? "" : step;
+            finished = done < total && total > 1 ? "" : name;
             silent.Restart();
-            Console.Error.WriteLine(total > 1
-                ? $"{step}: {100 * done / total}% of {Size(total)}"
-                : $"{step}…");
+            Console.Error.WriteLine(
+                total > 1 ? $"{name}: {100 * done / total}% of {Size(total)}" : name);
         };
     }
 

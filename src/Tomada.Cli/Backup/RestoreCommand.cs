@@ -13,6 +13,8 @@ internal static class RestoreCommand
         """
         Restore a node's data directory from a backup.
 
+        After a failure, prefer 'tomada recover', which chooses the backup and the events for you.
+
         Verifies the whole backup before it changes anything, and rejects a directory that is in
         use. Run it as the node's user. The restored node exits if the old one is still running,
         unless you start it with --take-over. To test a backup, use --rehearse.
@@ -111,21 +113,13 @@ internal static class RestoreCommand
 
     private static int Finish(Restoration restoration, RestoreReport report, string directory)
     {
-        if (report.HasChain)
-        {
-            restoration.Mark = [.. "events"u8];
-        }
-
-        restoration.Install();
+        LocalRestore.Install(restoration, report);
         BackupConsole.Describe(restoration.Manifest);
         RestoreOutput.Write(report, directory);
         if (restoration.Replaced is { } replaced)
         {
             Console.WriteLine($"Moved the earlier files to {replaced}.");
-            if (NodeKeys.HaveDifferentIdentities(replaced, directory))
-            {
-                WarnOfOtherKeys(replaced, directory);
-            }
+            WarnOfOtherKeys(replaced, directory);
         }
 
         Console.WriteLine(
@@ -134,8 +128,13 @@ internal static class RestoreCommand
     }
 
     // The voting key is not copied, because the restored database lacks the votes that it signed.
-    private static void WarnOfOtherKeys(string replaced, string directory)
+    internal static void WarnOfOtherKeys(string replaced, string directory)
     {
+        if (!NodeKeys.HaveDifferentIdentities(replaced, directory))
+        {
+            return;
+        }
+
         string from = ShellWord.Of(Path.Combine(replaced, "keys"));
         string to = ShellWord.Of(directory);
         string copies = File.Exists(Path.Combine(replaced, "keys", "copies")) ? ",copies" : "";

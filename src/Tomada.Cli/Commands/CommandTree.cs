@@ -28,6 +28,7 @@ internal static class CommandTree
         KeysCommand.Create(),
         DoctorCommand.Create(),
         Backup.BackupCommand.Create(),
+        new Recovery.RecoverDataCommand(),
         Backup.RestoreCommand.Create(),
         Backup.StandbyCommand.Create(),
         Backup.StandbyCommand.Promote(),

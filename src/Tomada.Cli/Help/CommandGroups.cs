@@ -17,8 +17,8 @@ internal static class CommandGroups
         [
             ("Try Tomada", "demo play"),
             ("Operate a node",
-                "init node network keys doctor backup restore standby promote staff token "
-                + "rebuild broker completion"),
+                "init node network keys doctor backup recover restore standby promote staff "
+                + "token rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Drive and simulate", "car cars plan station fleet"),
             ("Inspect and measure (sim and bench need the source)", "trip audit sim bench"),

@@ -136,7 +136,7 @@ internal sealed class ChainWatch(CompanyId self)
         "",
         $"According to {string.Join(", ", ListOutdatedBy(view))}, the identity key of {self} was "
         + $"replaced after block {view.Height}, so this node cannot act for the company. Stop the "
-        + "node. If you restored it, copy the newer keys as docs/how-to/restore.md describes. If "
+        + "node. If you restored it, copy the newer keys as docs/how-to/recover.md describes. If "
         + "you requested the change, run 'tomada keys switch'. Otherwise, request new keys with "
         + "'tomada keys replace'.");
 

@@ -39,5 +39,27 @@ public sealed class DataLock : IDisposable
         }
     }
 
+    /// <summary>Returns whether a process holds the lock. It creates nothing.</summary>
+    public static bool IsHeld(string dataDirectory) =>
+        IsLocked(Path.Combine(dataDirectory, FileName));
+
+    /// <summary>Returns whether a process has locked a file.</summary>
+    internal static bool IsLocked(string path)
+    {
+        try
+        {
+            if (File.Exists(path))
+            {
+                File.Open(path, FileMode.Open, FileAccess.Read, FileShare.Read).Dispose();
+            }
+
+            return false;
+        }
+        catch (IOException)
+        {
+            return true;
+        }
+    }
+
     public void Dispose() => _file.Dispose();
 }

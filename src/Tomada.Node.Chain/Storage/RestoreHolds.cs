@@ -146,7 +146,7 @@ public sealed class RestoreHolds
         return Read(connection);
     }
 
-    private static List<Hold> Read(SqliteConnection connection) => connection.Select(
+    internal static List<Hold> Read(SqliteConnection connection) => connection.Select(
         "SELECT kind, id FROM restore_holds ORDER BY kind, id",
         row => new Hold((HoldKind)row.GetInt32(0), row.GetString(1)));
 }

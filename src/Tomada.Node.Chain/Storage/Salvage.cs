@@ -93,10 +93,10 @@ internal static class Salvage
             {
                 throw new DataDirectoryException(
                     $"{path} is malformed ({why}), and the network's genesis cannot be read from "
-                    + "it. Nothing was changed. Restore a backup, or move node.db and node.db-* "
-                    + "away and start the node. It then fetches the chain from its peers and "
-                    + "replaces its voting key, but you must enroll every device again. "
-                    + "A network with one member can only be restored from a backup.");
+                    + "it. Nothing was changed. Run 'tomada recover' with a backup, or move "
+                    + "node.db and node.db-* away and start the node. It then fetches the chain "
+                    + "from its peers and replaces its voting key, but you must enroll every "
+                    + "device again. A network with one member can only be restored from a backup.");
             }
 
             SalvagedRows.Mend(to);

@@ -109,7 +109,7 @@ internal sealed class DatabaseSnapshot : IDisposable
     /// <summary>Builds the error for a database that cannot be backed up.</summary>
     public static UserException Unreadable(string path, string why) => UserException.Configuration(
         $"Cannot back up {path}: {why.TrimEnd('.')}. Run the command as the node's user. If the "
-        + "database is malformed, keep your earlier backups and see docs/how-to/recover.md.");
+        + "database is malformed, keep your earlier backups and run 'tomada recover'.");
 
     /// <inheritdoc cref="ChainCut.Find"/>
     public OmittedBlocks? FindOmitted(CompanyId keeper) =>

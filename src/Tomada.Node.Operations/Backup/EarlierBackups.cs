@@ -46,6 +46,14 @@ internal static class EarlierBackups
         return null;
     }
 
+    /// <summary>Returns whether a file begins like a backup.</summary>
+    public static bool IsBackup(string path)
+    {
+        using FileStream? file = new FileInfo(path).Length > 0 ? File.OpenRead(path) : null;
+        return file is not null && (StartsWith(file, AgeHeader.Start)
+            || StartsWith(file, Encoding.ASCII.GetBytes(ArchiveWriter.ManifestName)));
+    }
+
     /// <summary>Returns null for a backup of the same node, and for a file that is no backup.
     /// </summary>
     private static string? DescribeForeign(string path, BackupManifest own, byte[]? passphrase)
@@ -53,14 +61,13 @@ internal static class EarlierBackups
         const string Unreadable = "a backup that is damaged or has another passphrase";
         try
         {
-            using FileStream file = File.OpenRead(path);
-            bool isEncrypted = StartsWith(file, AgeHeader.Start);
-            if (!isEncrypted
-                && !StartsWith(file, Encoding.ASCII.GetBytes(ArchiveWriter.ManifestName)))
+            if (!IsBackup(path))
             {
                 return null;
             }
 
+            using FileStream file = File.OpenRead(path);
+            bool isEncrypted = StartsWith(file, AgeHeader.Start);
             if (isEncrypted && passphrase is null)
             {
                 return "an encrypted backup";

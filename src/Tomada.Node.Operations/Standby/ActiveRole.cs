@@ -178,7 +178,7 @@ internal sealed partial class ActiveRole(PairNode node)
             $"{HealthCodes.DuplicateNode}: {node.DataDirectory} is a stale copy, because the node "
             + $"at {node.PartnerName} has taken over or knows a newer one. To make this machine "
             + "the standby, back up the active node and run 'tomada standby create' here with "
-            + "--replace.");
+            + "--replace. For other choices, run 'tomada recover'.");
     }
 
     private IEnumerable<HealthFinding> Check() => _problem is { } problem

@@ -22,9 +22,9 @@ internal sealed class EventFeed(string dataDirectory, TimeProvider wall) : IDisp
 {
     public const string DivergedText =
         "The standby has local changes that the active node lacks, so it has stopped copying and "
-        + "keeps its data. To keep those changes, stop the active node and run 'tomada promote "
-        + "--force' on the standby. To give them up, back up the active node and run 'tomada "
-        + "standby create' on the standby with --replace.";
+        + "keeps its data. To keep those changes, run 'tomada recover' on the active node's "
+        + "machine. To give them up, back up the active node and run 'tomada standby create' on "
+        + "the standby with --replace.";
 
     private readonly Lock _gate = new();
     private readonly ShippedFiles _files = new(dataDirectory, IsShared);

@@ -72,6 +72,29 @@ public static class StandbyDirectory
         string dataDirectory, PromoteRequest request, CancellationToken stop) =>
         CallAsync(dataDirectory, (node, _) => node.PromoteAsync(request, stop), stop);
 
+    /// <summary>Promotes the standby on another machine, with the key of a directory.</summary>
+    /// <exception cref="UserException">It does not respond, or cannot take over.</exception>
+    internal static async Task<Promoted> PromoteAtAsync(
+        string keyDirectory, string address, PromoteRequest request, CancellationToken stop)
+    {
+        using PairKey key = new(keyDirectory);
+        using PairClient node = new(key, address, StandbyLimits.CommandWaitMax);
+        try
+        {
+            return await node.PromoteAsync(request, stop);
+        }
+        catch (PairRejectedException rejected)
+        {
+            throw UserException.Failed(rejected.Message);
+        }
+        catch (Exception failure) when (PairClient.IsSilence(failure))
+        {
+            throw UserException.Unreachable(
+                $"The standby does not respond at {address}: {PairClient.Explain(failure)} Run "
+                + "'tomada standby status' on its machine.");
+        }
+    }
+
     /// <summary>Rejects a standby's directory for a start without standby settings.</summary>
     internal static void RequireActive(string dataDirectory)
     {

@@ -134,8 +134,8 @@ internal sealed partial class StandbyRole(PairNode node)
                 ? ""
                 : " Start it, and a handover that it has begun completes by itself.";
             promotion?.Fail(
-                $"{absent}{advice} If the active node is lost, run 'tomada promote --force'. See "
-                + "docs/how-to/standby.md for what that can lose.");
+                $"{absent}{advice} If the active node is lost, run 'tomada recover' or 'tomada "
+                + "promote --force'. See docs/reference/recovery.md for what that can lose.");
             return Report(absent);
         }
 

@@ -157,7 +157,7 @@ internal static partial class Takeover
     /// <summary>Lists the folders whose files another program, or the other node, writes.</summary>
     private static string[] FindForeignFolders(PairNode node)
     {
-        if (!node.Role.HasGateway && IsLocked(
+        if (!node.Role.HasGateway && DataLock.IsLocked(
             Path.Combine(node.DataDirectory, GatewayFolder, "gateway.lock")))
         {
             node.Save(node.Role with { HasGateway = true });
@@ -169,23 +169,6 @@ internal static partial class Takeover
                 new DirectoryInfo(Path.Combine(node.DataDirectory, name)).LinkTarget is not null
                 || (name == GatewayFolder && node.Role.HasGateway)),
         ];
-    }
-
-    private static bool IsLocked(string path)
-    {
-        try
-        {
-            if (File.Exists(path))
-            {
-                File.Open(path, FileMode.Open, FileAccess.Read, FileShare.Read).Dispose();
-            }
-
-            return false;
-        }
-        catch (IOException)
-        {
-            return true;
-        }
     }
 
     [LoggerMessage(

@@ -43,8 +43,7 @@ public sealed record DatabaseSpec(
 {
     /// <summary>Tells the operator what to do with a damaged file.</summary>
     public const string Advice =
-        "Stop the node. Then run 'tomada promote --force' on your standby, or 'tomada restore "
-        + "--replace' here. If you have no backup, see docs/how-to/recover.md.";
+        "Stop the node, and run 'tomada recover' with your backups. See docs/how-to/recover.md.";
 
     public VersionMarker Marker { get; init; }
 

@@ -78,6 +78,17 @@ public static class LocalRestore
         }
     }
 
+    /// <summary>Moves the result of <see cref="Run"/> into place.</summary>
+    public static void Install(Restoration restoration, RestoreReport report)
+    {
+        if (report.HasChain)
+        {
+            restoration.Mark = [.. "events"u8];
+        }
+
+        restoration.Install();
+    }
+
     /// <summary>Records a restore, and suspends all credentials if it is incomplete.</summary>
     internal static (List<Hold> Holds, IReadOnlyList<string> Staff) Finish(
         string directory, RestoreRecord record)

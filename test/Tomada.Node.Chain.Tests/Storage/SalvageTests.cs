@@ -56,7 +56,7 @@ public sealed class SalvageTests
         {
             DataDirectoryException refused = Assert.Throws<DataDirectoryException>(
                 () => NodeStore.Open(directory.Path));
-            Assert.Contains("Restore a backup, or move", refused.Message, StringComparison.Ordinal);
+            Assert.Contains("with a backup, or move", refused.Message, StringComparison.Ordinal);
         }
 
         Assert.Equal(before, File.ReadAllBytes(path));

@@ -140,7 +140,7 @@ public sealed class AuditLogTests : IAsyncLifetime
         File.WriteAllText(path, damage);
         DatabaseSpec spec = StaffTables.Spec with { FileName = "damaged.db" };
         Assert.Contains(
-            "tomada restore --replace",
+            "tomada recover",
             Assert.Throws<DataDirectoryException>(
                 () => Database.Open(_node.DataDirectory, spec)).Message,
             StringComparison.Ordinal);

@@ -206,7 +206,7 @@ public sealed class DatabaseTests : IDisposable
 
         Database.Open(_folder.Path, spec with { CheckedBytesMax = size - 1 }).Dispose();
         Assert.Contains(
-            "tomada restore --replace",
+            "tomada recover",
             Assert.Throws<DataDirectoryException>(
                 () => Database.Open(_folder.Path, spec with { CheckedBytesMax = size })).Message,
             StringComparison.Ordinal);

@@ -388,6 +388,7 @@ operations() {
   rejected 'standby' tomada promote "${a[@]}"
   stop aratu
   ok '' tomada rebuild "${a[@]}"
+  ok '"outcome":"healthy"' tomada recover --json --backup aratu.backup "${secret[@]}" "${a[@]}"
   ok '' tomada restore aratu.backup --replace --review "${secret[@]}" "${a[@]}"
   start aratu tomada node "${a[@]}"
   soon '\{' tomada restore status --json "${a[@]}"

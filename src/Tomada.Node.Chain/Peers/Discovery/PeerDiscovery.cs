@@ -45,9 +45,9 @@ internal sealed partial class PeerDiscovery(
     ILogger log,
     CancellationToken stopping)
 {
-    private const string RememberedKey = "peers";
+    public const string RememberedKey = "peers";
 
-    private static readonly Codec<ImmutableArray<KnownEndPoint>> s_remembered =
+    public static readonly Codec<ImmutableArray<KnownEndPoint>> RememberedCodec =
         Codecs.List(KnownEndPoint.Codec, 0, PeerLimits.KnownPeersMax);
 
     private readonly KnownPeers _known = new(links.IsOnLedger, wall);
@@ -330,7 +330,7 @@ internal sealed partial class PeerDiscovery(
             return;
         }
 
-        foreach (KnownEndPoint each in s_remembered.Decode(bytes))
+        foreach (KnownEndPoint each in RememberedCodec.Decode(bytes))
         {
             // Anything announced from now on is newer.
             Learn(
@@ -342,7 +342,7 @@ internal sealed partial class PeerDiscovery(
     {
         lock (_remembering)
         {
-            byte[] bytes = s_remembered.Encode(
+            byte[] bytes = RememberedCodec.Encode(
                 [.. _known.All.Select(each => new KnownEndPoint(each.Company, each.EndPoint))]);
             if (!bytes.AsSpan().SequenceEqual(Remembered()))
             {

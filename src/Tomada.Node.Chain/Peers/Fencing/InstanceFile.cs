@@ -84,9 +84,9 @@ public sealed record InstanceFile(
     /// <param name="source">Where the proof came from.</param>
     public static DataDirectoryException Stale(string dataDirectory, string source) => new(
         $"{HealthCodes.DuplicateNode}: {dataDirectory} is a stale copy. Another node has used this "
-        + $"company's keys more recently (proof from {source}). Disable this node. If the other "
-        + "copy is gone for good, start this one once with --take-over; changes that exist only "
-        + "in the other copy, such as revoked devices, are then lost.");
+        + $"company's keys more recently (proof from {source}). Disable this node, and run "
+        + "'tomada recover'. If the other copy is gone for good, add --take-over; changes that "
+        + "exist only in the other copy, such as revoked devices, are then lost.");
 
     /// <summary>The error that stops a restored copy of a node that is still running.</summary>
     /// <param name="dataDirectory">The restored directory.</param>
@@ -95,8 +95,8 @@ public sealed record InstanceFile(
         $"{HealthCodes.DuplicateNode}: {dataDirectory} was restored from a backup, but another "
         + $"node of this company was still running (proof from {source}), so this copy has "
         + "stopped. If this was a drill, delete the directory, and use 'tomada restore --rehearse' "
-        + "next time. To replace the other node and lose its newer local changes, start this one "
-        + "once with --take-over.");
+        + "next time. To replace the other node and lose its newer local changes, run 'tomada "
+        + "recover' with --take-over.");
 
     /// <summary>Writes the file. Returns false if the disk is full or failing.</summary>
     public bool TrySave(string dataDirectory)
@@ -113,7 +113,7 @@ public sealed record InstanceFile(
         }
     }
 
-    private static InstanceFile? Read(string path, out string? why)
+    internal static InstanceFile? Read(string path, out string? why)
     {
         why = null;
         try

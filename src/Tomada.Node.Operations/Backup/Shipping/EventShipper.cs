@@ -45,8 +45,8 @@ internal sealed partial class EventShipper(
             HealthCodes.EventsDiverged,
             "",
             $"{folder} has local changes that this node lacks, or cannot be read (such folders: "
-                + $"{all.Count}). To get the changes back, restore a backup with --events. To give "
-                + "them up, delete the folder.")]
+                + $"{all.Count}). To get the changes back, run 'tomada recover' with a backup. To "
+                + "give them up, delete the folder.")]
         : [];
 
     /// <summary>Ships until it is stopped, and then once more.</summary>

@@ -159,7 +159,7 @@ internal sealed record ShippedGeneration(
     }
 
     /// <summary>Reads every segment, and returns how far they are intact.</summary>
-    private static ShippedGeneration Verify(string folder, EventKey key)
+    public static ShippedGeneration Verify(string folder, EventKey key)
     {
         SegmentHeader? head = TryRead(key, folder, EventTarget.HeadName, out _);
         SegmentHeader? last = null;

@@ -129,12 +129,12 @@ internal sealed partial class DataCheckFeature(
             HealthCodes.DataLost,
             name,
             $"{name} was missing, damaged or replaced, so this node has lost data. Payments, "
-            + "invoices and credentials are on hold. Run 'tomada restore status'.")),
+            + "invoices and credentials are on hold. Run 'tomada recover'.")),
     ];
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "{File} {Why}. Payments, invoices and credentials are on hold, as after a "
-            + "restore. Run 'tomada restore status'.")]
+            + "restore. Run 'tomada recover'.")]
     private static partial void LogLost(ILogger logger, string file, string why);
 }

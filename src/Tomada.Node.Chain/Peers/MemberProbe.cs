@@ -1,0 +1,141 @@
+using System.Net;
+using System.Security.Cryptography;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Discovery;
+using Tomada.Node.Peers.Fencing;
+using Tomada.Node.Peers.Links;
+using Tomada.Node.Peers.Transport;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Peers;
+
+/// <summary>What the other members know about a company's node.</summary>
+/// <param name="Members">The members that responded.</param>
+/// <param name="Original">Whether that node is running.</param>
+/// <param name="HasNewer">Whether a copy has run after the one that asked.</param>
+internal sealed record MemberReport(CompanyId[] Members, Original Original, bool HasNewer);
+
+/// <summary>
+/// Asks the members for the newest mark of a company's node, which rises while that node runs. It
+/// leaves each handshake before its own proof, so it neither displaces nor alarms anyone.
+/// </summary>
+internal static class MemberProbe
+{
+    /// <summary>Lists the seeds, the remembered members and the node's own address.</summary>
+    public static HostPort[] ListAddresses(NodeConfig config, byte[]? remembered) =>
+    [
+        .. config.Seeds ?? [],
+        config.Advertise ?? Of(HttpServer.LocalOf(config.Peer.Listen)),
+        .. (remembered is null ? [] : PeerDiscovery.RememberedCodec.Decode(remembered))
+            .Select(each => Of(each.EndPoint)),
+    ];
+
+    /// <param name="directory">Has the company's keys.</param>
+    /// <param name="config">Its settings.</param>
+    /// <param name="addresses">Where to ask.</param>
+    /// <param name="own">The mark of a stopped directory, if it may be the newest copy.</param>
+    /// <param name="wall">The wall clock.</param>
+    /// <param name="stop">Cancels the requests.</param>
+    public static async Task<MemberReport> AskAsync(
+        string directory, NodeConfig config, HostPort[] addresses, InstanceMark? own,
+        TimeProvider wall, CancellationToken stop)
+    {
+        using NodeKeys keys = NodeKeys.Load(directory);
+        Reply?[] first = await AskAllAsync();
+        Reply[] replies = [.. first.OfType<Reply>()];
+        CompanyId[] members =
+            [.. replies.Select(x => x.Company).Except([config.Company]).OrderBy(x => x.Value)];
+        bool hasNewer = replies.Any(each => each.Mark is { } mark && own?.IsOlderThan(mark) == true);
+        if (replies.Any(each => each.Company == config.Company))
+        {
+            return new(members, Original.Running, hasNewer);
+        }
+
+        if (replies.All(each => each.Mark is null))
+        {
+            return new(members, Original.Unknown, hasNewer);
+        }
+
+        if (own is not null && !hasNewer)
+        {
+            return new(members, Original.Gone, hasNewer);
+        }
+
+        await Task.Delay(PeerLimits.InstancePeriod + (2 * PeerLimits.AlivePeriod), wall, stop);
+        bool?[] hasRisen =
+        [
+            .. first.Zip(
+                await AskAllAsync(),
+                (one, next) => next?.Mark is { } mark ? one?.Mark?.IsOlderThan(mark) : null),
+        ];
+        Original otherwise = hasRisen.Contains(false) ? Original.Gone : Original.Unknown;
+        return new(members, hasRisen.Contains(true) ? Original.Running : otherwise, hasNewer);
+
+        Task<Reply?[]> AskAllAsync() =>
+            Task.WhenAll(addresses.Select(each => AskOneAsync(each, config, keys, wall, stop)));
+    }
+
+    private static HostPort Of(IPEndPoint address) => new($"{address.Address}", address.Port);
+
+    private static async Task<Reply?> AskOneAsync(
+        HostPort address, NodeConfig config, NodeKeys keys, TimeProvider wall,
+        CancellationToken stop)
+    {
+        Reply? reply = null;
+        using CancellationTokenSource limit = new(2 * PeerLimits.HandshakeTimeout, wall);
+        using CancellationTokenRegistration linked = stop.Register(limit.Cancel);
+        try
+        {
+            if (address.Port > 0
+                && await address.ResolveAsync(PeerLimits.ResolveTimeout, stop) is [var at, ..])
+            {
+                await PeerDialer.DialAsync(
+                    at,
+                    keys,
+                    async (stream, ended) => reply = await ReadAsync(stream, config, keys, ended),
+                    limit.Token);
+            }
+        }
+        catch (Exception broken) when (LinkRunner.IsBrokenStream(broken))
+        {
+            stop.ThrowIfCancellationRequested();
+        }
+
+        return reply;
+    }
+
+    private static async Task<Reply?> ReadAsync(
+        PeerStream stream, NodeConfig config, NodeKeys keys, CancellationToken stop)
+    {
+        if (stream.PresentedKey == keys.TlsKeyHash)
+        {
+            return new(config.Company, null);
+        }
+
+        Invitation invitation = new(config.Network);
+        Hello mine = new(
+            Hello.CurrentVersion, invitation.Tag, null,
+            keys.SignedMember(config.Company, config.Name),
+            new Digest(RandomNumberGenerator.GetBytes(Digest.Size)));
+        Handshake handshake = new(mine, isDialer: true, invitation, _ => Acquaintance.Stranger);
+        await stream.WriteAsync(mine, stop);
+        if (await stream.ReadHandshakeAsync(stop) is not Hello theirs
+            || handshake.Judge(theirs, stream.PresentedKey) is not null
+            || await stream.ReadHandshakeAsync(stop) is not Proof proof
+            || handshake.JudgeProof(theirs, proof) is not null)
+        {
+            return null;
+        }
+
+        // This is the only way to end a handshake that the peer does not log as a fault.
+        await stream.WriteAsync(new Refused(PeerRefusal.Duplicate), stop);
+        return new(
+            theirs.Member.Member.Company,
+            InstanceClaim.Read(stream.OwnClaim, keys.IdentityKey, invitation.Tag)?.Mark);
+    }
+
+    private sealed record Reply(CompanyId Company, InstanceMark? Mark);
+}

@@ -1,0 +1,240 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Common;
+using Tomada.Node.Backup;
+using Tomada.Node.Backup.Shipping;
+using Tomada.Node.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Peers;
+using Tomada.Node.Peers.Discovery;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Standby;
+using Tomada.Node.Storage;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Hosting.DataRecovery;
+
+/// <summary>A data directory or an unpacked backup, whose keys and settings lead to other copies.
+/// </summary>
+internal sealed record KeyHolder(string Folder, NodeConfig Config)
+{
+    public Digest? NetworkId { get; } = DirectorySurvey.Read(
+        Folder, _ => DatabaseSnapshot.ReadChain(Folder).NetworkId, null);
+
+    /// <summary>The peer addresses that it knows, including its own.</summary>
+    public HostPort[] Addresses { get; } = MemberProbe.ListAddresses(
+        Config,
+        DirectorySurvey.Read(
+            Folder, db => DatabaseSnapshot.ReadMeta(db, PeerDiscovery.RememberedKey), null));
+
+    /// <summary>Identifies the key of its events and its standby link; null without one.</summary>
+    public string? Key { get; } = File.Exists(Path.Combine(Folder, EventKey.FilePath))
+        ? Digest.Of(EventKey.ReadSecrets(Folder)[0]).ToString()
+        : null;
+
+    public string Owner => $"{Config.Company} in the network '{Config.Network.Name}'"
+        + (NetworkId is { } id ? $" ({id.ToShortString()})" : "");
+
+    public bool IsSameNode(KeyHolder other) => Config.Company == other.Config.Company
+        && Config.Network.Name == other.Config.Network.Name
+        && (NetworkId is null || other.NetworkId is null || NetworkId == other.NetworkId);
+}
+
+/// <summary>Inspects the backups, the shipped events and the standby, and changes none.</summary>
+internal sealed class CopySurvey(
+    RecoverRequest request, KeyHolder? own, List<string> findings, BackupProgress progress)
+    : IDisposable
+{
+    private readonly string _scratch = Path.Combine(
+        request.TempDirectory ?? Path.GetTempPath(), $"tomada-recover-{Guid.NewGuid():N}");
+
+    private readonly List<(DataCopy Copy, KeyHolder Holder, (long, long) Order)> _backups = [];
+
+    public List<DataCopy> Copies { get; } = [];
+
+    /// <summary>The most current comes first. A new directory has keys that nobody knows.</summary>
+    public List<KeyHolder> Holders { get; } = [];
+
+    public void Dispose() => PrivateFiles.DeleteDirectory(_scratch);
+
+    public void ReadBackups()
+    {
+        string[] files = [.. request.Backups.SelectMany(ListBackups).Distinct()];
+        if (files.Length > BackupLimits.KeepMax)
+        {
+            throw new UserException(
+                ExitCodes.Usage,
+                $"--backup names {files.Length} files; the limit is {BackupLimits.KeepMax}.");
+        }
+
+        for (int number = 0; number < files.Length; number++)
+        {
+            ReadBackup(files[number], Path.Combine(_scratch, $"{number}"));
+        }
+
+        foreach ((DataCopy copy, KeyHolder holder, _) in
+            _backups.OrderByDescending(each => (each.Order, each.Copy.Until)))
+        {
+            if (Holders.Find(each => !each.IsSameNode(holder)) is { } other)
+            {
+                throw UserException.Configuration(
+                    $"The backups belong to {other.Owner} and to {holder.Owner}. Name only the "
+                    + "files of one node with --backup.");
+            }
+
+            Copies.Add(copy);
+            Holders.Add(holder);
+        }
+
+        if (own is not null)
+        {
+            Holders.Insert(own.NetworkId is null ? Holders.Count : 0, own);
+        }
+    }
+
+    public void ReadEvents()
+    {
+        string[] places = request.Events is { } given
+            ? [given]
+            : [.. Holders.Select(each => each.Config.Backup?.ShipTo).OfType<string>().Distinct()
+                .Select(each => Path.GetFullPath(each, request.Directory))];
+        List<DataCopy> found =
+        [
+            .. from place in places
+               from holder in Holders.Where(each => each.Key is not null).DistinctBy(x => x.Key)
+               from copy in ListEvents(Path.TrimEndingDirectorySeparator(place), holder)
+               orderby copy.History is null, copy.Key is null
+               select copy,
+        ];
+
+        // An old backup can name a place that is no longer in use.
+        found.RemoveAll(each => each.Key is null && found[0].History is not null
+            && !EventTarget.IsGeneration(each.Source));
+        Copies.AddRange(found.DistinctBy(each => each.Source));
+    }
+
+    /// <summary>Asks the other machine. Returns whether it runs the active node.</summary>
+    public async Task<bool> AskStandbyAsync(CancellationToken stop)
+    {
+        // A backup can come from either machine.
+        string[] addresses = (request.Standby, Holders.FirstOrDefault()) switch
+        {
+            (_, null or { Key: null }) => [],
+            ({ } given, _) => [given],
+            _ when own?.Config.Standby is { } link => [$"{link.Partner}"],
+            (_, { Config.Standby: { } link }) =>
+                [$"{link.Partner}", $"{HttpServer.LocalOf(link.Listen)}"],
+            _ => [],
+        };
+        DataCopy? silent = null;
+        foreach (string address in addresses)
+        {
+            progress("Asking the standby", 1, 1);
+            using PairKey key = new(Holders[0].Folder);
+            using PairClient node = new(key, address, StandbyLimits.SilenceMax);
+            try
+            {
+                return Add(address, await node.StatusAsync(stop));
+            }
+            catch (Exception failure) when (PairClient.IsSilence(failure) || failure is IOException)
+            {
+                string why = $"It does not respond: {PairClient.Explain(failure)}";
+                silent ??= new(CopyKind.Standby, address, null, Problem: why);
+            }
+        }
+
+        // For a standby, the silent machine is the active node, which is not a further copy.
+        if (silent is not null && RoleFile.Read(request.Directory).Role == PairRole.Active)
+        {
+            Copies.Add(silent);
+        }
+
+        return false;
+    }
+
+    private static IEnumerable<string> ListBackups(string path) => Directory.Exists(path)
+        ? Directory.GetFiles(path).Where(EarlierBackups.IsBackup).Order(StringComparer.Ordinal)
+        : File.Exists(path)
+            ? [path]
+            : throw UserException.Configuration($"--backup: {path} does not exist.");
+
+    private bool Add(string address, PairStatus other)
+    {
+        if (other.Role != PairRole.Standby)
+        {
+            findings.Add($"The node at {address} is active, or is handing over.");
+            return true;
+        }
+
+        Copies.Add(new(
+            CopyKind.Standby, address, other.History is { } text ? DataHistory.Parse(text) : null,
+            other.DataUntil, other.History is null ? "It is starting, or is too old." : null));
+        return false;
+    }
+
+    private void ReadBackup(string path, string folder)
+    {
+        try
+        {
+            using ArchiveReader reader = new(
+                path, request.Passphrase,
+                (_, done, total) => progress($"Verifying {Path.GetFileName(path)}", done, total));
+            PrivateFiles.CreateDirectory(_scratch);
+            reader.Extract(
+                folder, (_, done, total) => progress($"Reading {Path.GetFileName(path)}", done, total));
+            KeyHolder holder = NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
+                ? new(folder, config)
+                : throw new InvalidDataException($"has invalid settings: {why}");
+            if (own?.IsSameNode(holder) == false)
+            {
+                findings.Add($"{path} is ignored, because it belongs to {holder.Owner}.");
+                return;
+            }
+
+            DataCopy copy = new(
+                CopyKind.Backup, path, HistoryRecord.Inspect(folder, isBackup: true),
+                reader.Manifest.CreatedAt.ToDateTimeOffset(), Key: holder.Key);
+
+            // Revisions order the backups of one start, even if the history does not count changes.
+            long revisions = ShippedTables.In(folder).Sum(name =>
+            {
+                using SqliteConnection db = DatabaseSnapshot.Open(Path.Combine(folder, name));
+                return (long)Revision.Of(db);
+            });
+            _backups.Add((copy, holder, (reader.Manifest.Height, revisions)));
+        }
+        catch (InvalidDataException rejected)
+        {
+            Copies.Add(new(CopyKind.Backup, path, null, Problem: $"It {rejected.Message}"));
+        }
+        finally
+        {
+            // Only the keys and settings are still needed, so one backup at a time takes space.
+            foreach (DatabaseSpec spec in Databases.All.Where(_ => Directory.Exists(folder)))
+            {
+                File.Delete(Path.Combine(folder, spec.FileName));
+            }
+        }
+    }
+
+    private List<DataCopy> ListEvents(string place, KeyHolder holder)
+    {
+        EventKey key = EventKey.Load(holder.Folder);
+        if (!EventTarget.IsGeneration(place)
+            && (!Directory.Exists(place) || new EventTarget(place, key).Generations is []))
+        {
+            return [new(CopyKind.Events, place, null, Problem: "It has no events of this node.")];
+        }
+
+        progress("Verifying the events", 1, 1);
+        return
+        [
+            .. from listed in ShippedGeneration.List(place, key)
+               where listed is not { Last: null, Problem: null }
+               let each = listed.IsRetired ? listed : ShippedGeneration.Verify(listed.Folder, key)
+               select new DataCopy(
+                   CopyKind.Events, each.Folder, each.Last is null ? null : each.History,
+                   each.Last?.At, each.Problem is { } why ? $"{why}." : null,
+                   each.IsRetired ? null : holder.Key),
+        ];
+    }
+}
