@@ -4,7 +4,7 @@ using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
 
-/// <summary>An operator follows docs/how-to/back-up.md and restore.md.</summary>
+/// <summary>An operator follows docs/how-to/back-up.md and restores by hand.</summary>
 [FullCheck]
 public sealed class BackupTests
 {

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Globalization;
 using Tomada.Common;
 using Tomada.Node.Backup;
@@ -54,22 +53,27 @@ internal static class BackupConsole
     /// Prints the end of each step, and its progress once a second. A step without a size has
     /// nothing new to show, so it is printed once.
     /// </summary>
-    public static BackupProgress Progress(CancellationToken stop)
+    public static BackupProgress Progress(CancellationToken stop) =>
+        Progress(Console.Error, TimeProvider.System, stop);
+
+    internal static BackupProgress Progress(
+        TextWriter output, TimeProvider wall, CancellationToken stop)
     {
-        Stopwatch silent = Stopwatch.StartNew();
+        long printedAt = wall.GetTimestamp();
         string finished = "";
         return (step, done, total) =>
         {
             stop.ThrowIfCancellationRequested();
             string name = total > 1 ? step : $"{step}…";
-            if (name == finished || (done < total && silent.Elapsed < s_progressPeriod))
+            if (name == finished
+                || (done < total && wall.GetElapsedTime(printedAt) < s_progressPeriod))
             {
                 return;
             }
 
             finished = done < total && total > 1 ? "" : name;
-            silent.Restart();
-            Console.Error.WriteLine(
+            printedAt = wall.GetTimestamp();
+            output.WriteLine(
                 total > 1 ? $"{name}: {100 * done / total}% of {Size(total)}" : name);
         };
     }

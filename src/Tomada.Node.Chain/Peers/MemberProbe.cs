@@ -43,12 +43,12 @@ internal static class MemberProbe
         string directory, NodeConfig config, HostPort[] addresses, InstanceMark? own,
         TimeProvider wall, CancellationToken stop)
     {
-        using NodeKeys keys = NodeKeys.Load(directory);
+        using NodeKeys keys = NodeKeys.LoadFolder(Path.Combine(directory, "keys"));
         Reply?[] first = await AskAllAsync();
         Reply[] replies = [.. first.OfType<Reply>()];
         CompanyId[] members =
             [.. replies.Select(x => x.Company).Except([config.Company]).OrderBy(x => x.Value)];
-        bool hasNewer = replies.Any(each => each.Mark is { } mark && own?.IsOlderThan(mark) == true);
+        bool hasNewer = replies.Any(x => x.Mark is { } mark && own?.IsOlderThan(mark) == true);
         if (replies.Any(each => each.Company == config.Company))
         {
             return new(members, Original.Running, hasNewer);

@@ -96,7 +96,7 @@ internal static class Salvage
                     + "it. Nothing was changed. Run 'tomada recover' with a backup, or move "
                     + "node.db and node.db-* away and start the node. It then fetches the chain "
                     + "from its peers and replaces its voting key, but you must enroll every "
-                    + "device again. A network with one member can only be restored from a backup.");
+                    + "device again. A network with one member needs a backup.");
             }
 
             SalvagedRows.Mend(to);

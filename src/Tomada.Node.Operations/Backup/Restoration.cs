@@ -92,7 +92,8 @@ public sealed class Restoration : IDisposable
     }
 
     /// <summary>Returns whether a restore would have nothing to move aside.</summary>
-    internal static bool IsFree(string directory) => Contents(directory) is [];
+    internal static bool IsFree(string directory) =>
+        !File.Exists(directory) && Contents(directory) is [];
 
     /// <summary>Moves the earlier files aside, and the unpacked ones into place.</summary>
     /// <exception cref="UserException">A file cannot be moved.</exception>

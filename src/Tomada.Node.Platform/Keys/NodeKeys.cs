@@ -78,6 +78,10 @@ public sealed class NodeKeys : IDisposable
     public static bool Exist(string dataDirectory) =>
         File.Exists(Path.Combine(dataDirectory, Folder, IdentityFile));
 
+    /// <summary>Returns whether a data directory has every key that a start needs.</summary>
+    internal static bool AreComplete(string dataDirectory) =>
+        Files.All(name => File.Exists(Path.Combine(dataDirectory, Folder, name)));
+
     /// <summary>
     /// Returns whether two data directories have different identity keys; false if one of the keys
     /// cannot be read.

@@ -93,23 +93,26 @@ internal sealed class CopySurvey(
 
     public void ReadEvents()
     {
-        string[] places = request.Events is { } given
-            ? [given]
-            : [.. Holders.Select(each => each.Config.Backup?.ShipTo).OfType<string>().Distinct()
-                .Select(each => Path.GetFullPath(each, request.Directory))];
-        List<DataCopy> found =
-        [
-            .. from place in places
-               from holder in Holders.Where(each => each.Key is not null).DistinctBy(x => x.Key)
-               from copy in ListEvents(Path.TrimEndingDirectorySeparator(place), holder)
-               orderby copy.History is null, copy.Key is null
-               select copy,
-        ];
+        string? named = request.Events
+            ?? Holders.Select(each => each.Config.Backup?.ShipTo).OfType<string>().FirstOrDefault();
+        if (named is null)
+        {
+            return;
+        }
 
-        // An old backup can name a place that is no longer in use.
-        found.RemoveAll(each => each.Key is null && found[0].History is not null
-            && !EventTarget.IsGeneration(each.Source));
-        Copies.AddRange(found.DistinctBy(each => each.Source));
+        // After a key replacement, each key reads only some of the generations.
+        string place =
+            Path.TrimEndingDirectorySeparator(Path.GetFullPath(named, request.Directory));
+        DataCopy[] found =
+        [
+            .. Holders.Where(each => each.Key is not null).DistinctBy(each => each.Key)
+                .SelectMany(holder => ListEvents(place, holder))
+                .OrderBy(each => (each.History is null, each.Key is null))
+                .DistinctBy(each => each.Source),
+        ];
+        Copies.AddRange(found is []
+            ? [new(CopyKind.Events, place, null, Problem: "It has no events of this node.")]
+            : found);
     }
 
     /// <summary>Asks the other machine. Returns whether it runs the active node.</summary>
@@ -175,12 +178,9 @@ internal sealed class CopySurvey(
     {
         try
         {
-            using ArchiveReader reader = new(
-                path, request.Passphrase,
-                (_, done, total) => progress($"Verifying {Path.GetFileName(path)}", done, total));
+            using ArchiveReader reader = new(path, request.Passphrase, Report("Verifying"));
             PrivateFiles.CreateDirectory(_scratch);
-            reader.Extract(
-                folder, (_, done, total) => progress($"Reading {Path.GetFileName(path)}", done, total));
+            reader.Extract(folder, Report("Reading"));
             KeyHolder holder = NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
                 ? new(folder, config)
                 : throw new InvalidDataException($"has invalid settings: {why}");
@@ -214,6 +214,9 @@ internal sealed class CopySurvey(
                 File.Delete(Path.Combine(folder, spec.FileName));
             }
         }
+
+        BackupProgress Report(string step) =>
+            (_, done, total) => progress($"{step} {Path.GetFileName(path)}", done, total);
     }
 
     private List<DataCopy> ListEvents(string place, KeyHolder holder)
@@ -222,7 +225,7 @@ internal sealed class CopySurvey(
         if (!EventTarget.IsGeneration(place)
             && (!Directory.Exists(place) || new EventTarget(place, key).Generations is []))
         {
-            return [new(CopyKind.Events, place, null, Problem: "It has no events of this node.")];
+            return [];
         }
 
         progress("Verifying the events", 1, 1);

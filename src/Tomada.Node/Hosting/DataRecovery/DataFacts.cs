@@ -41,6 +41,9 @@ internal sealed record DataFacts(
 /// <param name="History">With a lost database, it lacks that file's share of the changes.</param>
 internal sealed record DirectoryFacts(DataHistory History)
 {
+    /// <summary>The problem of a node that has not finished starting.</summary>
+    public const string Starting = "starting";
+
     /// <summary>Whether it has none of the essential databases.</summary>
     public bool IsEmpty { get; init; }
 

@@ -38,7 +38,8 @@ public sealed class DirectoryRecovery(
         NodeConfig? config = survey.LoadConfig();
         DirectoryFacts own = survey.Inspect(progress);
         own = own.IsRunning ? survey.Add(own, await readHealth()) : own;
-        _copies = new(request, config is null ? null : new(_directory, config), _findings, progress);
+        KeyHolder? holder = config is null ? null : new(_directory, config);
+        _copies = new(request, holder, _findings, progress);
         _copies.ReadBackups();
         _copies.ReadEvents();
         InstanceFile? instance =
@@ -105,7 +106,7 @@ public sealed class DirectoryRecovery(
             return (Original.Gone, false);
         }
 
-        if (_copies!.Holders.Find(each => NodeKeys.Exist(each.Folder)) is not { } holder)
+        if (_copies!.Holders.Find(each => NodeKeys.AreComplete(each.Folder)) is not { } holder)
         {
             return (Original.Unknown, false);
         }
@@ -141,7 +142,11 @@ public sealed class DirectoryRecovery(
                 string path = Path.Combine(_directory, name);
                 PrivateFiles.CreateDirectory(Path.Combine(_directory, Revision.FolderName));
                 Revision.NoteDamage(path);
-                _movedTo.Add(Salvage.SetAside(_directory, name, "It was to be restored."));
+                if (File.Exists(path) || File.Exists(path + "-wal"))
+                {
+                    _movedTo.Add(Salvage.SetAside(_directory, name, "replaced by tomada recover"));
+                }
+
                 AtomicFile.Move(Path.Combine(restoration.Staging, name), path);
             }
         }
@@ -161,8 +166,8 @@ public sealed class DirectoryRecovery(
 
     private Restoration Stage(RecoverStep step, bool suspends, out RestoreReport report)
     {
-        Restoration restoration =
-            Restoration.Stage(step.Backup!, request.Passphrase, _directory, replace: true, progress);
+        Restoration restoration = Restoration.Stage(
+            step.Backup!, request.Passphrase, _directory, replace: true, progress);
         try
         {
             report = LocalRestore.Run(

@@ -62,7 +62,7 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
         DirectoryFacts facts = new(DataHistory.Empty)
         {
             IsEmpty = !Databases.All.Any(x => x.Backup == BackupClass.Essential && Has(x.FileName)),
-            HasKeys = NodeKeys.Exist(directory) && Has(NodeConfig.FileName),
+            HasKeys = NodeKeys.AreComplete(directory) && Has(NodeConfig.FileName),
             IsRunning = DataLock.IsHeld(directory),
             IsStandby = RoleFile.Read(directory).Role != PairRole.Active,
         };
@@ -86,12 +86,14 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
             bool isEssential = spec.Backup == BackupClass.Essential;
             if (WhyLost(spec, facts) is { } why)
             {
-                findings.Add($"{spec.FileName} {why}." + (isEssential ? "" : " A start replaces it."));
+                string remedy = isEssential ? "" : " The node rebuilds it.";
+                findings.Add($"{spec.FileName} {why}.{remedy}");
                 lost.AddRange(isEssential ? [spec.FileName] : []);
             }
         }
 
-        List<Hold> holds = Read(directory, RestoreHolds.Read, []);
+        // The holds of a standby are those of the active node.
+        List<Hold> holds = facts.IsStandby ? [] : Read(directory, RestoreHolds.Read, []);
         string[] abandoned = [.. holds.Where(x => x.Kind == HoldKind.File).Select(x => x.Id)];
         findings.AddRange(abandoned.Select(each => $"{each} was lost, and the node continued."));
         return facts with { Lost = lost, Abandoned = abandoned, IsHeld = holds is not [] };
@@ -102,14 +104,10 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
     {
         HealthProblemAnswer[] found = [.. health.Problems.Where(x => s_problems.Contains(x.Code))];
         findings.AddRange(found.Select(each => $"{each.Code}: {each.Message}"));
-        if (!health.Started)
-        {
-            findings.Add("It has not finished starting. 'tomada network status' shows why.");
-        }
-
+        string[] starting = health.Started ? [] : [DirectoryFacts.Starting];
         return facts with
         {
-            Problems = [.. found.Select(each => each.Code).Distinct()],
+            Problems = [.. starting, .. found.Select(each => each.Code).Distinct()],
             IsHeld = facts.IsHeld
                 || health.Problems.Any(each => each.Code == HealthCodes.RestoreUnconfirmed),
         };
@@ -140,7 +138,7 @@ internal sealed class DirectorySurvey(string directory, List<string> findings)
                 return "is damaged";
             }
 
-            return hasRecord && Revision.IsReplaced(path, db) ? "is an older or another copy" : null;
+            return hasRecord && Revision.IsReplaced(path, db) ? "is an older copy" : null;
         }
         catch (SqliteException failure)
         {

@@ -84,8 +84,8 @@ internal sealed class RecoverPlanner(DataFacts facts)
         if (rivals.FindAll(IsUsable) is not [_, ..] usable)
         {
             return Choose(
-                "No usable copy was found. Name a backup with --backup, which shipped events need "
-                + "too, or a running standby with --standby.",
+                "No usable copy was found. Name your backups with --backup. Shipped events need "
+                + "one too. If you have a standby, run this command on its machine.",
                 []);
         }
 
@@ -301,48 +301,50 @@ internal sealed class RecoverPlanner(DataFacts facts)
             $"Promote {(address is null ? "this standby" : $"the standby at {address}")} by force. "
             + "The voting key is replaced.",
             Standby: address);
-        return Finish(
-            "The standby can take over.", [step], losses, suspends,
-            address is null ? [] : [Recreate, new("Run the following commands on the other machine.")],
-            mayRun: address is null);
+        RecoverPlan plan = Finish("The standby can take over.", [step], losses, suspends, []);
+        NextStep there = new("Run 'tomada recover' on the other machine, to see what is left.");
+        return address is null ? plan : RequireStopped(plan with { Next = [there, Recreate] });
     }
 
     private RecoverPlan Act(
         string summary, List<RecoverStep> steps, List<DataLoss> losses, bool suspends, bool isStale)
     {
-        if (_request.TakesOver && (isStale || facts.Original != Original.Gone))
+        bool takesOver = _request.TakesOver && (isStale || facts.Original != Original.Gone);
+        if (takesOver)
         {
             steps.Add(new(
                 RecoverAction.TakeOver,
                 "Make this the newest copy, so that its start stops the company's other node."));
         }
 
-        return Finish(summary, steps, losses, suspends, [Start], mayRun: false);
+        return RequireStopped(Finish(summary, steps, losses, suspends || takesOver, [Start]));
     }
+
+    private RecoverPlan RequireStopped(RecoverPlan plan) => !_own.IsRunning ? plan : plan with
+    {
+        Outcome = RecoverOutcome.NeedsOperator,
+        Summary = $"{plan.Summary} Stop this node first, then run the command again.",
+        Next = [],
+    };
 
     private RecoverPlan Finish(
         string summary, List<RecoverStep> steps, List<DataLoss> losses, bool suspends,
-        NextStep[] first, bool mayRun)
+        NextStep[] first)
     {
-        suspends |= _request.Review;
-        RecoverPlan plan = _own.IsRunning && !mayRun
-            ? Stop($"{summary} Stop this node first, then run the command again.")
-            : new(RecoverOutcome.Planned, summary)
-            {
-                Next =
-                [
-                    .. first,
-                    .. suspends ? Confirmations : [],
-                    new("Check each held payment with your bank before 'tomada company bank "
-                        + "release', and each held invoice before you use --not-issued."),
-                    Again,
-                ],
-            };
-        return plan with
+        string[] credentials = suspends || _request.Review ? [RecoverPlan.Credentials] : [];
+        return new(RecoverOutcome.Planned, summary)
         {
             Steps = steps,
             Losses = losses,
-            Holds = [.. suspends ? [RecoverPlan.Credentials] : (string[])[], "payments", "invoices"],
+            Holds = [.. credentials, "payments", "invoices"],
+            Next =
+            [
+                .. first,
+                .. credentials is [] ? [] : Confirmations,
+                new("Check each held payment with your bank before 'tomada company bank release', "
+                    + "and each held invoice before you use --not-issued."),
+                Again,
+            ],
         };
     }
 
@@ -360,12 +362,14 @@ internal sealed class RecoverPlanner(DataFacts facts)
                 HealthCodes.RecoveryNeeded => Run(
                     "Resume the ledger, with --mirror if you have an audit mirror.",
                     "network recover"),
+                DirectoryFacts.Starting => Run(
+                    "See why the node has not finished starting.", "network status"),
                 _ => new($"Follow the entry for {code} in docs/how-to/runbook.md."),
             }),
         ];
         if (_own.Abandoned is not [])
         {
-            next.Add(Run("If you have a backup, restore the lost data.", "recover --backup BACKUP"));
+            next.Add(Run("Restore the lost data, if you can.", "recover --backup BACKUP"));
         }
 
         next.AddRange(_own.IsHeld ? Confirmations : []);
