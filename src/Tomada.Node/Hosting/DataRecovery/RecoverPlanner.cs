@@ -351,9 +351,13 @@ internal sealed class RecoverPlanner(DataFacts facts)
     /// <summary>Lists what is left for the operator of a directory whose data stays.</summary>
     private RecoverPlan Advise()
     {
+        // A restored sole member has no other members to wait for.
+        IEnumerable<string> problems = _own.Problems.Contains(HealthCodes.RecoveryNeeded)
+            ? _own.Problems.Except([HealthCodes.NoQuorum])
+            : _own.Problems;
         List<NextStep> next =
         [
-            .. _own.Problems.Select(code => code switch
+            .. problems.Select(code => code switch
             {
                 HealthCodes.NoQuorum => Run(
                     "Wait for the other members. If too few of them can ever vote again, all "
