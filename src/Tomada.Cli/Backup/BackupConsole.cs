@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Diagnostics;
 using System.Globalization;
 using Tomada.Common;
 using Tomada.Node.Backup;
@@ -50,24 +49,32 @@ internal static class BackupConsole
             : passphrase.ToArray();
     }
 
-    /// <summary>Prints the end of each step, and its progress once a second.</summary>
-    public static BackupProgress Progress(CancellationToken stop)
+    /// <summary>
+    /// Prints the end of each step, and its progress once a second. A step without a size has
+    /// nothing new to show, so it is printed once.
+    /// </summary>
+    public static BackupProgress Progress(CancellationToken stop) =>
+        Progress(Console.Error, TimeProvider.System, stop);
+
+    internal static BackupProgress Progress(
+        TextWriter output, TimeProvider wall, CancellationToken stop)
     {
-        Stopwatch silent = Stopwatch.StartNew();
+        long printedAt = wall.GetTimestamp();
         string finished = "";
         return (step, done, total) =>
         {
             stop.ThrowIfCancellationRequested();
-            if (step == finished || (done < total && silent.Elapsed < s_progressPeriod))
+            string name = total > 1 ? step : $"{step}…";
+            if (name == finished
+                || (done < total && wall.GetElapsedTime(printedAt) < s_progressPeriod))
             {
                 return;
             }
 
-            finished = done < total ? "" : step;
-            silent.Restart();
-            Console.Error.WriteLine(total > 1
-                ? $"{step}: {100 * done / total}% of {Size(total)}"
-                : $"{step}…");
+            finished = done < total && total > 1 ? "" : name;
+            printedAt = wall.GetTimestamp();
+            output.WriteLine(
+                total > 1 ? $"{name}: {100 * done / total}% of {Size(total)}" : name);
         };
     }
 

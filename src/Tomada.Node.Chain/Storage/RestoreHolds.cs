@@ -160,8 +160,8 @@ public sealed class RestoreHolds
         return Read(connection);
     }
 
-    private static List<Hold> Read(SqliteConnection connection) => connection.Select(
-        "SELECT kind, id, sha256 FROM restore_holds ORDER BY kind, id",
+    internal static List<Hold> Read(SqliteConnection connection) => connection.Select(
+        "SELECT * FROM restore_holds ORDER BY kind, id",
         row =>
         {
             Hold hold = new((HoldKind)row.GetInt32(0), row.GetString(1));
@@ -178,9 +178,9 @@ public sealed class RestoreHolds
     /// <summary>The checksum is the last column. Rows of an earlier release have none.</summary>
     private static void Verify(SqliteDataReader row, string table, string key)
     {
-        if (!row.IsDBNull(row.FieldCount - 1))
+        if (row.GetValue(row.FieldCount - 1) is byte[] stored)
         {
-            RowHash.Check(table, key, [], row.Blob(row.FieldCount - 1));
+            RowHash.Check(table, key, [], stored);
         }
     }
 }
