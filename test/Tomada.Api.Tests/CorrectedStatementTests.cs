@@ -86,9 +86,13 @@ public sealed class CorrectedStatementTests(OneCompany company) : IDisposable
 
         // A whole CDR of 11.90 costs 10.12 at this price. One that is capped at 5.95 gets nothing.
         Agreement terms = new(
-            cpo, emsp, cpo, 1, default, null, 0, 1, [new(Currency.Brl, null, null, 850_000, 0)],
-            "Volume", null);
-        AgreementStep[] steps = [new(cpo, emsp, default, terms), new(emsp, cpo, default, terms)];
+            cpo, emsp, cpo, default, default, null, 0, 1,
+            [new(Currency.Brl, null, null, 850_000, 0)], "Volume", null);
+        AgreementStep[] steps =
+        [
+            new(cpo, emsp, default, terms), new(emsp, cpo, default, terms),
+            new(cpo, emsp, default, Confirms: terms.Hash()),
+        ];
         long sum = 0;
         foreach (int period in Enumerable.Range(1, world.State.OpenPeriodNumber))
         {

@@ -19,7 +19,27 @@ public sealed class AgreementBookTests
         Assert.Equal([(5, 101)], Spans(Propose(terms), Accept(terms, 2)));
         Assert.Equal([(8, 101)], Spans(Propose(terms), Accept(terms, 8)));
         Assert.Equal([(8, 30)], Spans(Propose(terms), Accept(terms, 8), End(terms, 20)));
-        Assert.Empty(Spans(Propose(terms), Accept(terms, 8), End(terms, 7)));
+        Assert.Equal([(8, 18)], Spans(Propose(terms), Accept(terms, 8), End(terms, 1)));
+        Assert.Equal(
+            [(8, 30)], Spans(Propose(terms), Accept(terms, 8), End(terms, 20), End(terms, 9)));
+    }
+
+    [Fact]
+    public void A_withdrawn_or_outdated_proposal_cannot_be_accepted_with_an_earlier_date()
+    {
+        (Agreement old, Agreement next) = (Terms(1, from: 1), Terms(2, from: 2));
+        AgreementStep now = new(s_cpo, s_emsp, Day(50));
+        AgreementStep? Conclude(params AgreementStep[] steps) =>
+            new AgreementBook(s_cpo, s_emsp, steps).Conclude(now);
+
+        Assert.Null(Conclude(Propose(old)));
+        Assert.Equal(now with { Confirms = old.Hash() }, Conclude(Propose(old), Accept(old, 1)));
+        Assert.Null(Conclude(Propose(old), End(old, 2), Accept(old, 1)));
+        Assert.Empty(new AgreementBook(s_cpo, s_emsp, [Propose(old), Accept(old, 1)])
+            .SpansOf(s_cpo, Day(100)));
+        Assert.Equal(
+            now with { Ends = old.Hash() },
+            Conclude([.. Confirmed(Propose(next), Accept(next, 3)), Propose(old), Accept(old, 1)]));
     }
 
     [Fact]
@@ -44,11 +64,11 @@ public sealed class AgreementBookTests
 
     [Fact]
     public void Both_nodes_derive_the_same_spans_in_any_order_and_they_never_overlap() =>
-        Gen.Select(Gen.Int[1, 3], Gen.Int[1, 60], Gen.Int[1, 60], Gen.Int[1, 120]).Array[1, 5]
-            .Select(all => all.SelectMany(each =>
+        Gen.Select(Gen.Int[1, 60], Gen.Int[1, 60], Gen.Int[1, 120]).Array[1, 5]
+            .Select(all => all.SelectMany((each, number) =>
             {
-                Agreement terms = Terms(each.Item1, each.Item2);
-                return new[] { Propose(terms), Accept(terms, each.Item3), End(terms, each.Item4) };
+                Agreement terms = Terms(number, each.Item1);
+                return Confirmed(Propose(terms), Accept(terms, each.Item2), End(terms, each.Item3));
             }).ToArray())
             .SelectMany(steps => Gen.Shuffle(steps.ToArray()).Select(other => (steps, other)))
             .Sample(
@@ -115,13 +135,21 @@ public sealed class AgreementBookTests
     private static Timestamp Day(int day) => new(day * 86_400_000L);
 
     private static Agreement Terms(int number, int from) => new(
-        s_cpo, s_emsp, s_cpo, number, Day(from), null, NoticeDays: 10, PaymentDays: 30,
+        s_cpo, s_emsp, s_cpo, Day(number), Day(from), null, NoticeDays: 10, PaymentDays: 30,
         [new PriceRule(Currency.Brl, null, 9_000, null, PriceRule.Whole)], "Volume", null);
 
     private static AgreementStep Propose(Agreement terms) => new(s_cpo, s_emsp, Day(0), terms);
 
     private static AgreementStep Accept(Agreement terms, int day) =>
         new(s_emsp, s_cpo, Day(day), terms);
+
+    /// <summary>Adds the proposer's confirmation of each acceptance.</summary>
+    private static AgreementStep[] Confirmed(params AgreementStep[] steps) =>
+    [
+        .. steps,
+        .. steps.Where(each => each.Agrees is not null && each.Signer == s_emsp)
+            .Select(x => new AgreementStep(s_cpo, s_emsp, x.At, Confirms: x.Agrees!.Hash())),
+    ];
 
     private static AgreementStep End(Agreement terms, int day) =>
         new(s_cpo, s_emsp, Day(day), Ends: terms.Hash());
@@ -133,6 +161,6 @@ public sealed class AgreementBookTests
             default));
 
     private static IEnumerable<(long From, long Until)> Spans(params AgreementStep[] steps) =>
-        new AgreementBook(s_cpo, s_emsp, steps).SpansOf(s_cpo, Day(100))
+        new AgreementBook(s_cpo, s_emsp, Confirmed(steps)).SpansOf(s_cpo, Day(100))
             .Select(each => (each.From.UnixMs / 86_400_000, each.Until.UnixMs / 86_400_000));
 }

@@ -12,7 +12,7 @@ namespace Tomada.Charging;
 /// <param name="Cpo">The company that gives the discount.</param>
 /// <param name="Emsp">The company that gets it.</param>
 /// <param name="ProposedBy">One of the two.</param>
-/// <param name="Number">A higher number replaces a lower one from its own start.</param>
+/// <param name="ProposedAt">The time of the proposal.</param>
 /// <param name="From">Its start, unless it is accepted later.</param>
 /// <param name="Until">Its end, if it has one.</param>
 /// <param name="NoticeDays">The days from a notice to its end.</param>
@@ -24,7 +24,7 @@ public sealed record Agreement(
     CompanyId Cpo,
     CompanyId Emsp,
     CompanyId ProposedBy,
-    int Number,
+    Timestamp ProposedAt,
     Timestamp From,
     Timestamp? Until,
     int NoticeDays,
@@ -37,7 +37,7 @@ public sealed record Agreement(
         .Field(1, "cpo", x => x.Cpo, CompanyId.Codec)
         .Field(2, "emsp", x => x.Emsp, CompanyId.Codec)
         .Field(3, "proposedBy", x => x.ProposedBy, CompanyId.Codec)
-        .Field(4, "number", x => x.Number, Codecs.Int(1, 2 * PriceLimits.AgreementsMax))
+        .Field(4, "proposedAt", x => x.ProposedAt, Timestamp.Codec)
         .Field(5, "from", x => x.From, Timestamp.Codec)
         .OptionalValue(6, "until", x => x.Until, Timestamp.Codec)
         .Field(7, "noticeDays", x => x.NoticeDays, Codecs.Int(0, PriceLimits.DaysMax))
@@ -88,7 +88,7 @@ public sealed record Rebate(
         .Field(3, "period", x => x.Period, Codecs.Int(1, LedgerLimits.PeriodMax))
         .Field(
             4, "spans", x => x.Spans,
-            Codecs.List(AgreementSpan.Codec, 1, 2 * PriceLimits.AgreementsMax))
+            Codecs.List(AgreementSpan.Codec, 0, 2 * PriceLimits.AgreementsMax))
         .Field(5, "sums", x => x.Sums, Codecs.List(RebateSum.Codec, 0, PriceLimits.RebateSumsMax))
         .Field(6, "linesHash", x => x.LinesHash, Digest.Codec);
 

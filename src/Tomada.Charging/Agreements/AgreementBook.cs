@@ -6,10 +6,11 @@ namespace Tomada.Charging;
 /// <summary>An agreement, and what the two companies have said about it.</summary>
 /// <param name="Id">The hash of its terms.</param>
 /// <param name="Terms">Its terms.</param>
-/// <param name="AcceptedAt">Null unless it was accepted before any end.</param>
+/// <param name="IsSigned">Whether both companies have signed the terms.</param>
+/// <param name="AcceptedAt">Null until the proposer's node has confirmed the acceptance too.</param>
 /// <param name="Ending">The first withdrawal, refusal or notice.</param>
 public sealed record AgreementStatus(
-    Digest Id, Agreement Terms, Timestamp? AcceptedAt, AgreementStep? Ending)
+    Digest Id, Agreement Terms, bool IsSigned, Timestamp? AcceptedAt, AgreementStep? Ending)
 {
     /// <summary>The time from which it applies; null unless it was accepted.</summary>
     public Timestamp? Start => AcceptedAt < Terms.From ? Terms.From : AcceptedAt;
@@ -57,7 +58,7 @@ public sealed class AgreementBook
 
     public CompanyId Partner { get; }
 
-    /// <summary>The agreements in both directions, the lowest number first.</summary>
+    /// <summary>The agreements in both directions, in the order of their acceptance.</summary>
     public ImmutableArray<AgreementStatus> Agreements { get; }
 
     /// <summary>The rebates in both directions, the oldest first.</summary>
@@ -67,6 +68,21 @@ public sealed class AgreementBook
 
     public RebateStatus? Find(CompanyId cpo, int period) =>
         Rebates.LastOrDefault(each => each.Period == period && each.Cpo == cpo);
+
+    /// <summary>
+    /// Returns the step that one of this company's proposals needs, or null. The confirmation keeps
+    /// a partner from accepting a withdrawn or outdated proposal with an earlier date.
+    /// </summary>
+    /// <param name="empty">A step with only its signer, partner and time.</param>
+    public AgreementStep? Conclude(AgreementStep empty) => (
+        from each in Agreements
+        where each is { AcceptedAt: null, Ending: null } && each.Terms.ProposedBy == Self
+        let isOutdated = Agreements.Any(other =>
+            other.Terms.Cpo == each.Terms.Cpo && other.AcceptedAt > each.Terms.ProposedAt
+            && other.Terms.ProposedAt >= each.Terms.ProposedAt)
+        where isOutdated || each.IsSigned
+        select isOutdated ? empty with { Ends = each.Id } : empty with { Confirms = each.Id })
+        .FirstOrDefault();
 
     public bool SaysPaid(CompanyId company, RebatePayment payment) =>
         _paid.Contains((company, payment));
@@ -90,16 +106,14 @@ public sealed class AgreementBook
     private static ImmutableArray<AgreementStatus> ListAgreements(
         IReadOnlyList<AgreementStep> steps)
     {
-        ILookup<Digest?, AgreementStep> endings = steps.Where(each => each.Ends is not null)
-            .OrderBy(each => (each.At, each.Signer))
-            .ToLookup(each => each.Ends);
+        // Only a signer's first step of a kind counts, so that it cannot move a date afterwards.
         List<AgreementStatus> all =
         [
-            .. steps.Where(each => each.Agrees is not null)
-                .GroupBy(each => each.Agrees!.Hash())
-                .Where(each => each.Any(step => step.Signer == step.Agrees!.ProposedBy))
-                .Select(each => StatusOf(each.Key, [.. each], endings[each.Key].FirstOrDefault()))
-                .OrderBy(each => (each.Terms.Number, each.AcceptedAt, each.Id)),
+            .. steps.GroupBy(each => each.Agrees?.Hash() ?? each.Ends ?? each.Confirms)
+                .Where(each => each.Any(step => step.Signer == step.Agrees?.ProposedBy))
+                .Select(each => StatusOf(
+                    each.Key!.Value, [.. each.DistinctBy(x => (x.Signer, x.Ends, x.Confirms))]))
+                .OrderBy(x => (x.AcceptedAt is null, x.AcceptedAt, x.Terms.ProposedAt, x.Id)),
         ];
         return
         [
@@ -114,17 +128,22 @@ public sealed class AgreementBook
         ];
     }
 
-    /// <summary>A withdrawal that crosses the acceptance counts by its time, on both nodes.
-    /// </summary>
-    private static AgreementStatus StatusOf(
-        Digest id, AgreementStep[] signatures, AgreementStep? ending)
+    /// <summary>An end that crosses the confirmation counts as a notice.</summary>
+    private static AgreementStatus StatusOf(Digest id, AgreementStep[] steps)
     {
-        Agreement terms = signatures[0].Agrees!;
-        Timestamp? accepted = signatures.Where(each => each.Signer != terms.ProposedBy)
-            .Min(each => (Timestamp?)each.At);
-        Timestamp? noticeEnd =
-            ending is null ? null : new(ending.At.UnixMs + (terms.NoticeDays * DayMs));
-        return new AgreementStatus(id, terms, ending?.At < accepted ? null : accepted, ending)
+        Agreement terms = steps.First(each => each.Agrees is not null).Agrees!;
+        Timestamp? signed =
+            Array.Find(steps, x => x.Agrees is not null && x.Signer != terms.ProposedBy)?.At;
+        Timestamp? confirmed =
+            Array.Find(steps, x => x.Confirms is not null && x.Signer == terms.ProposedBy)?.At;
+        Timestamp? accepted =
+            signed is null || confirmed is null ? null : new[] { signed, confirmed }.Max();
+        AgreementStep? ending =
+            steps.Where(each => each.Ends is not null).MinBy(each => (each.At, each.Signer));
+        Timestamp? noticeEnd = ending is null
+            ? null
+            : new[] { ending.At, accepted }.Max()!.Value.Plus(TimeSpan.FromDays(terms.NoticeDays));
+        return new AgreementStatus(id, terms, signed is not null, accepted, ending)
         {
             End = new[] { terms.Until, noticeEnd }.Min(),
         };

@@ -14,7 +14,7 @@ public sealed record RebatePayment(CompanyId Cpo, int Period, Currency Currency)
 }
 
 /// <summary>
-/// One statement of a company to its partner. Exactly one of the last four fields is set. Steps are
+/// One statement of a company to its partner. Exactly one of the last five fields is set. Steps are
 /// only ever added, so two nodes agree once each has all of them.
 /// </summary>
 /// <param name="Signer">The company that makes it.</param>
@@ -24,6 +24,7 @@ public sealed record RebatePayment(CompanyId Cpo, int Period, Currency Currency)
 /// <param name="Ends">It withdraws or declines this proposal, or gives notice.</param>
 /// <param name="Computes">It has computed this rebate.</param>
 /// <param name="Paid">It has paid or received this rebate.</param>
+/// <param name="Confirms">This proposal of its own still stood when the acceptance arrived.</param>
 public sealed record AgreementStep(
     CompanyId Signer,
     CompanyId Partner,
@@ -31,11 +32,9 @@ public sealed record AgreementStep(
     Agreement? Agrees = null,
     Digest? Ends = null,
     Rebate? Computes = null,
-    RebatePayment? Paid = null)
+    RebatePayment? Paid = null,
+    Digest? Confirms = null)
 {
-    // Adding a notice period to a later time could leave the range of times.
-    private static readonly Timestamp s_latest = Timestamp.Parse("9000-01-01T00:00:00Z");
-
     public static Codec<AgreementStep> Codec { get; } = RecordCodec<AgreementStep>.Versioned(1)
         .Field(1, "signer", x => x.Signer, CompanyId.Codec)
         .Field(2, "partner", x => x.Partner, CompanyId.Codec)
@@ -43,20 +42,14 @@ public sealed record AgreementStep(
         .Optional(4, "agrees", x => x.Agrees, Agreement.Codec)
         .OptionalValue(5, "ends", x => x.Ends, Digest.Codec)
         .Optional(6, "computes", x => x.Computes, Rebate.Codec)
-        .Optional(7, "paid", x => x.Paid, RebatePayment.Codec);
+        .Optional(7, "paid", x => x.Paid, RebatePayment.Codec)
+        .OptionalValue(8, "confirms", x => x.Confirms, Digest.Codec);
 
-    public bool IsWellFormed => Signer != Partner && At < s_latest && this switch
-    {
-        { Agrees: { } terms, Ends: null, Computes: null, Paid: null } => IsValid(terms),
-        { Agrees: null, Ends: not null, Computes: null, Paid: null } => true,
-        { Agrees: null, Ends: null, Computes: { } rebate, Paid: null } =>
-            IsBetween(rebate.Cpo, rebate.Emsp)
-            && rebate.Sums.All(each => each.Net.Currency == each.Tax.Currency)
-            && rebate.Totals.All(each => Math.Abs(each.Amount) <= Money.AmountMax),
-        { Agrees: null, Ends: null, Computes: null, Paid: { } paid } =>
-            paid.Cpo == Signer || paid.Cpo == Partner,
-        _ => false,
-    };
+    public bool IsWellFormed => Signer != Partner
+        && new object?[] { Agrees, Ends, Computes, Paid, Confirms }.Count(x => x is not null) == 1
+        && (Agrees is null || IsValid(Agrees))
+        && (Computes is null || IsValid(Computes))
+        && (Paid is null || Paid.Cpo == Signer || Paid.Cpo == Partner);
 
     public bool IsBetween(CompanyId one, CompanyId other) =>
         (Signer, Partner) == (one, other) || (Signer, Partner) == (other, one);
@@ -64,6 +57,11 @@ public sealed record AgreementStep(
     /// <summary>What the signer's identity key signs.</summary>
     public byte[] SignedMessage(Digest network) =>
         Signing.Message("tomada/v1/agreement-step", network.ToArray(), Codec.Encode(this));
+
+    private bool IsValid(Rebate rebate) =>
+        IsBetween(rebate.Cpo, rebate.Emsp)
+        && rebate.Sums.All(each => each.Net.Currency == each.Tax.Currency)
+        && rebate.Totals.All(each => Math.Abs(each.Amount) <= Money.AmountMax);
 
     private bool IsValid(Agreement terms) =>
         IsBetween(terms.Cpo, terms.Emsp)

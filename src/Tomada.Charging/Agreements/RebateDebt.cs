@@ -40,7 +40,8 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
 
     /// <summary>The end of the newest agreement's time to pay; null until it is agreed.</summary>
     public Timestamp? Due => Status.AgreedAt?.Plus(TimeSpan.FromDays(
-        Book.Find(Rebate.Spans[^1].Agreement)?.Terms.PaymentDays ?? PriceLimits.DaysMax));
+        Rebate.Spans.Select(each => Book.Find(each.Agreement)?.Terms.PaymentDays).LastOrDefault()
+        ?? PriceLimits.DaysMax));
 
     /// <summary>Lists the rebates in which either company has found an amount, oldest first.
     /// </summary>

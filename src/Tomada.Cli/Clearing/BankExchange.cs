@@ -69,7 +69,7 @@ internal sealed class BankExchange(CompanyNode node)
         {
             string done = match.IsIncoming ? "Confirmed" : "Reported";
             Screen.Write($"{text.Title(match)}\n" + (failure is null
-                ? $"  {done} on the ledger."
+                ? $"  {done} {(match.Rebate ? "to the partner" : "on the ledger")}."
                 : $"  Not {done.ToLowerInvariant()}: {failure}"));
         }
 

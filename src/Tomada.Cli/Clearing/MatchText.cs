@@ -142,6 +142,8 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
     private static string Retry(BankPaymentAnswer match, bool canWithdraw) => match.Hold switch
     {
         null => "Your next payment file has it again. Check the payee's account first.",
+        "REPORTED" when match.Rebate =>
+            $"To pay again, first run 'tomada company bank release {match.Reference}'.",
         "REPORTED" when canWithdraw => "The ledger still has your report. To pay again, first run "
             + $"'tomada company withdraw-payment-report {match.Reference}'.",
         "REPORTED" => "The ledger still has your report, and its edition cannot withdraw one. To "

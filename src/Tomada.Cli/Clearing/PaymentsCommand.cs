@@ -156,7 +156,7 @@ internal static class PaymentsCommand
                where each.Payment.From == node.Self || each.Payment.To == node.Self
                select each,
         ];
-        BankPaymentAnswer[] matches = open.Length == 0 ? [] : await ReadMatchesAsync(node);
+        BankPaymentAnswer[] matches = await ReadMatchesAsync(node);
         foreach (UnpaidPayment each in open)
         {
             Screen.Write(
@@ -169,7 +169,16 @@ internal static class PaymentsCommand
             }
         }
 
-        Console.WriteLine($"You have {Display.Count(open.Length, "open payment")}.");
+        BankPaymentAnswer[] rebates = Array.FindAll(matches, each =>
+            each is { Rebate: true, Payment.IsOpen: true } && (only ?? each.Period) == each.Period);
+        foreach (BankPaymentAnswer each in rebates)
+        {
+            Screen.Write($"{new MatchText(node.Names).Title(each)}, rebate of period {each.Period}"
+                + (each.Hold is null ? "" : $"\n  {MatchText.Hold(each)}"));
+        }
+
+        int count = open.Length + rebates.Length;
+        Console.WriteLine($"You have {Display.Count(count, "open payment")}.");
         return ExitCodes.Passed;
     }
 

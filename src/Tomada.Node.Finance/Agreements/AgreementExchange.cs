@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Primitives;
@@ -118,10 +119,28 @@ internal sealed class AgreementExchange
         int bytes = 0;
         ImmutableArray<byte[]> page =
         [
-            .. all.Skip(call.Skip).Select(each => each.Bytes)
+            .. all.Skip(call.Skip).Select(_store.ToSend)
                 .TakeWhile(each => (bytes += each.Length) <= AgreementLimits.PageBytesMax),
         ];
         return new(page, call.Skip < all.Count - page.Length);
+    }
+
+    /// <summary>It runs after a whole exchange, which may have brought back a withdrawal.</summary>
+    private bool Conclude(CompanyId partner)
+    {
+        try
+        {
+            while (_store.Sign(partner, (book, empty) => book.Conclude(empty)))
+            {
+            }
+
+            return true;
+        }
+        catch (ControlProblemException)
+        {
+            // The records with this partner are full. The other partners are not affected.
+            return false;
+        }
     }
 
     private async Task<bool> FetchAsync(CompanyId partner, CancellationToken ct)
@@ -143,7 +162,7 @@ internal sealed class AgreementExchange
                 (skip, isDone) = (skip + page.Steps.Length, !page.HasMore);
             }
 
-            return isDone;
+            return isDone && Conclude(partner);
         }
         finally
         {

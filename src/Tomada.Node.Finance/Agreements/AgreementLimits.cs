@@ -24,6 +24,12 @@ public static class AgreementLimits
     /// <summary>The longest delay before an exchange or a computation is repeated.</summary>
     public static readonly TimeSpan RetryMax = TimeSpan.FromMinutes(5);
 
+    /// <summary>How far ahead a partner can date a record. A later one is ignored.</summary>
+    public static readonly TimeSpan AheadMax = TimeSpan.FromDays(1);
+
+    /// <summary>Time for which a partner's notice is reported to staff.</summary>
+    public static readonly TimeSpan NoticeReportedFor = TimeSpan.FromDays(7);
+
     /// <summary>Time after a period's end from which a missing rebate is reported.</summary>
     public static readonly TimeSpan MissingAfter = TimeSpan.FromDays(1);
 }

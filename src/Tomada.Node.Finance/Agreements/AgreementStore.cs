@@ -61,19 +61,19 @@ internal sealed class AgreementStore
         _partners.GetValueOrDefault(partner) ?? Index(partner, []);
 
     /// <summary>Signs and stores the step that follows from the current book, if any.</summary>
+    /// <returns>Whether there was a step.</returns>
     /// <exception cref="ControlProblemException">The partner's records are full.</exception>
-    public void Sign(CompanyId partner, Func<AgreementBook, AgreementStep, AgreementStep?> decide)
+    public bool Sign(CompanyId partner, Func<AgreementBook, AgreementStep, AgreementStep?> decide)
     {
         lock (_gate)
         {
             if (decide(Of(partner).Book, new(Self, partner, _ledger.Now())) is not { } step)
             {
-                return;
+                return false;
             }
 
             Invariant.Require(step.IsWellFormed, "a node signs only valid steps");
-            SignedStep signed = new(step, _sign(step.SignedMessage(_ledger.State.Network)));
-            if (!Add(partner, [signed]))
+            if (!Add(partner, [SignNow(step)]))
             {
                 throw ControlProblem.Unprocessable(
                     $"This company has reached the limit of its records with {partner}.");
@@ -81,7 +81,14 @@ internal sealed class AgreementStore
         }
 
         Changed?.Invoke(partner, true);
+        return true;
     }
+
+    /// <summary>Encodes a step for the partner. This company may have replaced its key since.
+    /// </summary>
+    public byte[] ToSend(StoredStep stored) => stored.Step.Signer == Self
+        ? SignedStep.Codec.Encode(SignNow(stored.Step))
+        : stored.Bytes;
 
     /// <summary>Stores the authentic steps among those that a partner has sent.</summary>
     public void Receive(CompanyId partner, IEnumerable<byte[]> sent)
@@ -94,6 +101,7 @@ internal sealed class AgreementStore
                     SignedStep.Codec.TryDecode(each, out SignedStep? read, out _) ? read : null)
                 .OfType<SignedStep>()
                 .Where(each => each.Step.IsWellFormed && each.Step.IsBetween(Self, partner))
+                .Where(each => each.Step.At.Since(_ledger.Now()) < AgreementLimits.AheadMax)
                 .Where(each => each.IsAuthentic(_ledger.State, Ed25519.Verify)),
         ];
         if (authentic.Length > 0)
@@ -120,6 +128,9 @@ internal sealed class AgreementStore
             && own.Count(each => each.Step.Agrees?.ProposedBy == next.Step.Signer)
                 <= PriceLimits.AgreementsMax;
     }
+
+    private SignedStep SignNow(AgreementStep step) =>
+        new(step, _sign(step.SignedMessage(_ledger.State.Network)));
 
     private PartnerSteps Index(CompanyId partner, ImmutableList<StoredStep> steps) =>
         new(steps, new AgreementBook(Self, partner, [.. steps.Select(each => each.Step)]));

@@ -83,12 +83,22 @@ internal sealed class RebateAccounts(
         IEnumerable<HealthFinding> proposals =
             from book in store.Books
             from each in book.Agreements
-            where each is { AcceptedAt: null, Ending: null } && each.Terms.ProposedBy != book.Self
+            where each is { IsSigned: false, Ending: null } && each.Terms.ProposedBy != book.Self
             where !(each.End <= now)
             select new HealthFinding(
                 HealthCodes.AgreementWaiting, each.Id.ToShortString(),
                 $"{book.Partner} proposes a roaming agreement. Accept or decline it in the staff "
                 + "app, under Finance.");
+        IEnumerable<HealthFinding> notices =
+            from book in store.Books
+            from each in book.Agreements
+            where each.AcceptedAt is not null && each.Ending?.Signer == book.Partner
+            let notice = store.Of(book.Partner).Steps.Find(x => x.Step == each.Ending)!
+            where now.Since(notice.ReceivedAt) < AgreementLimits.NoticeReportedFor
+            select new HealthFinding(
+                HealthCodes.AgreementWaiting, each.Id.ToShortString(),
+                $"{book.Partner} has given notice, dated {Display.Time(notice.Step.At)}. Your "
+                + $"roaming agreement ends on {Display.Time(each.End!.Value)}.");
         IEnumerable<HealthFinding> missing =
             from each in calculator.Open
             where now.Since(each.Period.Until!.Value) > AgreementLimits.MissingAfter
@@ -102,7 +112,7 @@ internal sealed class RebateAccounts(
                         + $"{each.Book.Partner}, because its history lacks charges of that period."
                     : $"{each.Book.Partner} has not sent its result for the rebate of period "
                         + $"{each.Period.Number}. Ask that company to check its node.");
-        return proposals.Concat(missing).Concat(List(FindInState).SelectMany(Describe));
+        return [.. proposals, .. notices, .. missing, .. List(FindInState).SelectMany(Describe)];
     }
 
     private static IEnumerable<HealthFinding> Describe(OwnRebate rebate)

@@ -153,16 +153,25 @@ internal sealed class RebateCalculator(
             return false;
         }
 
-        foreach ((ExpectedRebate expected, Rebate result) in all.Zip(lines.Select(x => x.Result)))
+        return all.Zip(lines, (expected, each) => TrySign(expected, each.Result)).Min();
+    }
+
+    private bool TrySign(ExpectedRebate expected, Rebate result)
+    {
+        try
         {
             store.Sign(expected.Book.Partner, (book, step) =>
-                book.Find(expected.Cpo, period) is { } known
+                book.Find(expected.Cpo, result.Period) is { } known
                 && (known.AgreedAt is not null || known.Own?.Hash() == result.Hash())
                     ? null
                     : step with { Computes = result });
             _computed.Add(KeyOf(expected));
+            return true;
         }
-
-        return true;
+        catch (ControlProblemException)
+        {
+            // The records with this partner are full. The other partners are not affected.
+            return false;
+        }
     }
 }

@@ -73,6 +73,13 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             throw UserException.Configuration(why);
         }
 
+        // A backup without a database would push out those that have it.
+        if (LostFiles.ListUnusable(dataDirectory) is [var lost, ..])
+        {
+            throw DatabaseSnapshot.Unreadable(
+                Path.Combine(dataDirectory, lost), "the database is missing or malformed");
+        }
+
         RequireOutput(path);
         using FileStream locked = Lock();
         Digest node = Digest.Of(

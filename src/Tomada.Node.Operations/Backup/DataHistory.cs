@@ -68,6 +68,10 @@ internal sealed class DataHistory
     public bool Contains(DataHistory other) =>
         other._branches is not [.., var (id, end)] || EndOf(id) >= end;
 
+    /// <summary>Returns whether another copy ends in a start that this one has had too.</summary>
+    public bool HasLastStartOf(DataHistory other) =>
+        other._branches is [.., var (id, _)] && EndOf(id) > 0;
+
     public bool IsAheadOf(DataHistory other) => Contains(other) && !other.Contains(this);
 
     public override string ToString() => string.Join(

@@ -20,6 +20,7 @@ internal static unsafe class ChecksumVfs
     public const int ChecksumBytes = sizeof(ulong);
 
     private const string Library = "e_sqlite3";
+    private const int HeaderBytes = 100;
     private const int ReservedBytesOffset = 20;
     private const int PageBytesMin = 512;
     private const int OpenMainDatabase = 0x100;
@@ -114,8 +115,23 @@ internal static unsafe class ChecksumVfs
     }
 
     /// <summary>The position is part of it, so that a page in the wrong place shows too.</summary>
-    private static ulong ChecksumOf(Span<byte> page, long offset) =>
-        XxHash3.HashToUInt64(page[..^ChecksumBytes], seed: offset);
+    private static ulong ChecksumOf(Span<byte> page, long offset)
+    {
+        if (offset > 0)
+        {
+            return XxHash3.HashToUInt64(page[..^ChecksumBytes], seed: offset);
+        }
+
+        // Another program's backup rewrites the journal mode, the counters and SQLite's version.
+        Span<byte> header = stackalloc byte[HeaderBytes];
+        page[..HeaderBytes].CopyTo(header);
+        header[18..20].Clear();
+        header[24..32].Clear();
+        header[40..44].Clear();
+        header[92..].Clear();
+        return XxHash3.HashToUInt64(
+            page[HeaderBytes..^ChecksumBytes], unchecked((long)XxHash3.HashToUInt64(header)));
+    }
 
     private static bool IsCheckedPage(Methods** file, Span<byte> bytes, long offset)
     {

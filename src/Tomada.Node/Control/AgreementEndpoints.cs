@@ -54,26 +54,26 @@ internal sealed class AgreementEndpoints(
     private static AgreementStep? Accept(AgreementStatus agreement, AgreementStep step) =>
         agreement switch
         {
-            { AcceptedAt: not null } => null,
+            { IsSigned: true, Ending: null } => null,
             _ when agreement.Terms.ProposedBy == step.Signer => throw ControlProblem.Unprocessable(
                 $"This is your own proposal. Only {step.Partner} can accept it.",
                 $"Esta proposta é sua. Só {step.Partner} pode aceitá-la."),
             _ when agreement.Ending is not null || agreement.End <= step.At =>
                 throw ControlProblem.Unprocessable(
-                    "This proposal was withdrawn, declined or replaced, or has expired.",
-                    "Esta proposta foi retirada, recusada ou substituída, ou expirou."),
+                    "This proposal was withdrawn or declined, or has expired.",
+                    "Esta proposta foi retirada ou recusada, ou expirou."),
             _ => step with { Agrees = agreement.Terms },
         };
 
     private static AgreementStep? End(AgreementStatus agreement, AgreementStep step) =>
-        agreement.Ending is null ? step with { Ends = agreement.Id } : null;
+        agreement.Ending?.At <= step.At ? null : step with { Ends = agreement.Id };
 
     private static string StateOf(AgreementStatus agreement, Timestamp now) => agreement switch
     {
         { AcceptedAt: null, Ending: { } ending } =>
             ending.Signer == agreement.Terms.ProposedBy ? "WITHDRAWN" : "DECLINED",
         _ when agreement.End <= now => "ENDED",
-        { AcceptedAt: null } => "PROPOSED",
+        { AcceptedAt: null } => agreement.IsSigned ? "ACCEPTED" : "PROPOSED",
         { EverApplies: false } => "ENDED",
         _ => agreement.Start > now ? "ACCEPTED" : "ACTIVE",
     };
@@ -116,7 +116,7 @@ internal sealed class AgreementEndpoints(
             [
                 .. from book in store.Books
                    from each in book.Agreements
-                   orderby each.Terms.From descending
+                   orderby each.Terms.ProposedAt descending
                    let notice = store.Of(book.Partner).Steps.Find(x => x.Step == each.Ending)
                    select new AgreementAnswer(
                        each.Id, book.Partner.Value, each.Terms, StateOf(each, now), each.Start,
@@ -141,13 +141,12 @@ internal sealed class AgreementEndpoints(
                 "O acordo deve ser entre a sua empresa e outro membro da rede.");
         }
 
-        store.Sign(partner, (book, step) =>
+        store.Sign(partner, (_, step) =>
         {
             CheckTerms(request, step.At);
-            int number = 1 + book.Agreements.Count(each => each.Terms.Cpo == cpo);
             Agreement terms = new(
-                cpo, emsp, store.Self, Math.Min(number, 2 * PriceLimits.AgreementsMax),
-                request.From ?? step.At, request.Until, request.NoticeDays, request.PaymentDays,
+                cpo, emsp, store.Self, step.At, request.From ?? step.At, request.Until,
+                request.NoticeDays, request.PaymentDays,
                 PriceRuleInput.Check(request.Rules, state, cpo), request.Reason.Trim(),
                 request.ContractHash);
             StaffGuard.SetLogSubject(context, $"{partner} {terms.Hash()}");

@@ -14,11 +14,9 @@ internal static class CopyCheck
     public static void Run(string dataDirectory, bool takesOver, TimeProvider clock)
     {
         bool hasData = Has(StoreFile.Name);
-        if (takesOver && hasData && MayBeStale(dataDirectory))
+        if (takesOver && hasData && RoleFile.Read(dataDirectory).Role == PairRole.Active)
         {
-            using DataLock held = DataLock.Take(dataDirectory);
-            PrivateFiles.CreateDirectory(Path.Combine(dataDirectory, Revision.FolderName));
-            AtomicFile.Replace(TakeoverMark(dataDirectory), []);
+            MarkTakeover(dataDirectory);
         }
 
         // New keys come with a control token, so these keys were copied from another directory.
@@ -35,8 +33,10 @@ internal static class CopyCheck
     public static string TakeoverMark(string dataDirectory) =>
         Path.Combine(dataDirectory, Revision.FolderName, "taken-over");
 
-    /// <summary>A standby rejects the option, and a restore has chosen its own holds.</summary>
-    private static bool MayBeStale(string dataDirectory) =>
-        RoleFile.Read(dataDirectory).Role == PairRole.Active
-        && !InstanceFile.IsJustRestored(dataDirectory);
+    public static void MarkTakeover(string dataDirectory)
+    {
+        using DataLock held = DataLock.Take(dataDirectory);
+        PrivateFiles.CreateDirectory(Path.Combine(dataDirectory, Revision.FolderName));
+        AtomicFile.Replace(TakeoverMark(dataDirectory), []);
+    }
 }

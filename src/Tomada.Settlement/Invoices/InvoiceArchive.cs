@@ -12,7 +12,7 @@ namespace Tomada.Settlement.Invoices;
 /// replaces the zip file atomically and copies the files that it has, so they never change.
 /// </summary>
 /// <param name="dataDirectory">The node's directory.</param>
-/// <param name="records">A folder for the number of documents that each period has had, by which a
+/// <param name="records">A folder for the numbers that each period has used, by which a
 /// deleted or older zip file is noticed.</param>
 public sealed class InvoiceArchive(string dataDirectory, string? records = null)
 {
@@ -62,15 +62,15 @@ public sealed class InvoiceArchive(string dataDirectory, string? records = null)
             write(IndexName, to =>
                 JsonSerializer.Serialize(to, index, ControlJson.Default.InvoiceListAnswer));
         }));
-        if (records is not null && CountIssued(index) > CountRecorded(index.Period))
+        if (records is not null)
         {
-            AtomicFile.Replace(
-                RecordOf(index.Period), Encoding.ASCII.GetBytes($"{CountIssued(index)}"));
+            string numbers = string.Join('\n', Recorded(index.Period).Union(Issued(index)));
+            AtomicFile.Replace(RecordOf(index.Period), Encoding.UTF8.GetBytes(numbers));
         }
     }
 
     /// <summary>Returns whether a period lacks documents that this directory has issued.</summary>
-    internal bool HasLost(int period) => CountRecorded(period) > CountIssued(ReadIndex(period));
+    internal bool HasLost(int period) => Recorded(period).Except(Issued(ReadIndex(period))).Any();
 
     internal static void WriteZip(Stream to, Action<WriteInvoiceFile> writeFiles)
     {
@@ -82,14 +82,12 @@ public sealed class InvoiceArchive(string dataDirectory, string? records = null)
         });
     }
 
-    private static int CountIssued(InvoiceListAnswer? index) =>
-        index?.Items.Count(each => each.IssuedOn is not null) ?? 0;
+    private static IEnumerable<string> Issued(InvoiceListAnswer? index) =>
+        index?.Items.Where(each => each.IssuedOn is not null).Select(each => each.Number) ?? [];
 
-    private int CountRecorded(int period) => records is not null
-        && File.Exists(RecordOf(period))
-        && int.TryParse(File.ReadAllBytes(RecordOf(period)), out int count)
-            ? count
-            : 0;
+    private string[] Recorded(int period) => records is not null && File.Exists(RecordOf(period))
+        ? File.ReadAllLines(RecordOf(period))
+        : [];
 
     private string RecordOf(int period) => Path.Combine(records!, $"invoices-{period}");
 

@@ -17,10 +17,14 @@ public sealed class RebateLines(
 {
     private readonly CompanyId _emsp = cpo == book.Self ? book.Partner : book.Self;
     private readonly Dictionary<(Currency, int?, bool), RebateSum> _sums = [];
+    private readonly HashSet<AgreementSpan> _used = [];
     private Digest _hash;
 
-    public Rebate Result =>
-        new(cpo, _emsp, period, spans, [.. _sums.OrderBy(x => x.Key).Select(x => x.Value)], _hash);
+    /// <summary>It names only the agreements that matter, because a node may lack an old one.
+    /// </summary>
+    public Rebate Result => new(
+        cpo, _emsp, period, [.. spans.Where(_used.Contains)],
+        [.. _sums.OrderBy(each => each.Key).Select(each => each.Value)], _hash);
 
     /// <summary>Returns a rebate's sums as lines like those of <see cref="Add"/>.</summary>
     public static IEnumerable<StatementLine> SumsOf(Rebate rebate) =>
@@ -92,6 +96,7 @@ public sealed class RebateLines(
             return null;
         }
 
+        _used.Add(span);
         CurrentKind? current = rules.Any(each => each.Current is not null) && line.Evse is { } evse
             ? currentOf(evse, ended)
             : null;

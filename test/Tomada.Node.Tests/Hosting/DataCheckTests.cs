@@ -1,9 +1,11 @@
 using System.Formats.Tar;
 using System.Net;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
 using Tomada.Node.Hosting;
+using Tomada.Node.Hosting.DataRecovery;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Fencing;
 using Tomada.Primitives;
@@ -105,17 +107,42 @@ public sealed class DataCheckTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Recovery_notices_a_rollback_and_a_backup_needs_every_database()
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        string snapshot = Unpack(node);
+        await PostAsync(node, "tokens", """{"name":"billing"}""");
+        string newer = Path.Combine(_network.Folder, "newer.backup");
+        new BackupMaker(node.Data, BackupSite.Silent, TimeProvider.System).Run(newer, null);
+        await node.StopAsync();
+
+        Assert.Equal(RecoverOutcome.Healthy, (await PlanAsync(node.Data, newer)).Outcome);
+        Assert.Equal([snapshot, newer], (await PlanAsync(snapshot, newer)).Choices);
+
+        File.Delete(Path.Combine(node.Data, "staff.db"));
+        Assert.Contains("staff.db", Assert.Throws<UserException>(() => Unpack(node)).Message);
+
+        static async Task<RecoverPlan> PlanAsync(string directory, string backup)
+        {
+            using DirectoryRecovery recovery = new(
+                new(directory) { Backups = [backup] }, BackupSite.Silent, TimeProvider.System);
+            return await recovery.PlanAsync(() => throw new InvalidOperationException(), Stop);
+        }
+    }
+
+    [Fact]
     public void Copied_keys_wait_for_their_original_and_new_keys_do_not()
     {
         using TempDirectory data = new();
         NodeKeys.Create(data.Path, CompanyId.Parse("br-aaa"), TimeProvider.System).Dispose();
         CopyCheck.Run(data.Path, takesOver: false, TimeProvider.System);
-        Assert.False(InstanceFile.IsJustRestored(data.Path));
+        Assert.False(File.Exists(Path.Combine(data.Path, InstanceFile.FileName)));
 
         File.Delete(Path.Combine(data.Path, ControlToken.FileName));
         CopyCheck.Run(data.Path, takesOver: false, TimeProvider.System);
 
-        Assert.True(InstanceFile.IsJustRestored(data.Path));
+        Assert.True(InstanceFile.Open(data.Path, false, TimeProvider.System).IsRestored);
     }
 
     private static async Task<RestoreAnswer> ReadAsync(InProcessNode node)

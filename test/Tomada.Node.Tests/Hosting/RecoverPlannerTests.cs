@@ -38,13 +38,14 @@ public sealed class RecoverPlannerTests
     [InlineData("empty nokeys", "b=a:5 e=a:7", "original takeover", "Restore b e TakeOver held")]
     [InlineData("a:5", "b=a:5 e=a:7", "", "Restore b e")]
     [InlineData("a:5,b:6", "b=a:5 e=a:7", "", "NeedsOperator dir e")]
-    [InlineData("a:5,b:6", "b=a:5 e=a:7", "use=dir", "Healthy")]
+    [InlineData("a:5,b:6", "b=a:5 e=a:7", "use=dir", "AcceptLoss held")]
     [InlineData("a:1", "b=a:1,b:2", "", "NeedsOperator dir b")]
     [InlineData("a:6 lost=bank.db", "", "", "NeedsOperator dir")]
     [InlineData("a:6 lost=bank.db", "", "use=dir", "AcceptLoss held")]
     [InlineData("a:6 lost=bank.db", "b=a:5", "", "RestoreFiles b held")]
     [InlineData("a:6 lost=bank.db running", "b=a:5", "", "NeedsOperator held")]
-    [InlineData("a:6 lost=bank.db", "b=a:5 e=a:9", "", "Restore b e held")]
+    [InlineData("a:6 lost=bank.db", "b=a:5 e=a:9", "", "RestoreFiles b e held")]
+    [InlineData("a:6 lost=bank.db", "b=a:5 e=a:9,b:12", "", "Restore b e held")]
     [InlineData("a:6,b:8 lost=bank.db", "b=a:5 e=a:6", "", "RestoreFiles b e held")]
     [InlineData("a:6 lost=bank.db", "b=a:5 s=a:9", "", "Promote s held")]
     [InlineData("x:1 abandoned=cards.db", "b=a:5", "", "RestoreFiles b held")]
@@ -114,6 +115,10 @@ public sealed class RecoverPlannerTests
             Assert.True(
                 lost.All(source => plan.Losses.Any(each => each.Source == source)
                     || (source == Directory && keepsDirectory)),
+                context);
+            Assert.True(
+                !keepsDirectory || changes[Directory].IsSupersetOf(changes[kept])
+                    || plan.Losses.Any(each => each.Text.Contains("the other databases")),
                 context);
             Assert.True(lost is [] || plan.Holds.Contains(RecoverPlan.Credentials), context);
             Assert.True(request.Use is not null || lost is [] or [Directory], context);

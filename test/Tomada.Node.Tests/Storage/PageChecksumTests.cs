@@ -75,6 +75,23 @@ public sealed class PageChecksumTests : IDisposable
     }
 
     [Fact]
+    public void Another_program_can_back_the_file_up()
+    {
+        List<string> written = Fill(s_spec);
+        string copy = Path.Combine(_data.Path, "copy");
+        using (SqliteConnection from = new($"Data Source={Bank};Pooling=False"))
+        using (SqliteConnection to = new($"Data Source={copy};Pooling=False"))
+        {
+            from.Open();
+            from.BackupDatabase(to);
+        }
+
+        File.Move(copy, Bank, overwrite: true);
+
+        Assert.Equal(written, Read());
+    }
+
+    [Fact]
     [FullCheck]
     public void A_file_that_is_open_elsewhere_gets_its_checksums_later()
     {

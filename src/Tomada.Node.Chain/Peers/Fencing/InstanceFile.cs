@@ -68,10 +68,6 @@ public sealed record InstanceFile(
         (Open(dataDirectory, takesOver: true, wall) with { IsRestored = true })
             .TrySave(dataDirectory);
 
-    /// <summary>Returns whether a restore made the directory, and no newer copy is known.</summary>
-    public static bool IsJustRestored(string dataDirectory) =>
-        Read(Path.Combine(dataDirectory, FileName), out _) is { IsRestored: true, Newer: null };
-
     /// <summary>Records that a newer copy exists, so that only a takeover starts this.</summary>
     /// <param name="dataDirectory">A directory that no node uses.</param>
     /// <param name="generation">The newest generation that is known.</param>

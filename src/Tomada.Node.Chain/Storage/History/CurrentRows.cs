@@ -19,14 +19,9 @@ internal static class CurrentRows
     /// <summary>Adds the EVSEs that a block published.</summary>
     public static void Write(SqliteConnection connection, BlockView block)
     {
-        // An index that began at a snapshot or in an earlier release lacks the publications.
-        if (block.After is { } state
-            && connection.Number("SELECT EXISTS (SELECT 1 FROM currents)") == 0)
+        if (block.After is { } state)
         {
-            foreach (Evse each in state.Evses.Values)
-            {
-                Write(connection, each.Published, atMs: 0);
-            }
+            Complete(connection, state);
         }
 
         foreach (EntryView entry in block.Entries)
@@ -49,6 +44,27 @@ internal static class CurrentRows
                 return (CurrentKind)row.GetInt32(1);
             },
             evse.ToString(), at.UnixMs).SingleOrDefault();
+
+    /// <summary>
+    /// An index lacks publications if it began in an earlier release, or has skipped blocks. It
+    /// therefore also takes the kinds from the state, at first and whenever a period opens.
+    /// </summary>
+    private static void Complete(SqliteConnection connection, LedgerState state)
+    {
+        bool isEmpty = connection.Number("SELECT EXISTS (SELECT 1 FROM currents)") == 0;
+        if (!isEmpty && state.Periods[state.OpenPeriodNumber].From != state.Time)
+        {
+            return;
+        }
+
+        foreach (PutEvse each in state.Evses.Values.Select(each => each.Published))
+        {
+            if (Read(connection, each.Evse, state.Time) != PriceRule.CurrentOf(each))
+            {
+                Write(connection, each, isEmpty ? 0 : state.Time.UnixMs);
+            }
+        }
+    }
 
     private static void Write(SqliteConnection connection, PutEvse evse, long atMs)
     {

@@ -54,6 +54,9 @@ internal sealed class CopySurvey(
     /// <summary>The most current comes first. A new directory has keys that nobody knows.</summary>
     public List<KeyHolder> Holders { get; } = [];
 
+    /// <summary>The most current one that has the key of the standby link.</summary>
+    public KeyHolder? Linked => Holders.Find(each => each.Key is not null);
+
     public void Dispose() => PrivateFiles.DeleteDirectory(_scratch);
 
     public void ReadBackups()
@@ -119,9 +122,9 @@ internal sealed class CopySurvey(
     public async Task<bool> AskStandbyAsync(CancellationToken stop)
     {
         // A backup can come from either machine.
-        string[] addresses = (request.Standby, Holders.FirstOrDefault()) switch
+        string[] addresses = (request.Standby, Linked) switch
         {
-            (_, null or { Key: null }) => [],
+            (_, null) => [],
             ({ } given, _) => [given],
             _ when own?.Config.Standby is { } link => [$"{link.Partner}"],
             (_, { Config.Standby: { } link }) =>
@@ -132,7 +135,7 @@ internal sealed class CopySurvey(
         foreach (string address in addresses)
         {
             progress("Asking the standby", 1, 1);
-            using PairKey key = new(Holders[0].Folder);
+            using PairKey key = new(Linked!.Folder);
             using PairClient node = new(key, address, StandbyLimits.SilenceMax);
             try
             {
@@ -159,6 +162,23 @@ internal sealed class CopySurvey(
         : File.Exists(path)
             ? [path]
             : throw UserException.Configuration($"--backup: {path} does not exist.");
+
+    private static long RevisionOf(string folder, string name)
+    {
+        using SqliteConnection db = DatabaseSnapshot.Open(Path.Combine(folder, name));
+        return Revision.Of(db);
+    }
+
+    /// <summary>Notices a directory that was rolled back to before a backup of the same start.
+    /// </summary>
+    private bool IsNewer(string backup, DataHistory history) =>
+        own?.Config is { Standby: null, Backup: null or { ShipTo: null } }
+        && DirectorySurvey.Read(
+            own.Folder,
+            _ => $"{HistoryRecord.Inspect(own.Folder)}" == $"{history}"
+                && ShippedTables.In(backup).Intersect(ShippedTables.In(own.Folder))
+                    .Any(name => RevisionOf(backup, name) > RevisionOf(own.Folder, name)),
+            false);
 
     private bool Add(string address, PairStatus other)
     {
@@ -190,21 +210,21 @@ internal sealed class CopySurvey(
                 return;
             }
 
+            // Revisions order the copies of one start, even if the history does not count changes.
+            long revisions = ShippedTables.In(folder).Sum(name => RevisionOf(folder, name));
+            DataHistory history = HistoryRecord.Inspect(folder, isBackup: true);
             DataCopy copy = new(
-                CopyKind.Backup, path, HistoryRecord.Inspect(folder, isBackup: true),
+                CopyKind.Backup, path, IsNewer(folder, history) ? history.Advance("+", 1) : history,
                 reader.Manifest.CreatedAt.ToDateTimeOffset(), Key: holder.Key);
-
-            // Revisions order the backups of one start, even if the history does not count changes.
-            long revisions = ShippedTables.In(folder).Sum(name =>
-            {
-                using SqliteConnection db = DatabaseSnapshot.Open(Path.Combine(folder, name));
-                return (long)Revision.Of(db);
-            });
             _backups.Add((copy, holder, (reader.Manifest.Height, revisions)));
         }
         catch (InvalidDataException rejected)
         {
             Copies.Add(new(CopyKind.Backup, path, null, Problem: $"It {rejected.Message}"));
+        }
+        catch (SqliteException damage)
+        {
+            Copies.Add(new(CopyKind.Backup, path, null, Problem: damage.Message));
         }
         finally
         {

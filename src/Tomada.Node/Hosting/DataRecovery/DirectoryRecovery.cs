@@ -71,6 +71,7 @@ public sealed class DirectoryRecovery(
             {
                 RecoverAction.Restore => Restore(step, suspends),
                 RecoverAction.RestoreFiles => RestoreFiles(step),
+                RecoverAction.AcceptLoss when step.Files is [] => GiveUpOthers(),
                 RecoverAction.AcceptLoss => AcceptLoss([]),
                 RecoverAction.Promote => await PromoteAsync(step.Standby, suspends, stop),
                 RecoverAction.TakeOver => TakeOver(suspends: plan.Steps.Count == 1),
@@ -154,6 +155,12 @@ public sealed class DirectoryRecovery(
         return AcceptLoss(found);
     }
 
+    private bool GiveUpOthers()
+    {
+        CopyCheck.MarkTakeover(_directory);
+        return AcceptLoss([StoreFile.Name]);
+    }
+
     /// <summary>Does what a start does, even for a node that has a standby or ships events.
     /// </summary>
     private bool AcceptLoss(string[] restored)
@@ -188,7 +195,7 @@ public sealed class DirectoryRecovery(
         PromoteRequest force = new(Force: true, suspends);
         Promoted result = await (address is null
             ? StandbyDirectory.PromoteAsync(_directory, force, stop)
-            : StandbyDirectory.PromoteAtAsync(_copies!.Holders[0].Folder, address, force, stop));
+            : StandbyDirectory.PromoteAtAsync(_copies!.Linked!.Folder, address, force, stop));
         return result.IsSuspended;
     }
 

@@ -157,7 +157,11 @@ internal sealed class RecoverPlanner(DataFacts facts)
     private bool TakesOnlyFiles(DataCopy copy) => _own is { IsStandby: false, IsStale: false }
         && Files is [_, ..]
         && Files.All(name => name != StoreFile.Name && BackupClasses.IsDatabase(name))
-        && (copy.Kind == CopyKind.Backup || (copy.Kind == CopyKind.Events && !Covers(copy)));
+        && (copy.Kind == CopyKind.Backup || (copy.Kind == CopyKind.Events && !IsBehind(copy)));
+
+    /// <summary>Within one start, a lower position shows only the lost file's share.</summary>
+    private bool IsBehind(DataCopy events) =>
+        Covers(events) && !_own.History.HasLastStartOf(events.History!);
 
     private RecoverPlan Replace(DataCopy copy)
     {
@@ -168,6 +172,12 @@ internal sealed class RecoverPlanner(DataFacts facts)
         {
             losses.Insert(0, new(
                 _request.Directory, "Any changes that exist only in this directory."));
+        }
+
+        if (takesOnlyFiles && !_own.History.Contains(copy.History!))
+        {
+            losses.Insert(0, new(
+                copy.Source, $"Any changes to the other databases that only {copy.Source} has."));
         }
 
         bool suspends = takesOnlyFiles || copy.Kind == CopyKind.Backup || losses is not [];
@@ -258,6 +268,14 @@ internal sealed class RecoverPlanner(DataFacts facts)
                 RecoverAction.AcceptLoss, $"Continue with what is left of {files}.",
                 Files: _own.Lost));
             losses.Add(new(_request.Directory, $"The data that is missing from {files}."));
+        }
+
+        if (steps is [] && !isStale && facts.Copies.Any(
+            each => each.History is { } other && !_own.History.Contains(other)))
+        {
+            steps.Add(new(
+                RecoverAction.AcceptLoss, "Continue without the changes of the other copies.",
+                Files: []));
         }
 
         if (_own.IsStale)

@@ -4,7 +4,7 @@
   import type { components } from '../../api-types';
   import Action from '../../parts/Action.svelte';
   import RuleText from '../../prices/RuleText.svelte';
-  import { control, named, when } from '../../world';
+  import { control, ledgerMs, named, when } from '../../world';
   import { t } from './agreements.texts';
 
   interface Props { agreement: components['schemas']['Agreement']; self: string; changed: () => void }
@@ -65,7 +65,7 @@
         act={() => decide('/agreements/ended')}
       />
     </div>
-  {:else if isBinding && endedBy === null}
+  {:else if isBinding && (noticeAt === null || Date.parse(noticeAt) > $ledgerMs)}
     <Action
       label={$t('giveNotice')}
       meaning={$t('giveNotice.means', { n: terms.noticeDays })}
