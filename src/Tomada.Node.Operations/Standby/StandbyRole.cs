@@ -85,6 +85,12 @@ internal sealed partial class StandbyRole(PairNode node)
             }
             catch (PairRejectedException rejected)
             {
+                if (rejected.Message == EventFeed.DivergedText)
+                {
+                    // Another copy is serving, and its revocations never reach this standby.
+                    _contact = new(node.Wall);
+                }
+
                 Report(rejected.Message);
             }
             catch (Exception failure) when (Takeover.IsUnusable(failure))

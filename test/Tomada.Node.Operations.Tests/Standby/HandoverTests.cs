@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Formats.Tar;
 using System.Net;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
@@ -15,6 +16,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
+using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
@@ -42,6 +44,8 @@ public sealed class HandoverTests
         foreach ((PairMachine from, PairMachine to) in
             new[] { (world.First, world.Second), (world.Second, world.First) })
         {
+            // What a standby has noted about its own earlier files does not apply to the copy.
+            Revision.NoteDamage(Path.Combine(to.Data, Databases.Bank.FileName));
             int before = enrolled.Count;
             Task load = EnrollUntilRejectedAsync(from, enrolled);
             await Eventually.UntilAsync(() => enrolled.Count > before + 3);
@@ -49,6 +53,7 @@ public sealed class HandoverTests
             await load;
 
             Assert.False(from.IsVoter);
+            Assert.Empty(to.Store.Holds.All);
             Assert.Empty(enrolled.Except(to.Devices.Credentials.Select(each => each.Device.Id)));
             await to.DecideAsync();
             Assert.Equal(key, to.VotingKey);
@@ -267,6 +272,31 @@ public sealed class HandoverTests
 
         Assert.True((await standby.PromoteAsync(force: true)).IsSuspended);
         Assert.True(standby.Store.Holds.IsHeld(HoldKind.Car, "ana"));
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task An_unpacked_backup_is_suspended_and_so_is_a_takeover_right_after_it_has_run()
+    {
+        await using PairWorld world = await PairWorld.StartAsync(companies: 1);
+        (PairMachine active, PairMachine standby) = (world.First, world.Second);
+        active.Devices.Enroll(DeviceKind.Car, "ana");
+        using TempDirectory unpacked = new();
+        await TarFile.ExtractToDirectoryAsync(world.BackUp(active), unpacked.Path, false, Stop);
+        active.Devices.Enroll(DeviceKind.Car, "bruno");
+        DateTimeOffset enrolledAt = DateTimeOffset.UtcNow;
+        await standby.UntilAsync(status => status.DataUntil > enrolledAt);
+        await active.StopAsync();
+        Directory.Delete(active.Data, recursive: true);
+        Directory.Move(Path.Combine(unpacked.Path, "data"), active.Data);
+
+        await active.Start().RunningAsync(Stop);
+        Assert.True(active.Store.Holds.IsHeld(HoldKind.Car, "ana"));
+
+        // The standby's last copy is recent, but it lacks whatever that node has revoked.
+        await standby.UntilAsync(status => status.Problem == EventFeed.DivergedText);
+        await active.StopAsync();
+        Assert.True((await standby.PromoteAsync(force: true)).IsSuspended);
     }
 
     [Fact]
