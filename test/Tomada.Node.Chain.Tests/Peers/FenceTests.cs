@@ -97,6 +97,31 @@ public sealed class FenceTests
         await b.UntilReachableAsync(1, stop);
     }
 
+    [Fact(Timeout = TestMs)]
+    public async Task A_restored_sole_member_replaces_its_original_without_a_peer_to_ask()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using TestPeer sole =
+            await TestPeer.StartAsync(Room.Random(founders: 1).Silent, "br-aaa", stop);
+        Digest network = (await sole.EnterAsync(stop)).NetworkId;
+        using TempDirectory restored = new();
+        FakeTimeProvider wall = new(DateTimeOffset.UtcNow);
+        InstanceFile.BeginRestored(restored.Path, wall);
+        using NodeStore store = NodeStore.Open(restored.Path);
+        await using PeerNetwork copy = await PeerNetwork.StartAsync(
+            sole.Config, sole.Keys, store, wall, NullLogger<PeerNetwork>.Instance, stop);
+        copy.EnterNetwork(network, () => sole.State);
+        Assert.Empty(copy.Fence.OwnClaim);
+
+        // Without a claim, it could never connect to a company that joins.
+        await Eventually.UntilAsync(() =>
+        {
+            wall.Advance(PeerLimits.RestoredWaitMax);
+            return copy.Fence.OwnClaim.Length > 0;
+        });
+        Assert.False(InstanceFile.IsJustRestored(restored.Path));
+    }
+
     [Fact]
     public void A_restored_copy_waits_for_every_member_or_for_a_time_without_a_rejection()
     {
