@@ -14,6 +14,8 @@ public sealed class Cluster : IAsyncDisposable
 {
     internal const string Bridge = "clients";
 
+    private const int SpareNumber = 250;
+
     private readonly List<Site> _sites = [];
 
     /// <summary>Creates the machines and the active nodes' data directories.</summary>
@@ -42,6 +44,7 @@ public sealed class Cluster : IAsyncDisposable
                 ]));
         }
 
+        Spare = new Machine("spare", SpareNumber, folder, Switch);
         NetworkConfig network = LoopbackNetwork.Draw("faults", companies, simulated: true).Network;
         _sites.ForEach(site => Initialize(site, network));
     }
@@ -55,7 +58,10 @@ public sealed class Cluster : IAsyncDisposable
 
     public IReadOnlyList<Site> Sites => _sites;
 
-    public IEnumerable<Machine> Machines => _sites.SelectMany(each => each.Machines);
+    /// <summary>A machine of no company, on which an operator can start a second copy.</summary>
+    public Machine Spare { get; }
+
+    public IEnumerable<Machine> Machines => _sites.SelectMany(x => x.Machines).Append(Spare);
 
     public static CompanyId CompanyOf(int number) =>
         CompanyId.Parse($"br-{new string((char)('a' + number), 3)}");
@@ -123,7 +129,7 @@ public sealed class Cluster : IAsyncDisposable
             new MqttConfig(MqttMode.Embedded, machine.Mqtt),
             new ListenConfig(machine.Http),
             new ListenConfig(machine.Control),
-            Seeds: [.. Machines.Select(each => HostPort.Parse($"{each.Peer}"))],
+            Seeds: [.. Machines.Except([Spare]).Select(each => HostPort.Parse($"{each.Peer}"))],
             Backup: new BackupConfig(ShipTo: events))
             .Save(machine.DataDirectory);
         DeviceKeys.Create(site.Id, machine.DataDirectory, TimeProvider.System);

@@ -80,11 +80,14 @@ public sealed class Machine
     internal int? ExpectedExitCode { get; set; }
 
     /// <summary>Starts the node, unless it is running.</summary>
-    public void Start()
+    public void Start() => StartWith();
+
+    /// <summary>The same, with options of <c>tomada node</c>.</summary>
+    public void StartWith(params string[] options)
     {
         lock (_gate)
         {
-            _node = IsRunning ? _node : Launch(["node", "--data", DataDirectory]);
+            _node = IsRunning ? _node : Launch(["node", "--data", DataDirectory, .. options]);
         }
     }
 

@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Faults.Injection;
 using Tomada.Faults.Lan;
 using Tomada.Faults.Runs;
+using Tomada.Faults.Workloads;
 
 namespace Tomada.Network.Tests;
 
@@ -24,6 +25,7 @@ public sealed class FaultTests
             Brief(new ClockJump(3, Seconds: 90), new Handover(0)),
             Brief(new Restore(1, WithEvents: true)),
             Brief(new Takeover(0, Outage.Killed)),
+            Brief(new Slips(2, new ForgottenEvents())),
         ];
         string folder = Directory.CreateTempSubdirectory("tomada-faults-").FullName;
         FaultOptions options = new(folder, Companies: 4, Standbys: 1, Seed: 1);
@@ -36,6 +38,8 @@ public sealed class FaultTests
         Assert.Equal(Enum.GetValues<FaultKind>(), report.Faults.Keys);
         Assert.True(report.Effects["packets dropped by partitions"] > 0);
         Assert.True(report.Effects["packets delayed"] > 0);
+        Assert.Single(report.Handovers);
+        Assert.Contains(report.Workload!.History, each => each is CredentialUse { IsListed: true });
     });
 
     [Fact]

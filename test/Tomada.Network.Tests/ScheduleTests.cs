@@ -45,5 +45,26 @@ public sealed class ScheduleTests
             Assert.All(
                 round.Faults.Where(each => each is Handover or Takeover or { HitsStandby: true }),
                 each => Assert.True(each.Company < standbys));
+            Assert.All(round.Faults.OfType<Slips>(), slips =>
+            {
+                Assert.Single(round.Faults);
+                Assert.InRange(
+                    slips.All.Count(x => x is StaleStandby), 0, slips.Company < standbys ? 1 : 0);
+            });
         });
+
+    [Fact]
+    public void Every_slip_can_follow_every_other_one()
+    {
+        (Type, Type)[] pairs =
+        [
+            .. from round in new Schedule(1, 4, 2).SlipRounds().Take(1_000)
+               from slip in ((Slips)round.Faults.Single()).All
+               where slip.Then is not null
+               select (slip.GetType(), slip.Then!.GetType()),
+        ];
+        int kinds = typeof(Slip).Assembly.GetTypes().Count(each => each.BaseType == typeof(Slip));
+
+        Assert.Equal(kinds * (kinds - 1), pairs.Distinct().Count());
+    }
 }

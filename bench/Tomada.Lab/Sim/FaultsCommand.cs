@@ -14,8 +14,9 @@ internal static class FaultsCommand
 
         Each company runs in its own network namespace, while cars and charging stations use it.
         The seed decides the kills, pauses, partitions, slow links, full disks, clock jumps,
-        restores and handovers. At the end, the responses that clients received are compared with
-        the ledger and the offline audit. The command exits with code 1 if it finds a problem.
+        restores, handovers and operators' slips. At the end, the responses that clients received
+        are compared with the ledger, the offline audit and the nodes' local data. The command
+        exits with code 1 if it finds a problem.
 
         It needs Linux, root, iproute2 and libfaketime. Several runs can share a machine.
 
@@ -24,7 +25,7 @@ internal static class FaultsCommand
 
     public static Command Create()
     {
-        Option<int> companies = Number("--companies", "The number of companies", 4, 10, 4);
+        Option<int> companies = Number("--companies", "The number of companies", 3, 10, 4);
         Option<int> standbys = Number(
             "--standbys", "How many companies have a standby, for handovers", 0, 10, 2);
         Option<int> minutes = Number("--minutes", "How long to inject faults", 1, 1_440, 5);
@@ -34,7 +35,14 @@ internal static class FaultsCommand
             Description = "A new or empty folder for the logs, and for the nodes' data after a "
                 + "failure. Default: a temporary folder, which is kept only after a failure.",
         };
-        Command command = new("faults", About) { companies, standbys, minutes, seed, folder };
+        Option<bool> slips = new("--slips")
+        {
+            Description = "Inject only operators' slips, such as restoring an old backup.",
+        };
+        Command command = new("faults", About)
+        {
+            companies, standbys, minutes, seed, slips, folder,
+        };
         command.SetAction((parsed, stop) =>
         {
             FaultOptions options = new(
@@ -43,12 +51,15 @@ internal static class FaultsCommand
                 Math.Min(parsed.GetValue(standbys), parsed.GetValue(companies)),
                 parsed.GetValue(seed),
                 TimeSpan.FromMinutes(parsed.GetValue(minutes)));
-            return Sandbox.IsInside ? RunAsync(options) : RunInSandboxAsync(options, stop);
+            return Sandbox.IsInside
+                ? RunAsync(options, parsed.GetValue(slips))
+                : RunInSandboxAsync(options, parsed.GetValue(slips), stop);
         });
         return command;
     }
 
-    private static async Task<int> RunInSandboxAsync(FaultOptions options, CancellationToken stop)
+    private static async Task<int> RunInSandboxAsync(
+        FaultOptions options, bool onlySlips, CancellationToken stop)
     {
         if (Sandbox.Missing is { } missing)
         {
@@ -64,6 +75,7 @@ internal static class FaultsCommand
             "sim", "faults", "--companies", $"{options.Companies}",
             "--standbys", $"{options.Standbys}", "--seed", $"{options.Seed}",
             "--minutes", $"{options.Duration!.Value.TotalMinutes}",
+            .. onlySlips ? ["--slips"] : Array.Empty<string>(),
         ];
         Console.WriteLine($"Logs: {folder}");
         int exitCode = await Sandbox.RunAsync(
@@ -83,11 +95,12 @@ internal static class FaultsCommand
         return exitCode;
     }
 
-    private static async Task<int> RunAsync(FaultOptions options)
+    private static async Task<int> RunAsync(FaultOptions options, bool onlySlips)
     {
+        Schedule schedule = new(options.Seed, options.Companies, options.Standbys);
         FaultReport report = await FaultRun.RunAsync(
             options,
-            new Schedule(options.Seed, options.Companies, options.Standbys).Rounds(),
+            onlySlips ? schedule.SlipRounds() : schedule.Rounds(),
             Console.WriteLine,
             Sandbox.WatchParent());
         Console.WriteLine($"\n{report}");

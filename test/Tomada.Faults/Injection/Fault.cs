@@ -1,3 +1,6 @@
+using Tomada.Faults.Runs;
+using Tomada.Faults.Workloads;
+
 namespace Tomada.Faults.Injection;
 
 public enum FaultKind
@@ -11,6 +14,7 @@ public enum FaultKind
     Restore,
     Handover,
     Takeover,
+    Slips,
 }
 
 /// <summary>Something that happens to one company for the length of a round.</summary>
@@ -47,10 +51,22 @@ internal delegate Task Healing(CancellationToken stop);
 /// <param name="Cluster">All companies.</param>
 /// <param name="Site">The company that is hit.</param>
 /// <param name="Machine">The machine that is hit.</param>
-/// <param name="ReportLoss">Takes the period whose local data the company may have lost.</param>
+/// <param name="Workload">The drivers and staff.</param>
+/// <param name="Report">Takes what the fault has caused.</param>
+/// <param name="Log">Writes a line of the run's log.</param>
 internal sealed record Target(
-    Cluster Cluster, Site Site, Machine Machine, Action<DateTimeOffset, DateTimeOffset> ReportLoss)
+    Cluster Cluster, Site Site, Machine Machine, Workload Workload, FaultReport Report,
+    Action<string> Log)
 {
+    public Office Office => Workload.OfficeOf(Site);
+
+    /// <summary>States a time whose local data the company may have lost.</summary>
+    public void ReportLoss(DateTimeOffset from, DateTimeOffset until, LossKind kind)
+    {
+        Log($"{Site} may lack its local data of {from:HH:mm:ss} to {until:HH:mm:ss} ({kind})");
+        Workload.AllowLoss(new LossWindow(Site.Id, from, until, kind));
+    }
+
     /// <summary>Cuts the machine's links to some machines, in one or both directions.</summary>
     public void Cut(IEnumerable<Machine> others, bool outgoing = true, bool incoming = true)
     {

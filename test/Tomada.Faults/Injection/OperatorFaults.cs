@@ -1,4 +1,5 @@
 using Tomada.Common;
+using Tomada.Faults.Workloads;
 
 namespace Tomada.Faults.Injection;
 
@@ -21,12 +22,17 @@ public sealed record Restore(int Company, bool WithEvents) : Fault(Company)
         DateTimeOffset killed = DateTimeOffset.UtcNow;
         return async healing =>
         {
+            Operator.Erase(target.Machine);
             target.ReportLoss(
-                await Operator.RestoreAsync(target.Site, backup, WithEvents, healing), killed);
+                await Operator.RestoreAsync(
+                    target.Site, target.Machine, backup, WithEvents, healing),
+                killed,
+                WithEvents ? LossKind.Uncopied : LossKind.GivenUp);
+            await target.Site.ReadyAsync(healing);
+            await target.Office.ReviewAsync(healing);
             if (target.Site.Standby is not null)
             {
                 // A standby keeps the changes that the restore lost, until they are given up.
-                await target.Site.ReadyAsync(healing);
                 await Operator.CreateStandbyAsync(target.Site, healing);
             }
         };
@@ -61,7 +67,7 @@ public sealed record Handover(
         Site site = target.Site;
         if (Crash == HandoverCrash.None)
         {
-            await Operator.HandOverAsync(site, stop);
+            target.Report.Handovers.Add(await Operator.HandOverAsync(site, stop));
             return _ => Task.CompletedTask;
         }
 
@@ -117,8 +123,10 @@ public sealed record Takeover(int Company, Outage Outage) : Fault(Company)
             await Wait.UntilAsync(
                 $"{old} to be fenced off", () => old.ExitCode == ExitCodes.Configuration, healing);
             // An old node that kept running may have taken requests until it was fenced off.
-            target.ReportLoss(dataUntil, Outage == Outage.Killed ? failed : DateTimeOffset.UtcNow);
+            DateTimeOffset until = Outage == Outage.Killed ? failed : DateTimeOffset.UtcNow;
+            target.ReportLoss(dataUntil, until, LossKind.Uncopied);
             await target.Site.ReadyAsync(healing);
+            await target.Office.ReviewAsync(healing);
             await Operator.CreateStandbyAsync(target.Site, healing);
         };
     }

@@ -21,6 +21,9 @@ public sealed class FaultReport
     /// <summary>Inconsistencies, crashes and timeouts. The run passed if there are none.</summary>
     public ConcurrentQueue<string> Problems { get; } = [];
 
+    /// <summary>The durations that planned handovers without a crash have printed.</summary>
+    public List<TimeSpan> Handovers { get; } = [];
+
     public int Rounds { get; internal set; }
 
     /// <summary>The longest time from healing until every company had a new decision.</summary>
@@ -38,6 +41,14 @@ public sealed class FaultReport
         foreach (string problem in Problems)
         {
             text.AppendLine(CultureInfo.InvariantCulture, $"Problem: {problem}");
+        }
+
+        if (Handovers.Order().Select(each => each.TotalSeconds).ToArray() is [.., var max] sorted)
+        {
+            text.AppendLine(
+                CultureInfo.InvariantCulture,
+                $"Planned handovers without a crash: {sorted.Length}, with a median of "
+                + $"{sorted[sorted.Length / 2]:0.0} s and a maximum of {max:0.0} s.");
         }
 
         return $"{text}{Rounds} rounds in {Duration:h\\:mm\\:ss}. "
@@ -70,6 +81,7 @@ public sealed class FaultReport
         FaultKind.ClockJump => "clock jumps",
         FaultKind.Restore => "restores",
         FaultKind.Handover => "planned handovers",
-        _ => "unplanned takeovers",
+        FaultKind.Takeover => "unplanned takeovers",
+        _ => "series of slips",
     };
 }

@@ -101,6 +101,12 @@ public sealed class FaultRun
             _ => _options.Duration is not { } limit || Stopwatch.GetElapsedTime(started) < limit))
         {
             await PlayAsync(round, workload, stop);
+            if (workload.CheckOffices().Any())
+            {
+                // Later rounds would overwrite the data that explains the problem.
+                break;
+            }
+
             if (_report.Rounds % RoundsPerProgressCheck == 0)
             {
                 await workload.ProgressAsync(stop);
@@ -162,11 +168,7 @@ public sealed class FaultRun
                     workload.NoteWrongClock(site.Id);
                 }
 
-                return (fault, new Target(_cluster, site, machine, (from, until) =>
-                {
-                    _log($"{site} may lack its local data of {from:HH:mm:ss} to {until:HH:mm:ss}");
-                    workload.AllowLoss(site.Id, from, until);
-                }));
+                return (fault, new Target(_cluster, site, machine, workload, _report, _log));
             }),
         ];
     }

@@ -16,10 +16,15 @@ public sealed class Schedule(int seed, int companies, int standbys)
 
     private static readonly int[] s_jumpSeconds = [3, 10, 90, 3_600, -3, -10, -90, -3_600];
 
+    private static readonly string[] s_databases =
+        ["node.db", "bank.db", "cards.db", "drivers.db", "staff.db"];
+
     private readonly Random _random = new(seed);
 
     // Kinds are dealt like cards, so that even a short run has all of them.
     private readonly Queue<FaultKind> _deck = [];
+
+    private readonly Queue<Slip> _slips = [];
 
     /// <summary>The number of members that can be down while the others keep deciding.</summary>
     public static int Tolerated(int companies) =>
@@ -33,12 +38,27 @@ public sealed class Schedule(int seed, int companies, int standbys)
         }
     }
 
+    /// <summary>Draws rounds that have only slips of operators.</summary>
+    public IEnumerable<Round> SlipRounds()
+    {
+        while (true)
+        {
+            yield return SlipRound();
+        }
+    }
+
     private Round PowerCut() =>
         new(Hold(), [.. Shuffled().Select(company => new Kill(company))]);
 
     /// <summary>Has up to one fault more than the network tolerates.</summary>
     private Round Mixed()
     {
+        if (Peek() == FaultKind.Slips)
+        {
+            _deck.Dequeue();
+            return SlipRound();
+        }
+
         List<Fault> faults = [];
         int count = _random.Next(1, Tolerated(companies) + 2);
         while (faults.Count < count)
@@ -61,10 +81,39 @@ public sealed class Schedule(int seed, int companies, int standbys)
         return new Round(Hold(), [.. faults]);
     }
 
+    /// <summary>Has one to three different slips at one company.</summary>
+    private Round SlipRound()
+    {
+        Slip? first = null;
+        bool needsStandby = false;
+        if (_slips.Count == 0)
+        {
+            Slip[] all =
+            [
+                new OldBackup(), new ForgottenEvents(), new EmptyDirectory(), new OldSnapshot(),
+                new OldFile(Any(s_databases)), new TwoCopies(Any(Enum.GetValues<CopySource>())),
+                standbys > 0 ? new StaleStandby() : new OldFile(Any(s_databases)),
+            ];
+            _random.Shuffle(all);
+            Array.ForEach(all, _slips.Enqueue);
+        }
+
+        for (int left = Math.Min(_random.Next(1, 4), _slips.Count); left > 0; left--)
+        {
+            first = _slips.Dequeue() with { Then = first };
+            needsStandby |= first is StaleStandby;
+        }
+
+        int company = _random.Next(needsStandby ? standbys : companies);
+        return new Round(TimeSpan.Zero, new Slips(company, first!));
+    }
+
+    // Each slip waits for a new voting key, so it needs the other members.
     // Two members that retire their voting keys together can leave no quorum to accept new ones.
     // Two slow links could replace each other, and two wrong clocks could agree on a wrong time.
     private static bool Conflicts(FaultKind one, FaultKind other) =>
-        (one is FaultKind.Restore or FaultKind.Takeover
+        other == FaultKind.Slips
+        || (one is FaultKind.Restore or FaultKind.Takeover
             && other is FaultKind.Restore or FaultKind.Takeover)
         || (one == other && one is FaultKind.SlowLink or FaultKind.ClockJump);
 

@@ -108,5 +108,25 @@ public sealed record Submission(CompanyId Company, string Body, string? Id, LogP
     protected override string Subject => $"{Body} {Id} at {Place}";
 }
 
+/// <summary>What became of the local changes of some time.</summary>
+public enum LossKind
+{
+    /// <summary>They may have reached no other copy, so no node can notice their loss.</summary>
+    Uncopied,
+
+    /// <summary>The operator went on without them, so the node must hold what they affect.
+    /// </summary>
+    GivenUp,
+
+    /// <summary>The node ran without them for a while, and must have them again.</summary>
+    Temporary,
+}
+
 /// <summary>A time of which a company lost its local data, by a restore or a takeover.</summary>
-public sealed record LossWindow(CompanyId Company, DateTimeOffset From, DateTimeOffset Until);
+public sealed record LossWindow(
+    CompanyId Company, DateTimeOffset From, DateTimeOffset Until, LossKind Kind = LossKind.Uncopied)
+{
+    /// <summary>Returns whether it overlaps an operation of its company.</summary>
+    public bool Overlaps(Operation operation) =>
+        Company == operation.Company && From <= operation.Until && operation.From <= Until;
+}

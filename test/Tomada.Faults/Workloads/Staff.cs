@@ -9,44 +9,79 @@ namespace Tomada.Faults.Workloads;
 internal sealed class Staff(IReadOnlyList<WorkloadSite> sites, Journal journal)
 {
     /// <summary>The oldest period that may be open or unpaid.</summary>
-    private int _period = 1;
+    private volatile int _period = 1;
+    private volatile bool _isPaused;
 
     /// <summary>The number of periods that are closed and paid.</summary>
     public int Settled => _period - 1;
+
+    /// <summary>Whether <see cref="SettleAsync"/> leaves the payments open.</summary>
+    public bool IsPaused
+    {
+        get => _isPaused;
+        set => _isPaused = value;
+    }
 
     /// <summary>Submits a transaction again and again until one is in a block.</summary>
     public Task<SubmitAnswer> SubmitUntilDecidedAsync(
         WorkloadSite site, Body body, CancellationToken stop) =>
         site.RetryAsync((control, late) => SubmitAsync(site.Id, control, body, late), stop);
 
-    /// <summary>Closes and pays the oldest open period. Returns false if it must go on later.
+    /// <summary>
+    /// Pays the closed periods, and closes the next. Its payments stay open until the next call, so
+    /// that the offices can order them.
     /// </summary>
-    /// <param name="closer">The company that closes it.</param>
-    /// <param name="stop">Ends it.</param>
-    public async Task<bool> TrySettleAsync(WorkloadSite closer, CancellationToken stop)
+    public async Task SettleAsync(WorkloadSite site, CancellationToken stop)
+    {
+        if (!IsPaused && await TryPayAsync(site, stop))
+        {
+            await TryCloseAsync(site, stop);
+        }
+    }
+
+    /// <summary>Closes the open period. Returns false if it must be repeated.</summary>
+    public async Task<bool> TryCloseAsync(WorkloadSite closer, CancellationToken stop)
     {
         try
         {
-            Period period = await ReadAsync();
-            if (period.State == PeriodState.Open)
+            int open = _period;
+            while ((await ReadAsync(closer, open, stop)).State != PeriodState.Open)
             {
-                await SubmitAsync(closer.Id, new ClosePeriod(_period), stop);
-                period = await ReadAsync();
+                open++;
             }
 
-            await Task.WhenAll(
-                period.Payments.Where(each => each.IsOpen).Select(each => PayAsync(each, stop)));
-            bool isFinal = (await ReadAsync()).State == PeriodState.Final;
-            _period += isFinal ? 1 : 0;
-            return isFinal;
+            await SubmitAsync(closer.Id, new ClosePeriod(open), stop);
+            return (await ReadAsync(closer, open, stop)).State != PeriodState.Open;
         }
         catch (Exception failure) when (WorkloadSite.IsOutage(failure, stop))
         {
             return false;
         }
+    }
 
-        Task<Period> ReadAsync() =>
-            closer.CallAsync((control, late) => control.PeriodAsync(_period, late), stop);
+    /// <summary>Pays all closed periods. Returns false if it must go on later.</summary>
+    public async Task<bool> TryPayAsync(WorkloadSite reader, CancellationToken stop)
+    {
+        try
+        {
+            while (await ReadAsync(reader, _period, stop) is { State: not PeriodState.Open } period)
+            {
+                await Task.WhenAll(
+                    period.Payments.Where(each => each.IsOpen).Select(x => PayAsync(x, stop)));
+                if ((await ReadAsync(reader, _period, stop)).State != PeriodState.Final)
+                {
+                    return false;
+                }
+
+                _period++;
+            }
+
+            return true;
+        }
+        catch (Exception failure) when (WorkloadSite.IsOutage(failure, stop))
+        {
+            return false;
+        }
     }
 
     /// <summary>Bills the sessions that a node held because its own clock was behind.</summary>
@@ -66,6 +101,9 @@ internal sealed class Staff(IReadOnlyList<WorkloadSite> sites, Journal journal)
                 return future.Length;
             },
             stop);
+
+    private static Task<Period> ReadAsync(WorkloadSite site, int period, CancellationToken stop) =>
+        site.CallAsync((control, late) => control.PeriodAsync(period, late), stop);
 
     private async Task PayAsync(Payment payment, CancellationToken stop)
     {

@@ -8,12 +8,12 @@ namespace Tomada.Faults.Workloads;
 /// <param name="Servers">The brokers and gateways of the companies that have their own.</param>
 /// <param name="IsPatient">Whether drivers wait for minutes, and give CPOs the longest time to
 /// accept. They also pause three times as long. Then a slow machine does not look like a lost
-/// request.</param>
+/// request. The offices stay closed, because their changes reload an external broker.</param>
 public sealed record WorkloadOptions(IReadOnlyList<DeviceServers> Servers, bool IsPatient);
 
 /// <summary>
-/// Drivers and staff who use a network of three or more companies: trips, card sessions and
-/// settlements. In the end, it compares every response with the ledger.
+/// Drivers and staff who use a network of three or more companies: trips, card sessions,
+/// credentials and settlements. In the end, it compares every response with the ledger.
 /// </summary>
 public sealed class Workload : IAsyncDisposable
 {
@@ -26,10 +26,12 @@ public sealed class Workload : IAsyncDisposable
     /// <summary>A network can close only about 1,000 periods in its first hours.</summary>
     private static readonly TimeSpan s_periodMax = TimeSpan.FromMinutes(2);
 
+    private static readonly TimeSpan s_officePausePerCompany = TimeSpan.FromSeconds(2);
+
     private readonly IReadOnlyList<WorkloadSite> _sites;
     private readonly string _folder;
     private readonly Journal _journal = new();
-    private readonly Staff _staff;
+    private readonly Dictionary<Site, Office> _offices = [];
     private readonly CompanyDevices[] _devices;
     private readonly CancellationTokenSource _enough = new();
     private readonly CancellationTokenSource _stop = new();
@@ -40,9 +42,9 @@ public sealed class Workload : IAsyncDisposable
     private Workload(IReadOnlyList<WorkloadSite> sites, string folder)
     {
         (_sites, _folder) = (sites, folder);
-        _staff = new Staff(sites, _journal);
+        Staff = new Staff(sites, _journal);
         _devices = [.. sites.Select(
-            site => new CompanyDevices(site, _staff, Path.Combine(folder, site.Id.Value), Cables))];
+            site => new CompanyDevices(site, Staff, Path.Combine(folder, site.Id.Value), Cables))];
     }
 
     /// <summary>The number of operations that have succeeded.</summary>
@@ -50,6 +52,8 @@ public sealed class Workload : IAsyncDisposable
 
     /// <summary>How often a device lost its connection or failed to connect.</summary>
     public int Disconnects => _devices.Sum(each => each.Disconnects);
+
+    internal Staff Staff { get; }
 
     private string Cables => Path.Combine(_folder, "cables");
 
@@ -142,11 +146,11 @@ public sealed class Workload : IAsyncDisposable
     }
 
     /// <summary>States that a restore or an unplanned takeover lost local data.</summary>
-    /// <param name="company">The company.</param>
-    /// <param name="from">The time of the newest data that survived.</param>
-    /// <param name="until">When the old node stopped serving devices.</param>
-    public void AllowLoss(CompanyId company, DateTimeOffset from, DateTimeOffset until) =>
-        _journal.Add(new LossWindow(company, from, until));
+    public void AllowLoss(LossWindow loss) => _journal.Add(loss);
+
+    /// <summary>Checks the offices' work so far. Every loss must have been stated.</summary>
+    public IEnumerable<string> CheckOffices() =>
+        OfficeChecker.Check(_journal.CopyOperations(), _journal.CopyLosses());
 
     /// <summary>States that a node's clock is wrong, so that it may hold sessions for review.
     /// </summary>
@@ -170,23 +174,25 @@ public sealed class Workload : IAsyncDisposable
                 ? [.. Compare(reader).Problems]
                 : ["The log cannot be copied."],
             stop);
-        List<string> problems = [];
-        for (int round = 0; round < 2 && problems.Count == 0; round++)
-        {
-            // The first round may only finish a period that was closed before.
-            problems.AddRange(await UntilNoneAsync(
-                async () => await _staff.TrySettleAsync(_sites[0], stop)
-                    ? []
-                    : [$"Period {_staff.Settled + 1} cannot be closed and paid."],
-                stop));
-        }
-
+        List<string> problems = [.. await UntilNoneAsync(
+            async () => await Staff.TryCloseAsync(_sites[0], stop)
+                ? []
+                : ["The last period cannot be closed."],
+            stop)];
+        await Task.WhenAll(_offices.Values.Select(each => each.WorkAsync(stop)));
+        await Task.WhenAll(_offices.Values.Select(each => each.TakeInventoryAsync(stop)));
+        problems.AddRange(await UntilNoneAsync(
+            async () => await Staff.TryPayAsync(_sites[0], stop)
+                ? []
+                : [$"Period {Staff.Settled + 1} cannot be paid."],
+            stop));
         problems.AddRange(await UntilNoneAsync(
             async () => await reader.CopyAllAsync(stop) is { } why ? [why] : [], stop));
         Checker checker = Compare(reader);
         List<StatementRow> rows = await reader.ReadStatementsAsync(stop);
         problems.AddRange(reader.Audit());
         problems.AddRange(checker.Problems);
+        problems.AddRange(CheckOffices());
         problems.AddRange(StatementChecker.Check(rows, reader.Ledger));
         problems.AddRange(
             _devices.SelectMany(each => each.Crashes).Select(each => $"A device crashed: {each}"));
@@ -208,9 +214,12 @@ public sealed class Workload : IAsyncDisposable
         await _stop.CancelAsync();
         await Task.WhenAll(_running).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Task.WhenAll(_devices.Select(each => each.DisposeAsync().AsTask()));
+        _offices.Values.ToList().ForEach(each => each.Dispose());
         _enough.Dispose();
         _stop.Dispose();
     }
+
+    internal Office OfficeOf(Site site) => _offices[site];
 
     /// <summary>Repeats a check until it finds nothing, or until its findings stop shrinking.
     /// </summary>
@@ -256,7 +265,7 @@ public sealed class Workload : IAsyncDisposable
             (await _sites[0].RetryAsync((control, late) => control.RulesAsync(late), stop)).Rules;
         SetRules vote = new(
             Rules.Default with { Version = 2, GridMs = Routines.GridMs, Edition = rules.Edition });
-        await Task.WhenAll(_sites.Select(site => _staff.SubmitUntilDecidedAsync(site, vote, stop)));
+        await Task.WhenAll(_sites.Select(site => Staff.SubmitUntilDecidedAsync(site, vote, stop)));
         await Task.WhenAll(_devices.Select((each, number) => each.StartAsync(number, stop)));
         CompanyId[] companies = [.. _sites.Select(each => each.Id)];
         for (int number = 0; number < companies.Length; number++)
@@ -273,9 +282,18 @@ public sealed class Workload : IAsyncDisposable
             }
         }
 
+        foreach (WorkloadSite site in isPatient ? [] : _sites)
+        {
+            Office office = _offices[site.Site] = new(site, companies, Staff, _journal);
+            _running.Add(RepeatAsync(
+                (_, late) => office.TryWorkAsync(late),
+                random => s_officePausePerCompany * companies.Length * (0.5 + random.NextDouble()),
+                new Random(seeds.Next())));
+        }
+
         _running.Add(RepeatAsync(
-            (random, late) => _staff.TrySettleAsync(_sites[random.Next(_sites.Count)], late),
-            _ => new[] { s_periodStep * (_staff.Settled + 1), s_periodMax }.Min(),
+            (random, late) => Staff.SettleAsync(_sites[random.Next(_sites.Count)], late),
+            _ => new[] { s_periodStep * (Staff.Settled + 1), s_periodMax }.Min(),
             new Random(seeds.Next())));
     }
 

@@ -9,6 +9,13 @@ internal static class WorkloadLimits
     /// <summary>Inconsistencies that a report lists. It counts the others.</summary>
     public const int ProblemsMax = 50;
 
+    /// <summary>The newest revoked credentials, which are tried even if they are not listed.
+    /// </summary>
+    public const int RevokedTriedMin = 3;
+
+    /// <summary>The age of the changes that an inventory covers, which bounds its cost.</summary>
+    public static TimeSpan InventoryAge { get; } = TimeSpan.FromMinutes(10);
+
     /// <summary>How long a client waits for a response before it gives up.</summary>
     public static TimeSpan ResponseMax { get; } = TimeSpan.FromSeconds(30);
 

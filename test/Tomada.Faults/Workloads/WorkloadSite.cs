@@ -48,7 +48,7 @@ internal sealed record WorkloadSite(Site Site, DeviceServers? Servers)
                 if (TimeProvider.System.GetElapsedTime(since) > WorkloadLimits.StallMax)
                 {
                     throw UserException.Unreachable(
-                        $"The node of {Id} does not respond: {failure.Message}");
+                        $"A request to the node of {Id} keeps failing: {failure.Message}");
                 }
             }
 
