@@ -7,7 +7,7 @@ namespace Tomada.Charging;
 /// <param name="Id">The hash of its terms.</param>
 /// <param name="Terms">Its terms.</param>
 /// <param name="IsSigned">Whether both companies have signed the terms.</param>
-/// <param name="AcceptedAt">Null until the proposer's node has confirmed the acceptance too.</param>
+/// <param name="AcceptedAt">Null until the proposer's node has confirmed that too.</param>
 /// <param name="Ending">The first withdrawal, refusal or notice.</param>
 public sealed record AgreementStatus(
     Digest Id, Agreement Terms, bool IsSigned, Timestamp? AcceptedAt, AgreementStep? Ending)

@@ -240,7 +240,8 @@ internal sealed class RecoverPlanner(DataFacts facts)
 
         if (_own.IsEmpty)
         {
-            return Stop("Without a copy, the node starts from its keys alone.", Start, Again) with
+            NextStep join = Run("If it then waits with MUST_JOIN, run:", "network join");
+            return Stop("Without a copy, the node starts from its keys.", Start, join, Again) with
             {
                 Losses = [new(_request.Directory, "All local data. Enroll every device again.")],
             };
