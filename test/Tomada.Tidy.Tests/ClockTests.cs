@@ -16,7 +16,8 @@ public class ClockTests
     private static readonly string[] s_onMachineTime =
     [
         // A limit on one network operation. The other side does not follow the node's clock.
-        "FollowSource", "HandshakeExchange", "PairClient", "PeerDialer", "PushSender",
+        "FollowSource", "HandshakeExchange", "NotificationChannel", "PairClient", "PeerDialer",
+        "PushSender",
 
         // They measure the machine: its disk, threads, and latencies for traces and logs.
         "ChainStart", "Database", "MessageReader", "OtlpExport", "Pace", "PeriodicThread",

@@ -45,6 +45,8 @@ public static class HealthCodes
     public const string PlannerLimit = "planner-limit";
     public const string SpendingLimit = "spending-limit";
     public const string TaskFailing = "task-failing";
+    public const string NotificationFailing = "notification-failing";
+    public const string SessionHeld = "session-held";
     public const string DisputeWaiting = "dispute-waiting";
     public const string VoteWaiting = "vote-waiting";
     public const string SessionRequested = "session-requested";
@@ -98,8 +100,10 @@ public static class HealthCodes
         new(SpendingLimit, HealthSeverity.Warning),
         new(PlannerLimit, HealthSeverity.Warning),
         new(TaskFailing, HealthSeverity.Warning),
+        new(NotificationFailing, HealthSeverity.Warning),
         new(DisputeWaiting, HealthSeverity.Notice),
         new(VoteWaiting, HealthSeverity.Notice),
+        new(SessionHeld, HealthSeverity.Notice),
         new(SessionRequested, HealthSeverity.Notice),
         new(CdrUnaccepted, HealthSeverity.Notice),
         new(PaymentUnconfirmed, HealthSeverity.Notice),

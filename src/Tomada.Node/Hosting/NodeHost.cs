@@ -170,6 +170,7 @@ public static class NodeHost
         .AddFeature<EvidenceFeature>()
         .AddFeature<JudgeFeature>()
         .AddFeature<BackupAgeFeature, LastBackup>()
+        .Add(NotificationFeature.Register)
         .AddFeature<PostgresFeature>()
         .AddFeature<PruningFeature>()
         .AddFeature<ReadyFeature>();

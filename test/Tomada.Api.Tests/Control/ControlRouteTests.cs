@@ -74,6 +74,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await UseOcpiAsync();
         await UseBankAsync();
         await ManageStaffAsync();
+        await SetUpNotificationsAsync();
         await ChangeMembershipAsync();
         await RecoverAsync();
         Assert.Empty(_node.NotCalled);
@@ -183,6 +184,24 @@ public sealed class ControlRouteTests : IAsyncLifetime
         JsonElement preview = await _node.CallAsync("POST /import/preview", "[1]");
         await _node.CallAsync("POST /import", $$"""{"preview":"{{preview.GetProperty("id")}}"}""");
         await _node.CallAsync("GET /import");
+    }
+
+    private async Task SetUpNotificationsAsync()
+    {
+        int port = Ports.Reserve();
+        await _node.CallAsync("POST /notifications/webhook", $$"""
+            {"url":"http://127.0.0.1:{{port}}/","secret":"whsec_{{new string('A', 32)}}"}
+            """);
+        await _node.CallAsync("POST /notifications/email", $$"""
+            {"host":"127.0.0.1","port":{{port}},"security":"NONE",
+             "from":"node@aratu.example","to":["ana@aratu.example"]}
+            """);
+        await _node.CallAsync("GET /notifications");
+        foreach (string channel in (string[])["webhook", "email"])
+        {
+            await _node.CallAsync($"POST /notifications/{channel}/test", "{}", 422);
+            await _node.CallAsync($"POST /notifications/{channel}/off", "{}");
+        }
     }
 
     private async Task ManageStaffAsync()

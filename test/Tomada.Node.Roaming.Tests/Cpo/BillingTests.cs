@@ -296,6 +296,9 @@ public sealed class BillingTests : IAsyncDisposable
         Assert.Equal(held.Report.SignedValues is null ? null : CpoWorld.Home, _world.SignedFor);
         Assert.Empty(_world.Reports);
         Assert.Equal(1, _world.Cpo.Store.CountInReview());
+        Assert.Equal(held.Id.ToShortString(), Assert.Single(_world.Cpo.CheckHealth()).Subject);
+        await _world.RestartAsync();
+        Assert.Equal(held.Id.ToShortString(), Assert.Single(_world.Cpo.CheckHealth()).Subject);
     }
 
     [Theory]

@@ -62,6 +62,7 @@ public partial class LimitReferenceTests
         ("Audit", "Audit", "AuditLimits"),
         ("Node startup and database", "Node.Platform", "NodeLimits"),
         ("Health checks", "Node.Platform", "HealthLimits"),
+        ("Notifications", "Node", "NotificationLimits"),
         ("Backup and restore", "Node.Operations", "BackupLimits"),
         ("Log and metrics", "Node", "TelemetryLimits"),
         ("Shipping local events", "Node.Operations", "ShippingLimits"),

@@ -13,6 +13,7 @@ export const t = texts({
   guilty: [
     '{company} has signed conflicting messages', '{company} assinou mensagens conflitantes',
   ],
+  held: ['Sessions are waiting for your review', 'Há sessões aguardando sua revisão'],
   trouble: ['Health check: {why}', 'Verificação do nó: {why}'],
   backendOffline: ['Your OCPI backend {name} is offline', 'Seu backend OCPI {name} está offline'],
   backendProblems: [

@@ -28,7 +28,7 @@ function isTranslated(
 ): boolean {
   return [
     'member-unreachable', 'member-faulty', 'node-behind', 'payment-overdue', 'dispute-waiting',
-    'vote-waiting', 'payment-unconfirmed',
+    'vote-waiting', 'payment-unconfirmed', 'session-held',
   ].includes(code)
     || (code === 'member-not-voting' && subject === self && notVoting !== '');
 }
@@ -45,6 +45,9 @@ function ofNode({ status, network, ocpi }: Facts): Matter[] {
   if (status.networkHeight > status.height + behindMin) {
     const n = status.networkHeight - status.height;
     texts.push({ tone: 'wait', text: 'behind', values: { n }, at });
+  }
+  if (status.health.some((each) => each.code === 'session-held')) {
+    texts.push({ tone: 'wait', text: 'held', values: {}, at: '#/sessions/review' });
   }
   const silent = status.members.filter(
     (each) => each !== network.self && !status.reachable.includes(each));

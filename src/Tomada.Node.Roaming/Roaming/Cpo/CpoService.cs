@@ -2,6 +2,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Peers.Calls;
 using Tomada.Node.Roaming.Cards;
@@ -86,6 +87,15 @@ internal sealed class CpoService
     public ReservedSessions Reserved { get; }
 
     public SessionReview Review { get; }
+
+    /// <summary>Reports each session that waits for review, so that each is notified.</summary>
+    public IEnumerable<HealthFinding> CheckHealth() =>
+        from each in _book.InReview
+        let id = each.ToShortString()
+        select new HealthFinding(
+            HealthCodes.SessionHeld, id,
+            $"Session {id} waits for your review. Open Sessions in the staff app, or run 'tomada "
+            + $"session show {id}'.");
 
     /// <summary>Sends the commands for all other EVSEs to the company's stations.</summary>
     public void AttachStations(ICpoStations stations) => _stations.Stations = stations;

@@ -185,6 +185,11 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     public List<CpoSession> ReadOpen() =>
         Read(Sessions, CpoSession.Codec, "is_open = 1 ORDER BY sequence");
 
+    /// <summary>Lists the sessions that wait for review, the newest first.</summary>
+    public List<Digest> ListInReview() => store.Read(connection => connection.Select(
+        "SELECT id FROM cpo_sessions WHERE needs_review = 1 ORDER BY sequence DESC",
+        row => Digest.Parse(row.GetString(0))));
+
     public long CountInReview() => store.Read(connection => connection.Select(
         "SELECT count(*) FROM cpo_sessions WHERE needs_review = 1", row => row.GetInt64(0))[0]);
 

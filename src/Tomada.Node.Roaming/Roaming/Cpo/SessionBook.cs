@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Threading.Channels;
 using Tomada.Charging;
 using Tomada.DeviceApi;
@@ -21,17 +22,20 @@ internal sealed class SessionBook
     private readonly Channel<Digest> _opened = Channel.CreateUnbounded<Digest>();
     private readonly CpoStore _store;
     private readonly ILogger _logger;
-    private long _inReview;
+    private volatile ImmutableList<Digest> _inReview = [];
 
     public SessionBook(CpoStore store, ILogger logger)
     {
         (_store, _logger) = (store, logger);
         store.ReadOpen().ForEach(each => Put(each, Task.CompletedTask));
-        CountReview(store.CountInReview());
+        SetInReview([.. store.ListInReview()]);
     }
 
     /// <summary>Sessions that were loaded into memory. Each needs one worker.</summary>
     public ChannelReader<Digest> Opened => _opened.Reader;
+
+    /// <summary>The sessions that wait for review, the newest first. Never blocks.</summary>
+    public IReadOnlyList<Digest> InReview => _inReview;
 
     /// <summary>Returns whether a new session fits. One EVSE cannot take the room of all.</summary>
     public bool HasRoomFor(ReportRequest report)
@@ -165,7 +169,7 @@ internal sealed class SessionBook
     {
         lock (_gate)
         {
-            CountReview(-_inReview);
+            SetInReview([]);
         }
     }
 
@@ -219,10 +223,10 @@ internal sealed class SessionBook
         }
     }
 
-    private void CountReview(long change)
+    private void SetInReview(ImmutableList<Digest> sessions)
     {
-        _inReview += change;
-        CpoMetrics.InReview(change);
+        CpoMetrics.InReview(sessions.Count - _inReview.Count);
+        _inReview = sessions;
     }
 
     private void Announce(CpoSession? before, CpoSession after)
@@ -249,7 +253,12 @@ internal sealed class SessionBook
             return;
         }
 
-        CountReview((after.Review is null ? 0 : 1) - (before?.Review is null ? 0 : 1));
+        if (before?.Review is null || after.Review is null)
+        {
+            SetInReview(
+                after.Review is null ? _inReview.Remove(after.Id) : _inReview.Insert(0, after.Id));
+        }
+
         if (after.Review is { } why)
         {
             CpoMetrics.LogReview(_logger, name, after.Report.Evse, OrderResult.Brief(why));

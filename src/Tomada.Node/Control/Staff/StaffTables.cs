@@ -36,7 +36,15 @@ internal static class StaffTables
         CREATE INDEX audit_log_by_actor ON audit_log (actor, number);
         """;
 
-    public static DatabaseSpec Spec { get; } = Databases.Staff.WithSteps(Schema);
+    // Settings and sent problems are JSON. The ID changes with the settings.
+    private const string Notifications =
+        """
+        CREATE TABLE notifications (
+            channel TEXT NOT NULL PRIMARY KEY, id TEXT NOT NULL, settings TEXT NOT NULL,
+            sent TEXT NOT NULL, sent_at INTEGER NOT NULL);
+        """;
+
+    public static DatabaseSpec Spec { get; } = Databases.Staff.WithSteps(Schema, Notifications);
 
     public static long NowMs(this TimeProvider wall) => wall.GetUtcNow().ToUnixTimeMilliseconds();
 

@@ -47,6 +47,7 @@ internal sealed class CpoFeature(
         service.AddWorkers(
             tasks, store.Holds.Restore is { IsComplete: false } restore ? restore.At : null);
         health.Add(settings.CheckGateway);
+        health.Add(service.CheckHealth);
         return Task.FromResult(service);
     }
 }

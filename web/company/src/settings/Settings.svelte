@@ -7,13 +7,14 @@
   import { may } from '../world';
   import AuditLog from './AuditLog.svelte';
   import Health from './Health.svelte';
+  import Notifications from './Notifications.svelte';
   import { t } from './settings.texts';
   import Tokens from './Tokens.svelte';
   import Users from './Users.svelte';
 
   const { facts }: { facts: Facts } = $props();
 
-  const adminTabs = ['users', 'tokens', 'audit'] as const;
+  const adminTabs = ['users', 'tokens', 'notifications', 'audit'] as const;
   const tabs = $derived([...($may('admin') ? adminTabs : []), 'health', 'driver-app'] as const);
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? tabs[0]);
   const items = $derived(tabs.map((each) => ({
@@ -26,6 +27,7 @@
 <Navigation {items} label={$t('title')} />
 {#if tab === 'users'}<Users />
 {:else if tab === 'tokens'}<Tokens />
+{:else if tab === 'notifications'}<Notifications />
 {:else if tab === 'audit'}<AuditLog />
 {:else if tab === 'driver-app'}<SupportContact />
 {:else}<Health {facts} />{/if}

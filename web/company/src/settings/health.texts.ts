@@ -47,6 +47,8 @@ export const t = texts({
   'check.payment-overdue': ['Payment deadlines', 'Prazos de pagamento'],
   'check.dispute-waiting': ['Replies to disputes', 'Respostas a contestações'],
   'check.vote-waiting': ['Votes on disputes and payments', 'Votos sobre contestações e pagamentos'],
+  'check.notification-failing': ['Delivery of notifications', 'Envio de notificações'],
+  'check.session-held': ['Sessions to review', 'Sessões para revisar'],
   'check.session-requested': ['Sessions to accept', 'Sessões para aceitar'],
   'check.cdr-unaccepted': ['Acceptance of CDRs', 'Aceite de CDRs'],
   'check.payment-unconfirmed': ['Confirmation of payments', 'Confirmação de pagamentos'],

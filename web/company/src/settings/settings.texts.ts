@@ -4,11 +4,12 @@ import { labelsOf } from '../parts/labels';
 export const t = texts({
   title: ['Settings', 'Configurações'],
   adminOnly: [
-    'Users, API tokens and the audit log need a staff account with the Administration role.',
-    'Usuários, tokens de API e auditoria exigem uma conta com a permissão Administração.',
+    'Users, API tokens, notifications and the audit log need the Administration role.',
+    'Usuários, tokens de API, notificações e auditoria exigem a permissão Administração.',
   ],
   'tab.users': ['Users', 'Usuários'],
   'tab.tokens': ['API tokens', 'Tokens de API'],
+  'tab.notifications': ['Notifications', 'Notificações'],
   'tab.audit': ['Audit log', 'Auditoria'],
   'tab.health': ['Health checks', 'Diagnóstico'],
   'tab.driver-app': ['Driver app', 'App do motorista'],

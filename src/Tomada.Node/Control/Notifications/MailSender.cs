@@ -1,0 +1,163 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Node.Common;
+
+namespace Tomada.Node.Control.Notifications;
+
+/// <summary>Sends notifications as plain text email.</summary>
+internal static class MailSender
+{
+    private static readonly Dictionary<string, SecureSocketOptions> s_security = new()
+    {
+        ["STARTTLS"] = SecureSocketOptions.StartTls,
+        ["TLS"] = SecureSocketOptions.SslOnConnect,
+        ["NONE"] = SecureSocketOptions.None,
+    };
+
+    /// <summary>Checks the settings, and fills in the stored password if it is omitted.</summary>
+    public static EmailRequest Require(EmailRequest asked, EmailRequest? stored)
+    {
+        if (Uri.CheckHostName(asked.Host) == UriHostNameType.Unknown)
+        {
+            throw ControlProblem.Invalid(
+                "host", asked.Host, "a host name or an IP address", "um nome ou endereço IP");
+        }
+
+        if (asked.Port is < 1 or > IPEndPoint.MaxPort)
+        {
+            throw ControlProblem.Invalid("port", $"{asked.Port}", "1 to 65535", "de 1 a 65535");
+        }
+
+        bool isLoopback = asked.Host == "localhost"
+            || (IPAddress.TryParse(asked.Host, out IPAddress? ip) && IPAddress.IsLoopback(ip));
+        if (!s_security.ContainsKey(asked.Security) || (asked.Security == "NONE" && !isLoopback))
+        {
+            throw ControlProblem.Invalid(
+                "security", asked.Security, "STARTTLS or TLS. NONE is allowed only on loopback",
+                "STARTTLS ou TLS, a menos que o servidor esteja na própria máquina do nó");
+        }
+
+        if (asked.To.Length is 0 or > NotificationLimits.RecipientsMax)
+        {
+            throw ControlProblem.BadRequest(
+                $"Give 1 to {NotificationLimits.RecipientsMax} addresses in 'to'.",
+                $"Informe de 1 a {NotificationLimits.RecipientsMax} destinatários.");
+        }
+
+        RequireAddress("from", asked.From);
+        Array.ForEach(asked.To, each => RequireAddress("to", each));
+
+        // A stored password must never reach another server.
+        bool isSameLogin = (asked.Host, asked.Port, asked.Username)
+            == (stored?.Host, stored?.Port, stored?.Username);
+        string? password = asked.Password ?? (isSameLogin ? stored?.Password : null);
+        return (asked.Username, password) is (null, null)
+            or ({ Length: > 0 and <= NotificationLimits.TextMax },
+                { Length: > 0 and <= NotificationLimits.TextMax })
+            ? asked with { Password = password }
+            : throw ControlProblem.BadRequest(
+                $"Give both username and password, of at most {NotificationLimits.TextMax} "
+                + "characters, or neither. A new host, port or username needs the password again.",
+                "Informe o usuário e a senha, ou nenhum dos dois. Ao mudar o servidor, a porta ou "
+                + "o usuário, informe a senha novamente.");
+    }
+
+    /// <summary>Returns why the delivery failed, or null.</summary>
+    public static async Task<string?> SendAsync(
+        EmailRequest to, string id, Notification notification, CancellationToken ct)
+    {
+        using MimeMessage message = Compose(to, id, notification);
+
+        // A node often may not reach the servers that list revoked certificates.
+        using SmtpClient smtp = new() { CheckCertificateRevocation = false };
+        try
+        {
+            await smtp.ConnectAsync(to.Host, to.Port, s_security[to.Security], ct);
+            if (to is { Username: { } username, Password: { } password })
+            {
+                await smtp.AuthenticateAsync(username, password, ct);
+            }
+
+            await smtp.SendAsync(message, ct);
+        }
+        catch (Exception failed) when (Explain(failed) is { } why)
+        {
+            return why;
+        }
+
+        // The server has accepted the message, so a failed QUIT must not cause a second one.
+        await smtp.DisconnectAsync(quit: true, ct)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return null;
+    }
+
+    private static string? Explain(Exception failed) => failed switch
+    {
+        SocketException socket => $"The connection failed ({socket.SocketErrorCode}).",
+        SslHandshakeException => "The TLS handshake failed, or the certificate is not trusted.",
+        NotSupportedException => "The server does not offer STARTTLS or a login.",
+        AuthenticationException => "The server rejected the username or password.",
+        MailKit.ServiceNotAuthenticatedException => "The server needs a username and password.",
+        SmtpCommandException smtp =>
+            $"The server rejected {smtp.Mailbox?.Address ?? "the message"} with status "
+            + $"{(int)smtp.StatusCode}.",
+        _ => null,
+    };
+
+    private static void RequireAddress(string field, string? text)
+    {
+        if (text is not { Length: <= NotificationLimits.TextMax }
+            || text.Any(each => each is <= ' ' or > '~' or '"' or '[')
+            || !MailboxAddress.TryParse(text, out MailboxAddress? parsed)
+            || parsed.Address != text
+            || parsed.Domain.Length == 0)
+        {
+            throw ControlProblem.Invalid(
+                field, text ?? "", "one address, such as ana@aratu.example",
+                "um endereço como ana@aratu.example");
+        }
+    }
+
+    /// <summary>Only the body has text that users or other companies can influence.</summary>
+    private static MimeMessage Compose(EmailRequest to, string id, Notification notification)
+    {
+        (string company, HealthProblemAnswer[] begun, HealthProblemAnswer[] ended) =
+            notification.Data;
+        string[] codes =
+        [
+            .. begun.Select(each => each.Code)
+                .Concat(ended.Select(each => $"{each.Code} resolved")).Distinct(),
+        ];
+        string[] paragraphs =
+        [
+            codes is []
+                ? $"This is a test from the node of {company}. Email notifications work."
+                : $"The node of {company} reports "
+                    + $"{Display.Count(begun.Length + ended.Length, "change")}.",
+            .. begun.Select(each => Describe(each, each.Severity)),
+            .. ended.Select(each => Describe(each, "resolved, was critical")),
+            "See Settings > Health checks in the staff app. The runbook explains each code.",
+        ];
+        MailboxAddress from = new("Tomada", to.From);
+        return new MimeMessage(
+            [from], to.To.Select(each => new MailboxAddress("", each)),
+            $"[Tomada {company}] {(codes is [] ? "Test" : string.Join(", ", codes))}",
+            new TextPart("plain") { Text = string.Join("\n\n", paragraphs) + "\n" })
+        {
+            MessageId = $"{id}@{from.Domain}",
+            Date = DateTimeOffset.Parse(notification.Timestamp, CultureInfo.InvariantCulture),
+            Headers = { { "Auto-Submitted", "auto-generated" } },
+        };
+    }
+
+    // A message stays on one line, so that it cannot pose as a second problem.
+    private static string Describe(HealthProblemAnswer problem, string state) =>
+        $"{problem.Code} ({state}, since {problem.Since})\n  " + string.Concat(
+            problem.Message.ReplaceLineEndings(" ").Where(each => !char.IsControl(each)));
+}

@@ -1,0 +1,75 @@
+using System.Buffers.Text;
+using System.Globalization;
+using System.Net.Mime;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Node.Common;
+using Tomada.Node.Ocpi.Connections;
+
+namespace Tomada.Node.Control.Notifications;
+
+/// <summary>Sends webhooks, signed as Standard Webhooks 1.0.0 specifies.</summary>
+internal sealed class WebhookSender(TimeProvider clock)
+{
+    private const string SecretPrefix = "whsec_";
+
+    /// <summary>Checks the settings. An error never repeats them, because both are secret.
+    /// </summary>
+    public static WebhookRequest Require(WebhookRequest settings)
+    {
+        if (settings.Url.Length > NotificationLimits.TextMax
+            || !Uri.TryCreate(settings.Url, UriKind.Absolute, out Uri? url)
+            || url is not ({ Scheme: "https" } or { Scheme: "http", IsLoopback: true })
+            || url.UserInfo.Length > 0)
+        {
+            throw ControlProblem.BadRequest(
+                $"Invalid url. Use an https:// URL of at most {NotificationLimits.TextMax} "
+                + "characters, without a login. http:// is allowed only on loopback.",
+                "A URL é inválida. Use um endereço https:// sem usuário e senha. O http:// só é "
+                + "aceito na própria máquina do nó.");
+        }
+
+        return settings.Secret.StartsWith(SecretPrefix, StringComparison.Ordinal)
+            && Base64.IsValid(settings.Secret.AsSpan(SecretPrefix.Length), out int bytes)
+            && bytes is >= 24 and <= 64
+            ? settings
+            : throw ControlProblem.BadRequest(
+                $"Invalid secret. Use {SecretPrefix} and 24 to 64 random bytes in base64.",
+                $"O segredo é inválido. Use {SecretPrefix} e de 24 a 64 bytes em base64.");
+    }
+
+    public static string Sign(string secret, string id, string timestamp, string body) =>
+        "v1," + Convert.ToBase64String(HMACSHA256.HashData(
+            Convert.FromBase64String(secret[SecretPrefix.Length..]),
+            Encoding.UTF8.GetBytes($"{id}.{timestamp}.{body}")));
+
+    /// <summary>Returns why the delivery failed, or null.</summary>
+    public async Task<string?> SendAsync(
+        WebhookRequest to, string id, Notification notification, CancellationToken ct)
+    {
+        string body = JsonSerializer.Serialize(notification, ControlJson.Default.Notification);
+        string now = clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+        Uri url = new(to.Url);
+        using HttpRequestMessage request = new(HttpMethod.Post, url);
+        request.Content = new StringContent(body, Encoding.UTF8, MediaTypeNames.Application.Json);
+        request.Headers.Add("webhook-id", id);
+        request.Headers.Add("webhook-timestamp", now);
+        request.Headers.Add("webhook-signature", Sign(to.Secret, id, now, body));
+        using SocketsHttpHandler handler = OcpiClient.CreateHandler();
+        handler.UseProxy = !url.IsLoopback;
+        using HttpMessageInvoker http = new(handler, disposeHandler: false);
+        try
+        {
+            using HttpResponseMessage response = await http.SendAsync(request, ct);
+            return response.IsSuccessStatusCode
+                ? null
+                : $"The server responded with status {(int)response.StatusCode}.";
+        }
+        catch (HttpRequestException failed)
+        {
+            return $"The connection failed ({failed.HttpRequestError}).";
+        }
+    }
+}
