@@ -49,8 +49,8 @@ internal static class EvseCommands
         return new ActionCommand<SetEvseAvailability>("set-availability", """
             Offer an EVSE for reservation, or stop offering it.
 
-            Drivers of all companies can reserve an available EVSE until the offer expires. Run the
-            command again to renew the offer.
+            Drivers of all companies can reserve an available EVSE until the offer expires. The node
+            renews an offer of more than 20 days by itself, until you set another status.
 
             With no-reservations, the EVSE stays in service and existing reservations stand. With
             inoperative, the EVSE is switched off. A reservation whose lead time starts while it is

@@ -118,8 +118,8 @@ internal static class Samples
         """;
 
     private static string Offer(SampleValues values) => $$"""
-        // Offers an EVSE, so that drivers of all companies can reserve it. Renew the offer before
-        // it expires, or end it with INOPERATIVE.
+        // Offers an EVSE, so that drivers of all companies can reserve it. The node renews an offer
+        // of more than 20 days. End it with INOPERATIVE.
         //   tomada company set-availability --data {{values.Data}} offer.json
         {
           "evse": "{{values.Company}}/posto-1-1",

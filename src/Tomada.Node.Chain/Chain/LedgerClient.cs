@@ -83,6 +83,7 @@ public sealed class LedgerClient
         _lastNumber = lastNumber;
         MovedAtMs = wall.MonotonicMs();
         Times = new DecisionTimes(wall);
+        Offers = new RecentOffers(wall);
         Followers = new FollowerSignal(wall);
     }
 
@@ -149,6 +150,9 @@ public sealed class LedgerClient
 
     /// <summary>How long this company's recent transactions took.</summary>
     internal DecisionTimes Times { get; }
+
+    /// <inheritdoc cref="RecentOffers"/>
+    internal RecentOffers Offers { get; }
 
     /// <summary>Who voted on the newest blocks.</summary>
     internal VoteRoll Votes { get; } = new();
@@ -246,6 +250,7 @@ public sealed class LedgerClient
 
         TaskCompletionSource<TransactionResult> end =
             new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Offers.Note(body);
         UnsignedTransaction transaction = Make(body);
         beforeQueued?.Invoke(transaction.Id);
         _waiting[transaction.Id] = end;

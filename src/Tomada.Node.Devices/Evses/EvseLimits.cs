@@ -37,16 +37,28 @@ public static class EvseLimits
     /// <summary>EVSEs that the dashboard names as problems. It counts the others.</summary>
     public const int ProblemsMax = 6;
 
-    /// <summary>How long an offer from the staff app is valid.</summary>
+    /// <summary>How long an offer from the staff app, or a renewed one, is valid.</summary>
     public static readonly TimeSpan OfferLife = TimeSpan.FromDays(29);
+
+    /// <summary>The node renews an offer that was made for longer than this.</summary>
+    public static readonly TimeSpan StandingOfferMin = TimeSpan.FromDays(20);
+
+    /// <summary>How long before its end the node renews such an offer.</summary>
+    public static readonly TimeSpan RenewedBefore = TimeSpan.FromDays(14);
+
+    /// <summary>How often the node looks for offers to renew.</summary>
+    public static readonly TimeSpan RenewalPeriod = TimeSpan.FromMinutes(1);
+
+    /// <summary>The pause between two batches of renewals.</summary>
+    public static readonly TimeSpan RenewalPause = TimeSpan.FromSeconds(1);
 
     /// <summary>How long before an offer expires the dashboard warns.</summary>
     public static readonly TimeSpan OfferWarning = TimeSpan.FromDays(7);
 
-    /// <summary>A renewal skips an offer that is still valid for this long.</summary>
+    /// <summary>A requested renewal skips an offer that is still valid for this long.</summary>
     public static readonly TimeSpan RenewalSkip = TimeSpan.FromDays(21);
 
-    /// <summary>Offers that one request renews. The response counts the rest.</summary>
+    /// <summary>Offers that one batch or request renews. A response counts the rest.</summary>
     public const int RenewalsMax = 200;
 
     /// <summary>How long a pause takes to begin before edition 3, where the offer must expire.

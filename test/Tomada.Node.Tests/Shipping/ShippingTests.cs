@@ -31,7 +31,8 @@ public sealed class ShippingTests : IAsyncDisposable
             "cpo_grants", "cpo_sessions", "cpo_standing", "cpo_tariffs", "device_credentials",
             "device_log", "device_proofs", "device_replies", "device_reservations",
             "dispute_statements", "driver_app", "fault_reports", "last_restore", "meter_keys",
-            "push_subscriptions", "restore_holds", "signed_values", "station_watches",
+            "push_subscriptions", "restore_holds", "signed_values", "standing_offers",
+            "station_watches",
         ],
         _node.Store.Read(db => ShippedTables.Of(db, StoreFile.Name)).Select(each => each.Name));
 

@@ -7,15 +7,17 @@ using Tomada.Node.Storage;
 
 namespace Tomada.Node.Hosting.Features;
 
-/// <summary>Records the status history of the company's EVSEs for the staff app.</summary>
+/// <summary>Records the status history of the company's EVSEs, and renews their offers.</summary>
 internal sealed class EvseMonitorFeature(
     NodeStore store,
     LedgerClient ledger,
+    ReplicationLoop loop,
     DeviceHandlers devices,
     Supervisor tasks) : NodeFeature<EvseMonitor>
 {
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<EvseMonitorFeature, EvseMonitor>()
+        .AddSingleton(OfferRenewer.Extension)
         .AddSingleton<Overview>()
         .AddRoutes<EvseEndpoints>(EvseEndpoints.Map);
 
@@ -23,6 +25,12 @@ internal sealed class EvseMonitorFeature(
     {
         EvseMonitor monitor = new(ledger.Self, ledger, store, devices.StationsAsync);
         tasks.Add(monitor.CreateWorker());
+        tasks.Add(new OfferRenewer(HandlerLedger.Of(ledger), ledger.Offers, store, IsCurrent)
+            .CreateWorker());
         return Task.FromResult(monitor);
     }
+
+    // In a busy network, another member is often one block ahead.
+    private bool IsCurrent() =>
+        ledger.ListOutages() is [] && loop.NetworkHeight <= ledger.State.Height + 1;
 }

@@ -14,7 +14,6 @@
   import { readPage, refreshMs } from './api';
   import EvseTable from './EvseTable.svelte';
   import LocationTable from './LocationTable.svelte';
-  import RenewOffers from './RenewOffers.svelte';
   import { t } from './texts';
 
   const { tab }: { tab: string } = $props();
@@ -52,7 +51,6 @@
 
 <PageHeader title={$t('locations')} subtitle={summary}>
   {#if $may('operate')}
-    {#if list.data?.evseCount}<RenewOffers changed={list.refresh} />{/if}
     <a class="button" href="#/import"><Upload aria-hidden="true" />{$t('import')}</a>
     <a class="button primary" href="#/locations/new">
       <Plus aria-hidden="true" />{$t('addLocation')}

@@ -48,12 +48,3 @@ export const readReservations = (scope: Scope, signal: AbortSignal): Promise<Res
 /** @param reservations Those that the user has seen and accepts to lose. */
 export const setMode = (evse: string, mode: Mode, reservations: string[] = []): Promise<unknown> =>
   control.post('/evses/{name}/mode', { mode, reservations }, named(evse));
-
-/** Renews the offers in batches, and reports how many remain after each. */
-export async function renewOffers(expired: boolean, progress: (n: number) => void): Promise<void> {
-  let remaining: number;
-  do {
-    ({ remaining } = await control.post('/offer-renewals', { expired }));
-    progress(remaining);
-  } while (remaining > 0);
-}

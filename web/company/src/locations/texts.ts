@@ -70,17 +70,4 @@ export const t = texts({
     'Estes códigos apontam para {page}, que os celulares dos motoristas não conseguem acessar. '
       + 'Informe seu endereço público em “page”, no tomada.json, antes de imprimir.',
   ],
-  renew: ['Renew offers', 'Renovar ofertas'],
-  'renew.meaning': [
-    'Drivers can reserve a charge point only while its offer is valid. This extends your offers to '
-      + '29 days from now, unless three weeks or more are left. Paused reservations stay paused.',
-    'Um ponto de recarga só pode ser reservado enquanto a oferta estiver válida. Esta ação estende '
-      + 'suas ofertas para daqui a 29 dias, exceto as que ainda têm três semanas ou mais. As '
-      + 'reservas pausadas continuam pausadas.',
-  ],
-  'renew.expired': [
-    'Also reopen charge points whose offer has expired',
-    'Reabrir também os pontos de recarga com oferta vencida',
-  ],
-  'renew.remaining': ['{n|# offer|# offers} left…', '{n|Falta # oferta|Faltam # ofertas}…'],
 });
