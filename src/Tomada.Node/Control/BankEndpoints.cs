@@ -60,6 +60,7 @@ internal static class BankEndpoints
                 "Report or confirm the payments that the bank journal proves."),
             async (BankSubmitRequest request, HttpContext context) =>
             {
+                routes.RequireQuorum(context);
                 BankSubmitAnswer answer = await bank().SubmitAsync(
                     request, RequestLanguage.IsPortuguese(context), context.RequestAborted);
                 StaffGuard.SetLogSubject(context, string.Join(' ', answer.Submitted

@@ -86,6 +86,7 @@ internal sealed class ControlRoutes(
             {
                 LedgerClient ledger = Resolve<LedgerClient>();
                 Body body = await create(await ReadAsync<TRequest>(context), context);
+                RequireQuorum(context);
                 StaffGuard.SetLogSubject(context, body.Kind, isLast: true);
                 TransactionResult result = await ledger.SubmitAsync(
                     body, id => StaffGuard.LogTransaction(context, $"{body.Kind} {id}"),
@@ -97,6 +98,16 @@ internal sealed class ControlRoutes(
                     result.Height, result.Index, result.Explain(),
                     RejectionText.Of(result, RequestLanguage.IsPortuguese(context))));
             });
+
+    /// <inheritdoc cref="QuorumGuard"/>
+    public void RequireQuorum(HttpContext context)
+    {
+        // A program with a token still waits, because the quorum may return in time.
+        if (StaffGuard.CallerOf(context).IsSignIn)
+        {
+            Resolve<QuorumGuard>().Require();
+        }
+    }
 
     /// <summary>Maps a route whose handler writes the response itself.</summary>
     public void Map(string method, ControlRoute route, ControlBodies bodies, RequestDelegate handle)

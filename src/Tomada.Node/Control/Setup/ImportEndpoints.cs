@@ -56,6 +56,7 @@ internal static class ImportEndpoints
                     throw OutdatedPreview();
                 }
 
+                routes.RequireQuorum(context);
                 ImportRunAnswer started =
                     run.Start(ledger, [.. new ImportPlan(preview.Stations, ledger.State).Changes]);
                 Interlocked.CompareExchange(ref latest, null, preview);

@@ -19,6 +19,10 @@ internal sealed record Caller(
     public static Caller Operator { get; } =
         new(ControlToken.FileName, StaffRoles.All | StaffRole.Token, null);
 
+    /// <summary>Whether it is a person who has signed in, and not a token.</summary>
+    public bool IsSignIn =>
+        Account is not null || Actor.StartsWith(LinkPrefix, StringComparison.Ordinal);
+
     public static string AccountActor(string name) => $"staff:{name}";
 
     public static string TokenActor(string name) => $"token:{name}";

@@ -6,6 +6,7 @@
   import Action from '../parts/Action.svelte';
   import Secret from '../settings/Secret.svelte';
   import { control, named } from '../world';
+  import Admission from './Admission.svelte';
   import { t } from './network.texts';
 
   const { facts }: { facts: Facts } = $props();
@@ -27,7 +28,9 @@
 <section class="card stack" aria-labelledby="members">
   <div class="actions spread">
     <h2 id="members">{$t('members', { n: members.length })}</h2>
-    <Action label={$t('invite')} meaning={$t('invite.means')} needs="govern" primary act={invite} />
+    <Action label={$t('invite')} meaning={$t('invite.means')} needs="govern" primary act={invite}>
+      <Admission isAlone={members.length === 1} />
+    </Action>
   </div>
   {#if invitation !== ''}
     <Secret note={$t('invite.send')} value={invitation} close={() => (invitation = '')} />

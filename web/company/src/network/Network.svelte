@@ -3,6 +3,7 @@
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
+  import Admission from './Admission.svelte';
   import Members from './Members.svelte';
   import { t } from './network.texts';
   import Rules from './Rules.svelte';
@@ -30,6 +31,7 @@
 <PageHeader title={$t('title')} subtitle={$t('subtitle')} />
 {#if facts.rules === null}
   <p class="card">{$t('noNetwork')} <code>tomada network status</code></p>
+  <Admission isAlone={false} />
 {:else}
   <Navigation {items} label={$t('title')} />
   {#if tab === 'votes'}<Votes network={facts.network} rules={facts.rules} {proposedRules} />

@@ -5,6 +5,7 @@
   import type { Network, RulesAnswer } from '../answers';
   import Action from '../parts/Action.svelte';
   import { control, language, named, when } from '../world';
+  import Admission from './Admission.svelte';
   import Changes from './Changes.svelte';
   import { label, t } from './network.texts';
 
@@ -58,7 +59,9 @@
         needs="govern"
         primary
         act={() => control.post('/network/approve', { company })}
-      />
+      >
+        <Admission isAlone={network.members.length === 1} />
+      </Action>
     </div>
   </article>
 {/each}

@@ -27,6 +27,31 @@ export const t = texts({
     'Você recebe um convite para a empresa que quer entrar. Ela só se torna membro depois que '
     + 'os membros votarem pela admissão.',
   ],
+  'second.title': [
+    'With two members, each depends on the other.',
+    'Com dois membros, um depende do outro.',
+  ],
+  second: [
+    'While either node is down, neither company can reserve, publish prices or settle, and you '
+    + 'cannot vote the other out. Your own drivers can still charge at your stations with a card. '
+    + 'With three members, one can be down.',
+    'Enquanto um dos nós estiver fora do ar, nenhuma das empresas consegue reservar, publicar '
+    + 'preços ou liquidar, nem remover a outra por votação. Seus motoristas continuam recarregando '
+    + 'com cartão nas suas estações. Com três membros, um pode ficar fora do ar.',
+  ],
+  'competition.title': [
+    'Members see each other’s business.',
+    'Os membros veem os negócios uns dos outros.',
+  ],
+  competition: [
+    'Every member reads all prices, reservations, roaming sessions and revenue on the ledger, even '
+    + 'with a restricted audit. Sharing such data among competitors is a matter of competition '
+    + 'law, also for small companies. Get legal advice and sign a members’ contract first.',
+    'Todo membro lê os preços, as reservas, as sessões de roaming e a receita no livro-razão, mesmo '
+    + 'com auditoria restrita. A troca desses dados entre concorrentes está sujeita ao direito da '
+    + 'concorrência, inclusive para empresas pequenas. Antes, consulte um advogado e assine um '
+    + 'contrato entre os membros.',
+  ],
   'invite.send': [
     'Send this invitation to the company. It also needs the network’s invitation code, which '
     + 'you should send separately.',
