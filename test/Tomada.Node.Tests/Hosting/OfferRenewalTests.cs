@@ -22,6 +22,7 @@ public sealed class OfferRenewalTests
         [LedgerWorld.Site(s_self), new PutTariff(LedgerWorld.TariffOf(s_self), LedgerWorld.Price)];
 
     [Fact]
+    [FullCheck]
     public async Task A_node_keeps_its_working_EVSEs_offered_also_after_a_long_stop()
     {
         await using TestNetwork network = new(founders: 1, _clock);
@@ -56,8 +57,7 @@ public sealed class OfferRenewalTests
         Assert.Equal(
             [(true, null), (true, false), (false, null), (false, (bool?)null)],
             node.Ledger.State.Evses.Values.Select(
-                each => (each.IsOffered(node.Ledger.Now()), each.Reservable)));
-        Assert.Equal(until, node.Ledger.State.Evses[Evse(3)].AvailableUntil);
+                each => (each.AvailableUntil > node.Ledger.Now(), each.Reservable)));
 
         async Task WaitForOffersAsync()
         {

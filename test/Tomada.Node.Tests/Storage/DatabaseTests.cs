@@ -230,10 +230,10 @@ public sealed class DatabaseTests : IDisposable
                 .. spec.Parts.Select(part => part.Name switch
                 {
                     "devices" => part with { Migrations = part.Migrations[..5] },
-                    "agreements" => part with { Migrations = [] },
+                    "agreements" or "offers" => part with { Migrations = [] },
                     "cpo" => part with { Migrations = part.Migrations[..3] },
                     "charging" => part with { Migrations = part.Migrations[..2] },
-                    "kept-legs" or "sites" or "restore" =>
+                    "kept-legs" or "sites" or "restore" or "staff.db" =>
                         part with { Migrations = part.Migrations[..1] },
                     _ when file is "cards.db" or "drivers.db" =>
                         part with { Migrations = part.Migrations[..2] },

@@ -3132,6 +3132,146 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/notifications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get where the node sends notifications, without the secrets.
+         * @description Role: `admin`.
+         */
+        get: operations["getNotifications"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/notifications/webhook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send notifications to a webhook.
+         * @description Role: `admin`.
+         */
+        post: operations["setWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/notifications/email": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send notifications by email.
+         * @description Role: `admin`.
+         */
+        post: operations["setEmail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/notifications/webhook/off": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop notifications by webhook, and delete the settings.
+         * @description Role: `admin`.
+         */
+        post: operations["stopWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/notifications/webhook/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a test by webhook. A failed delivery returns 422.
+         * @description Role: `admin`.
+         */
+        post: operations["testWebhook"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/notifications/email/off": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop notifications by email, and delete the settings.
+         * @description Role: `admin`.
+         */
+        post: operations["stopEmail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/notifications/email/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a test by email. A failed delivery returns 422.
+         * @description Role: `admin`.
+         */
+        post: operations["testEmail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -3295,8 +3435,8 @@ export interface components {
             emsp: string;
             /** @description One of the two. Two lower-case letters, '-' and three letters or digits, such as br-abc. */
             proposedBy: string;
-            /** @description A higher number replaces a lower one from its own start. An integer from 1 to 400. */
-            number: number;
+            /** @description The time of the proposal. */
+            proposedAt: components["schemas"]["Time"];
             /** @description Its start, unless it is accepted later. */
             from: components["schemas"]["Time"];
             /** @description Its end, if it has one. */
@@ -4232,6 +4372,46 @@ export interface components {
              * @description The value of `before` for the next page; absent on the last page.
              */
             before?: number;
+        };
+        /** @description The email settings, without the password. */
+        Email: {
+            /** @description The SMTP server. */
+            host: string;
+            /**
+             * Format: int32
+             * @description Its port.
+             */
+            port: number;
+            /** @description `STARTTLS`, `TLS` or `NONE`. */
+            security: string;
+            /** @description The sender's address. */
+            from: string;
+            /** @description The recipients' addresses. */
+            to: string[];
+            /** @description The login; null if there is none. */
+            username: null | string;
+            /** @description Why the latest delivery failed; null if it did not. */
+            failure: null | string;
+        };
+        /** @description How the node sends email. No route returns the password. */
+        EmailRequest: {
+            /** @description The SMTP server's name or IP address. */
+            host: string;
+            /**
+             * Format: int32
+             * @description Its port, usually 587 for STARTTLS and 465 for TLS.
+             */
+            port: number;
+            /** @description `STARTTLS`, `TLS`, or `NONE` for a server on loopback. */
+            security: string;
+            /** @description The sender's address. */
+            from: string;
+            /** @description The recipients' addresses. */
+            to: string[];
+            /** @description The login, if the server needs one. */
+            username?: string;
+            /** @description Its password. Omit it to keep the stored one, which is possible only while the host, port and username stay the same. */
+            password?: string;
         };
         /** @description An empty object. */
         EmptyRequest: Record<string, unknown>;
@@ -6373,6 +6553,13 @@ export interface components {
             /** @description Its ID, with or without the company. */
             evse: string;
         };
+        /** @description Where the node sends notifications. */
+        Notifications: {
+            /** @description Null while webhooks are off. */
+            webhook: null | components["schemas"]["Webhook"];
+            /** @description Null while email is off. */
+            email: null | components["schemas"]["Email"];
+        };
         /** @description The node's OCPI listener and connections. */
         Ocpi: {
             /** @description The listener's address; null if it has never started. */
@@ -7955,6 +8142,20 @@ export interface components {
         UpgradeRequest: {
             /** @description Whether to vote even if a member is not known to support that edition. */
             force?: boolean;
+        };
+        /** @description The webhook, without its secrets. */
+        Webhook: {
+            /** @description The scheme, host and port of its URL. */
+            origin: string;
+            /** @description Why the latest delivery failed; null if it did not. */
+            failure: null | string;
+        };
+        /** @description Where the node sends webhooks. No route returns the secret or the URL's path. */
+        WebhookRequest: {
+            /** @description An HTTPS URL. HTTP is allowed only on loopback. */
+            url: string;
+            /** @description The signing secret: `whsec_` and 24 to 64 random bytes in base64. */
+            secret: string;
         };
         /** @description A time range that includes its start and excludes its end. */
         Window: {
@@ -12395,6 +12596,184 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ReaderToken"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getNotifications: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setWebhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WebhookRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setEmail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmailRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    stopWebhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    testWebhook: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    stopEmail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    testEmail: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EmptyRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Notifications"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -130,6 +130,10 @@
 </Loaded>
 
 <style>
+  section {
+    align-content: start;
+  }
+
   dd {
     overflow-wrap: anywhere;
   }
