@@ -73,6 +73,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("DELETE /sign-in", null, 204);
         await UseOcpiAsync();
         await UseBankAsync();
+        await CallAgreementsAsync();
         await ManageStaffAsync();
         await SetUpNotificationsAsync();
         await ChangeMembershipAsync();
@@ -274,6 +275,20 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /ocpi/problems?connection=main");
         await _node.CallAsync("POST /ocpi/problems/1", """{"action":"dismiss"}""", 404);
         await _node.CallAsync($"POST {Main}/removal", "{}");
+    }
+
+    /// <summary>The network has no partner, so every change is rejected.</summary>
+    private async Task CallAgreementsAsync()
+    {
+        string id = $$"""{"id":"{{Digest.Zero}}"}""";
+        await _node.CallAsync("GET /agreements");
+        await _node.CallAsync(
+            "POST /agreements", """{"cpo":"br-aaa","emsp":"br-zzz","rules":[],"reason":"x"}""",
+            400);
+        await _node.CallAsync("POST /agreements/accepted", id, 404);
+        await _node.CallAsync("POST /agreements/ended", id, 404);
+        await _node.CallAsync("POST /rebates/paid", """{"reference":"RF00"}""", 404);
+        await _node.CallAsync("GET /rebates/RF00/differences", null, 404);
     }
 
     private async Task UseBankAsync()
