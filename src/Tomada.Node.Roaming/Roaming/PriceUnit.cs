@@ -7,7 +7,9 @@ namespace Tomada.Node.Roaming;
 /// <param name="Type">What is priced: a kWh, an hour, a session.</param>
 /// <param name="Micros">Millionths of the currency.</param>
 /// <param name="Currency">The currency.</param>
-public sealed record PriceUnit(PriceDimension Type, long Micros, Currency Currency);
+/// <param name="Reservation">Set for a reservation fee or a no-show fee.</param>
+public sealed record PriceUnit(
+    PriceDimension Type, long Micros, Currency Currency, ReservationKind? Reservation = null);
 
 /// <summary>The unit prices of price lists of either form, and which are far from usual.</summary>
 public static class PriceUnits
@@ -29,8 +31,10 @@ public static class PriceUnits
         ],
         PutOcpiTariff ocpi =>
         [
-            .. ocpi.Tariff.Elements.SelectMany(each => each.Components)
-                .Select(each => new PriceUnit(each.Type, each.PriceMicros, ocpi.Tariff.Currency)),
+            .. ocpi.Tariff.Elements.SelectMany(element => element.Components.Select(
+                each => new PriceUnit(
+                    each.Type, each.PriceMicros, ocpi.Tariff.Currency,
+                    element.Restrictions?.Reservation))),
         ],
         _ => [],
     };
@@ -46,16 +50,16 @@ public static class PriceUnits
         IEnumerable<Body> published, IEnumerable<Body> network)
     {
         Body[] known = [.. network];
-        ILookup<(PriceDimension, string), long> usual = known.SelectMany(Of)
+        ILookup<PriceUnit, long> usual = known.SelectMany(Of)
             .Where(each => each.Micros > 0)
-            .ToLookup(each => (each.Type, each.Currency.Code), each => each.Micros);
+            .ToLookup(each => each with { Micros = 0 }, each => each.Micros);
 
         // What stands on the ledger as it is was settled when it came there.
         HashSet<string> settled = [.. known.Select(KeyOf)];
         foreach (PriceUnit each in published.Where(each => !settled.Contains(KeyOf(each)))
             .SelectMany(Of))
         {
-            long[] others = [.. usual[(each.Type, each.Currency.Code)].Order()];
+            long[] others = [.. usual[each with { Micros = 0 }].Order()];
             if (others.Length > 0 && each.Micros > 0
                 && others[others.Length / 2] is var middle
                 && (each.Micros >= middle * Times || middle >= each.Micros * Times))

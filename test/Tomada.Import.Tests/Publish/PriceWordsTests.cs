@@ -76,6 +76,21 @@ public class PriceWordsTests
         Assert.False(await PriceDoubt.IsYesAsync(Task.FromResult<string?>(""), wall, stop));
     }
 
+    [Fact]
+    public void A_session_fee_is_not_compared_with_a_no_show_fee()
+    {
+        Assert.Null(PriceDoubt.Of([Fees("1.60", "20")], [Fees("1.50", "20")]));
+        Assert.NotNull(PriceDoubt.Of([Fees("1.50", "2")], [Fees("1.50", "20")]));
+
+        static PutOcpiTariff Fees(string session, string noShow) => Read(
+            "BRL",
+            $$"""
+            { "price_components": [{ "type": "FLAT", "price": {{session}}, "step_size": 1 }] },
+            { "price_components": [{ "type": "FLAT", "price": {{noShow}}, "step_size": 1 }],
+              "restrictions": { "reservation": "RESERVATION_EXPIRES" } }
+            """);
+    }
+
     private static PutTariff Simple(string id, string currency, long energyMicros) => new(
         new TariffId(s_company, id),
         new Tariff(

@@ -5,7 +5,7 @@ import { hasDuplicates, nextPoint, toEvses } from '../src/setup/chargePoints';
 import { linesOf, readLine, readLines } from '../src/setup/hours';
 import { explain } from '../src/setup/importReasons';
 import {
-  emptyPart, lacksCondition, readPrice, toParts, toTariff, typed, type Part, type Tariff,
+  emptyPart, lacksCondition, rateOf, readPrice, toParts, toTariff, typed, type Part, type Tariff,
 } from '../src/tariffs/draft';
 
 describe('a tariff', () => {
@@ -60,6 +60,19 @@ describe('a tariff', () => {
     });
   });
 
+  test('gets the entered tax rate on every price', () => {
+    const rates = (taxRate: string) => toTariff(toParts(full, 'en'), { ...head, taxRate }, full)
+      ?.body.tariff.elements.flatMap((each) => each.components.map((x) => 'vatMicros' in x && x.vatMicros));
+    expect(rates('17,5')).toEqual([175_000, 175_000, 175_000]);
+    expect(rates('0')).toEqual([0, 0, 0]);
+    expect(rates('')).toEqual([false, false, false]);
+    expect(['101', '-1', '17%', '1.00001'].map(rates)).toEqual(Array(4).fill(undefined));
+
+    const taxed = toTariff(toParts(full, 'en'), { ...head, taxRate: '17' }, full) ?? undefined;
+    expect([taxed, full, undefined].map((each) => rateOf(toParts(each, 'en'), 'en')))
+      .toEqual(['17', undefined, '']);
+  });
+
   test('stays simple until it needs OCPI', () => {
     const simple: Tariff = {
       kind: 'PutTariff',
@@ -69,6 +82,8 @@ describe('a tariff', () => {
     expect(toTariff(parts, head, simple)).toEqual(simple);
     expect(toTariff(withPrice(parts, 'base', { PARKING_TIME: '12' }), head, simple)?.kind)
       .toBe('PutOcpiTariff');
+    expect(toTariff(parts, { ...head, taxRate: '17' }, simple)?.body.tariff)
+      .toMatchObject({ taxIncluded: 'YES', elements: [{ components: [{ vatMicros: 170_000 }] }] });
   });
 
   test('needs a price, no invalid one, and a condition for special prices', () => {

@@ -11,7 +11,9 @@
   import { slug } from '../setup/api';
   import Form from '../setup/Form.svelte';
   import { control } from '../world';
-  import { emptyPart, lacksCondition, toParts, toTariff, type Part, type Tariff } from './draft';
+  import {
+    emptyPart, lacksCondition, rateOf, readRate, toParts, toTariff, type Part, type Tariff,
+  } from './draft';
   import PartFields from './PartFields.svelte';
   import { t } from './tariffs.texts';
 
@@ -32,13 +34,16 @@
     name: '',
     currency: (before ?? others[0])?.body.tariff.currency ?? 'BRL',
     parts: toParts(before, $language),
+    taxRate: rateOf(toParts(before, $language), $language),
     start: '',
     isSure: false,
   })));
 
   const id = $derived(before?.body.id ?? `${company}/${slug(form.name) || 'new'}`);
   const isTaken = $derived(!before && others.some((each) => each.body.id === id));
-  const next = $derived(toTariff(form.parts, { id, currency: form.currency, timeZones }, before));
+  const next = $derived(
+    toTariff(form.parts, { id, currency: form.currency, timeZones, taxRate: form.taxRate }, before));
+  const isRateInvalid = $derived(!!form.taxRate?.trim() && readRate(form.taxRate) === null);
   const clock = $derived(zone ?? ownZone());
 
   const estimates = resource(async (signal) => {
@@ -120,6 +125,14 @@
         </div>
       {/if}
       {@render parts(['base'])}
+      <label class="card field">
+        <span>{$t('tax.rate')}</span>
+        <input inputmode="decimal" aria-invalid={isRateInvalid} bind:value={form.taxRate} />
+        <small>
+          {#if isRateInvalid}{$t('tax.invalid')}
+          {:else}{$t(form.taxRate === undefined ? 'tax.several' : 'tax.hint')}{/if}
+        </small>
+      </label>
       {@render parts(['special'])}
       <div class="actions">
         <button type="button" class="button" onclick={addSpecial}>
@@ -165,6 +178,7 @@
           ? 'tax.added' : 'tax.included')}
         {#if evses > 0}{$t('applies', { n: evses })}{/if}
       </p>
+      {#if form.taxRate?.trim() === ''}<p class="note">{$t('tax.none')}</p>{/if}
       {#if changesTime}<p class="note">{$t('changesTime')}</p>{/if}
       {#if unusual}
         <div class="note stack">

@@ -39,6 +39,22 @@ export function readPrice(text: string): number | null {
 
 export const isValid = (text: string): boolean => text.trim() === '' || readPrice(text) !== null;
 
+/** Returns the millionths of a rate in percent, or null if it is invalid. */
+export function readRate(text: string): number | null {
+  const micros = readPrice(text);
+  return micros !== null && micros <= 100_000_000 && micros % 100 === 0 ? micros / 100 : null;
+}
+
+/** Returns the tax rate of all prices as typed: '' if they have none, undefined if they differ. */
+export function rateOf(parts: readonly Part[], language: Language): string | undefined {
+  const [rate, ...others] =
+    new Set(parts.flatMap((each) => each.source.components).map((each) => each.vatMicros));
+  if (others.length > 0) {
+    return undefined;
+  }
+  return rate === undefined ? '' : typed(rate * 100, language).replace(/[.,]00$/, '');
+}
+
 function toPart(kind: Part['kind'], source: Element, language: Language): Part {
   const { startTime = '', endTime = '', days = [], minDurationS } = source.restrictions ?? {};
   const priceOf = (type: Dimension) => {
@@ -102,14 +118,17 @@ export const lacksCondition = (part: Part): boolean =>
   part.kind === 'special' && part.source.components.length === 0
   && !isRestricted(restrictionsOf(part));
 
-function toElement(part: Part, vatMicros: number | undefined): Element {
+function toElement(part: Part, rate: number | undefined, keepsRates: boolean): Element {
   const known = part.source.components;
   const types = new Set([...known.map((each) => each.type as Dimension), ...dimensions]);
   const components = [...types].flatMap((type) => {
     const priceMicros = readPrice(part.prices[type]);
-    const component = known.find((each) => each.type === type)
-      ?? { type, stepSize: 1, ...(vatMicros !== undefined && { vatMicros }) };
-    return priceMicros === null ? [] : [{ ...component, priceMicros }];
+    const { vatMicros: own, ...component } =
+      known.find((each) => each.type === type) ?? { type, stepSize: 1, vatMicros: rate };
+    const vatMicros = keepsRates ? own : rate;
+    return priceMicros === null
+      ? []
+      : [{ ...component, priceMicros, ...(vatMicros !== undefined && { vatMicros }) }];
   });
   const restrictions = restrictionsOf(part);
   return { components, ...(isRestricted(restrictions) && { restrictions }) };
@@ -117,29 +136,35 @@ function toElement(part: Part, vatMicros: number | undefined): Element {
 
 /**
  * Returns the transaction that publishes the parts, or null if a price is invalid or there is none.
- * A simple tariff stays simple if it can, because its time price also covers parking.
+ * A simple tariff stays simple if it can, because its time price also covers parking. Without a
+ * `taxRate`, each price keeps its own.
  */
 export function toTariff(
   parts: readonly Part[],
-  head: { id: string; currency: string; timeZones: string },
+  head: { id: string; currency: string; timeZones: string; taxRate?: string | undefined },
   before: Tariff | undefined,
 ): Tariff | null {
-  const { id, currency, timeZones } = head;
+  const { id, currency, timeZones, taxRate } = head;
+  const chosen = taxRate?.trim() ? readRate(taxRate) : undefined;
+  if (chosen === null) {
+    return null;
+  }
   // A new price gets the tax rate of the tariff's other prices.
-  const vatMicros = parts.flatMap((each) => each.source.components)
+  const rate = taxRate !== undefined ? chosen : parts.flatMap((each) => each.source.components)
     .find((each) => each.vatMicros !== undefined)?.vatMicros;
-  const elements = parts.map((each) => toElement(each, vatMicros))
+  const elements = parts.map((each) => toElement(each, rate, taxRate === undefined))
     .filter((each) => each.components.length > 0);
   if (elements.length === 0
     || !parts.flatMap((each) => Object.values(each.prices)).every(isValid)) {
     return null;
   }
-  const isSimple = elements.every(({ restrictions, components }) =>
+  const isSimple = rate === undefined && elements.every(({ restrictions, components }) =>
     restrictions === undefined && components.every((each) => each.type !== 'PARKING_TIME'));
   if (before?.kind === 'PutTariff' && isSimple) {
     return { kind: 'PutTariff', body: { id, tariff: { currency, elements } } };
   }
   const kept = before?.kind === 'PutOcpiTariff' ? before.body.tariff : { taxIncluded: 'YES' };
+  const taxIncluded = chosen !== undefined && kept.taxIncluded !== 'NO' ? 'YES' : kept.taxIncluded;
   return { kind: 'PutOcpiTariff',
-    body: { id, tariff: { ...kept, currency, elements, timeZones } } };
+    body: { id, tariff: { ...kept, taxIncluded, currency, elements, timeZones } } };
 }

@@ -86,6 +86,22 @@ export const t = texts({
   'examples.start': ['Start time ({zone})', 'Início ({zone})'],
   example: ['{energy} in {minutes} min', '{energy} em {minutes} min'],
   'example.now': ['currently {amount}', 'hoje {amount}'],
+  'tax.rate': ['Tax rate (%)', 'Alíquota de imposto (%)'],
+  'tax.hint': [
+    'It applies to all prices of this tariff. Invoices to other companies show this tax.',
+    'Vale para todos os preços desta tarifa. As faturas para outras empresas destacam este imposto.',
+  ],
+  'tax.several': [
+    'The prices have different rates. A rate that you enter here replaces all of them.',
+    'Os preços têm alíquotas diferentes. A alíquota informada aqui substitui todas elas.',
+  ],
+  'tax.invalid': [
+    'Enter a rate from 0 to 100, such as 17.5.', 'Informe uma alíquota de 0 a 100, como 17,5.',
+  ],
+  'tax.none': [
+    'Without a tax rate, your invoices show no tax.',
+    'Sem alíquota, suas faturas não destacam imposto.',
+  ],
   'tax.included': ['Prices include taxes.', 'Os preços incluem impostos.'],
   'tax.added': [
     'Taxes are added to the prices. The examples include them.',
