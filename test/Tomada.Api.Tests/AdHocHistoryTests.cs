@@ -171,7 +171,7 @@ public sealed class AdHocHistoryTests : IDisposable
                 .Select(each => (each.Transaction!.Value, each.RevokedAt is not null)));
         Assert.Equal(
             [(DayMeasure.Sessions, 1), (DayMeasure.Revenue, 3_000L)],
-            _blocks.SelectMany(each => DayCounts.Of(BlockView.Of(each)))
+            history.Read(db => DayRows.ReadSums(db, 0, int.MaxValue))
                 .Where(each => each.Measure is DayMeasure.Sessions or DayMeasure.Revenue)
                 .GroupBy(each => each.Measure, (key, all) => (key, all.Sum(each => each.Value))));
 
@@ -193,6 +193,24 @@ public sealed class AdHocHistoryTests : IDisposable
         Append(s_cpo, new RevokeCharge(id));
 
         Assert.Equal(Brl(0), BilledSession.Of(_state, _state.Cdrs[id]).Owed);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_revoked_CDR_at_the_own_backend_leaves_the_revenue_in_any_order(bool isReversed)
+    {
+        A_driver_owes_nothing_for_a_revoked_CDR_at_the_own_backend();
+        using TempDirectory directory = new();
+        using HistoryIndex index = HistoryIndex.Open(directory.Path);
+
+        foreach (AppliedBlock block in isReversed ? Enumerable.Reverse(_blocks) : _blocks)
+        {
+            index.Fill([BlockView.Of(block)]);
+        }
+
+        Assert.Equal(0, index.Read(db => DayRows.ReadSums(db, 0, int.MaxValue))
+            .Single(each => each.Measure == DayMeasure.Revenue).Value);
     }
 
     /// <summary>Publishes two EVSEs without a station key, and reserves the first.</summary>

@@ -203,7 +203,7 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
             }
 
             bool Has(ChargeKind kind, int period) =>
-                history.Charges(db => ChargeRows.OfKind(db, kind, period, source.Index + 1, 1))!
+                history.Charges(db => ChargeRows.OfKinds(db, [kind], period, source.Index + 1, 1))!
                     .Contains(source.Index);
         }
     }

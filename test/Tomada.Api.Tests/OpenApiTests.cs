@@ -58,6 +58,7 @@ public sealed class OpenApiTests(OneCompany company)
     [InlineData("/v1/cdrs")]
     [InlineData("/v1/settlements")]
     [InlineData("/v1/settlements/1")]
+    [InlineData("/v1/settlements/1/items")]
     [InlineData("/v1/evidence")]
     [InlineData("/v1/export/transactions/manifest")]
     [InlineData("/v1/network/genesis")]

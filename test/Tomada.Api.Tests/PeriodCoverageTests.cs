@@ -43,6 +43,13 @@ public sealed class PeriodCoverageTests(OneCompany company) : IDisposable
 
         await RejectsAsync(A, 1);
         Assert.Single(await ReadAsync(A, 2));
+
+        // The public list of netted items covers all companies.
+        HistoryView history = new(World.State, _store!.History);
+        Assert.Equal([false, true], Enumerable.Range(1, 2).Select(
+            period => new PeriodCoverage(history, _store.Chain, null).Covers(
+                history.Period(period)!, null,
+                ChargePage.ReadOf(history, period, long.MaxValue, 100))));
     }
 
     [Theory]

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Time.Testing;
@@ -66,7 +65,10 @@ public sealed class StatisticsTests(OneCompany company)
             : throw new InvalidOperationException();
         BlockView block = new(Digest.Zero, seal,
             [new EntryView(0, new RuleEntry([new CdrIssued(cdr)]), null)]);
-        ImmutableArray<DaySum> sums = [.. DayCounts.Of(block)];
+        using Unpacked directory = new();
+        using HistoryIndex index = HistoryIndex.Open(directory.Path);
+        index.Fill([block]);
+        List<DaySum> sums = index.Read(db => DayRows.ReadSums(db, 0, int.MaxValue));
         Assert.All(sums, each => Assert.Equal(OneCompany.Company, each.Company));
         Assert.Equal(500, Assert.Single(
             sums, each => each.Measure == DayMeasure.RoamingRevenue).Value);

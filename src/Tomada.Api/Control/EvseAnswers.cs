@@ -125,16 +125,19 @@ public sealed record RenewOffersAnswer(int Renewed, int Remaining);
 /// `withoutStation` counts.</param>
 /// <param name="WithoutStation">The number of imported EVSEs that have no charging station yet, and
 /// no reservation.</param>
+/// <param name="CountedSince">Set if this node has not counted all blocks: the totals lack charges
+/// from before this time.</param>
 public sealed record OverviewAnswer(
     OverviewDayAnswer[] Days, int? UptimePermille, int Locations, EvseCountAnswer[] Statuses,
     int Reservations, int OffersExpiring, int OffersExpired, EvseProblemAnswer[] Problems,
-    int WithoutStation);
+    int WithoutStation, Timestamp? CountedSince = null);
 
 /// <summary>The sessions at this company's EVSEs on one day, in UTC.</summary>
 /// <param name="Day">The start of the day.</param>
 /// <param name="Sessions">The number of sessions.</param>
 /// <param name="EnergyWh">Their energy, in Wh.</param>
-/// <param name="Revenue">Their total for each currency, less the credits of that day.</param>
+/// <param name="Revenue">Their total for each currency, plus the no-show fees and penalties that
+/// the company is owed, less the credits of that day.</param>
 /// <param name="RoamingRevenue">The part of it that other companies owe.</param>
 public sealed record OverviewDayAnswer(
     Timestamp Day, long Sessions, long EnergyWh, Money[] Revenue, Money[] RoamingRevenue);

@@ -38,7 +38,7 @@ public sealed record SessionRowAnswer(
     /// charge; null if the charge is not reverse-charged.</summary>
     public Money? ReverseChargedTax { get; init; }
 
-    /// <summary>The period that settled the original amount.</summary>
+    /// <summary>The period that netted the charge, or its first part.</summary>
     public int? Period { get; init; }
 
     /// <summary>The location's name; null if the EVSE is no longer published.</summary>

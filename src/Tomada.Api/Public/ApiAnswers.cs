@@ -44,6 +44,8 @@ namespace Tomada.Api.Public;
 [JsonSerializable(typeof(PageAnswer<TripAnswer>), TypeInfoPropertyName = "TripPage")]
 [JsonSerializable(typeof(PageAnswer<WaitingAnswer>), TypeInfoPropertyName = "WaitingPage")]
 [JsonSerializable(typeof(PageAnswer<SettlementAnswer>), TypeInfoPropertyName = "SettlementPage")]
+[JsonSerializable(
+    typeof(PageAnswer<SettlementItemAnswer>), TypeInfoPropertyName = "SettlementItemPage")]
 [JsonSerializable(typeof(PageAnswer<EvidenceAnswer>), TypeInfoPropertyName = "EvidencePage")]
 [JsonSerializable(typeof(PageAnswer<CdrAnswer>), TypeInfoPropertyName = "CdrPage")]
 [JsonSerializable(typeof(BlockAnswer))]

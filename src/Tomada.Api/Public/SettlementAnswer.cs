@@ -40,6 +40,19 @@ public sealed record SettlementAnswer(
 /// <param name="Amount">The sum of CDRs, penalties, fees and credits. Always positive.</param>
 public sealed record DebtAnswer(CompanyId From, CompanyId To, Money Amount);
 
+/// <summary>An amount that a period netted between two companies.</summary>
+/// <param name="Kind">`CDR`, `NO_SHOW` or `PENALTY`: the kind of the charge.</param>
+/// <param name="Id">The id of the CDR, or of the leg for a no-show fee or a penalty.</param>
+/// <param name="From">The company that owes the amount.</param>
+/// <param name="To">The company that is owed the amount.</param>
+/// <param name="Amount">The netted amount. It is never negative.</param>
+/// <param name="At">When the session, leg or dispute ended.</param>
+/// <param name="Original">The whole charge, if the amount is only a part or a refund of it.</param>
+/// <param name="Refunds">For a refund, the earlier period that netted the charge.</param>
+public sealed record SettlementItemAnswer(
+    string Kind, string Id, CompanyId From, CompanyId To, Money Amount, Timestamp At,
+    Money? Original, string? Refunds);
+
 /// <summary>A payment between two companies. The money is transferred outside Tomada.</summary>
 /// <param name="Number">The payment's number in its period, starting at 1.</param>
 /// <param name="From">The payer.</param>

@@ -8,8 +8,11 @@ namespace Tomada.Api.Public;
 /// <param name="CountedFrom">The first block that this node counted. Absent if it counted all
 /// blocks.</param>
 /// <param name="TreeSize">The number of log entries.</param>
+/// <param name="CountedSince">Present if this node has not counted all blocks: the totals lack
+/// charges from before this time.</param>
 public sealed record StatisticsAnswer(
-    DayAnswer[] Days, UptimeAnswer[] Uptime, long? CountedFrom, long TreeSize);
+    DayAnswer[] Days, UptimeAnswer[] Uptime, long? CountedFrom, long TreeSize,
+    Timestamp? CountedSince = null);
 
 /// <summary>A day of 24 hours in UTC, by the ledger clock.</summary>
 /// <param name="Day">The start of the day.</param>
@@ -47,8 +50,8 @@ public sealed record NettingAnswer(Money Owed, long Debts, Money Paid, long Paym
 /// <param name="RoamingSessions">How many of those sessions were by other companies'
 /// drivers.</param>
 /// <param name="RoamingEnergyWh">The energy of the roaming sessions, in Wh.</param>
-/// <param name="Revenue">The price of all sessions. A credit lowers it on the day of the credit.
-/// </param>
+/// <param name="Revenue">The CDRs, no-show fees and penalties that it is owed, by the day on
+/// which they were issued. A credit lowers it on the day of the credit.</param>
 /// <param name="RoamingRevenue">The part of the revenue that other companies owe.</param>
 /// <param name="TripsAsked">Trips that it proposed for its drivers.</param>
 /// <param name="TripsRefused">How many of those trips the rules rejected, by cause.</param>

@@ -41,6 +41,7 @@ public sealed record TripAnswer(
 /// <param name="ReplacedBy">The trip that replaced this leg, even if the leg had failed or was
 /// canceled late. Edition 1 does not record it.</param>
 /// <param name="MovedFrom">The EVSE that was reserved first, if the CPO moved the leg.</param>
+/// <param name="Fee">The no-show fee or the penalty, if the leg has one with an amount.</param>
 public sealed record LegAnswer(
     int Number,
     EvseId Evse,
@@ -55,7 +56,14 @@ public sealed record LegAnswer(
     LegSessionAnswer? Session = null,
     LegCdrAnswer? Cdr = null,
     TripId? ReplacedBy = null,
-    EvseId? MovedFrom = null);
+    EvseId? MovedFrom = null,
+    LegFeeAnswer? Fee = null);
+
+/// <summary>The charge for a reservation that was not used or not honored.</summary>
+/// <param name="Kind">`NO_SHOW`, which the eMSP owes, or `PENALTY`, which the CPO owes.</param>
+/// <param name="Total">The original amount.</param>
+/// <param name="Remaining">The amount that is owed after credits. Absent without a credit.</param>
+public sealed record LegFeeAnswer(string Kind, Money Total, Money? Remaining);
 
 /// <summary>A summary of a charging session.</summary>
 /// <param name="Id">The session id, in the form trip/number/attempt.</param>
@@ -140,6 +148,9 @@ public record LegCdrAnswer(
     /// The state of its dispute, if it has one. A CDR that is disputed after netting stays SETTLED.
     /// </summary>
     public DisputeState? Dispute { get; init; }
+
+    /// <summary>The amount that is owed after credits. Absent without a credit.</summary>
+    public Money? Remaining { get; init; }
 }
 
 /// <summary>

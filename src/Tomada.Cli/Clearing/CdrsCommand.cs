@@ -80,9 +80,15 @@ internal static class CdrsCommand
             parsed.GetValue(s_from),
             parsed.GetValue(s_until));
         Dictionary<ChargeId, Dispute> disputes = [];
-        List<Cdr> found = await ReadAsync(
-            control, each => filter.Takes(each, disputes.GetValueOrDefault(each.Session)),
+
+        // A period also nets refunds of the CDRs of earlier periods.
+        CdrFilter anyPeriod = filter with { Period = null };
+        List<Cdr> read = await ReadAsync(
+            control,
+            each => (disputes.ContainsKey(each.Session) ? anyPeriod : filter).Takes(each),
             each => disputes[each.Session] = each, stop);
+        List<Cdr> found =
+            read.FindAll(each => filter.Takes(each, disputes.GetValueOrDefault(each.Session)));
         switch (parsed.GetValue(s_csv))
         {
             case "-":
@@ -94,6 +100,8 @@ internal static class CdrsCommand
                 break;
             default:
                 Show(found, disputes);
+                Console.Write(filter.Period is { } period ? Netted(read, disputes, period) : "");
+                Console.WriteLine(Summary(found, disputes));
                 break;
         }
 
@@ -134,11 +142,12 @@ internal static class CdrsCommand
             + "remaining\r\n");
         foreach (Cdr each in cdrs)
         {
+            Dispute? dispute = disputes.GetValueOrDefault(each.Session);
             text.Append(Common.Csv.Row(
                 each.Session, each.Home, each.Owner, each.Evse, each.Period.From, each.Period.Until,
                 each.EnergyWh, StatementCsv.Plain(each.Total), each.Total.Currency,
-                each.State.ToString().ToUpperInvariant(), each.SettledIn,
-                StatementCsv.Plain(OwedFor(each, disputes.GetValueOrDefault(each.Session)))));
+                each.State.ToString().ToUpperInvariant(), each.SettledIn ?? dispute?.ChargedIn,
+                StatementCsv.Plain(OwedFor(each, dispute))));
         }
 
         return text.ToString();
@@ -165,12 +174,29 @@ internal static class CdrsCommand
 
     /// <summary>Returns what remains of a CDR after its credits. An open dispute lowers nothing.
     /// </summary>
-    internal static Money OwedFor(Cdr cdr, Dispute? dispute) => dispute switch
+    internal static Money OwedFor(Cdr cdr, Dispute? dispute) => dispute?.Remaining
+        ?? (cdr.State == CdrState.Credited ? Money.Zero(cdr.Total.Currency) : cdr.Total);
+
+    /// <summary>Adds up a period's statement lines for CDRs, by seller and buyer.</summary>
+    internal static string Netted(
+        IEnumerable<Cdr> cdrs, IReadOnlyDictionary<ChargeId, Dispute> disputes, int period)
     {
-        { State: DisputeState.Credited } => dispute.Admitted,
-        { Lowered: { } lowered } => lowered,
-        _ => cdr.State == CdrState.Credited ? Money.Zero(cdr.Total.Currency) : cdr.Total,
-    };
+        IEnumerable<string> sums =
+            from cdr in cdrs
+            let charge = StatementLine.Of(cdr, null, null)
+            from line in (disputes.GetValueOrDefault(cdr.Session)?.Parts() ?? [])
+                .Select(part => StatementLine.Of(part, charge, null)).Append(charge)
+            where line.Period == period && line.Seller != line.Buyer
+            group line.IsCreditNote ? -line.Total : line.Total
+            by (line.Seller, line.Buyer, line.Total.Currency.Code) into pair
+            orderby pair.Key.Seller, pair.Key.Buyer
+            let sum = pair.Aggregate((one, other) => one + other)
+            select $"  {pair.Key.Seller} bills {pair.Key.Buyer} {sum}\n";
+        return string.Concat(sums) is { Length: > 0 } text
+            ? $"The invoices of period {period} have these amounts for CDRs and refunds of CDRs:\n"
+                + text
+            : "";
+    }
 
     private static void Show(List<Cdr> cdrs, Dictionary<ChargeId, Dispute> disputes)
     {
@@ -194,8 +220,6 @@ internal static class CdrsCommand
             Console.WriteLine(
                 string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd());
         }
-
-        Console.WriteLine(Summary(cdrs, disputes));
     }
 
     /// <summary>Counts the CDRs and adds up what remains of them after credits.</summary>
@@ -264,10 +288,8 @@ internal sealed record CdrFilter(
     public bool Takes(Cdr cdr, Dispute? dispute = null) =>
         (Party is not { } party || cdr.Home == party || cdr.Owner == party)
         && (With is not { } with || cdr.Home == with || cdr.Owner == with)
-        && (Period is not { } period || cdr.SettledIn == period || IsCharged(dispute, period))
+        && (Period is not { } period || cdr.SettledIn == period
+            || dispute?.IsChargedIn(period) == true)
         && (State is not { } state || cdr.State == state)
         && !(cdr.Period.Until < From) && !(cdr.Period.Until >= Until);
-
-    private static bool IsCharged(Dispute? dispute, int period) =>
-        dispute?.Parts().Any(each => each.Corrects is null && each.SettledIn == period) == true;
 }

@@ -209,6 +209,13 @@ public sealed record Dispute(
     /// <summary>Whether its newest change still waits for netting.</summary>
     public bool AwaitsNetting => Level != NettedBefore && SettledIn is null;
 
+    /// <summary>What is owed after credits; null without one. An open dispute lowers nothing.
+    /// </summary>
+    public Money? Remaining => State == DisputeState.Credited ? Admitted : Lowered;
+
+    /// <summary>The first period that netted a part of the charge in place of the whole.</summary>
+    public int? ChargedIn => Parts().FirstOrDefault(each => each.Corrects is null)?.SettledIn;
+
     /// <summary>Whether it keeps its charge in suspense.</summary>
     internal bool Suspends => IsOpen && Corrects is null && Lowered is null;
 
@@ -231,6 +238,11 @@ public sealed record Dispute(
     /// <summary>The level that was netted before its newest change.</summary>
     internal long NettedBefore => (Corrects is null ? 0 : Total.Amount)
         + (Earlier?.Sum(each => each.To - each.From) ?? 0);
+
+    /// <summary>Returns whether a period netted a part of the charge in place of the whole.
+    /// </summary>
+    public bool IsChargedIn(int period) =>
+        Parts().Any(each => each.Corrects is null && each.SettledIn == period);
 
     /// <summary>
     /// Lists its claims, oldest first, each as a credit that is netted once: a reduced charge, or a

@@ -106,6 +106,7 @@ internal sealed partial class HistoryFill(
     private MissingBlocks? Unread(LedgerState newest) =>
         Hole(HistoryPart.Entries, newest)
             ?? Hole(HistoryPart.Days, newest)
+            ?? Hole(HistoryPart.Revenue, newest)
             ?? Hole(HistoryPart.Netting, newest)
             ?? Hole(HistoryPart.Marks, newest);
 

@@ -133,7 +133,7 @@ internal sealed partial class OldBlocks(
             .Where(part => part != HistoryPart.Retired || kept == 1)
 
             // The charge table is filled from records and the archive from peers, not from blocks.
-            .Where(part => part < HistoryPart.Charges)
+            .Where(part => part is < HistoryPart.Charges or HistoryPart.Revenue)
             .All(part => store.History.Hole(
                 part, part == HistoryPart.Retired ? newest : height, kept) is null);
     }

@@ -19,8 +19,11 @@ internal sealed class Overview(
         UptimeAnswer? own = Array.Find(
             report.Read(history.Current, days).Companies, each => each.Company == ledger.Self);
         int? uptime = Permille(new(own?.OfferedMs ?? 0, own?.OutageMs ?? 0));
+        Timestamp? since = RevenueRows.CountedSince(history.Current);
         OverviewDayAnswer[] sums = ReadDays(DayRows.DayOf(ledger.Now()), 2 * days);
-        return await monitor.ReadAsync(seen => Describe(seen, monitor.History, sums, uptime), stop);
+        return await monitor.ReadAsync(
+            seen => Describe(seen, monitor.History, sums, uptime) with { CountedSince = since },
+            stop);
     }
 
     public IReadOnlyDictionary<EvseId, EvseUptime> UptimeOf(int days) =>

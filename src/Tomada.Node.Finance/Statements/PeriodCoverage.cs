@@ -7,9 +7,10 @@ namespace Tomada.Node.Statements;
 
 /// <summary>
 /// Decides whether a history with gaps has all of a company's charges in a period. Comparing the
-/// lines with the ledger is not enough, because missing charges can cancel out.
+/// lines with the ledger is not enough, because missing charges can cancel out. Without a company,
+/// it decides for the charges of all companies.
 /// </summary>
-internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, CompanyId company)
+internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, CompanyId? company)
 {
     /// <summary>Returns whether one page of an export lacks nothing.</summary>
     /// <param name="period">The period, or the newest one of a date range.</param>
@@ -44,7 +45,8 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
     {
         LedgerState state = history.State;
         List<MissingBlocks> gaps = history.Holes(part);
-        if (!state.Genesis.Draft.Founders.Any(each => each.Member.Company == company))
+        if (company is not null
+            && !state.Genesis.Draft.Founders.Any(each => each.Member.Company == company))
         {
             gaps.RemoveAll(gap => !state.MemberHistory.Any(each =>
                 each.Key <= gap.To && each.Value.Change.Joining?.Member.Company == company));
@@ -80,8 +82,8 @@ internal sealed class PeriodCoverage(HistoryView history, ChainStore chain, Comp
 
     private bool IsLost(Period period, ChargeSource source) =>
         source is { Trip: null, Report: null }
-        && history.Read(db => ChargeRows.OfCompany(
-            db, company, period.Number, period.Number, source.Index + 1, 1)).Contains(source.Index);
+        && (company is not { } party || history.Read(db => ChargeRows.OfCompany(
+            db, party, period.Number, period.Number, source.Index + 1, 1)).Contains(source.Index));
 
     /// <summary>Pruning spares the block that ended a period.</summary>
     private bool EndedBefore(Period period, MissingBlocks gap) =>

@@ -215,29 +215,32 @@ internal sealed class StatementPages(
         return [.. found];
     }
 
+    /// <summary>Lists a source's claims: a party's, or all. Without proofs, they lack entries.
+    /// </summary>
     internal static IEnumerable<StatementItemAnswer> Claims(
-        HistoryView history, ChargeSource source, MoneyProofs proofs, CompanyId party,
+        HistoryView history, ChargeSource source, MoneyProofs? proofs, CompanyId? party,
         Func<int?, bool, bool> isIn)
     {
         Lazy<TripSteps> steps = new(() => history.Steps(source.Trip!.Trip));
         foreach (Cdr cdr in source.Cdrs.Where(each =>
-            (each.Home == party || each.Owner == party)
+            IsParty(each.Home, each.Owner)
             && isIn(each.SettledIn, each.State == CdrState.Accepted)))
         {
             yield return new(
                 cdr, source.PriceOf(cdr),
-                Index: source.Trip is null ? source.Index : proofs.IndexOf(cdr, steps.Value));
+                Index: source.Trip is null ? source.Index : proofs?.IndexOf(cdr, steps.Value));
         }
 
         foreach (BrokenLeg broken in source.Broken.Where(each =>
-            (each.Home == party || each.Owner == party) && isIn(each.SettledIn, each.IsOpen)))
+            IsParty(each.Home, each.Owner) && isIn(each.SettledIn, each.IsOpen)))
         {
             yield return new(
-                Broken: broken, Index: proofs.IndexOf(broken), Fee: FeeOf(history, source, broken));
+                Broken: broken, Index: proofs?.IndexOf(broken),
+                Fee: FeeOf(history, source, broken));
         }
 
         foreach ((Dispute credited, Money? follows) in source.Disputes
-            .Where(each => each.Debtor == party || each.Creditor == party)
+            .Where(each => IsParty(each.Debtor, each.Creditor))
             .SelectMany(CreditPart.List)
             .Where(each => isIn(each.Credit.SettledIn, each.Credit.AwaitsNetting)))
         {
@@ -245,9 +248,12 @@ internal sealed class StatementPages(
             BrokenLeg? broken = source.Broken.FirstOrDefault(each => each.Leg == credited.Session);
             yield return new(
                 Price: cdr is null ? null : source.PriceOf(cdr), Credit: credited,
-                Index: proofs.IndexOf(credited), CreditedCdr: cdr, CreditedLeg: broken,
+                Index: proofs?.IndexOf(credited), CreditedCdr: cdr, CreditedLeg: broken,
                 Fee: FeeOf(history, source, broken), Follows: follows);
         }
+
+        bool IsParty(CompanyId one, CompanyId other) =>
+            party is null || one == party || other == party;
     }
 
     /// <summary>Prices a no-show fee again, because the ledger keeps only its total.</summary>

@@ -60,7 +60,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             cdr.Owner.Value, cdr.Evse.ToString(), cdr.Period.From, cdr.Period.Until, cdr.EnergyWh,
             cdr.DriverTotal)
         {
-            Period = cdr.SettledIn,
+            Period = cdr.SettledIn ?? dispute?.ChargedIn,
             ReverseChargedTax = cdr.ReverseChargedTax,
         };
         return Name(Apply(row, dispute), cdr.Session.Leg);
@@ -172,7 +172,7 @@ internal sealed class SessionDescriber(SessionSources sources)
             fee.SettledIn is null ? "ACCEPTED" : "SETTLED", fee.Home.Value, fee.Owner.Value,
             leg.Evse.ToString(), leg.Window.From, fee.At, 0, fee.DriverTotal)
         {
-            Period = fee.SettledIn,
+            Period = fee.SettledIn ?? DisputeOf(trip, fee.Leg)?.ChargedIn,
             ReverseChargedTax = fee.ReverseChargedTax,
         };
         return Name(Apply(row, DisputeOf(trip, fee.Leg)), fee.Leg);

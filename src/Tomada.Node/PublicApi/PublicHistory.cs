@@ -5,6 +5,7 @@ using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.PublicApi.Blocks;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
@@ -77,6 +78,18 @@ internal sealed class PublicHistory(LedgerClient desk, NodeStore store, TimeProv
 
     /// <summary>Refuses a request for blocks that are not kept.</summary>
     public void RequireKept(long height) => store.Chain.RequireKept(height);
+
+    /// <summary>Rejects a request for a period's charges if this node may lack some.</summary>
+    public void RequireCharges(HistoryView history, Period period, ChargePage page)
+    {
+        if (!new PeriodCoverage(history, store.Chain, null).Covers(period, null, page))
+        {
+            throw new ApiProblemException(KeptHeight > 1
+                ? ApiProblem.Gone(
+                    "This node lacks part of the period's history. Use another member's node.")
+                : StillReading());
+        }
+    }
 
     /// <summary>Nothing of this name is known here.</summary>
     public ApiProblemException Unknown(string what) => new(ApiProblem.NotFound(

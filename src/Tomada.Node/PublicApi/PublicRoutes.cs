@@ -219,7 +219,7 @@ internal sealed class PublicRoutes(
                     + "stay on one page, even if they exceed the limit.",
                 Limit,
                 Before,
-                new("period", typeof(int), "Return only CDRs netted in this settlement period.")
+                new("period", typeof(int), "Return only CDRs that this period netted, even partly.")
                 {
                     Min = 1,
                 },
@@ -231,7 +231,7 @@ internal sealed class PublicRoutes(
                 Audience = new() { LegOf = id => SessionId.Parse(id).Leg },
             },
             trips.CdrAsync);
-        SettlementEndpoints settlements = new(chronicle);
+        SettlementEndpoints settlements = new(chronicle, reads);
         routes.Json(
             new("/v1/settlements", "listSettlements", "List settlement periods, newest first.",
                 Limit, Before),
@@ -240,6 +240,12 @@ internal sealed class PublicRoutes(
             new("/v1/settlements/{period}", "getSettlement", "Get a settlement period.",
                 Number("period")),
             settlements.OneAsync);
+        routes.Json(
+            new("/v1/settlements/{period}/items", "listSettlementItems",
+                "List the CDRs, fees, penalties and refunds that a period netted. The limit "
+                    + "counts trips and ad hoc sessions, so a page can have more items or none.",
+                Number("period"), Limit, Before),
+            settlements.ItemsAsync);
     }
 
     private void MapLog(ApiRoutes routes)

@@ -105,8 +105,8 @@ public sealed class SessionHistoryTests : IDisposable
     public void The_public_revenue_and_the_drivers_bill_follow_every_credit()
     {
         Assert.Equal(
-            OwedByLedger().Sum(each => each.Owed.Amount),
-            s_chain.SelectMany(block => DayCounts.Of(BlockView.Of(block)))
+            OwedByLedger().Sum(each => each.Owed.Amount) + FeesByLedger(),
+            Index(s_chain).Read(db => DayRows.ReadSums(db, 0, int.MaxValue))
                 .Where(each => each.Measure == DayMeasure.Revenue).Sum(each => each.Value));
         Assert.All(
             from state in s_chain.Select(block => block.After)
@@ -148,6 +148,14 @@ public sealed class SessionHistoryTests : IDisposable
             let ended = effects.OfType<DisputeEnded>()
                 .LastOrDefault(each => each.Session.Session == issued.Cdr.Session)
             select (issued.Cdr, ended?.Owed ?? issued.Cdr.Total);
+    }
+
+    private static long FeesByLedger()
+    {
+        Effect[] effects = [.. s_chain.SelectMany(Node.Chain.HandlerLedger.EffectsOf)];
+        return effects.OfType<LegBroken>().Sum(fee => (effects.OfType<DisputeEnded>()
+            .LastOrDefault(each => each.Session == fee.Broken.Leg)?.Owed
+            ?? fee.Broken.Penalty).Amount);
     }
 
     private static List<SessionRowAnswer> ReadAll(SessionSources sources, SessionQuery query)

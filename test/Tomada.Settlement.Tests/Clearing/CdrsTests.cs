@@ -81,7 +81,7 @@ public class CdrsTests
             CdrsCommand.Summary(
                 [lowered], new Dictionary<ChargeId, Dispute> { [s_cdr.Session] = each })));
         Assert.EndsWith(
-            ",41.80,BRL,CREDITED,,25.00\r\n",
+            ",41.80,BRL,CREDITED,3,25.00\r\n",
             CdrsCommand.Csv(
                 [lowered], new Dictionary<ChargeId, Dispute> { [s_cdr.Session] = credit }),
             StringComparison.Ordinal);
@@ -89,6 +89,23 @@ public class CdrsTests
         Assert.False((all with { Period = 4 }).Takes(lowered, credit));
         Assert.False(
             (all with { Period = 4 }).Takes(s_cdr, credit with { Corrects = 3, SettledIn = 4 }));
+    }
+
+    [Theory]
+    [InlineData(3, "  br-bbb bills br-aaa 41.80 BRL")]
+    [InlineData(4, "  br-bbb bills br-aaa -16.80 BRL")]
+    [InlineData(5, null)]
+    public void A_period_shows_what_its_invoices_have_despite_later_credits(int period, string? sum)
+    {
+        Dispute refund = new(
+            s_cdr.Session, s_home, s_owner, DisputeReason.OtherSide, Digest.Zero, s_cdr.Total,
+            new Money(2_500, Currency.Brl), DisputeState.Credited, s_cdr.IssuedAt, 3, null, [],
+            s_cdr.IssuedAt, 4);
+
+        string text = CdrsCommand.Netted(
+            [s_cdr], new Dictionary<ChargeId, Dispute> { [s_cdr.Session] = refund }, period);
+
+        Assert.Equal(sum, text.Split('\n').ElementAtOrDefault(1));
     }
 
     [Fact]

@@ -6614,6 +6614,8 @@ export interface components {
              * @description The number of imported EVSEs that have no charging station yet, and no reservation.
              */
             withoutStation: number;
+            /** @description Set if this node has not counted all blocks: the totals lack charges from before this time. */
+            countedSince: null | components["schemas"]["Time"];
         };
         /** @description The sessions at this company's EVSEs on one day, in UTC. */
         OverviewDay: {
@@ -6629,7 +6631,7 @@ export interface components {
              * @description Their energy, in Wh.
              */
             energyWh: number;
-            /** @description Their total for each currency, less the credits of that day. */
+            /** @description Their total for each currency, plus the no-show fees and penalties that the company is owed, less the credits of that day. */
             revenue: components["schemas"]["Money"][];
             /** @description The part of it that other companies owe. */
             roamingRevenue: components["schemas"]["Money"][];
@@ -7481,7 +7483,7 @@ export interface components {
             reverseChargedTax: null | components["schemas"]["Money"];
             /**
              * Format: int32
-             * @description The period that settled the original amount.
+             * @description The period that netted the charge, or its first part.
              */
             period: null | number;
             /** @description The location's name; null if the EVSE is no longer published. */

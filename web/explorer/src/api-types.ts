@@ -514,6 +514,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/settlements/{period}/items": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the CDRs, fees, penalties and refunds that a period netted. The limit counts trips and ad hoc sessions, so a page can have more items or none.
+         * @description If the network restricts its audit, this route needs a reader token.
+         */
+        get: operations["listSettlementItems"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/checkpoint": {
         parameters: {
             query?: never;
@@ -1374,6 +1394,8 @@ export interface components {
             reverseChargedTax?: components["schemas"]["Money"];
             /** @description The state of its dispute, if it has one. A CDR that is disputed after netting stays SETTLED. One of AWAITS_OWNER, AWAITS_VOTES, WITHDRAWN, UPHELD, CREDITED, or what later rules add. */
             dispute?: string;
+            /** @description The amount that is owed after credits. Absent without a credit. */
+            remaining?: components["schemas"]["Money"];
         };
         /** @description A page of a list. */
         CdrPage: {
@@ -1495,7 +1517,7 @@ export interface components {
              * @description The energy of the roaming sessions, in Wh.
              */
             roamingEnergyWh: number;
-            /** @description The price of all sessions. A credit lowers it on the day of the credit. */
+            /** @description The CDRs, no-show fees and penalties that it is owed, by the day on which they were issued. A credit lowers it on the day of the credit. */
             revenue: components["schemas"]["Money"][];
             /** @description The part of the revenue that other companies owe. */
             roamingRevenue: components["schemas"]["Money"][];
@@ -3416,6 +3438,8 @@ export interface components {
             replacedBy?: components["schemas"]["Digest"];
             /** @description The EVSE that was reserved first, if the CPO moved the leg. */
             movedFrom?: string;
+            /** @description The no-show fee or the penalty, if the leg has one with an amount. */
+            fee?: components["schemas"]["LegFee"];
         };
         /** @description A summary of a charge detail record (CDR). */
         LegCdr: {
@@ -3436,6 +3460,17 @@ export interface components {
             reverseChargedTax?: components["schemas"]["Money"];
             /** @description The state of its dispute, if it has one. A CDR that is disputed after netting stays SETTLED. One of AWAITS_OWNER, AWAITS_VOTES, WITHDRAWN, UPHELD, CREDITED, or what later rules add. */
             dispute?: string;
+            /** @description The amount that is owed after credits. Absent without a credit. */
+            remaining?: components["schemas"]["Money"];
+        };
+        /** @description The charge for a reservation that was not used or not honored. */
+        LegFee: {
+            /** @description `NO_SHOW`, which the eMSP owes, or `PENALTY`, which the CPO owes. */
+            kind: string;
+            /** @description The original amount. */
+            total: components["schemas"]["Money"];
+            /** @description The amount that is owed after credits. Absent without a credit. */
+            remaining?: components["schemas"]["Money"];
         };
         /** @description A summary of a charging session. */
         LegSession: {
@@ -3913,6 +3948,37 @@ export interface components {
             /** @description The time zone of that month. */
             timeZone?: string;
         };
+        /** @description An amount that a period netted between two companies. */
+        SettlementItem: {
+            /** @description `CDR`, `NO_SHOW` or `PENALTY`: the kind of the charge. */
+            kind: string;
+            /** @description The id of the CDR, or of the leg for a no-show fee or a penalty. */
+            id: string;
+            /** @description The company that owes the amount. */
+            from: string;
+            /** @description The company that is owed the amount. */
+            to: string;
+            /** @description The netted amount. It is never negative. */
+            amount: components["schemas"]["Money"];
+            /** @description When the session, leg or dispute ended. */
+            at: components["schemas"]["Time"];
+            /** @description The whole charge, if the amount is only a part or a refund of it. */
+            original?: components["schemas"]["Money"];
+            /** @description For a refund, the earlier period that netted the charge. */
+            refunds?: string;
+        };
+        /** @description A page of a list. */
+        SettlementItemPage: {
+            /** @description The items, newest first unless the route specifies another order. */
+            items: components["schemas"]["SettlementItem"][];
+            /** @description Pass this as `before` to get the next page. Null on the last page. */
+            next: null | string;
+            /**
+             * Format: int64
+             * @description The number of log entries that this node has applied.
+             */
+            treeSize: number;
+        };
         /** @description A page of a list. */
         SettlementPage: {
             /** @description The items, newest first unless the route specifies another order. */
@@ -3984,6 +4050,8 @@ export interface components {
              * @description The number of log entries.
              */
             treeSize: number;
+            /** @description Present if this node has not counted all blocks: the totals lack charges from before this time. */
+            countedSince?: components["schemas"]["Time"];
         };
         /** @description The health of the node. */
         Status: {
@@ -4900,7 +4968,7 @@ export interface operations {
                 limit?: number;
                 /** @description The value of `next` from the previous page. */
                 before?: string;
-                /** @description Return only CDRs netted in this settlement period. */
+                /** @description Return only CDRs that this period netted, even partly. */
                 period?: number;
                 /** @description If true, return only CDRs that were disputed. */
                 disputed?: boolean;
@@ -4995,6 +5063,36 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Settlement"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listSettlementItems: {
+        parameters: {
+            query?: {
+                /** @description The page size. */
+                limit?: number;
+                /** @description The value of `next` from the previous page. */
+                before?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The period number, starting at 1. */
+                period: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SettlementItemPage"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -1,3 +1,4 @@
+using Microsoft.Data.Sqlite;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -15,6 +16,8 @@ internal sealed record ChargeSource(long Index, RetiredTrip? Trip, RetiredReport
 
     public IEnumerable<Dispute> Disputes =>
         Report?.Dispute is { } dispute ? [dispute] : Trip?.Disputes ?? [];
+
+    public Dispute? DisputeOf(ChargeId id) => Disputes.FirstOrDefault(each => each.Session == id);
 
     public CdrPrice? PriceOf(Cdr cdr) =>
         Report?.Price ?? Trip?.Prices.FirstOrDefault(each => each.Session == cdr.Session);
@@ -56,11 +59,21 @@ internal sealed record ChargePage(ChargeSource[] Sources, long? Next)
     /// has a gap, it reads all of them.
     /// </summary>
     public static ChargePage ReadOf(
-        HistoryView history, CompanyId company, int first, int last, long below, int max)
+        HistoryView history, CompanyId company, int first, int last, long below, int max) =>
+        ReadListed(
+            history, below, max,
+            (db, start) => ChargeRows.OfCompany(db, company, first, last, start, max));
+
+    /// <summary>Reads only those with a charge of any company in a period, likewise.</summary>
+    public static ChargePage ReadOf(HistoryView history, int period, long below, int max) =>
+        ReadListed(history, below, max, (db, start) => ChargeRows.OfKinds(
+            db, [ChargeKind.Cdr, ChargeKind.Fee, ChargeKind.Credit], period, start, max));
+
+    private static ChargePage ReadListed(
+        HistoryView history, long below, int max, Func<SqliteConnection, long, List<long>> list)
     {
         below = Math.Min(below, history.State.Size);
-        return history.Charges(db => ChargeRows.OfCompany(db, company, first, last, below, max))
-            is { } found
+        return history.Charges(db => list(db, below)) is { } found
             ? new ChargePage(
                 [.. found.SelectMany(index => Read(history, index + 1, 1).Sources)],
                 found.Count == max ? found[^1] : null)

@@ -86,10 +86,13 @@ internal static class ChargeRows
         }
     }
 
-    /// <summary>Lists the sources of one kind of charge in a period, newest first.</summary>
-    public static List<long> OfKind(
-        SqliteConnection connection, ChargeKind kind, int period, long below, int max) =>
-        Read(connection, "kind", (int)kind, period, (-1, below), max);
+    /// <summary>Lists the sources of some kinds of charge in a period, newest first.</summary>
+    public static List<long> OfKinds(
+        SqliteConnection connection, ChargeKind[] kinds, int period, long below, int max) =>
+    [
+        .. kinds.SelectMany(kind => Read(connection, "kind", (int)kind, period, (-1, below), max))
+            .Distinct().OrderDescending().Take(max),
+    ];
 
     /// <summary>Lists the sources of a company's charges in some periods, newest first.</summary>
     public static List<long> OfCompany(

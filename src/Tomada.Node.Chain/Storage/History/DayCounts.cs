@@ -5,7 +5,9 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Storage.History;
 
-/// <summary>What a block adds to the numbers of its day.</summary>
+/// <summary>
+/// What a block adds to the numbers of its day, apart from the <see cref="RevenueRows"/>.
+/// </summary>
 internal static class DayCounts
 {
     public static IEnumerable<DaySum> Of(BlockView block)
@@ -50,49 +52,13 @@ internal static class DayCounts
             }
         }
 
-        foreach (DaySum each in CorrectionOf(entry)
-            ?? EffectsOf(entry).SelectMany(effect => Of(effect, content?.Company)))
+        // A corrected report is the same session again.
+        bool isCorrection = content?.Body is ReportLeg { Session.Attempt: > 1 }
+            && !EffectsOf(entry).Any(effect => effect is LegEnded);
+        foreach (DaySum each in EffectsOf(entry).Where(_ => !isCorrection)
+            .SelectMany(effect => Of(effect, content?.Company)))
         {
             yield return each;
-        }
-
-        foreach (DaySum each in Credits(EffectsOf(entry)))
-        {
-            yield return each;
-        }
-    }
-
-    /// <summary>
-    /// Returns the revenue of a reserved session that was reported again, or null for any other
-    /// entry. A CDR at the eMSP's own EVSE is revoked without a credit, so its first price stays.
-    /// </summary>
-    private static IEnumerable<DaySum>? CorrectionOf(EntryView entry) =>
-        entry.Transaction?.Content.Body is ReportLeg { Session.Attempt: > 1 }
-        && !EffectsOf(entry).Any(effect => effect is LegEnded)
-            ? EffectsOf(entry).OfType<CdrIssued>().Where(each => each.Cdr.Home != each.Cdr.Owner)
-                .SelectMany(each => Of(each.Cdr)).Where(each => each.Unit.Length > 0)
-            : null;
-
-    /// <summary>
-    /// Lowers the revenue on the day on which a CDR is credited. The first posting after the end of
-    /// the dispute reverses the CDR's total.
-    /// </summary>
-    private static IEnumerable<DaySum> Credits(ImmutableArray<Effect> effects)
-    {
-        DisputeEnded? credit = null;
-        foreach (Effect effect in effects)
-        {
-            if (effect is DisputeEnded { End: DisputeState.Credited, Session.Attempt: > 0 } ended)
-            {
-                credit = ended;
-            }
-            else if (credit is not null && effect is Posted { Postings: [var reversal, ..] })
-            {
-                Money change = credit.Owed - reversal.Amount;
-                yield return Sum(reversal.Credit.Company, DayMeasure.Revenue, change);
-                yield return Sum(reversal.Credit.Company, DayMeasure.RoamingRevenue, change);
-                credit = null;
-            }
         }
     }
 
@@ -100,9 +66,7 @@ internal static class DayCounts
     /// <param name="sender">Whose transaction did it; null when the rules did.</param>
     private static IEnumerable<DaySum> Of(Effect effect, CompanyId? sender) => effect switch
     {
-        // A corrected report is the same session again. Its revocation credited the earlier price.
-        CdrIssued { Cdr: { Voucher: not null, Session.Attempt: > 1 } corrected } =>
-            Of(corrected).Where(each => each.Unit.Length > 0),
+        CdrIssued { Cdr: { Voucher: not null, Session.Attempt: > 1 } } => [],
         CdrIssued issued => Of(issued.Cdr),
         TripServed => [Count(null, DayMeasure.TripsServed)],
         TripConfirmed => [Count(null, DayMeasure.TripsConfirmed)],
@@ -113,7 +77,6 @@ internal static class DayCounts
                 sender, DayMeasure.LegsRefused,
                 EnumNames.UpperSnake(refused.Reason.ToString())),
         ],
-        LegBroken broken => [Count(broken.Broken.Owner, DayMeasure.LegsBroken)],
         LegEnded { End: LegState.Unused } => [Count(null, DayMeasure.LegsUnused)],
         PeriodClosed closed => closed.Period.Payments.Select(
             each => Sum(null, DayMeasure.Paid, each.Amount)),
@@ -126,13 +89,11 @@ internal static class DayCounts
         yield return Count(cdr.Owner, DayMeasure.Sessions);
         yield return new DaySum(0, cdr.Owner, DayMeasure.EnergyWh, string.Empty, cdr.EnergyWh);
         yield return new DaySum(0, cdr.Owner, DayMeasure.ChargingMs, string.Empty, chargingMs);
-        yield return Sum(cdr.Owner, DayMeasure.Revenue, cdr.Total);
         if (cdr.Home != cdr.Owner)
         {
             yield return Count(cdr.Owner, DayMeasure.RoamingSessions);
             yield return new DaySum(
                 0, cdr.Owner, DayMeasure.RoamingEnergyWh, string.Empty, cdr.EnergyWh);
-            yield return Sum(cdr.Owner, DayMeasure.RoamingRevenue, cdr.Total);
         }
     }
 

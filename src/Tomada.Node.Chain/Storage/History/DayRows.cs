@@ -15,7 +15,7 @@ internal enum DayMeasure
     RoamingSessions = 4,
     RoamingEnergyWh = 5,
 
-    /// <summary>By currency, in its minor unit, of the company whose stations earned it.</summary>
+    /// <summary>By currency, in its minor unit, of the company that is owed it.</summary>
     Revenue = 6,
 
     /// <summary>The part of it that other companies owe.</summary>
@@ -92,12 +92,7 @@ internal static class DayRows
     /// <summary>Adds what a block brought.</summary>
     public static void Write(SqliteConnection connection, BlockView block)
     {
-        foreach (IGrouping<DaySum, long> sum in DayCounts.Of(block).GroupBy(
-            each => each with { Value = 0 }, each => each.Value))
-        {
-            Add(connection, sum.Key, sum.Aggregate(Plus));
-        }
-
+        Add(connection, DayCounts.Of(block));
         foreach (EntryView entry in block.Entries)
         {
             if (entry.Outcome is { IsApplied: true }
@@ -153,6 +148,15 @@ internal static class DayRows
                 return word;
             },
             since.UnixMs, after, last);
+
+    internal static void Add(SqliteConnection connection, IEnumerable<DaySum> sums)
+    {
+        foreach (IGrouping<DaySum, long> sum in sums.GroupBy(
+            each => each with { Value = 0 }, each => each.Value))
+        {
+            Add(connection, sum.Key, sum.Aggregate(Plus));
+        }
+    }
 
     /// <summary>Adds to a sum of a day.</summary>
     internal static void Add(SqliteConnection connection, DaySum sum, long more)

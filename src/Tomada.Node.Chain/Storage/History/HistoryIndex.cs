@@ -58,7 +58,8 @@ public sealed class HistoryIndex : IDisposable
         Databases.History,
         HistoryReach.Table + HistoryRows.Tables + DayRows.Tables + NettingRows.Tables
         + EntryMarks.Tables + SealRows.Tables + StepRows.Tables + ReportRows.Tables
-        + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables + CurrentRows.Table +
+        + ChargeRows.Table + LineRows.Tables + ArchiveRows.Tables + CurrentRows.Table
+        + RevenueRows.Table +
         """
         CREATE TABLE IF NOT EXISTS tip (
             only INTEGER PRIMARY KEY CHECK (only = 1),
@@ -325,6 +326,11 @@ public sealed class HistoryIndex : IDisposable
         foreach (int at in Claim(connection, HistoryPart.Days, blocks))
         {
             DayRows.Write(connection, blocks[at]);
+        }
+
+        foreach (int at in Claim(connection, HistoryPart.Revenue, blocks))
+        {
+            RevenueRows.Write(connection, blocks[at]);
         }
 
         foreach (int at in Claim(connection, HistoryPart.Netting, blocks))

@@ -42,6 +42,9 @@ internal enum HistoryPart
     /// <summary>One range, from the first to the last block in which a missing batch expired.
     /// </summary>
     LostBatches = 9,
+
+    /// <summary>The revenue of its day; read like <see cref="Entries"/>.</summary>
+    Revenue = 10,
 }
 
 /// <summary>

@@ -15,6 +15,7 @@ internal enum CursorKind
     Settlements = 's',
     Waiting = 'w',
     Cdrs = 'c',
+    SettlementItems = 'i',
 }
 
 /// <summary>

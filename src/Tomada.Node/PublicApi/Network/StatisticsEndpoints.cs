@@ -33,12 +33,16 @@ internal sealed class StatisticsEndpoints(
         int days = DaysOf(context);
         using IDisposable place = _places.Take(context, "statistics requests");
         HistoryView history = await chronicle.CurrentAsync(context.RequestAborted);
+        Timestamp? since = RevenueRows.CountedSince(history);
         List<DaySum> sums =
             await reads.RunAsync(() => Sums(history, days), context.RequestAborted);
         ReaderGuard.Confirm(context);
         context.Response.ContentType = "text/csv; charset=utf-8; header=present";
         context.Response.Headers.CacheControl = ApiJson.NoCache;
-        context.Response.Headers.ContentDisposition = "attachment; filename=\"statistics.csv\"";
+        bool isWhole = since is not { } time
+            || DayRows.DayOf(time) <= DayRows.DayOf(history.State.Time) - days;
+        context.Response.Headers.ContentDisposition =
+            $"attachment; filename=\"statistics{(isWhole ? "" : "-incomplete")}.csv\"";
         if (!HttpMethods.IsHead(context.Request.Method))
         {
             await context.Response.WriteAsync(StatisticsCsv.Write(sums), context.RequestAborted);
@@ -58,16 +62,18 @@ internal sealed class StatisticsEndpoints(
 
     private StatisticsAnswer Read(HistoryView history, int days)
     {
+        HistoryPart[] parts = [HistoryPart.Days, HistoryPart.Netting, HistoryPart.Revenue];
+        long from = parts.Max(history.Index.From);
+        Timestamp? since = RevenueRows.CountedSince(history);
         return new StatisticsAnswer(
             [
                 .. Sums(history, days).GroupBy(each => each.Day)
                     .Select(day => Day(day.Key, [.. day])),
             ],
             uptime.Read(history, Uptime.YearDays).Companies,
-            Math.Max(
-                history.Index.From(HistoryPart.Days),
-                history.Index.From(HistoryPart.Netting)) is > 1 and var from ? from : null,
-            history.State.Size);
+            from > 1 ? from : null,
+            history.State.Size,
+            since);
     }
 
     private static DayAnswer Day(int day, DaySum[] sums)

@@ -1,7 +1,10 @@
 using System.Globalization;
 using Tomada.Api.Public;
 using Tomada.Ledger;
+using Tomada.Node.Statements;
 using Tomada.Node.Storage.History;
+using Tomada.Primitives.Encoding;
+using Tomada.Settlement.Statements;
 
 namespace Tomada.Node.PublicApi.Settlements;
 
@@ -18,6 +21,20 @@ internal static class SettlementAnswers
             Debts = history.Index.Read(connection => PairDebtRows.Of(connection, period))
                 ?.Select(each => new DebtAnswer(each.Debtor, each.Creditor, each.Amount)),
         };
+
+    /// <summary>Returns the lines that the companies' statements have for a period.</summary>
+    public static SettlementItemAnswer[] Items(HistoryView history, int period, ChargePage page) =>
+    [
+        .. from source in page.Sources
+           from claim in StatementPages.Claims(
+               history, source, null, null, (settledIn, _) => settledIn == period)
+           let line = StatementLine.Of(claim)
+           where line.Debtor != line.Creditor
+           select new SettlementItemAnswer(
+               EnumNames.UpperSnake($"{line.ChargeKind}"), line.Id, line.Debtor, line.Creditor,
+               line.Total, line.Time, line.Corrects?.Total,
+               line.Corrects?.Period is { } earlier ? Name(earlier) : null),
+    ];
 
     public static SettlementAnswer Of(HistoryView history, Period period)
     {

@@ -6,8 +6,11 @@ using Tomada.Node.Storage.History;
 namespace Tomada.Node.PublicApi.Settlements;
 
 /// <summary>Settlement periods of any age.</summary>
-internal sealed class SettlementEndpoints(PublicHistory chronicle)
+internal sealed class SettlementEndpoints(PublicHistory chronicle, LongReads reads)
 {
+    private readonly AddressShares _places =
+        new(PublicApiLimits.NarrowedMax, PublicApiLimits.NarrowedPerAddressMax);
+
     /// <summary>All, newest first.</summary>
     public async Task<Answer<PageAnswer<SettlementAnswer>>> ListAsync(HttpContext context)
     {
@@ -32,6 +35,31 @@ internal sealed class SettlementEndpoints(PublicHistory chronicle)
         (HistoryView history, Period period) = await chronicle.ReadAsync(
             view => (view, Find(view, number)), context.RequestAborted);
         return SettlementAnswers.Whole(history, period);
+    }
+
+    /// <summary>Lists what a period netted.</summary>
+    public async Task<Answer<PageAnswer<SettlementItemAnswer>>> ItemsAsync(HttpContext context)
+    {
+        ApiQuery query = new(context);
+        int limit = query.Limit();
+        long below = query.Before(CursorKind.SettlementItems) ?? long.MaxValue;
+        int number = (int)ApiQuery.PathNumber(context, "period", LedgerLimits.PeriodMax);
+        using IDisposable place = _places.Take(context, "lists of netted items");
+        (HistoryView history, Period period) = await chronicle.ReadAsync(
+            view => (view, Find(view, number)), context.RequestAborted);
+        return await reads.RunAsync(Read, context.RequestAborted);
+
+        PageAnswer<SettlementItemAnswer> Read()
+        {
+            ChargePage page = period.State == PeriodState.Open
+                ? new([], null)
+                : ChargePage.ReadOf(history, number, below, limit);
+            chronicle.RequireCharges(history, period, page);
+            return new(
+                SettlementAnswers.Items(history, number, page),
+                page.Next is { } next ? ApiQuery.Cursor(CursorKind.SettlementItems, next) : null,
+                history.State.Size);
+        }
     }
 
     private Period[] Page(HistoryView history, long? before, int limit)

@@ -67,12 +67,15 @@ internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
             return null;
         }
 
+        // A credit stands for a CDR that was lowered before a period netted it.
+        ChargeKind[] kinds =
+            [onlyDisputed ? ChargeKind.DisputedCdr : ChargeKind.Cdr, ChargeKind.Credit];
+
         // The open period has not netted its CDRs yet.
-        ChargeKind kind = onlyDisputed ? ChargeKind.DisputedCdr : ChargeKind.Cdr;
         return period >= history.State.OpenPeriodNumber
             ? []
-            : history.Charges(connection => ChargeRows.OfKind(
-                connection, kind, (int)(period ?? 0), Math.Min(below, history.State.Size), max));
+            : history.Charges(connection => ChargeRows.OfKinds(
+                connection, kinds, (int)(period ?? 0), Math.Min(below, history.State.Size), max));
     }
 
     /// <summary>Adds the matching CDRs of the next trips and ad hoc sessions.</summary>
@@ -101,9 +104,9 @@ internal sealed class CdrEndpoints(PublicHistory chronicle, LongReads reads)
         return (page.Next, found.Count >= limit);
 
         bool Matches(ChargeSource source, Cdr cdr) =>
-            (period is null || cdr.SettledIn == period)
-            && (!onlyDisputed
-                || source.Disputes.Any(each => each.Session == (ChargeId)cdr.Session));
+            (period is not { } number || cdr.SettledIn == number
+                || source.DisputeOf(cdr.Session)?.IsChargedIn((int)number) == true)
+            && (!onlyDisputed || source.DisputeOf(cdr.Session) is not null);
     }
 
     /// <summary>Nothing that began after a period was closed can be in that period.</summary>

@@ -97,6 +97,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
             Witness = report.Witness,
             RevokedAt = whole.Reported.RevokedAt,
             Dispute = whole.Dispute?.State,
+            Remaining = whole.Dispute?.Remaining,
         };
     }
 
@@ -108,12 +109,13 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         {
             Witness = backend?.Witness,
             RevokedAt = backend?.RevokedAt,
-            Dispute = DisputeOf(whole, cdr),
+            Dispute = DisputeOf(whole, cdr.Session)?.State,
+            Remaining = DisputeOf(whole, cdr.Session)?.Remaining,
         };
     }
 
-    private static DisputeState? DisputeOf(RetiredTrip whole, Cdr cdr) =>
-        (whole.Disputes ?? []).FirstOrDefault(each => each.Session == (ChargeId)cdr.Session)?.State;
+    private static Dispute? DisputeOf(RetiredTrip whole, ChargeId id) =>
+        (whole.Disputes ?? []).FirstOrDefault(each => each.Session == id);
 
     private CdrAnswer Cdr(Cdr cdr, CdrPrice? price, TransactionId? transaction) =>
         new(new LegCdrAnswer(cdr.Session, cdr.Total, cdr.EnergyWh, cdr.State, transaction))
@@ -164,12 +166,19 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         SessionId newest = new(new LegId(whole.Trip.Id, leg.Number), leg.Attempt);
         Session? session = whole.Sessions.FirstOrDefault(each => each.Id == newest);
         Cdr? cdr = whole.Cdrs.FirstOrDefault(each => each.Session == newest);
+        BrokenLeg? fee =
+            whole.Broken.FirstOrDefault(each => each.Leg == newest.Leg && each.Penalty.Amount > 0);
         return Leg(leg.Number, leg.Request, leg.State, steps.Of(leg.Number)) with
         {
             Session = session is null ? null : Short(session, steps),
             Cdr = cdr is null ? null : Short(whole, cdr, steps),
             ReplacedBy = leg.ReplacedBy,
             MovedFrom = leg.MovedFrom,
+            Fee = fee is null
+                ? null
+                : new(
+                    fee.Reason == BreakReason.NotUsed ? "NO_SHOW" : "PENALTY", fee.Penalty,
+                    DisputeOf(whole, fee.Leg)?.Remaining),
         };
     }
 
@@ -204,6 +213,7 @@ internal sealed class TripAnswers(HistoryView history, PublicHistory chronicle)
         steps.EndOf(whole.Trip.Legs[cdr.Session.Leg.Number - 1], cdr.Session.Attempt))
     {
         ReverseChargedTax = cdr.ReverseChargedTax,
-        Dispute = DisputeOf(whole, cdr),
+        Dispute = DisputeOf(whole, cdr.Session)?.State,
+        Remaining = DisputeOf(whole, cdr.Session)?.Remaining,
     };
 }
