@@ -40,6 +40,11 @@ const pages = readdirSync(import.meta.dirname)
   .filter((name) => name.endsWith('.html'))
   .map((name) => join(import.meta.dirname, name));
 
+/** Small modules that several apps need for their first page. */
+const common = new RegExp(String.raw`node_modules/(svelte|@lucide)/|/shared/(`
+  + String.raw`ui/(Shell|PageHeader|Lazy|Loaded|Copy|Empty|Stat|Sign|Badge|DayChart|Prices)|`
+  + String.raw`map/(geo|search)|station|priceLines|table|start)\.`);
+
 export default defineConfig({
   plugins: [svelte(), contentSecurityPolicy, qrWorker, shell('index', 'drive', 'company')],
   build: {
@@ -50,7 +55,11 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     // A data: address would need a wider policy.
     assetsInlineLimit: 0,
-    rolldownOptions: { input: pages },
+    rolldownOptions: {
+      input: pages,
+      // Over HTTP/1.1 a browser requests six files at a time, so dozens of tiny ones are slow.
+      output: { codeSplitting: { groups: [{ name: 'common', test: common }] } },
+    },
   },
   server: {
     proxy: Object.fromEntries(

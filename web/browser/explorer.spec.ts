@@ -65,6 +65,22 @@ test('page of evidence', async ({ page, companies: [{ address }] }) => {
   });
 });
 
+test('the front page starts with few files, and shares its request for the companies', async ({
+  page, companies: [{ address }], request,
+}) => {
+  const html = await (await request.get(address)).text();
+  expect(html.match(/"\/assets\//g)?.length).toBeLessThanOrEqual(12);
+
+  let requests = 0;
+  // Without a response, the page must still request the map's script.
+  await page.route('**/v1/companies', () => void requests++);
+  const map = page.waitForRequest(/assets\/Map-.*\.js/);
+  await page.goto(address);
+  await map;
+  await expect(page.getByRole('list', { name: 'Latest blocks' }).getByRole('link').first()).toBeVisible();
+  expect(requests).toBe(1);
+});
+
 /** Compressed, with the script that checks the node. */
 const scriptBytesMax = 150_000;
 

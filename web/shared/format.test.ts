@@ -60,6 +60,10 @@ describe('time', () => {
     expect(time(at, 'day', 'pt-BR', 'America/Recife')).toBe('22/11/2026');
   });
 
+  test("has no zone's name in the reader's own zone", () => {
+    expect(time('2026-11-23T12:00:05Z', 'clock', 'en')).toMatch(/^\d\d:\d\d:05$/);
+  });
+
   test('has its day and zone once in a stretch, and both days over midnight', () => {
     const from = '2026-11-23T11:03:00Z';
     expect(plain(span(from, '2026-11-23T11:43:00Z', 'en', 'America/Recife'))).toBe(

@@ -19,6 +19,20 @@ export function decimalDigits(amount: number, decimals: number): string {
   return decimals === 0 ? sign + digits : `${sign}${digits.slice(0, cut)}.${digits.slice(cut)}`;
 }
 
+/** Reuses formatters, because creating one takes far longer than using it. */
+function cached<Options, Format>(Kind: new (locale: string, options?: Options) => Format) {
+  const made = new Map<string, Format>();
+  return (locale: string, options?: Options): Format => {
+    const key = JSON.stringify([locale, options]);
+    const format = made.get(key) ?? new Kind(locale, options);
+    made.set(key, format);
+    return format;
+  };
+}
+
+const numberFormat = cached<Intl.NumberFormatOptions, Intl.NumberFormat>(Intl.NumberFormat);
+const timeFormat = cached<Intl.DateTimeFormatOptions, Intl.DateTimeFormat>(Intl.DateTimeFormat);
+
 /** Money in the reader's manner with exactly the currency's decimals. */
 export function money(
   value: { amount: number; currency: string },
@@ -28,7 +42,7 @@ export function money(
   const decimals = exponent(value.currency);
   const digits = decimalDigits(value.amount, decimals);
   try {
-    const format = new Intl.NumberFormat(language, {
+    const format = numberFormat(language, {
       style: 'currency',
       currency: value.currency,
       signDisplay: signed ? 'exceptZero' : 'auto',
@@ -44,7 +58,7 @@ export function money(
 
 /** A unit price, given in millionths, with as many decimals as it needs. */
 export function unitPrice(micros: number, currency: string, language: Language): string {
-  const format = new Intl.NumberFormat(language, {
+  const format = numberFormat(language, {
     style: 'currency',
     currency,
     minimumFractionDigits: exponent(currency),
@@ -65,18 +79,18 @@ export function sumsOf(
 }
 
 export function integer(value: number, language: Language): string {
-  return new Intl.NumberFormat(language).format(value);
+  return numberFormat(language).format(value);
 }
 
 /** A part of a whole in percent, without decimals. */
 export function share(part: number, of: number, language: Language): string {
-  return new Intl.NumberFormat(language, { style: 'percent' }).format(part / of);
+  return numberFormat(language, { style: 'percent' }).format(part / of);
 }
 
 /** Wh as kWh with one decimal, or three below 1 kWh. */
 export function energy(wh: number, language: Language): string {
   const decimals = Math.abs(wh) < 1000 && wh !== 0 ? 3 : 1;
-  const format = new Intl.NumberFormat(language, {
+  const format = numberFormat(language, {
     minimumFractionDigits: decimals,
     maximumFractionDigits: decimals,
   });
@@ -85,12 +99,12 @@ export function energy(wh: number, language: Language): string {
 
 /** To the watt-hour, for sums that people check. */
 export function exactEnergy(wh: number, language: Language): string {
-  const format = new Intl.NumberFormat(language, { maximumFractionDigits: 3 });
+  const format = numberFormat(language, { maximumFractionDigits: 3 });
   return `${format.format(decimalDigits(wh, 3) as Intl.StringNumericLiteral)} kWh`;
 }
 
 export function power(watts: number, language: Language): string {
-  return `${new Intl.NumberFormat(language, { maximumFractionDigits: 1 }).format(watts / 1000)} kW`;
+  return `${numberFormat(language, { maximumFractionDigits: 1 }).format(watts / 1000)} kW`;
 }
 
 /** The start of a digest, for people; text that is no longer than its short form stays whole. */
@@ -106,7 +120,7 @@ function formatOf(form: TimeForm, language: Language, zone?: string): Intl.DateT
   const clock = { ...hour, second: '2-digit' } as const;
   const day = { day: '2-digit', month: language === 'en' ? 'short' : '2-digit' } as const;
   const date = { ...day, year: 'numeric' } as const;
-  const named = { timeZoneName: 'short' } as const;
+  const named = zone === undefined ? {} : { timeZoneName: 'short' } as const;
   const options: Record<TimeForm, Intl.DateTimeFormatOptions> = {
     full: { ...date, ...clock, ...named },
     minute: { ...day, ...hour, ...named },
@@ -116,7 +130,7 @@ function formatOf(form: TimeForm, language: Language, zone?: string): Intl.DateT
     date: day,
   };
   // 23 Nov can be read in one way only; 11/12 cannot.
-  return new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
+  return timeFormat(language === 'en' ? 'en-GB' : language, {
     ...options[form],
     ...(zone === undefined ? {} : { timeZone: zone }),
   });
@@ -125,7 +139,7 @@ function formatOf(form: TimeForm, language: Language, zone?: string): Intl.DateT
 /** A line can break after a hyphen, but not after a minus sign. */
 const withMinus = (text: string) => text.replaceAll('GMT-', 'GMT−');
 
-/** An instant with its zone's name; the reader's zone where none is given. */
+/** An instant with the name of the given zone, or in the reader's own zone without a name. */
 export function time(iso: string, form: TimeForm, language: Language, zone?: string): string {
   const at = new Date(iso);
   return Number.isNaN(at.getTime())

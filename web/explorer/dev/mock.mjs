@@ -290,6 +290,7 @@ function answer(url) {
       return id ? find(known, 'id') : { items: known, next: null, treeSize };
     }
     case 'settlements':
+      if (url.pathname.endsWith('/items')) return page([], url);
       return id ? find(settlements, 'period') : page(settlements, url);
     default:
       return undefined;

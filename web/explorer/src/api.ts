@@ -10,8 +10,8 @@ import { ApiError, type Read } from './reading';
 import {
   readAnyRow, readBlock, readBlockSummary, readCdr, readCdrRow, readCompany,
   readConsensus, readEvidence, readLocationPage, readNetwork, readPage, readPinnedPrices,
-  readProposal, readSettlement, readSiteRow, readStatistics, readTariff, readTransaction, readTrip,
-  readWaiting,
+  readProposal, readSettlement, readSettlementItem, readSiteRow, readStatistics, readTariff,
+  readTransaction, readTrip, readWaiting,
 } from './records';
 
 export { ApiError } from './reading';
@@ -33,7 +33,6 @@ export interface ListQuery {
   kind?: string;
   outcome?: string;
   company?: string;
-  period?: string;
   disputed?: boolean;
 }
 
@@ -187,6 +186,11 @@ export class Api {
 
   settlement(period: string, signal?: AbortSignal) {
     return this.get(address(['settlements', period]), readSettlement, signal);
+  }
+
+  settlementItems(period: string, query: ListQuery, signal?: AbortSignal) {
+    const path = address(['settlements', period, 'items'], query);
+    return this.get(path, readPage(readSettlementItem), signal);
   }
 
   /** Numbers of the last days, today included. */

@@ -40,11 +40,6 @@ function exactCost(line: Line): bigint {
     (unitsPerMicro / (perPrice[line.type] ?? 1n));
 }
 
-/** A line's cost to the nearest millionth, for readers; the total is not a sum of these. */
-export function costMicros(line: Line): number {
-  return Number(halfEven(exactCost(line), unitsPerMicro));
-}
-
 /** The sum of the lines, rounded once to minor units of the currency. */
 export function totalOf(lines: readonly Line[], currency: string): number {
   const sum = lines.reduce((all, line) => all + exactCost(line), 0n);

@@ -1,7 +1,8 @@
 // The lists of the page: how each is read and under which names its rows are remembered, so that a
 // thing seen in a list can be opened while the node is away.
 import type {
-  BlockSummary, Cdr, Evidence, ListQuery, Page, Settlement, Transaction, Trip, Waiting,
+  BlockSummary, Cdr, Evidence, ListQuery, Page, Settlement, SettlementItem, Transaction, Trip,
+  Waiting,
 } from './api';
 import { Limits } from './limits';
 import { allLocationsKey } from './locations';
@@ -62,7 +63,7 @@ export const tripList: List<Trip> = {
   each: (trip) => keys.trip(trip.id),
 };
 
-export type CdrFilter = Pick<ListQuery, 'period' | 'disputed'>;
+export type CdrFilter = Pick<ListQuery, 'disputed'>;
 
 export const cdrList = (filter: CdrFilter): List<Cdr> => ({
   key: `cdrs ${JSON.stringify(filter)}`,
@@ -79,6 +80,12 @@ export const settlementList: List<Settlement> = {
   request: (before, signal) => api.settlements({ before, limit }, signal),
   each: (settlement) => keys.settlement(settlement.period),
 };
+
+export const settlementItemList = (period: string): List<SettlementItem> => ({
+  key: `settlement items ${period}`,
+  request: (before, signal) =>
+    api.settlementItems(period, { before, limit: Limits.widePageSize }, signal),
+});
 
 /** Not cut by the node, so it has no page after the first. */
 export const evidenceList: List<Evidence> = {

@@ -39,9 +39,18 @@ export async function readNames(): Promise<void> {
   }
 }
 
+let companiesComing: Promise<Page<Company>> | undefined;
+
+/** Several parts of a page need the companies at once, so they share one request. */
+export function readCompanies(): Promise<Page<Company>> {
+  return companiesComing ??= api.companies().then((page) => {
+    remember(keys.companies, page);
+    return page;
+  }).finally(() => (companiesComing = undefined));
+}
+
 async function learnNames(): Promise<void> {
-  const companies = await api.companies();
-  remember(keys.companies, companies);
+  const companies = await readCompanies();
   names.renew(companies.items);
   const { network } = get(live);
   if (network !== null) {
@@ -50,14 +59,14 @@ async function learnNames(): Promise<void> {
 }
 
 /** Whether the network has too many locations to load them all. */
-export async function isNetworkLarge(signal?: AbortSignal): Promise<boolean> {
-  const { items } = recall(keys.companies)?.data as Page<Company> | undefined ?? await api.companies(signal);
+export async function isNetworkLarge(): Promise<boolean> {
+  const { items } = recall(keys.companies)?.data as Page<Company> | undefined ?? await readCompanies();
   return haveManyLocations(items);
 }
 
 /** Reads all tariffs. Of a large network it reads only the first page, and `next` is set. */
 export const readTariffs = async (signal?: AbortSignal) =>
-  api.tariffs(signal, await isNetworkLarge(signal) ? { limit: Limits.tariffsMax } : {});
+  api.tariffs(signal, await isNetworkLarge() ? { limit: Limits.tariffsMax } : {});
 
 /** Reads the first page of every section, so that each can be opened once the node is away. */
 export async function readAhead(): Promise<void> {

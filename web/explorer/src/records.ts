@@ -61,7 +61,7 @@ const session = part<Contract['LegSession']>()({
 
 const cdr = part<Contract['LegCdr']>()({
   id: text, total: maybe(money), energyWh: maybe(integer), state: maybe(text),
-  transaction: maybe(text), dispute: maybe(text),
+  transaction: maybe(text), dispute: maybe(text), remaining: maybe(money),
 });
 
 const cdrLine = part<Contract['LedgerCdrLine']>()({
@@ -80,7 +80,7 @@ export const readCdr = part<Contract['Cdr']>()({
   period: window, lines: list(cdrLine), price: maybe(cdrPrice), issuedAt: or(text, ''),
   settledIn: maybe(text), total: money, energyWh: integer, state: or(text, ''),
   transaction: maybe(text), voucher: maybe(text), cap: maybe(money),
-  reverseChargedTax: maybe(money), dispute: maybe(text),
+  reverseChargedTax: maybe(money), dispute: maybe(text), remaining: maybe(money),
 });
 
 const leg = part<Contract['Leg']>()({
@@ -88,6 +88,7 @@ const leg = part<Contract['Leg']>()({
   energyWh: maybe(integer), priceCap: maybe(money),
   state: or(text, ''), transactions: or(list(text), []), session: maybe(session), cdr: maybe(cdr),
   movedFrom: maybe(text),
+  fee: maybe(part<Contract['LegFee']>()({ kind: text, total: money, remaining: maybe(money) })),
 });
 
 export const readTrip = part<Contract['Trip']>()({
@@ -221,6 +222,11 @@ export const readSettlement = part<Contract['Settlement']>()({
   transaction: maybe(text), debts: maybe(list(debt)), month: maybe(text), timeZone: maybe(text),
 });
 
+export const readSettlementItem = part<Contract['SettlementItem']>()({
+  kind: text, id: text, from: text, to: text, amount: money, at: text, original: maybe(money),
+  refunds: maybe(text),
+});
+
 const cause = part<Contract['Cause']>()({ cause: text, count: integer });
 
 const companyDay = part<Contract['CompanyDay']>()({
@@ -244,7 +250,7 @@ const uptime = part<Contract['Uptime']>()({
 });
 
 export const readStatistics = part<Contract['Statistics']>()({
-  days: list(day), uptime: list(uptime), countedFrom: maybe(integer),
+  days: list(day), uptime: list(uptime), countedFrom: maybe(integer), countedSince: maybe(text),
 });
 
 const takingPart = part<Contract['TakingPart']>()({
@@ -288,6 +294,7 @@ export type OpenSpan = Value<typeof openSpan>;
 export type Location = Value<typeof readLocation>;
 export type Position = Value<typeof position>;
 export type Settlement = Value<typeof readSettlement>;
+export type SettlementItem = Value<typeof readSettlementItem>;
 export type Evidence = Value<typeof readEvidence>;
 export type Dispute = Value<typeof readDispute>;
 export type Proposal = Value<typeof readProposal>;

@@ -23,7 +23,7 @@ export function loadSiteMap(key: string, wish: () => Wish) {
 
   // The key stays the same, so the map keeps its locations until the next ones arrive.
   const loaded = load(() => key, async (signal) => {
-    isLarge = await isNetworkLarge(signal);
+    isLarge = await isNetworkLarge();
     const asked = (requested = query);
     const page = await api.locations(JSON.parse(asked) as LocationQuery, signal);
     answered = asked;

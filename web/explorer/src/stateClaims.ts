@@ -38,15 +38,26 @@ async function standingCdr(rows: Rows, id: string): Promise<CdrRow | null> {
     : { ...cdr, state: 'SETTLED', settledIn: cdr.dueIn };
 }
 
-/** An older node does not report disputes, so only a reported one is verified. */
-async function disputeOf(rows: Rows, id: string, shown: unknown): Promise<string | undefined> {
-  const row = shown ? await rows('dispute', id) as { state: string } | null : null;
-  return row?.state;
+type Reported = { dispute?: string | null; remaining: unknown } | null | undefined;
+
+/** An older node reports no disputes or remaining amounts, so only reported ones are verified. */
+async function disputeOf(rows: Rows, id: string, shown: Reported): Promise<object> {
+  const row = shown?.dispute || shown?.remaining
+    ? await rows('dispute', id) as { state: string; admitted: unknown; lowered?: unknown } | null
+    : null;
+  const remaining = row?.state === 'CREDITED' ? row.admitted : row?.lowered;
+  return { dispute: shown?.dispute ? row?.state : null, remaining: shown?.remaining ? remaining : null };
+}
+
+async function feeOf(rows: Rows, id: string, shown: Reported): Promise<object | null> {
+  const row = shown ? await rows('broken-leg', id) as Contract['LedgerBrokenLeg'] | null : null;
+  const kind = row?.reason === 'NOT_USED' ? 'NO_SHOW' : 'PENALTY';
+  return row && { kind, total: row.penalty, ...await disputeOf(rows, id, shown) };
 }
 
 async function chargeOf(rows: Rows, id: string, shown: Trip): Promise<object> {
   const leg = shown.legs.find((each) => each.cdr?.id === id);
-  const dispute = await disputeOf(rows, id, leg?.cdr?.dispute);
+  const dispute = await disputeOf(rows, id, leg?.cdr);
   const [session, cdr] = await Promise.all([rows('session', id), standingCdr(rows, id)]) as
     [SessionRow | null, CdrRow | null];
   return {
@@ -55,7 +66,7 @@ async function chargeOf(rows: Rows, id: string, shown: Trip): Promise<object> {
       endedAt: session.state === 'COMPLETED' ? session.lastAt : null,
       energyWh: session.lastMeterWh - session.start.meterWh,
     },
-    cdr: cdr && { id, total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, dispute },
+    cdr: cdr && { id, total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, ...dispute },
   };
 }
 
@@ -76,6 +87,7 @@ export const tripClaim = (id: string): Claim<Trip> => ({
       legs: await Promise.all(trip.legs.map(async ({ number, state, attempt, movedFrom, request }) => ({
         number, state, evse: request.evse, owner: ownerOf(request.evse), window: request.window,
         energyWh: request.energyWh, priceCap: request.priceCap, movedFrom,
+        fee: await feeOf(rows, `${id}/${number}`, shown.legs[number - 1]?.fee),
         ...(attempt > 0 && await chargeOf(rows, `${id}/${number}/${attempt}`, shown)),
       }))),
     };
@@ -90,8 +102,8 @@ export function fitsRefusal(trip: Trip, proposal: Transaction): boolean {
   }
   const { legs = [] } = proposal.body as { legs?: Contract['LedgerLegRequest'][] };
   return trip.state === 'REFUSED' && trip.home === proposal.company && equal(
-    trip.legs.map(({ state, evse, window, energyWh, priceCap, session, cdr }) =>
-      ({ state, evse, window, energyWh, priceCap, session, cdr })),
+    trip.legs.map(({ state, evse, window, energyWh, priceCap, session, cdr, fee }) =>
+      ({ state, evse, window, energyWh, priceCap, session, cdr, fee })),
     legs.map(({ evse, window, energyWh, priceCap }) =>
       ({ state: 'RELEASED', evse, window, energyWh, priceCap })),
   );
@@ -107,7 +119,7 @@ export const billClaim: Claim<WholeBill> = {
   said: ({ cdr: { location, price, transaction, cap, ...cdr }, prices, leg, idlePermille }) => ({
     ...cdr, prices, window: leg?.window, priceCap: leg?.priceCap, idlePermille,
   }),
-  async truth(rows, { cdr: { id, dispute }, prices, leg, idlePermille }) {
+  async truth(rows, { cdr: { id, dispute, remaining }, prices, leg, idlePermille }) {
     const [trip = '', number] = id.split('/');
     const [cdr, whole] = await Promise.all([standingCdr(rows, id), rows('trip', trip)]) as
       [CdrRow | null, TripRow | null];
@@ -123,7 +135,7 @@ export const billClaim: Claim<WholeBill> = {
       id, home: cdr.home, owner: ownerOf(cdr.evse), evse: cdr.evse, tariff: cdr.tariff,
       period: cdr.period, issuedAt: cdr.issuedAt, settledIn: cdr.settledIn?.toString(),
       total: cdr.total, energyWh: cdr.energyWh, state: cdr.state, voucher: cdr.voucher,
-      reverseChargedTax: cdr.reverseChargedTax, dispute: await disputeOf(rows, id, dispute),
+      reverseChargedTax: cdr.reverseChargedTax, ...await disputeOf(rows, id, { dispute, remaining }),
       idlePermille: idlePermille === undefined ? null : cdr.idlePermille,
       lines: cdr.lines.map(({ costMicros, ...line }) => line),
       prices: list?.elements.flatMap((each) => each.components),

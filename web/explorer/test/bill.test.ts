@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { canPrice, cdrStatus, costMicros, halfEven, linesOf, totalOf } from '../src/bill';
+import { canPrice, cdrStatus, halfEven, linesOf, totalOf } from '../src/bill';
 
 const energy = { type: 'ENERGY', priceMicros: 2_190_000, stepSize: 1 };
 const time = { type: 'TIME', priceMicros: 12_000_000, stepSize: 60 };
@@ -14,7 +14,7 @@ describe('A bill', () => {
       { type: 'TIME', priceMicros: 12_000_000, volume: 1_860 },
       { type: 'FLAT', priceMicros: 1_500_000, volume: 1 },
     ]);
-    expect(lines.map(costMicros)).toEqual([44_895_000, 6_200_000, 1_500_000]);
+    expect(lines.map((line) => totalOf([line], 'BRL'))).toEqual([4_490, 620, 150]);
     expect(totalOf(lines, 'BRL')).toBe(5260);
   });
 

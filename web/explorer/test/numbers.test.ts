@@ -30,7 +30,7 @@ const days = [
 
 test('adds up what companies did, and says why requests were refused', () => {
   const uptime = [{ company: 'br-aaa', evses: 3, offeredMs: 1, outageMs: 0, belowTarget: 0 }];
-  const sum = totals({ days, uptime, countedFrom: null });
+  const sum = totals({ days, uptime, countedFrom: null, countedSince: null });
   expect(sum).toMatchObject({
     sessions: 6, energyWh: 90_000, roamingWh: 20_000, revenue: [brl(12_001)], asked: 15,
     confirmed: 4, unused: 1, broken: 3,
@@ -50,7 +50,7 @@ test('a chart shows the quiet days too', () => {
   expect(filled(days, debtsIn('BRL'), range).at(-1)).toMatchObject({ whole: 8_000, part: 2_000 });
   expect(filled(days, debtsIn('EUR'), range).at(-1)).toMatchObject({ whole: 0, part: 0 });
   expect(filled([], energyOf, range).map((bar) => bar.whole)).toEqual([0, 0, 0, 0]);
-  expect(totals({ days: [], uptime: [], countedFrom: null }).utilisation).toBeNull();
+  expect(totals({ days: [], uptime: [], countedFrom: null, countedSince: null }).utilisation).toBeNull();
 });
 
 test('each number of a day has its bar', () => {

@@ -23,6 +23,7 @@ const tables = {
   'report': [false, 'ReportedSession'],
   'cdr': [false, 'Cdr'],
   'period': [false, 'Period'],
+  'broken-leg': [false, 'BrokenLeg'],
   'dispute': [false, 'Dispute'],
   'deadline': [false, 'Timestamp'],
   'archive': [false, 'ArchiveBatch'],

@@ -10,16 +10,27 @@ export const t = texts({
       + 'reserva na própria empresa do motorista não têm CDR.',
   ],
   'cdrs.none': ['No charging sessions yet', 'Ainda não há recargas'],
-  'cdrs.inPeriod': ['CDRs in this settlement', 'CDRs desta liquidação'],
-  'cdrs.noneInPeriod': [
-    'No CDRs have been netted in this period.',
-    'Nenhum CDR foi compensado neste período.',
+  'cdrs.was': ['instead of {amount}', 'em vez de {amount}'],
+  'items.title': ['Netted items', 'Itens compensados'],
+  'items.note': [
+    'Sessions at a company’s own chargers move no money and are not listed.',
+    'Recargas nos carregadores da própria empresa não movimentam dinheiro e não são listadas.',
   ],
-  'cdrs.periodNote': [
-    'Balances also include penalties and credits. Sessions at a company’s own chargers do not '
-      + 'affect them.',
-    'Os saldos também incluem multas e estornos. Recargas nos carregadores da própria empresa '
-      + 'não os alteram.',
+  'items.none': ['This period netted nothing.', 'Nada foi compensado neste período.'],
+  'items.item': ['Item', 'Item'],
+  'items.at': ['Time', 'Data e hora'],
+  'items.CDR': ['Charging session', 'Recarga'],
+  'items.NO_SHOW': ['No-show fee', 'Taxa de não comparecimento'],
+  'items.PENALTY': ['Penalty for a reservation not honored', 'Multa por reserva não cumprida'],
+  'items.part': ['(part of {amount})', '(parte de {amount})'],
+  'items.refund': [
+    '(refund on {amount} from period {period})', '(estorno sobre {amount} do período {period})',
+  ],
+  'items.total': ['Total, less refunds', 'Total, descontados os estornos'],
+  'items.subtotal': ['Total of the items shown so far', 'Total dos itens exibidos até aqui'],
+  'items.same': ['These items add up to the balances.', 'Estes itens conferem com os saldos.'],
+  'items.wrong': [
+    '✕ These items do not add up to the balances.', '✕ Estes itens não conferem com os saldos.',
   ],
   'disputes.lead': [
     'CDRs that the driver’s company has disputed. Open one to see the reason and the result.',
@@ -32,6 +43,7 @@ export const t = texts({
   'bill.payee': ['Operator', 'Operadora'],
   'bill.where': ['Location', 'Local'],
   'bill.how': ['Price breakdown', 'Detalhamento do preço'],
+  'bill.rounding': ['Rounding', 'Arredondamento'],
   'bill.sum': ['Total', 'Total'],
   'bill.cap': ['Maximum cost of the reservation', 'Custo máximo da reserva'],
   'bill.voucher': ['Authorization (no reservation)', 'Autorização (sem reserva)'],

@@ -140,7 +140,8 @@ export const t = texts({
   'trip.cdr': ['CDR', 'CDR'],
   'trip.leg': ['Stop {number}', 'Parada {number}'],
   'trip.concerning': ['Transactions', 'Transações'],
-  'trip.total': ['Total of CDRs issued', 'Total dos CDRs emitidos'],
+  'trip.total': ['Sessions and no-show fees', 'Recargas e taxas de não comparecimento'],
+  'trip.notCompleted': ['Not completed', 'Não concluída'],
 
   'numbers.days': ['Last {n} days', 'Últimos {n} dias'],
   'numbers.span': ['Time range', 'Intervalo'],
@@ -162,7 +163,13 @@ export const t = texts({
   'numbers.energy': ['Energy delivered', 'Energia fornecida'],
   'numbers.sessions': ['{n|# session|# sessions}', '{n|# sessão|# sessões}'],
   'numbers.revenue': ['Amount billed', 'Valor faturado'],
-  'numbers.revenueNote': ['After credits', 'Descontados os estornos'],
+  'numbers.revenueNote': [
+    'With fees and penalties, after credits', 'Com taxas e multas, descontados os estornos',
+  ],
+  'numbers.incomplete': [
+    'Incomplete: this server lacks charges from before {time}',
+    'Incompleto: este servidor não tem todas as cobranças anteriores a {time}',
+  ],
   'numbers.roaming': ['Roaming', 'Roaming'],
   'numbers.roamingNote': [
     'of this energy went to other companies’ drivers',

@@ -4,8 +4,8 @@
   import type { Cdr } from '../api';
   import { cdrStatus } from '../bill';
   import { language, nameOf, t } from '../world';
-  import Amount from './Amount.svelte';
   import Company from './Company.svelte';
+  import Owed from './Owed.svelte';
   import State from './State.svelte';
   import Time from './Time.svelte';
 
@@ -34,7 +34,7 @@
         <td data-name={$t('bill.payer')}><Company id={cdr.home} /></td>
         <td data-name={$t('bill.payee')}><Company id={cdr.owner} /></td>
         <td data-name={$t('trip.energy')} class="number">{energy(cdr.energyWh, $language)}</td>
-        <td data-name={$t('settlement.amount')} class="number"><Amount value={cdr.total} /></td>
+        <td data-name={$t('settlement.amount')} class="number"><Owed charge={cdr} /></td>
         <td data-name={$t('trip.state')}><State state={cdrStatus(cdr)} /></td>
       </tr>
     {/each}

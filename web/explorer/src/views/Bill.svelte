@@ -1,6 +1,6 @@
 <script lang="ts">
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
-  import { cdrStatus, costMicros, type Line } from '../bill';
+  import { cdrStatus, totalOf, type Line } from '../bill';
   import type { Finding } from '../claims';
   import { exactEnergy, money, unitPrice, visible } from '../../../shared/format';
   import { fromBilled, itemize } from '../../../shared/priceLines';
@@ -12,6 +12,7 @@
   import Company from '../parts/Company.svelte';
   import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
+  import Owed from '../parts/Owed.svelte';
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
   import { link } from '../../../shared/router';
@@ -59,7 +60,7 @@
     {#snippet children(bill)}
       {@const { cdr, check, issued } = bill}
       {@const currency = cdr.total.currency}
-      <p class="total">{money(cdr.total, $language)}</p>
+      <p class="total"><Owed charge={cdr} /></p>
       <Proven
         what={$t(bill.prices === null ? 'proven.amount' : 'proven.bill')}
         claim={billClaim}
@@ -114,11 +115,16 @@
       <section class="card" aria-labelledby="sum">
         <h2 id="sum">{$t('bill.how')}</h2>
         {#if check}
+          {@const rounding = check.lines.reduce((left, line) => left - totalOf([line], currency), check.sum)}
           <dl class="sum">
             {#each check.lines as line (line.type)}
               <dt>{lineText(line, currency)}</dt>
-              <dd>{unitPrice(costMicros(line), currency, $language)}</dd>
+              <dd><Amount value={{ amount: totalOf([line], currency), currency }} /></dd>
             {/each}
+            {#if rounding !== 0}
+              <dt>{$t('bill.rounding')}</dt>
+              <dd><Amount value={{ amount: rounding, currency }} /></dd>
+            {/if}
             <dt class="line">{$t('bill.sum')}</dt>
             <dd class="line"><Amount value={{ amount: check.sum, currency }} /></dd>
             {#if check.cap !== null}

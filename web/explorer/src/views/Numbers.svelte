@@ -17,7 +17,7 @@
   import Meter from '../parts/Meter.svelte';
   import Savings from '../parts/Savings.svelte';
   import Result from '../parts/Result.svelte';
-  import { api, language, t, today } from '../world';
+  import { api, language, t, today, when } from '../world';
 
   let days = $state(30);
 
@@ -56,7 +56,9 @@
         <Stat
           label={$t('numbers.revenue')}
           value={all(sum.revenue)}
-          detail={$t('numbers.revenueNote')}
+          detail={Date.parse(statistics.countedSince ?? '') > $today - (days - 1) * 86_400_000
+            ? $t('numbers.incomplete', { time: $when(statistics.countedSince ?? '', 'minute') })
+            : $t('numbers.revenueNote')}
         />
         <Stat
           label={$t('numbers.roaming')}

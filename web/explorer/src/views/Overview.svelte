@@ -10,7 +10,7 @@
   import Stat from '../../../shared/ui/Stat.svelte';
   import { Limits } from '../limits';
   import { keys } from '../lists';
-  import { load, readTariffs } from '../load.svelte';
+  import { load, readCompanies, readTariffs } from '../load.svelte';
   import { energyOf, filled, percent, totals, uptimeOf } from '../numbers';
   import BlockTiles from '../parts/BlockTiles.svelte';
   import CdrTable from '../parts/CdrTable.svelte';
@@ -22,6 +22,9 @@
   import { energyPrices } from '../tariffs';
   import { api, language, ledgerMs, live, t, today } from '../world';
 
+  // Otherwise the map's script is requested only after the locations have arrived.
+  import('../../../shared/map/Map.svelte').catch(() => {});
+
   const days = 30;
   const slowly = { follow: true, restMs: Limits.overviewEveryMs };
   const map = loadSiteMap(keys.locations, () => anySite);
@@ -29,7 +32,7 @@
   const tariffs = load(() => keys.tariffs, readTariffs);
   /** A price range of only some tariffs would be wrong. */
   const allTariffs = $derived(tariffs.data?.next ? [] : tariffs.data?.items ?? []);
-  const companies = load(() => keys.companies, (signal) => api.companies(signal), slowly);
+  const companies = load(() => keys.companies, readCompanies, slowly);
   const statistics = load(() => keys.statistics(days), (signal) => api.statistics(days, signal), {
     ...slowly, everyMs: Limits.overviewEveryMs,
   });

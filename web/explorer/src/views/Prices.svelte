@@ -28,7 +28,7 @@
 
   const loaded = load<Row[]>(() => keys.prices, async (signal) => {
     const [locations, tariffs] = await Promise.all([
-      isNetworkLarge(signal).then((isLarge) => (isLarge ? null : api.locations({}, signal))),
+      isNetworkLarge().then((isLarge) => (isLarge ? null : api.locations({}, signal))),
       readTariffs(signal),
     ]);
     return tariffsInUse(locations?.items ?? null, tariffs.items).map(({ tariff, sites }) => ({

@@ -6,9 +6,9 @@
   import { load } from '../load.svelte';
   import Amount from '../parts/Amount.svelte';
   import State from '../parts/State.svelte';
-  import CdrList from '../parts/CdrList.svelte';
   import Company from '../parts/Company.svelte';
   import Hash from '../parts/Hash.svelte';
+  import NettedItems from '../parts/NettedItems.svelte';
   import Netting from '../parts/Netting.svelte';
   import Positions from '../parts/Positions.svelte';
   import Proven from '../parts/Proven.svelte';
@@ -124,18 +124,9 @@
           <p class="soft">{$t('list.empty.payments')}</p>
         {/if}
       </section>
+      <!-- The list grows until the period is netted, so it is read again then. -->
       {#if settlement.state !== 'OPEN'}
-        <section class="card stack" aria-labelledby="cdrs">
-          <div>
-            <h2 id="cdrs">{$t('cdrs.inPeriod')}</h2>
-            <p class="soft small">{$t('cdrs.periodNote')}</p>
-          </div>
-          <CdrList
-            filter={{ period }}
-            label={$t('cdrs.inPeriod')}
-            empty={$t('cdrs.noneInPeriod')}
-          />
-        </section>
+        {#key settlement.state === 'CUT_OFF'}<NettedItems {settlement} />{/key}
       {/if}
       {#if settlement.positions.length > 0}<Netting {settlement} {finding} />{/if}
     {/snippet}

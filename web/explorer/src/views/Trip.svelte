@@ -14,6 +14,7 @@
   import Dispute from '../parts/Dispute.svelte';
   import Hash from '../parts/Hash.svelte';
   import LegTimeline from '../parts/LegTimeline.svelte';
+  import Owed from '../parts/Owed.svelte';
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
@@ -60,11 +61,12 @@
     return visible(exact ?? new Telling($reader).why(reason));
   });
 
-  const owesPenalty = ({ state }: Leg) => state === 'BROKEN' || state === 'UNUSED';
+  const owesPenalty = ({ state, fee }: Leg) => fee !== null || state === 'BROKEN' || state === 'UNUSED';
 
-  /** The sum of the CDRs, where all there are have one currency. */
+  /** Adds up the CDRs and no-show fees after credits, if they have one currency. */
   function charged(trip: Trip): string | null {
-    const totals = trip.legs.flatMap((leg) => (leg.cdr?.total ? [leg.cdr.total] : []));
+    const totals = trip.legs.flatMap(({ cdr, fee }) => [cdr, fee?.kind === 'NO_SHOW' ? fee : null])
+      .flatMap((charge) => charge?.remaining ?? charge?.total ?? []);
     const currency = totals[0]?.currency;
     if (currency === undefined || totals.some((total) => total.currency !== currency)) {
       return null;
@@ -99,7 +101,10 @@
         <dl class="facts">
           <dt>{$t('trip.state')}</dt>
           <dd>
-            <State state={trip.state} />
+            <State
+              state={trip.state}
+              text={trip.state === 'PARTIAL' && !trip.legs.some((leg) => leg.cdr) ? $t('trip.notCompleted') : undefined}
+            />
             {#if trip.reason}<span class="bad reason">{why(trip.reason)}</span>{/if}
           </dd>
           <dt>{$t('trip.home')}</dt>
@@ -182,12 +187,16 @@
                 <dt>{$t('trip.cdr')}</dt>
                 <dd class="row">
                   <a href={link(['bills', leg.cdr.id])}
-                    ><strong><Amount value={leg.cdr.total} /></strong></a
+                    ><strong><Owed charge={leg.cdr} /></strong></a
                   >
                   {#if leg.cdr.energyWh !== null}<span>{energy(leg.cdr.energyWh, $language)}</span
                     >{/if}
                   <State state={cdrStatus(leg.cdr)} />
                 </dd>
+              {/if}
+              {#if leg.fee}
+                <dt>{$t(leg.fee.kind === 'NO_SHOW' ? 'items.NO_SHOW' : 'items.PENALTY')}</dt>
+                <dd><strong><Owed charge={leg.fee} /></strong></dd>
               {/if}
               {#if leg.transactions.length > 0}
                 <dt>{$t('trip.concerning')}</dt>
