@@ -174,6 +174,7 @@ test('a session names the driver, and a third company decides its dispute on the
   await expect(dispute).toContainText('Your browser verified this dispute');
   await expect(dispute).toContainText('R$1.50');
   await expect(page.getByRole('definition').filter({ hasText: /^Credited$/ })).toBeVisible();
+  await expect(page.getByText(/^R\$1\.50\s+instead of R\$/)).toBeVisible();
   await glance(page, 'a disputed CDR in the explorer');
 
   await open(page, cpo, search);
@@ -191,6 +192,9 @@ test('staff dispute a penalty, and read a rejection in Portuguese', async ({
 }) => {
   const nodes = await byId(companies);
   const { cpo, leg } = await eventually('a broken reservation', () => breakReservation(nodes));
+  await page.goto(`${cpo.address}/#/trips/${leg.split('/')[0] ?? ''}`);
+  await expect(page.getByText('Penalty for a reservation not honored')).toBeVisible();
+  await expect(page.getByText('Your browser verified the status, times and amounts')).toBeVisible();
   await open(page, cpo, 'finance/penalties');
   const listed = page.getByRole('row').filter({ has: page.locator(`a[href$="${leg}"]`) });
   await expect(listed).toContainText(/Reservation not honored.*You pay/s);
@@ -261,6 +265,8 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await page.goto(`${companies[0].address}/#/settlements/${period}`);
   await expect(page.getByText('Your browser verified the balances and payments')).toBeVisible();
   await expect(page.getByText('These debts add up to the balances.')).toBeVisible();
+  await expect(page.getByText('These items add up to the balances.')).toBeVisible();
+  await glance(page, 'the netted items');
 });
 
 test('staff issue an invoice once the company details are complete', async ({ page, companies }) => {
@@ -339,7 +345,8 @@ test('staff pay by Pix or bank file, and confirm from a statement', async ({ pag
   }));
   const row = page.getByRole('region', { name: 'To pay' }).getByRole('group', { name: reference });
 
-  await open(page, payer, 'finance/bank');
+  await open(page, payer, 'finance');
+  await page.getByRole('link', { name: /^3 Pay \d+ to do$/ }).click();
   await row.getByRole('button', { name: 'Show Pix code' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Show Pix code' }).click();
   await expect(page.getByRole('dialog', { name: 'by Pix' })).toContainText(`${payment.to}@example.com`);
@@ -350,13 +357,17 @@ test('staff pay by Pix or bank file, and confirm from a statement', async ({ pag
   await act(page, 'Create payment file');
   expect(await download(page, 'Download payment file')).toContain(`<EndToEndId>${reference}<`);
   await expect(row).toContainText('It is in the payment file');
+  await glance(page, 'the payments to make');
+  await page.getByRole('link', { name: 'Next step' }).click();
   await page.getByLabel('Bank files').setInputFiles([
     statement(-payment.amount.amount, `Pix ${reference}`),
     { name: 'extrato.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') },
   ]);
   await expect(page.getByText('extrato.pdf was rejected')).toBeVisible();
+  await page.goBack();
   await expect(page.getByText('Do not send again')).toBeVisible();
-  await glance(page, 'the bank tab of a payer');
+  await page.goForward();
+  await glance(page, 'the bank statement of a payer');
   await act(page, 'Record 1 payment');
   await expect(page.getByText(`${reference} is marked as paid.`)).toBeVisible();
   await rm(join(payer.data, 'accounts.json'));
@@ -445,7 +456,7 @@ test('staff propose a rule, and another member sees the change', async ({ page, 
   await expect(page.getByText(/Europe\/Berlin/).first()).toBeVisible();
   await open(page, companies[1], 'network/votes');
   await page.getByRole('link', { name: 'Settings' }).click();
-  await expect(page.getByRole('region', { name: 'All checks' })).toContainText('Free disk space');
+  await expect(page.getByRole('group', { name: 'All checks' })).toContainText('Free disk space');
   for (const path of isLong ? ['settings', 'network', 'network/votes', 'finance/periods'] : []) {
     await open(page, companies[1], path);
     await expect(page.getByText('Loading…')).toHaveCount(0);

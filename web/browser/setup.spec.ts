@@ -377,7 +377,9 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
   await expect(attention).toContainText('1 imported charge point has no charging station yet');
   await expect(attention).not.toContainText('Out of service');
   await open(page, '#/settings/health');
-  await expect(page.getByRole('region', { name: 'All checks' })).toContainText(
+  await expect(page.getByText('Full copy of the log')).toBeHidden();
+  await page.getByText('All checks').click();
+  await expect(page.getByRole('group', { name: 'All checks' })).toContainText(
     /Recent backup\s*None yet\s*Full copy of the log\s*Passed\s*Continuous backup\s*Not set up/);
   const wide = page.viewportSize()!;
   await page.setViewportSize({ width: 360, height: 740 });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import LogOut from '@lucide/svelte/icons/log-out';
   import { onMount } from 'svelte';
-  import { visible } from '../../shared/format';
+  import { ownZone, visible } from '../../shared/format';
   import { address, go, link as href } from '../../shared/router';
   import Lazy from '../../shared/ui/Lazy.svelte';
   import PageHeader from '../../shared/ui/PageHeader.svelte';
@@ -101,6 +101,7 @@
         {#if account}<strong>{visible(account)}</strong>{/if}
         <span>{$t('roles', { roles: roles.map((role) => $t(`role.${role}`)).join(', ') })}</span>
         {#if until}<span>{$t('until', { time: $when(until, 'minute') })}</span>{/if}
+        <span>{$t('zone', { zone: ownZone() })}</span>
         {#if explorer}<ExplorerLink {explorer} text={$t('explorer')} />{/if}
       </p>
     {/if}

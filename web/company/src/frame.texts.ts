@@ -20,6 +20,7 @@ export const t = texts({
   'role.govern': ['voting', 'votação'],
   'role.admin': ['administration', 'administração'],
   until: ['Signed in until {time}', 'Acesso válido até {time}'],
+  zone: ['Time zone: {zone}', 'Fuso horário: {zone}'],
   explorer: ['Public explorer', 'Explorador público'],
   loading: ['Loading…', 'Carregando…'],
   done: ['Done', 'Concluído'],

@@ -118,7 +118,7 @@ function ofMoney({ accounts, network: { self } }: Facts, nowMs: number): Matter[
     if (payment.from === self && !isReported(payment)) {
       return [{
         tone: late ? 'bad' : 'wait', text: late ? 'payLate' : 'pay',
-        values: { period, company: payment.to }, money, until: due, at,
+        values: { period, company: payment.to }, money, until: due, at: '#/finance/pay',
       }];
     }
     return payment.to !== self || (contest?.denial !== undefined && isReported(payment)) ? []

@@ -8,9 +8,19 @@
     layout?: 'top' | 'side' | 'bottom' | 'tabs';
   }
   const { items, label, layout = 'tabs' }: Props = $props();
+
+  // On a phone the tabs scroll sideways, and the current one must be in view.
+  let nav: HTMLElement;
+  const current = $derived(items.findIndex((each) => each.isCurrent));
+  $effect(() => {
+    const link = nav.children[current];
+    if (layout === 'tabs' && link instanceof HTMLElement) {
+      nav.scrollLeft = link.offsetLeft - (nav.clientWidth - link.offsetWidth) / 2;
+    }
+  });
 </script>
 
-<nav class={layout} aria-label={label}>
+<nav bind:this={nav} class={layout} aria-label={label}>
   {#each items as item (item.href)}
     <a href={item.href} aria-current={item.isCurrent ? 'page' : undefined}>
       {#if item.icon}<item.icon aria-hidden="true" />{/if}
@@ -30,12 +40,12 @@
     background: var(--card);
   }
 
-  .side,
-  .tabs {
+  .side {
     flex-wrap: wrap;
   }
 
   .tabs {
+    position: relative;
     padding: 0;
     background: none;
   }

@@ -7,7 +7,7 @@
   import Stat from '../../../shared/ui/Stat.svelte';
   import type { Overview } from '../locations/api';
   import { percent } from '../locations/status';
-  import { cash, language } from '../world';
+  import { cash, language, when } from '../world';
   import { amountIn, change, currenciesOf, halves, total } from './figures';
   import { t } from './texts';
 
@@ -16,8 +16,15 @@
   type Value = Parameters<typeof total>[1];
   const { before, shown } = $derived(halves(overview.days));
 
+  /** Whether the node has not counted the blocks of some of these days. */
+  const lacks = (days: Overview['days']) =>
+    Date.parse(overview.countedSince ?? '') > Date.parse(days[0]?.day ?? '');
+
   function trend(value: Value): string {
-    const changed = change(total(shown, value), total(before, value), $language);
+    if (lacks(shown)) {
+      return $t('incomplete', { time: $when(overview.countedSince ?? '', 'minute') });
+    }
+    const changed = lacks(before) ? null : change(total(shown, value), total(before, value), $language);
     const n = shown.length;
     return changed === null ? $t('trend.none', { n }) : $t('trend', { change: changed, n });
   }

@@ -12,14 +12,20 @@ export const t = texts({
   'uptime.detail': ['Offline time counts as down', 'O tempo offline reduz o índice'],
   trend: ['{change} vs. previous {n} days', '{change} sobre os {n} dias anteriores'],
   'trend.none': ['Last {n} days', 'Últimos {n} dias'],
+  incomplete: [
+    'Incomplete: this node lacks data from before {time}',
+    'Incompleto: este nó não tem todos os dados anteriores a {time}',
+  ],
   'chart.energy': ['Energy per day', 'Energia por dia'],
   'chart.revenue': ['Revenue per day', 'Receita por dia'],
   total: ['Total', 'Total'],
   roaming: ['Roaming', 'Roaming'],
   own: ['Your drivers', 'Seus motoristas'],
   'chart.note': [
-    'A session counts on the day (UTC) on which it is billed.',
-    'A sessão é contada no dia (UTC) em que é cobrada.',
+    'Revenue includes no-show fees and the penalties that you receive. Each charge and credit '
+      + 'counts on the day (UTC) on which it is issued.',
+    'A receita inclui as taxas de não comparecimento e as multas que você recebe. Cada cobrança '
+      + 'ou estorno conta no dia (UTC) da emissão.',
   ],
   live: ['Charge points now', 'Pontos de recarga agora'],
   'live.none': ['You have no charge points yet.', 'Você ainda não tem pontos de recarga.'],

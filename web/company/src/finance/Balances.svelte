@@ -27,7 +27,7 @@
     label={$t('stat.pay')}
     value={total(payments.filter((x) => x.from === self && !isReported(x)).map((x) => x.amount))}
     detail={$t('stat.payHint')}
-    href="#/finance/payments"
+    href="#/finance/pay"
   />
   <Stat
     label={$t('stat.receive')}

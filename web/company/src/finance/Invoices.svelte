@@ -17,7 +17,6 @@
   <Empty title={$t('noPeriod')} text={$t('noPeriodHint')} />
 {:else}
   <div class="stack">
-    <p class="soft">{$t('hint')}</p>
     {#if newest > 1}
       <div class="actions">
         <button type="button" class="button" disabled={period === 1} onclick={() => show(period - 1)}>

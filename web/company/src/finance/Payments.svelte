@@ -7,7 +7,8 @@
   import { t } from './finance.texts';
   import Payment from './Payment.svelte';
 
-  const { accounts, self }: { accounts: Accounts; self: string } = $props();
+  interface Props { accounts: Accounts; self: string; hasRebates: boolean }
+  const { accounts, self, hasRebates }: Props = $props();
 
   const mayWriteOff = $derived(({ payment, due, writeOffVotes }: OpenPayment) =>
     writeOffVotes !== undefined && payment.from !== self
@@ -19,5 +20,5 @@
 {#each shown as open (open.reference)}
   <Payment {open} {self} mayWriteOff={mayWriteOff(open)} />
 {:else}
-  <Empty icon={Banknote} title={$t('pay.none')} text={$t('pay.noneHint')} />
+  {#if !hasRebates}<Empty icon={Banknote} title={$t('pay.none')} text={$t('pay.noneHint')} />{/if}
 {/each}

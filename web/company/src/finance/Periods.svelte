@@ -9,7 +9,6 @@
   import { cash, control, during, when } from '../world';
   import { t as books } from './books/books.texts';
   import StatementDownload from './books/StatementDownload.svelte';
-  import ClosePeriod from './ClosePeriod.svelte';
   import { label, t } from './finance.texts';
 
   const { accounts, self }: { accounts: Accounts; self: string } = $props();
@@ -39,14 +38,10 @@
   const show = (number: number) => setQuery({ from: number >= open ? '' : String(number) });
 </script>
 
-<section class="card stack" aria-label={$t('tab.periods')}>
-  <div class="actions spread">
-    <p class="soft">{$t('statement.hint')}</p>
-    <ClosePeriod {accounts} />
-  </div>
+<section class="card stack" aria-label={$t('periods')}>
   <Loaded from={periods}>
     {#snippet children(found)}
-      <table class="folds" aria-label={$t('tab.periods')}>
+      <table class="folds" aria-label={$t('periods')}>
         <thead>
           <tr>
             <th scope="col">{$t('periodColumn')}</th>

@@ -3,26 +3,57 @@ import { labelsOf } from '../parts/labels';
 
 export const t = texts({
   title: ['Finance', 'Financeiro'],
-  subtitle: [
-    'What your company and the other members owe each other for roaming.',
-    'O que sua empresa e os outros membros devem entre si pelo roaming.',
-  ],
   noNetwork: [
     'Balances appear here once the network is created.',
     'Os saldos aparecem aqui depois que a rede for criada.',
   ],
-  'tab.balances': ['Balances', 'Saldos'],
+  'tab.month': ['Month end', 'Fechamento'],
   'tab.accounts': ['Bank accounts', 'Contas bancárias'],
-  'tab.payments': ['Payments', 'Pagamentos'],
-  'tab.bank': ['Bank', 'Banco'],
   'tab.disputes': ['Disputes', 'Contestações'],
   'tab.penalties': ['Penalties', 'Multas'],
-  'tab.invoices': ['Invoices', 'Faturas'],
   'tab.agreements': ['Agreements', 'Acordos'],
   'tab.limits': ['Credit limits', 'Limites de crédito'],
-  'tab.periods': ['Periods', 'Períodos'],
+  periods: ['Periods', 'Períodos'],
   company: ['Company', 'Empresa'],
   status: ['Status', 'Status'],
+
+  'step.balances': ['Close the period', 'Fechar o período'],
+  'step.balances.hint': [
+    'Closing nets what the members owe each other for roaming into a few payments.',
+    'O fechamento compensa em poucos pagamentos o que os membros devem entre si pelo roaming.',
+  ],
+  'step.invoices': ['Issue the invoices', 'Emitir as faturas'],
+  'step.invoices.hint': [
+    'Each company that you charged gets an invoice or a credit note, and each rebate has its own. '
+    + 'Tomada issues no notas fiscais and gives no tax advice.',
+    'Cada empresa cobrada recebe uma fatura ou nota de crédito, e cada devolução de acordo tem a '
+    + 'sua. O Tomada não emite notas fiscais nem presta consultoria tributária.',
+  ],
+  'step.pay': ['Pay', 'Pagar'],
+  'step.pay.hint': [
+    'Pay each payment and rebate once: with a payment file, by Pix, or by a transfer with its reference.',
+    'Faça cada pagamento ou devolução uma única vez: por arquivo, por Pix ou por transferência com a referência.',
+  ],
+  'step.bank': ['Import your bank statement', 'Importar o extrato bancário'],
+  'step.bank.hint': [
+    'Your node finds the payments that you made and received, so that you can record them together.',
+    'Seu nó identifica os pagamentos feitos e recebidos, para você registrá-los de uma vez.',
+  ],
+  'step.payments': ['Confirm the payments', 'Confirmar os pagamentos'],
+  'step.payments.hint': [
+    'If no bank statement covers a payment, mark it as paid or confirm it here.',
+    'Se um pagamento não constar de nenhum extrato, marque-o como pago ou confirme-o aqui.',
+  ],
+  'step.periods': ['Export to your books', 'Exportar para a contabilidade'],
+  'step.periods.hint': [
+    'A statement lists your charges, penalties and credits in a period. Select a period for its '
+    + 'totals and remittance advice, or to compare it with your books.',
+    'O extrato lista suas cobranças, multas e estornos em um período. Selecione um período para '
+    + 'ver os totais e o aviso de pagamento, ou para conciliá-lo.',
+  ],
+  'step.open': ['{n} to do', '{n|# pendente|# pendentes}'],
+  'step.next': ['Next step', 'Próxima etapa'],
+  rebates: ['Rebates of roaming agreements', 'Devoluções de acordos de roaming'],
 
   'stat.balance': ['Your balance', 'Seu saldo'],
   'stat.balanceHint': ['If period {n} closed now', 'Se o período {n} fechasse agora'],
@@ -71,12 +102,6 @@ export const t = texts({
     'Com os saldos atuais, nenhum pagamento passa a ser devido.',
   ],
   statement: ['Statement', 'Extrato'],
-  'statement.hint': [
-    'A statement lists your charges, penalties and credits in a period. Select a period for its '
-    + 'totals and remittance advice, or to compare it with your books.',
-    'O extrato lista suas cobranças, multas e estornos em um período. Selecione um período para '
-    + 'ver os totais e o aviso de pagamento, ou para conciliá-lo.',
-  ],
   'statement.file': ['Statement of period {n} as {format}', 'Extrato do período {n} em {format}'],
   newer: ['Newer periods', 'Períodos mais recentes'],
   older: ['Older periods', 'Períodos anteriores'],

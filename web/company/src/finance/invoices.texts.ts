@@ -1,10 +1,6 @@
 import { texts } from '../../../shared/texts';
 
 export const t = texts({
-  hint: [
-    'One invoice or credit note for each company that you charged. Tomada issues no notas fiscais and gives no tax advice.',
-    'Uma fatura ou nota de crédito para cada empresa cobrada. O Tomada não emite notas fiscais nem presta consultoria tributária.',
-  ],
   noPeriod: ['No period is closed yet', 'Nenhum período foi fechado ainda'],
   noPeriodHint: [
     'You can issue the invoices of a period once it is closed.',

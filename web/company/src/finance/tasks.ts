@@ -1,5 +1,6 @@
 // Which payments and disputes need a step from this company.
 import type { Dispute, OpenPayment } from '../answers';
+import type { components } from '../api-types';
 import { isJudged, isReported } from '../matters';
 
 export function disputeNeeds(dispute: Dispute, self: string): boolean {
@@ -19,4 +20,18 @@ export function paymentNeeds(open: OpenPayment, self: string): boolean {
     return isReported(payment) && contest?.denial === undefined;
   }
   return isJudged(open) && !contest?.votes.some((vote) => vote.company === self);
+}
+
+type Rebate = Pick<components['schemas']['Rebate'], 'cpo' | 'state' | 'total'>;
+
+/** Counts what the company must pay, and what it must confirm, compare or vote on. */
+export function openTasks(open: OpenPayment[], rebates: Rebate[], self: string) {
+  const payments = open.filter((each) => paymentNeeds(each, self));
+  const owed = payments.filter((each) => each.payment.from === self).length;
+  const pays = ({ cpo, total }: Rebate) => (cpo === self) === (total.amount >= 0);
+  return {
+    pay: owed + rebates.filter((each) => pays(each) && ['DUE', 'OVERDUE'].includes(each.state)).length,
+    payments: payments.length - owed + rebates.filter((each) =>
+      each.state === 'DIFFERS' || (each.state === 'REPORTED' && !pays(each))).length,
+  };
 }

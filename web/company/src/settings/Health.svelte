@@ -47,9 +47,11 @@
           {/each}
         </ul>
       </section>
+    {:else}
+      <p class="note good">{$t('noProblems')}</p>
     {/if}
-    <section class="card" aria-labelledby="checks">
-      <h2 id="checks">{$t('checks')}</h2>
+    <details class="card" aria-labelledby="checks">
+      <summary id="checks">{$t('checks')}</summary>
       <ul class="grid checks" style:--column="17rem">
         {#each checks as check (check.code)}
           {@const isUnused = check.passed && !check.isSetUp}
@@ -63,10 +65,10 @@
           </li>
         {/each}
       </ul>
-    </section>
+    </details>
     {#if changes.length > 0}
-      <section class="card" aria-labelledby="changes">
-        <h2 id="changes">{$t('changes')}</h2>
+      <details class="card" aria-labelledby="changes">
+        <summary id="changes">{$t('changes')}</summary>
         <ul class="rows">
           {#each changes.slice(-changesMax).reverse() as { at, ended, problem }, index (index)}
             <li class="row">
@@ -76,7 +78,7 @@
             </li>
           {/each}
         </ul>
-      </section>
+      </details>
     {/if}
   {/snippet}
 </Loaded>
@@ -84,9 +86,13 @@
 <style>
   .checks {
     gap: 0.45rem 1rem;
-    margin: 0;
+    margin: 0.75rem 0 0;
     padding: 0;
     list-style: none;
+  }
+
+  summary {
+    cursor: pointer;
   }
 
   .wait {

@@ -9,6 +9,7 @@ export const t = texts({
   of: ['{n} of {all}', '{n} de {all}'],
   block: ['Latest block', 'Último bloco'],
   problems: ['Failed checks', 'Verificações com falha'],
+  noProblems: ['No check has failed.', 'Nenhuma verificação falhou.'],
   checks: ['All checks', 'Todas as verificações'],
   changes: ['Recent changes', 'Mudanças recentes'],
   critical: ['Critical', 'Crítico'],

@@ -3,6 +3,8 @@
   import { may } from '../../world';
   import { t } from './bank.texts';
   import Journal from './Journal.svelte';
+
+  const { step }: { step: 'pay' | 'bank' } = $props();
 </script>
 
-{#if $may('money')}<Journal />{:else}<p class="card">{$t('noRole')}</p>{/if}
+{#if $may('money')}<Journal {step} />{:else}<p class="card">{$t('noRole')}</p>{/if}

@@ -1,0 +1,119 @@
+<script lang="ts">
+  // The steps of a month end. The address names the open one.
+  import { resource } from '../../../shared/resource.svelte';
+  import { address } from '../../../shared/router';
+  import Badge from '../../../shared/ui/Badge.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import type { Accounts } from '../answers';
+  import { control, may } from '../world';
+  import RebateItem from './agreements/RebateItem.svelte';
+  import Balances from './Balances.svelte';
+  import Bank from './bank/Bank.svelte';
+  import PeriodBooks from './books/PeriodBooks.svelte';
+  import { t } from './finance.texts';
+  import Invoices from './Invoices.svelte';
+  import Payments from './Payments.svelte';
+  import Periods from './Periods.svelte';
+  import { openTasks } from './tasks';
+
+  const { accounts, self }: { accounts: Accounts; self: string } = $props();
+
+  const steps = ['balances', 'invoices', 'pay', 'bank', 'payments', 'periods'] as const;
+  const current = $derived(steps.find((each) => each === $address.parts[1]) ?? 'balances');
+  const period = $derived(Number($address.parts[2]));
+  const isAllowed = $derived($may('money'));
+  const agreements = resource(
+    async (signal) => (isAllowed ? control.get('/agreements', signal) : null), 15_000);
+  const rebates = $derived(agreements.data?.rebates.filter((each) => each.state !== 'PAID') ?? []);
+  const tasks = $derived<Record<string, number>>(openTasks(accounts.open, rebates, self));
+</script>
+
+<ol aria-label={$t('tab.month')}>
+  {#each steps as step, index (step)}
+    {@const [next, count] = [steps[index + 1], tasks[step] ?? 0] as const}
+    <li class="stack">
+      <h2>
+        <a href="#/finance/{step}" aria-current={step === current ? 'step' : undefined}>
+          <span class="mark">{index + 1}</span>
+          {$t(`step.${step}`)}
+          {#if count > 0}<Badge text={$t('step.open', { n: count })} tone="wait" />{/if}
+        </a>
+      </h2>
+      {#if step === current}
+        <div class="stack content">
+          <p class="soft">{$t(`step.${step}.hint`)}</p>
+          {#if step === 'balances'}<Balances {accounts} {self} />
+          {:else if step === 'invoices'}<Invoices {accounts} />
+          {:else if step === 'pay' || step === 'bank'}<Bank {step} />
+          {:else if step === 'payments'}
+            <Payments {accounts} {self} hasRebates={rebates.length > 0} />
+            <Loaded from={agreements}>
+              {#if rebates.length > 0}
+                <section class="card stack" aria-labelledby="rebates">
+                  <h2 id="rebates">{$t('rebates')}</h2>
+                  <ul class="rows">
+                    {#each rebates as rebate (rebate.reference)}
+                      <RebateItem {rebate} {self} changed={agreements.refresh} />
+                    {/each}
+                  </ul>
+                </section>
+              {/if}
+            </Loaded>
+          {:else if period > 0}{#key period}<PeriodBooks {period} />{/key}
+          {:else}<Periods {accounts} {self} />{/if}
+          {#if next}<div><a class="button" href="#/finance/{next}">{$t('step.next')}</a></div>{/if}
+        </div>
+      {/if}
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  ol > li {
+    gap: 0;
+    border-bottom: 1px solid var(--line);
+  }
+
+  li > h2 {
+    margin: 0;
+  }
+
+  h2 a {
+    display: flex;
+    align-items: center;
+    gap: 0.6rem;
+    min-height: 44px;
+    color: inherit;
+  }
+
+  h2 a:hover {
+    color: var(--accent);
+    text-decoration: none;
+  }
+
+  .mark {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 1.7rem;
+    height: 1.7rem;
+    border-radius: 50%;
+    background: var(--faint);
+    font-size: 0.9rem;
+  }
+
+  [aria-current] .mark {
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+
+  .content {
+    padding-bottom: 1.2rem;
+  }
+</style>
