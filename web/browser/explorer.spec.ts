@@ -73,7 +73,7 @@ test('the front page starts with few files, and shares its request for the compa
 
   let requests = 0;
   // Without a response, the page must still request the map's script.
-  await page.route('**/v1/companies', () => void requests++);
+  await page.route('**/v1/companies', () => { requests++; });
   const map = page.waitForRequest(/assets\/Map-.*\.js/);
   await page.goto(address);
   await map;
@@ -237,12 +237,15 @@ test('a settlement names its companies and leads to its CDRs', async ({
   page, companies, request,
 }) => {
   const [{ address }] = companies;
-  interface Listed { id: string; state: string; period: string; settledIn?: string }
+  interface Listed {
+    id: string; state: string; period: string; settledIn?: string; home: string; owner: string;
+    dispute?: string;
+  }
   const list = async (path: string) =>
     (await (await request.get(`${address}/v1/${path}`)).json() as { items: Listed[] }).items;
   let settled: Listed | undefined;
   await expect.poll(async () => {
-    const cdrs = await list('cdrs?limit=100');
+    const cdrs = (await list('cdrs?limit=100')).filter((each) => each.home !== each.owner);
     settled = cdrs.find((each) => each.settledIn);
     if (!settled && cdrs.some((each) => each.state === 'ACCEPTED')) {
       const period = Number((await list('settlements?limit=1'))[0]?.period);
@@ -253,12 +256,14 @@ test('a settlement names its companies and leads to its CDRs', async ({
     return settled;
   }, 'a settled CDR').toBeDefined();
   const { id = '', settledIn = '' } = settled ?? {};
-  const inPeriod = await list(`cdrs?period=${settledIn}`);
+  // A CDR that was lowered before netting is listed too, although only its part is settled.
+  const inPeriod = (await list(`cdrs?period=${settledIn}`))
+    .filter((each) => each.settledIn ?? !each.dispute);
   expect(new Set(inPeriod.map((each) => each.settledIn))).toEqual(new Set([settledIn]));
 
   await page.goto(`${address}/#/settlements/${settledIn}`);
-  const cdr = page.getByRole('table', { name: 'CDRs in this settlement' })
-    .locator(`a[href$="${encodeURIComponent(id)}"]`);
+  const cdr = page.getByRole('table', { name: 'Netted items' })
+    .locator(`a[href$="${encodeURIComponent(id)}"]`).first();
   await expect(cdr).toBeVisible();
   await isProven(page);
   await expect(page.getByRole('main')).not.toContainText(/br-(aaa|bbb|ccc)/);
