@@ -65,6 +65,22 @@ test('page of evidence', async ({ page, companies: [{ address }] }) => {
   });
 });
 
+test('the front page starts with few files, and shares its request for the companies', async ({
+  page, companies: [{ address }], request,
+}) => {
+  const html = await (await request.get(address)).text();
+  expect(html.match(/"\/assets\//g)?.length).toBeLessThanOrEqual(12);
+
+  let requests = 0;
+  // Without a response, the page must still request the map's script.
+  await page.route('**/v1/companies', () => { requests++; });
+  const map = page.waitForRequest(/assets\/Map-.*\.js/);
+  await page.goto(address);
+  await map;
+  await expect(page.getByRole('list', { name: 'Latest blocks' }).getByRole('link').first()).toBeVisible();
+  expect(requests).toBe(1);
+});
+
 /** Compressed, with the script that checks the node. */
 const scriptBytesMax = 150_000;
 
@@ -221,12 +237,15 @@ test('a settlement names its companies and leads to its CDRs', async ({
   page, companies, request,
 }) => {
   const [{ address }] = companies;
-  interface Listed { id: string; state: string; period: string; settledIn?: string }
+  interface Listed {
+    id: string; state: string; period: string; settledIn?: string; home: string; owner: string;
+    dispute?: string;
+  }
   const list = async (path: string) =>
     (await (await request.get(`${address}/v1/${path}`)).json() as { items: Listed[] }).items;
   let settled: Listed | undefined;
   await expect.poll(async () => {
-    const cdrs = await list('cdrs?limit=100');
+    const cdrs = (await list('cdrs?limit=100')).filter((each) => each.home !== each.owner);
     settled = cdrs.find((each) => each.settledIn);
     if (!settled && cdrs.some((each) => each.state === 'ACCEPTED')) {
       const period = Number((await list('settlements?limit=1'))[0]?.period);
@@ -237,12 +256,14 @@ test('a settlement names its companies and leads to its CDRs', async ({
     return settled;
   }, 'a settled CDR').toBeDefined();
   const { id = '', settledIn = '' } = settled ?? {};
-  const inPeriod = await list(`cdrs?period=${settledIn}`);
+  // A CDR that was lowered before netting is listed too, although only its part is settled.
+  const inPeriod = (await list(`cdrs?period=${settledIn}`))
+    .filter((each) => each.settledIn ?? !each.dispute);
   expect(new Set(inPeriod.map((each) => each.settledIn))).toEqual(new Set([settledIn]));
 
   await page.goto(`${address}/#/settlements/${settledIn}`);
-  const cdr = page.getByRole('table', { name: 'CDRs in this settlement' })
-    .locator(`a[href$="${encodeURIComponent(id)}"]`);
+  const cdr = page.getByRole('table', { name: 'Netted items' })
+    .locator(`a[href$="${encodeURIComponent(id)}"]`).first();
   await expect(cdr).toBeVisible();
   await isProven(page);
   await expect(page.getByRole('main')).not.toContainText(/br-(aaa|bbb|ccc)/);
