@@ -44,6 +44,6 @@
     </p>
     {#if isComparing}<Differences {reference} {company} />{/if}
   {:else if isDue || (!pays && stage === 'REPORTED')}
-    <Action label={$t(step)} meaning={$t(`${step}.means`)} needs="money" quiet act={markPaid} />
+    <Action label={$t(step)} meaning={$t(`means.${step}`)} needs="money" quiet act={markPaid} />
   {/if}
 </li>

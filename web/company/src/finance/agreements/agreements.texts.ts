@@ -61,8 +61,8 @@ export const t = texts({
   ],
   rebates: ['Rebates', 'Devoluções'],
   'rebates.hint': [
-    'Both nodes compute each rebate when a period closes. It is paid like any payment, under Bank, and its credit note is under Invoices.',
-    'Os dois nós calculam cada devolução no fechamento do período. Ela é paga como os outros pagamentos, em Banco, e a nota de crédito fica em Faturas.',
+    'Both nodes compute each rebate when a period closes. You issue its credit note and pay it under Month end.',
+    'Os dois nós calculam cada devolução no fechamento do período. A nota de crédito e o pagamento ficam no fechamento do mês.',
   ],
   to: ['{amount} to {company}', '{amount} para {company}'],
   by: ['{amount} from {company}', '{amount} de {company}'],
@@ -77,12 +77,12 @@ export const t = texts({
   'rebate.PAID': ['Paid', 'Paga'],
   partners: ['{company} computes {amount}.', '{company} calcula {amount}.'],
   report: ['Mark as paid', 'Marcar como paga'],
-  'report.means': [
+  'means.report': [
     'Do this only after your bank has made the transfer. The partner is asked to confirm it.',
     'Faça isso só depois de o banco concluir a transferência. O parceiro deverá confirmá-la.',
   ],
   confirm: ['Confirm payment', 'Confirmar pagamento'],
-  'confirm.means': [
+  'means.confirm': [
     'Do this only after the money has reached your account. You cannot take it back.',
     'Faça isso só depois de o dinheiro entrar na sua conta. Não é possível desfazer.',
   ],
