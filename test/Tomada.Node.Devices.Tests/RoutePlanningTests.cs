@@ -70,6 +70,23 @@ public sealed class RoutePlanningTests : IDisposable
     }
 
     [Fact]
+    public void A_retail_plan_prices_the_stops_and_excludes_those_above_its_highest_list_price()
+    {
+        TripQuery query = Query;
+        TripPlan list = Plan(query)!;
+
+        TripPlan retail = Assert.IsType<PlanResult.Found>(Under(listMax: 2_000_000)).Best;
+        Assert.InRange(retail.Price.Amount - (2 * list.Price.Amount), -1, 1);
+        Assert.IsType<PlanResult.NoPlan>(Under(listMax: 1_999_999));
+        Assert.Equal(list.Price, Plan(query)!.Price);
+
+        PlanResult Under(long listMax) => _planning.Plan(query, World() with
+        {
+            Retail = new("Basic", [new(Currency.Brl, null, null, 4_000_000, 0, 0, 0, listMax)]),
+        });
+    }
+
+    [Fact]
     public void An_answer_is_not_given_again_after_an_offer_has_ended()
     {
         TripQuery query = Query with { Departure = _ledger.Now().Plus(TimeSpan.FromDays(11)) };

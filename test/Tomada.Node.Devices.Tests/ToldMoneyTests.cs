@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Trips;
@@ -55,6 +56,24 @@ public class ToldMoneyTests
         Lapse();
         Assert.Equal(new Money(cents, Currency.Brl), told);
         Assert.Equal(told, Owed());
+    }
+
+    [Fact]
+    public void A_retail_plan_reprices_the_fee_and_the_extensions()
+    {
+        TripId id = Reserved();
+        (LedgerState state, Timestamp now) = (_world.State, _world.State.Time);
+        PriceRule rule = new(Currency.Brl, null, 20_000, null, 20_000, null, 1_000_000);
+        PinnedPlan plan = new RetailPlan("Basic", [rule]).Pin(state, [(s_evse, Currency.Brl)]);
+
+        LegCostsBody list = CostsAt(id, now);
+        LegCostsBody retail = Assert.Single(TripCosts.Of(state, now, state.Trips[id], plan).Legs);
+
+        // Nobody charged, so the fee per session is not due.
+        Assert.Equal(new Money(1_600, Currency.Brl), retail.NotCome);
+        Assert.Equal(
+            list.MoreEnergy!.Value.Select(each => 2 * each.AtMost.Amount),
+            retail.MoreEnergy!.Value.Select(each => each.AtMost.Amount));
     }
 
     [Fact]

@@ -7,13 +7,15 @@ import { energyPrice } from '../shared/prices';
 import { evseLabel } from '../shared/station';
 import { ChargeLimits } from './charge/limits';
 import { withLocations } from './copy';
+import { driver } from './driver.svelte';
 import {
-  readCatalog, readLocations, readTariffs, type Catalog, type Evse, type Found, type Location,
-  type PublicTariff,
+  readCatalog, readLocations, readPlan, readTariffs, type Catalog, type Evse, type Found,
+  type Location, type PublicTariff,
 } from './node';
+import { priceKey, shownTariffs, type ShownTariff } from './ownPrices';
 
 /** Change the name when a stored `Catalog` no longer fits the type. */
-const storageKey = 'tomada.drive.catalog.1';
+const storageKey = 'tomada.drive.catalog.2';
 
 const byId = <T extends { id: string }>(items: T[] = []) =>
   new Map(items.map((each) => [each.id, each]));
@@ -38,9 +40,10 @@ class Network {
   readonly isPartial = $derived(this.catalog?.isPartial ?? false);
   readonly isRestricted = $derived(this.catalog?.isRestricted ?? false);
   readonly locations = $derived(this.catalog?.locations ?? []);
-  readonly tariffs = $derived(byId(this.catalog?.tariffs));
-  readonly energyPrices = $derived(
-    new Map(this.catalog?.tariffs.map((each) => [each.id, energyPrice(each)])));
+  /** The driver's own prices, by `priceKey`. */
+  readonly tariffs = $derived(shownTariffs(this.catalog?.tariffs ?? []));
+  readonly energyPrices = $derived(new Map([...this.tariffs]
+    .flatMap(([key, each]) => (each.isExcluded ? [] : [[key, energyPrice(each)] as const]))));
   readonly companies = $derived(new Map(this.catalog?.companies.map(({ id, name }) => [id, name])));
   private readonly locationsById = $derived(byId(this.locations));
   private readonly evses = $derived(new Map(this.locations.flatMap((location) =>
@@ -55,6 +58,9 @@ class Network {
     addEventListener('online', refresh);
     document.addEventListener('visibilitychange', refresh);
     setInterval(refresh, ChargeLimits.catalogRetryMs);
+    for (const event of ['online', 'signOut']) {
+      driver.on(event, () => void this.followPlan().catch(() => undefined));
+    }
   }
 
   /** Downloads the catalog, unless the copy is younger than `ageMaxMs`. A failure keeps the copy. */
@@ -68,11 +74,12 @@ class Network {
   /** Downloads the tariffs that the copy lacks for some hashes. Throws HttpError. */
   async readTariffs(hashes: string[]): Promise<void> {
     if (this.isPartial) {
+      await this.followPlan();
       this.addTariffs(await readTariffs({ hash: hashes.join() }));
       return;
     }
     const tariffs = await readTariffs();
-    this.catalog &&= { ...this.catalog, tariffs };
+    this.catalog &&= { ...this.catalog, tariffs, plan: tariffs[0]?.plan };
   }
 
   /** Loads the locations that match, and adds them to the copy. Throws HttpError. */
@@ -114,7 +121,16 @@ class Network {
   tariffOf(evse: string, connector?: number) {
     const connectors = this.evse(evse)?.evse.connectors ?? [];
     const chosen = connectors.find((each) => each.number === connector) ?? connectors[0];
-    return chosen && this.tariffs.get(chosen.tariff);
+    return chosen && this.tariffs.get(priceKey(chosen));
+  }
+
+  /** Returns the prices of terms that the node has named for an EVSE, if the copy has them. */
+  pricesOf(evse: string, { tariff, plan }: { tariff?: string; plan?: string | undefined }): ShownTariff | undefined {
+    const company = `${evse.split('/')[0] ?? ''}/`;
+    const connector = this.evse(evse)?.evse.connectors[0];
+    const found = this.catalog?.tariffs.find((each) => each.hash === tariff && each.plan === plan
+      && (plan === undefined || (connector !== undefined && each.id.startsWith(company))));
+    return found && this.tariffs.get(priceKey({ ...connector, tariff: found.id }));
   }
 
   /** Returns the name of an EVSE's location, or else the EVSE's id. */
@@ -131,6 +147,15 @@ class Network {
   ownerOf(id: string): string {
     const company = id.split('/')[0] ?? '';
     return visible(this.companies.get(company) ?? company);
+  }
+
+  /** Loads the prices again if the driver, or their plan, is not that of the copy. */
+  private async followPlan(): Promise<void> {
+    const plan = await readPlan();
+    await this.reading;
+    if (plan !== this.catalog?.plan) {
+      await this.read();
+    }
   }
 
   private async readTariffsOf(locations: Location[]): Promise<void> {
@@ -184,7 +209,12 @@ class Network {
       if (catalog.isPartial && this.catalog) {
         const copy = withLocations(this.catalog, []);
         const used = tariffsAt(copy.locations);
-        this.keep({ ...catalog, ...copy, tariffs: this.catalog.tariffs.filter(({ id }) => used.has(id)) });
+        const isOtherPlan = catalog.plan !== this.catalog.plan;
+        const kept = this.catalog.tariffs.filter(({ id, plan }) => used.has(id) && plan === catalog.plan);
+        this.keep({ ...catalog, ...copy, tariffs: kept });
+        if (isOtherPlan) {
+          await this.readTariffsOf(copy.locations);
+        }
       } else {
         this.keep(catalog);
       }

@@ -1,16 +1,20 @@
 // Reads the public API of the driver's company.
 import type { paths } from '../explorer/src/api-types';
-import { queryOf, request } from '../shared/http';
+import { HttpError, queryOf, request } from '../shared/http';
 import type { Position } from '../shared/map/geo';
 import { restOf, type LocationQuery, type Rest } from '../shared/map/locationQuery';
 import type { Tariff } from '../shared/prices';
+import { call, type Prices } from './account/api';
 import { ChargeLimits } from './charge/limits';
+import { driver } from './driver.svelte';
 
 export interface Connector {
   number: number;
   standard: string;
   maxPowerW: number;
   tariff: string;
+  /** Whether its EVSE has a DC connector. A plan can price AC and DC differently. */
+  isDc?: boolean;
 }
 
 export interface Evse {
@@ -35,6 +39,9 @@ export interface Location {
 export interface PublicTariff extends Tariff {
   id: string;
   hash: string;
+  /** The version of the driver's plan, and the prices that the node derives from it. */
+  plan?: string | undefined;
+  own?: Prices['items'][number];
 }
 
 /** What rarely changes. It has no statuses, because a stored status would be wrong. */
@@ -45,6 +52,8 @@ export interface Catalog {
   /** The locations that were loaded by id, newest first. */
   usedIds?: string[];
   tariffs: PublicTariff[];
+  /** The version of the driver's plan when the catalog was loaded. */
+  plan?: string | undefined;
   companies: { id: string; name: string }[];
   /** Whether the network hides its records from the public. */
   isRestricted?: boolean;
@@ -81,13 +90,35 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: Item<'/v1/l
     id: evse.id,
     label: evse.label,
     keeps: evse.keeps === 'LOCKED' ? undefined : evse.keeps,
-    connectors: evse.connectors.map(({ id: number, standard, maxPowerW, tariff }) =>
-      ({ number: Number(number), standard, maxPowerW, tariff })),
+    connectors: evse.connectors.map(({ id: number, standard, maxPowerW, tariff }) => ({
+      number: Number(number), standard, maxPowerW, tariff,
+      isDc: evse.connectors.some((each) => each.powerType === 'DC'),
+    })),
   })),
 });
 
-export const readTariffs = (query: { id?: string; hash?: string } = {}): Promise<PublicTariff[]> =>
-  list('/v1/tariffs', queryOf(query));
+/** A visitor who is not signed in has no plan. */
+async function readOwnPrices(query: Record<string, string>): Promise<Prices> {
+  const none = { items: [] };
+  return driver.credential === null ? none : call('GET prices', { query }).catch((cause: unknown) => {
+    if (cause instanceof HttpError && cause.status === 401) {
+      return none;
+    }
+    throw cause;
+  });
+}
+
+export const readPlan = async (): Promise<string | undefined> => (await readOwnPrices({ id: '' })).plan;
+
+export async function readTariffs(query: { id?: string; hash?: string } = {}): Promise<PublicTariff[]> {
+  const [listed, { plan, items }] = await Promise.all([list('/v1/tariffs', queryOf(query)), readOwnPrices(query)]);
+  // Companies with equal tariffs can have different rules, and the public list names a hash once.
+  const byHash = new Map(listed.map((each) => [each.hash, each]));
+  return plan === undefined ? listed : items.flatMap((own) => {
+    const tariff = byHash.get(own.hash);
+    return tariff ? [{ ...tariff, id: own.id, plan, own }] : [];
+  });
+}
 
 export async function readLocations(query: LocationQuery, signal?: AbortSignal): Promise<Found> {
   const page = await request<Json<'/v1/locations'>>(
@@ -105,10 +136,12 @@ export async function readCatalog(): Promise<Catalog> {
   const count = (what: 'locations' | 'evses') => companies.reduce((sum, each) => sum + each[what], 0);
   const isPartial = count('locations') > ChargeLimits.locationsMax || count('evses') > ChargeLimits.evsesMax;
   const [found, tariffs] = isPartial ? [undefined, []] : await Promise.all([readLocations({}), readTariffs()]);
+  const plan = isPartial ? await readPlan() : tariffs[0]?.plan;
   return {
     locations: found?.locations ?? [],
     isPartial,
     tariffs,
+    plan,
     companies: companies.map(({ id, name }) => ({ id, name })),
     ...(companies.some((each) => each.countsWithheld) && { isRestricted: true }),
   };

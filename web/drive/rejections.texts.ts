@@ -55,6 +55,10 @@ export const t = texts({
     'Algo deu errado. Tente novamente e, se o erro continuar, fale com o suporte.',
   ],
 
+  'reason.NOT_IN_PLAN': [
+    'Your plan does not cover this charger at its current price. Choose another one.',
+    'Seu plano não cobre este carregador pelo preço atual. Escolha outro.',
+  ],
   'reason.PRICE_CHANGED': priceChanged,
   'reason.TARIFF_CHANGED': priceChanged,
   'reason.WINDOW_TAKEN': taken,

@@ -7,6 +7,8 @@ export const t = texts({
   PARKING_TIME: ['Parking fee', 'Taxa de permanência'],
   RESERVATION: ['Reservation fee', 'Taxa de reserva'],
   RESERVATION_EXPIRES: ['No-show fee', 'Taxa de não comparecimento'],
+  providerEnergy: ['Your provider’s fee per kWh', 'Taxa do seu provedor por kWh'],
+  providerSession: ['Your provider’s fee per session', 'Taxa do seu provedor por sessão'],
   other: ['Other', 'Outros'],
   adjustment: ['Taxes and adjustments', 'Impostos e ajustes'],
   minimum: ['Minimum price', 'Preço mínimo'],

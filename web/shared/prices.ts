@@ -40,6 +40,9 @@ export interface Tariff {
     minPrice?: PriceLimit;
     maxPrice?: PriceLimit;
   };
+  /** The fees of the driver's provider, taxes included. Only a driver's own prices have them. */
+  feePerKwhMicros?: number;
+  feePerSessionMicros?: number;
 }
 
 export interface PriceRow {
@@ -170,7 +173,13 @@ export function priceRows(
   const rows = prices
     .filter((price) => !isScheduled(price) || price === prices.find(({ kind }) => kind === price.kind))
     .map((price) => (isScheduled(price) ? rangeOf(price) : rowOf(price)));
-  const { ocpi } = tariff;
+  const { ocpi, feePerKwhMicros, feePerSessionMicros } = tariff;
+  if (feePerKwhMicros) {
+    rows.push({ name: text('providerEnergy'), price: `${amount(feePerKwhMicros)}/kWh`, detail: '' });
+  }
+  if (feePerSessionMicros) {
+    rows.push({ name: text('providerSession'), price: amount(feePerSessionMicros), detail: '' });
+  }
   const hasTax = ocpi !== undefined && ocpi.taxIncluded !== 'NOT_APPLICABLE'
     && ocpi.elements.some(({ components }) => components.some((each) => each.vatMicros));
   for (const [name, limit] of [['minimum', ocpi?.minPrice], ['maximum', ocpi?.maxPrice]] as const) {
@@ -211,11 +220,12 @@ export function energyPrice(tariff: Tariff): EnergyPrice {
   const prices = pricesOf(tariff, false);
   const perKwh = prices.filter((each) => each.type === 'ENERGY').map((each) => each.micros);
   const minimum = tariff.ocpi?.minPrice;
+  const { feePerKwhMicros = 0, feePerSessionMicros = 0 } = tariff;
   return {
     currency: tariff.currency,
-    low: perKwh.length > 0 ? Math.min(...perKwh) : 0,
-    high: Math.max(0, ...perKwh),
-    hasFees: prices.length > perKwh.length
+    low: feePerKwhMicros + (perKwh.length > 0 ? Math.min(...perKwh) : 0),
+    high: feePerKwhMicros + Math.max(0, ...perKwh),
+    hasFees: prices.length > perKwh.length || feePerSessionMicros > 0
       || (minimum?.afterTaxesMicros ?? minimum?.beforeTaxesMicros ?? 0) > 0,
   };
 }

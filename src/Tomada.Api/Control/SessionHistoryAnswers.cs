@@ -55,7 +55,27 @@ public sealed record SessionRowAnswer(
 
     /// <summary>The number of the card that started the session.</summary>
     public long? Card { get; init; }
+
+    /// <summary>What an own driver pays under a retail plan; null without a plan.</summary>
+    public RetailAnswer? Retail { get; init; }
+
+    /// <summary>True if the driver may have a plan, but this node has no record of which one
+    /// applied, as after a restore. Staff must decide what to bill.</summary>
+    public bool PlanMissing { get; init; }
 }
+
+/// <summary>The price of a session or a no-show fee under a retail plan, after any credit.
+/// </summary>
+/// <param name="Plan">The plan's name.</param>
+/// <param name="EnergyNet">The part of the net amount that pays for energy.</param>
+/// <param name="Net">The amount without tax.</param>
+/// <param name="Tax">The tax, also if the CDR is reverse-charged.</param>
+/// <param name="Total">What the driver pays.</param>
+/// <param name="Margin">The net amount minus that of the list price. It has no rebates.</param>
+/// <param name="OriginalTotal">The total before a credit; null if there was none.</param>
+public sealed record RetailAnswer(
+    string Plan, Money EnergyNet, Money Net, Money Tax, Money Total, Money Margin,
+    Money? OriginalTotal);
 
 /// <summary>A page of the company's sessions. Rows are not ordered across pages.</summary>
 /// <param name="Items">The sessions. A page can be empty even if more pages follow.</param>

@@ -12,6 +12,16 @@ public static class PriceLimits
     /// <summary>The highest price in a price rule, in millionths of a currency's unit.</summary>
     public const long PriceMicrosMax = 1_000_000_000_000;
 
+    /// <summary>The retail plans of one company. A further one is rejected.</summary>
+    public const int PlansMax = 100;
+
+    /// <summary>The longest name of a retail plan, in bytes of UTF-8.</summary>
+    public const int PlanNameBytesMax = 100;
+
+    /// <summary>The changes that are kept of one plan, and of one driver's choice of plan. A
+    /// session that began offline before all of them costs the list price.</summary>
+    public const int PlanChangesKeptMax = 1_000;
+
     /// <summary>The agreements that one company can propose to one partner.</summary>
     public const int AgreementsMax = 200;
 

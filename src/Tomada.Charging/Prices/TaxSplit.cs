@@ -43,11 +43,18 @@ public static class TaxSplit
                 isReverseCharged: cdr.ReverseChargedTax is not null);
         }
 
+        return Of(cdr.Total, cdr.EnergyWh, cdr.Lines);
+    }
+
+    /// <summary>Splits a total by the lines of a simple tariff, which has no tax.</summary>
+    public static ImmutableArray<TaxPart> Of(
+        Money total, long energyWh, ImmutableArray<CdrLine> lines)
+    {
         long energy = Share(
-            cdr.Total.Amount,
-            Sum(cdr.Lines.Where(each => each.Type == TariffDimension.Energy), x => x.CostMicros),
-            Sum(cdr.Lines, each => each.CostMicros));
-        return [Part(null, cdr.EnergyWh, energy, cdr.Total.Amount, 0, cdr.Total.Currency)];
+            total.Amount,
+            Sum(lines.Where(each => each.Type == TariffDimension.Energy), x => x.CostMicros),
+            Sum(lines, each => each.CostMicros));
+        return [Part(null, energyWh, energy, total.Amount, 0, total.Currency)];
     }
 
     /// <summary>Splits a penalty or a fee that has no tariff lines.</summary>

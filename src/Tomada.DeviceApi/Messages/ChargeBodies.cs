@@ -15,9 +15,10 @@ namespace Tomada.DeviceApi;
 /// EVSE's price.</param>
 /// <param name="UntilFull">Whether the session may pass energyWh, as in request/reserve.</param>
 /// <param name="Tariff">The expected tariff hash, as in a leg of request/reserve.</param>
+/// <param name="Plan">The expected version of the retail plan, likewise.</param>
 public sealed record ChargeRequest(
     EvseId Evse, long EnergyWh, int? Connector = null, bool? UntilFull = null,
-    Digest? Tariff = null)
+    Digest? Tariff = null, Digest? Plan = null)
     : IDeviceBody<ChargeRequest>
 {
     public static JsonTypeInfo<ChargeRequest> Json => DeviceJson.Default.ChargeRequest;

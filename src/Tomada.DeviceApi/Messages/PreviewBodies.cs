@@ -35,10 +35,12 @@ public sealed record PreviewReply(ImmutableArray<LegTermsBody> Legs) : IDeviceBo
 /// as the window allows.</param>
 /// <param name="TakenUntil">Present if the window is taken: the next time at which the EVSE has no
 /// reservation for as long.</param>
+/// <param name="Plan">The version of the driver's retail plan, if they have one.</param>
 public sealed record LegTermsBody(
     Digest Tariff,
     Money PriceCap,
     Money NoShowFee,
     Timestamp FreeUntil,
     Money? Estimate = null,
-    Timestamp? TakenUntil = null);
+    Timestamp? TakenUntil = null,
+    Digest? Plan = null);

@@ -22,7 +22,8 @@ public sealed record QuoteRequest(EvseId Evse, int Connector, long EnergyWh)
 /// <param name="Tariff">The hash of the tariff.</param>
 /// <param name="EnergyWh">Charging stops at the first meter reading with this much energy.</param>
 /// <param name="Maximum">The most that the session can cost, taxes included.</param>
-public sealed record Quote(Digest Tariff, long EnergyWh, Money Maximum)
+/// <param name="Plan">The version of the driver's retail plan, if they have one.</param>
+public sealed record Quote(Digest Tariff, long EnergyWh, Money Maximum, Digest? Plan = null)
 {
     public static BodyRules<Quote> Rules { get; } = new BodyRules<Quote>()
         .Long("energyWh", x => x.EnergyWh, 1, DeviceLimits.EnergyWhMax);

@@ -31,8 +31,11 @@ public enum ReservationState
 /// default: any, at the EVSE's price.</param>
 /// <param name="Tariff">The tariff hash from reply/preview. If the tariff has changed, the request
 /// is rejected with the reason PRICE_CHANGED. Default: any tariff.</param>
+/// <param name="Plan">The plan's version from reply/preview, or 64 zeros if it had none. It is
+/// checked like the tariff. Default: any plan.</param>
 public sealed record LegBody(
-    EvseId Evse, TimeWindow Window, long EnergyWh, int? Connector = null, Digest? Tariff = null)
+    EvseId Evse, TimeWindow Window, long EnergyWh, int? Connector = null, Digest? Tariff = null,
+    Digest? Plan = null)
 {
     internal static BodyRules<LegBody> Rules { get; } = new BodyRules<LegBody>()
         .Long("connector", x => x.Connector, 1, DeviceLimits.ConnectorMax)

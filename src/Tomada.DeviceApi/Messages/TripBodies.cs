@@ -54,6 +54,7 @@ public sealed record TripReply(
 /// working, until the leg is replaced or its window ends. Empty if nothing nearby is free.</param>
 /// <param name="Fee">The fee that was billed for a no-show or a late cancellation.</param>
 /// <param name="MovedFrom">The EVSE that was reserved first, if the CPO moved the leg.</param>
+/// <param name="Plan">The version of the retail plan under which it was reserved, if any.</param>
 public sealed record TripLegBody(
     LegId Leg,
     EvseId Evse,
@@ -68,7 +69,8 @@ public sealed record TripLegBody(
     LegCostsBody? Costs = null,
     ImmutableArray<AlternativeBody>? Alternatives = null,
     Money? Fee = null,
-    EvseId? MovedFrom = null);
+    EvseId? MovedFrom = null,
+    Digest? Plan = null);
 
 /// <summary>The object that a client stores with a trip. The node does not interpret it.</summary>
 public static class Itineraries

@@ -55,7 +55,8 @@ public static class ReportPricing
             + (report.Periods.Length * (1 + (ocpi.Elements.Length / 8)));
     }
 
-    private static (ImmutableArray<CdrLine> Lines, SessionPrice? Price, Money Total) PriceInDetail(
+    /// <summary>Returns the price with its lines, or its breakdown under an OCPI tariff.</summary>
+    public static (ImmutableArray<CdrLine> Lines, SessionPrice? Price, Money Total) PriceInDetail(
         TariffContent tariff, string timeZone, ReportedPeriods session)
     {
         if (tariff.Ocpi is { } ocpi)

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.DriverApp;
 
@@ -49,13 +50,40 @@ internal sealed record AppSubscription(
 
 internal sealed record AppEndpoint(string Endpoint);
 
-internal sealed record AppReceipts(AppReceipt[] Items, bool IsCut);
+internal sealed record AppReceipts(AppReceipt[] Items, AppAmount[] Totals, bool IsCut);
 
-internal sealed record AppAmount(long Amount, string Currency);
+internal sealed record AppAmount(long Amount, string Currency)
+{
+    public static AppAmount? Of(Money? money) =>
+        money is { } known ? new(known.Amount, known.Currency.ToString()) : null;
+}
 
+/// <summary>A session or a no-show fee. It has no cost while staff must decide it.</summary>
 internal sealed record AppReceipt(
-    string Id, Place Place, string From, string Until, long EnergyWh, AppAmount Cost, string State,
-    bool IsReserved, string? Card, string? Cdr);
+    string Id, Place Place, string From, string Until, long EnergyWh, AppAmount? Cost, string State,
+    bool IsReserved, string? Card, string? Cdr)
+{
+    public bool? IsFee { get; init; }
+
+    /// <summary>The cost before a refund.</summary>
+    public AppAmount? Original { get; init; }
+
+    public AppRetail? Retail { get; init; }
+}
+
+/// <summary>The parts of a cost under a plan, in minor units.</summary>
+internal sealed record AppRetail(string Plan, long Energy, long Fees, long Tax);
+
+/// <summary>The driver's prices by tariff. Without a plan, the public tariffs apply.</summary>
+internal sealed record AppPrices(string? Plan, AppTariff[] Items);
+
+internal sealed record AppTariff(string Id, string Hash, AppUnitPrices? Ac, AppUnitPrices? Dc);
+
+internal sealed record AppUnitPrices(
+    [property: JsonConverter(typeof(OcpiTariffConverter))] OcpiTariff Ocpi, long FeePerKwhMicros,
+    long FeePerSessionMicros, bool IsExcluded);
+
+internal sealed class OcpiTariffConverter() : CodecConverter<OcpiTariff>(OcpiTariff.Codec);
 
 /// <summary>The content of a push message. The app's service worker displays it.</summary>
 internal sealed record AppNotification(string Title, string Body, string Tag, string Address);
@@ -74,6 +102,7 @@ internal sealed record AppNotification(string Title, string Body, string Tag, st
 [JsonSerializable(typeof(AppNewReport))]
 [JsonSerializable(typeof(AppNotification))]
 [JsonSerializable(typeof(AppPairing))]
+[JsonSerializable(typeof(AppPrices))]
 [JsonSerializable(typeof(AppProblem))]
 [JsonSerializable(typeof(AppReceipts))]
 [JsonSerializable(typeof(AppSubscription))]

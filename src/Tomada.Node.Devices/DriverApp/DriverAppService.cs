@@ -15,7 +15,7 @@ namespace Tomada.Node.DriverApp;
 internal sealed record DriverAppService(
     HandlerLedger Ledger, DeviceRegistry Registry, EmspService Emsp, OwnCards Cards,
     AppSettings Settings, FaultReports Reports, Subscriptions Subscriptions, PushSender Push,
-    TimeProvider Wall, ILogger Logger)
+    SessionRecords Records, HistoryReader Histories, TimeProvider Wall, ILogger Logger)
 {
     public string CompanyName =>
         Ledger.State().Members.GetValueOrDefault(Ledger.Self)?.Name ?? Ledger.Self.Value;
@@ -24,7 +24,9 @@ internal sealed record DriverAppService(
     {
         AppRoutes routes = new(builder, Registry, Wall);
         routes.MapSignIn(Registry, Wall, Logger);
-        new Receipts(Ledger, Emsp, Cards).Map(routes);
+        new Receipts(Ledger, Emsp, Cards, () => Records.In(Histories.Current)).Map(routes);
+        routes.Own(HttpMethods.Get, "/prices", (driver, context) =>
+            DriverPrices.List(Ledger.State(), Emsp.Plans.Of(driver.Car), context.Request.Query));
         routes.Open(HttpMethods.Get, "/company", _ => new AppCompany(
             CompanyName, Settings.Current.Support,
             Settings.Current.Push.Enabled ? Push.PublicKey : null));

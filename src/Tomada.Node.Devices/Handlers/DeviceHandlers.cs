@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.ExceptionServices;
 using System.Text;
 using System.Threading.Channels;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -75,7 +76,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             options.Wall);
         _charging = new(_ledger, _submitter, _stations, options.Wall, options.SignedValues);
         _conflicts = new ConflictHandler(
-            _ledger, broker, store, _submitter, _stations, _charging, options.Wall);
+            _ledger, broker, store, _submitter, _stations, _charging, options.Wall, PlanOf);
         _clearing = new ClearingHandler(
             _ledger, _submitter, options.Logger, options.Emsp, options.SignedValues);
         _receipts = new ReceiptHandler(broker, store, options.Receipts);
@@ -87,17 +88,18 @@ public sealed class DeviceHandlers : IAsyncDisposable
         _trips = new TripHandler(
             _ledger, broker, store, _submitter, options.Wall, _receipts,
             new ReplanHandler(Plans, _inputs.Writer.WriteAsync), _own,
-            options.Owners?.Silent ?? (() => []));
+            options.Owners?.Silent ?? (() => []), PlanOf);
         _changes = new ChangeHandler(_ledger, broker, store, _submitter, options.Wall, _own);
         _orders = new StationOrders(_ledger, broker, _stations, _conflicts, options.Wall);
-        _news = new CarNews(_ledger, broker, store, _trips);
+        _news = new CarNews(_ledger, broker, store, _trips, PlanOf);
         _drivers = options.Emsp is not { } emsp ? null : new DriverHandler(
             _ledger, broker, store, _own, _loop, options.Wall, emsp);
         _adHoc = options.Cpo is not { } cpo ? null : new AdHocHandler(
             _ledger, cpo, broker, store, _stations, _conflicts, _charging, _loop);
         _requests = new RequestHandler(
             _ledger, broker, store, registry, _stations, _trips, Plans, options.Wall,
-            _receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc);
+            _receipts, _conflicts, _orders, _changes, _own, _order.BootOf, _drivers, _adHoc,
+            PlanOf);
     }
 
     /// <summary>Enrols and revokes devices.</summary>
@@ -223,6 +225,8 @@ public sealed class DeviceHandlers : IAsyncDisposable
         store.Write(new StoreBatch { Meta = [new MetaRecord(MetaRecord.DeviceEpochKey, next)] });
         return last + 1;
     }
+
+    private RetailPlan? PlanOf(DeviceAddress car) => _options.Emsp?.Plans.Of(car.Id);
 
     private Task PostAsync(HandlerInput input, CancellationToken ct) =>
         _inputs.Writer.WriteAsync(input, ct).AsTask();
@@ -381,7 +385,7 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _conflicts.On(effect);
             _clearing.On(effect, block.After);
             _trips.On(effect);
-            _news.On(effect);
+            _news.On(effect, block.After);
             _adHoc?.On(effect, ct);
             if (effect is RulesChanged)
             {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Devices;
@@ -22,9 +23,9 @@ internal sealed class RequestHandler(
     ReceiptHandler receipts, ConflictHandler conflicts, StationOrders orders, ChangeHandler changes,
     OwnTrips own,
     Func<DeviceAddress, long>? bootOf = null, DriverHandler? drivers = null,
-    AdHocHandler? adHoc = null)
+    AdHocHandler? adHoc = null, Func<DeviceAddress, RetailPlan?>? planOf = null)
 {
-    private TripQueries Queries => new(ledger, store, own);
+    private TripQueries Queries => new(ledger, store, own, planOf);
 
     public void On(Received message, UpTopic.Request request, CancellationToken ct)
     {
@@ -102,7 +103,8 @@ internal sealed class RequestHandler(
             case RequestOp.Plan when message.TryRead(out PlanRequest? plan):
                 Plan(message, op, answer => plans.TryBegin(
                     envelope.Id, plan, [], answer, ct,
-                    begun: () => Send(message, op, Reply.Pending(envelope.Id))));
+                    begun: () => Send(message, op, Reply.Pending(envelope.Id)),
+                    planOf?.Invoke(message.From)));
                 break;
             case RequestOp.Reserve when message.TryRead(out ReserveRequest? reserve):
                 trips.OnReserve(message, reserve, ct);
@@ -134,10 +136,11 @@ internal sealed class RequestHandler(
         switch (op)
         {
             case RequestOp.Preview when message.TryRead(out PreviewRequest? preview):
-                Send(message, op, Queries.Preview(envelope.Id, preview));
+                Send(message, op, Queries.Preview(envelope.Id, message.From, preview));
                 break;
             case RequestOp.Check when message.TryRead(out CheckRequest? check):
-                Plan(message, op, answer => plans.TryCheck(envelope.Id, check, answer, ct));
+                Plan(message, op, answer => plans.TryCheck(
+                    envelope.Id, check, planOf?.Invoke(message.From), answer, ct));
                 break;
             case RequestOp.Trip when message.TryRead(out TripRequest? trip):
                 Send(message, op, Queries.Describe(envelope.Id, message.From, trip.Trip));

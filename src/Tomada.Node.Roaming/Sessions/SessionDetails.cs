@@ -150,6 +150,7 @@ internal sealed class SessionDetails(
 
         return detail with
         {
+            Session = new RetailRows(sources).Add(detail.Session),
             MaxPowerW = evse?.Published.Connectors.Max(each => each.MaxPowerW),
             AutomaticReason = AutomaticReasonOf(detail.Dispute),
             Disputable = DisputableCharges.List(

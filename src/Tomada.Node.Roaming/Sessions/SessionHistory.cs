@@ -36,7 +36,8 @@ internal sealed class SessionHistory(
         return new SessionHistoryAnswer(
             [
                 .. _rows.Where(each => (each.Emsp == self || each.Cpo == self)
-                    && query.Matches(each)).OrderByDescending(each => each.StartedAt),
+                    && query.Matches(each)).OrderByDescending(each => each.StartedAt)
+                    .Select(new RetailRows(sources).Add),
             ],
             sources.History.Index.From(HistoryPart.Retired) <= 1,
             next.IsEnd ? null : next.ToString());

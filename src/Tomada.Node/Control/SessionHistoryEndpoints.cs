@@ -1,14 +1,11 @@
 using System.Net.Mime;
 using Tomada.Api.Control;
-using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
-using Tomada.Node.Devices;
-using Tomada.Node.Roaming.Cpo;
-using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.DriverApp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sessions;
 using Tomada.Node.Storage;
@@ -20,12 +17,10 @@ namespace Tomada.Node.Control;
 
 /// <summary>The routes from which staff bill and support their drivers.</summary>
 internal sealed class SessionHistoryEndpoints(
-    CompanyDevices devices,
+    DriverAppService drivers,
     LedgerClient ledger,
     NodeStore store,
     HistoryReader histories,
-    EmspService emsp,
-    CpoService cpo,
     CpoSessionEndpoints cpoSessions,
     SignedValueService signedValues)
 {
@@ -94,7 +89,7 @@ internal sealed class SessionHistoryEndpoints(
             s_driver.Text(context) is { Length: > 0 } driver ? driver : null,
             s_fees.Parse(context, bool.Parse, "true or false") ?? false);
         return histories.ReadAsync(
-            history => new SessionHistory(SourcesOf(history), query).Read(page, horizonMs),
+            history => new SessionHistory(drivers.Records.In(history), query).Read(page, horizonMs),
             context.RequestAborted);
     }
 
@@ -111,7 +106,8 @@ internal sealed class SessionHistoryEndpoints(
         while (true)
         {
             await context.Response.WriteAsync(
-                string.Concat(page.Items.Select(SessionCsv.Format)), context.RequestAborted);
+                string.Concat(page.Items.Select(row => SessionCsv.Format(row, ledger.Self))),
+                context.RequestAborted);
             if (page.Next is null)
             {
                 return;
@@ -124,7 +120,8 @@ internal sealed class SessionHistoryEndpoints(
 
     private SessionDetailAnswer Find(HistoryView history, string id)
     {
-        SessionDetails details = new(SourcesOf(history), store.Chain, cpoSessions.AnswerOf);
+        SessionDetails details =
+            new(drivers.Records.In(history), store.Chain, cpoSessions.AnswerOf);
         SessionDetailAnswer? found;
         try
         {
@@ -154,21 +151,5 @@ internal sealed class SessionHistoryEndpoints(
         return found.Cdr is { } cdr && signedValues.Store.Find(cdr.Session) is { } signed
             ? found with { SignedStatus = EnumNames.UpperSnake(signed.Verdict.Status.ToString()) }
             : found;
-    }
-
-    private SessionSources SourcesOf(HistoryView history)
-    {
-        DeviceStore reservations = new(store);
-        return new SessionSources(history, ledger.Self)
-        {
-            Emsp = emsp,
-            Cpo = cpo.Store,
-            TripsOf = devices.TripsOf,
-            NameOf = devices.Registry.Names.Of,
-            CarOf = trip => reservations.FindReservation(trip) is { } kept
-                && DeviceAddress.TryParseUser(ledger.Self, kept.Device, out DeviceAddress? car)
-                    ? car!.Id
-                    : null,
-        };
     }
 }

@@ -76,11 +76,13 @@ public sealed class SessionHistoryTests : IDisposable
         };
         SessionRowAnswer own = ReadAll(emsp, new SessionQuery(Driver: "ana"))
             .Single(each => each.Id == $"{cdr.Session}");
-        Assert.Contains(",ana,\"'=Lima, Ana\",", SessionCsv.Format(own), StringComparison.Ordinal);
+        Assert.Contains(
+            ",ana,\"'=Lima, Ana\",", SessionCsv.Format(own, cdr.Home), StringComparison.Ordinal);
         Assert.Contains(
             ",12.05,,BRL,",
             SessionCsv.Format(
-                own with { Amount = new Money(1_205, Currency.Brl), OriginalAmount = null }),
+                own with { Amount = new Money(1_205, Currency.Brl), OriginalAmount = null },
+                cdr.Home),
             StringComparison.Ordinal);
 
         SessionRowAnswer visitor = ReadAll(emsp with { Self = cdr.Owner }, new SessionQuery())

@@ -36,7 +36,7 @@ export const sections: Section[] = [
     script: () => import('./tariffs/Tariffs.svelte'),
   },
   {
-    name: 'drivers', icon: Users, paths: ['drivers', 'cards', 'devices'],
+    name: 'drivers', icon: Users, paths: ['drivers', 'cards', 'plans', 'devices'],
     script: () => import('./drivers/Drivers.svelte'),
   },
   {

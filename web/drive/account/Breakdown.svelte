@@ -1,11 +1,11 @@
 <script lang="ts">
-  // The priced lines of a CDR. They add up to what the driver owes, also after a credit.
+  // The lines of a receipt. They add up to what the driver owes, also after a refund.
   import { money } from '../../shared/format';
   import { request } from '../../shared/http';
   import { fromBilled, itemize, type BilledLine, type PricedLine } from '../../shared/priceLines';
   import { language } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
-  import { fetchAs, type Receipt } from './api';
+  import { fetchAs, type Amount, type Receipt } from './api';
   import { t } from './receipts.texts';
 
   interface Cdr {
@@ -13,17 +13,33 @@
     price?: { lines: BilledLine[] };
   }
 
-  const props: { cdr: string; total: Receipt['cost'] } = $props();
+  const { receipt, total }: { receipt: Receipt; total: Amount } = $props();
 
-  const cdr = $derived(props.cdr);
+  const { retail, original } = $derived(receipt);
+  // Under a plan, the CDR's lines are not the driver's prices.
+  const cdr = $derived(retail ? undefined : receipt.cdr);
   // A node that has pruned the CDR has no lines. The receipt is complete without them.
-  const found = resource((signal) => request<Cdr>(`/v1/cdrs/${cdr}`, { signal, fetch: fetchAs() }));
+  const found = resource(async (signal) =>
+    (cdr === undefined ? null : request<Cdr>(`/v1/cdrs/${cdr}`, { signal, fetch: fetchAs() })));
   const lines = $derived(found.data?.price?.lines.map(fromBilled) ?? found.data?.lines ?? []);
+
+  const row = (name: string, amount: number) => ({ name, rate: '', cost: { ...total, amount } });
+  const charges = $derived.by(() => {
+    if (lines.length > 0) {
+      return itemize(lines, original ?? total, $language);
+    }
+    if (original) {
+      return [row($t('original'), original.amount)];
+    }
+    return (['energy', 'fees', 'tax'] as const)
+      .flatMap((part) => (retail?.[part] ? [row($t(part), retail[part])] : []));
+  });
+  const rows = $derived(original ? [...charges, row($t('refund'), total.amount - original.amount)] : charges);
 </script>
 
-{#if lines.length > 0}
+{#if rows.length > 0}
   <section aria-label={$t('breakdown')}>
-    {#each itemize(lines, props.total, $language) as { name, rate, cost }, at (at)}
+    {#each rows as { name, rate, cost }, at (at)}
       <p>
         <span>
           {name}
@@ -32,7 +48,7 @@
         <span>{money(cost, $language)}</span>
       </p>
     {/each}
-    <p><strong>{$t('total')}</strong><strong>{money(props.total, $language)}</strong></p>
+    <p><strong>{$t('total')}</strong><strong>{money(total, $language)}</strong></p>
   </section>
 {/if}
 

@@ -47,17 +47,17 @@
 </div>
 
 <Loaded from={page}>
-  {#snippet children({ month: loaded, items, isCut })}
+  {#snippet children({ month: loaded, items, totals, isCut })}
     {@const total = totalOf(items)}
     {#if loaded !== month}
       {#if page.error === null}<p class="soft" role="status">{$shared('loading')}</p>{/if}
     {:else if items.length === 0}
       <Empty title={$t('none')} text={$t('none.how')} icon={ReceiptText} />
     {:else}
-      {#if total.count > 0}
+      {#if totals.length > 0}
         <section class="card total" aria-label={$t('month')}>
           <span class="soft">{$t('month')}</span>
-          {#each total.costs as cost (cost.currency)}<strong>{money(cost, $language)}</strong>{/each}
+          {#each totals as cost (cost.currency)}<strong>{money(cost, $language)}</strong>{/each}
           <span>{$t('charges', { n: total.count })} · {energy(total.energyWh, $language)}</span>
           {#if total.isProvisional}<span class="soft small">{$t('provisional')}</span>{/if}
         </section>
@@ -65,17 +65,18 @@
       {#if isCut}<p class="note">{$t('cut', names)}</p>{/if}
       <div class="card">
         <ul class="rows">
-          {#each items as { id, place, from, energyWh, cost, state } (id)}
+          {#each items as { id, place, from, energyWh, cost, state, isFee }, at (at)}
             <li>
               <a class="line" href="#/receipts/{id}">
                 <span>
                   <strong>{visible(place.location ?? place.operator)}</strong>
                   <span class="soft small">
-                    {$when(from, 'date')}, {$when(from, 'hour')} · {energy(energyWh, $language)}
+                    {$when(from, 'date')}, {$when(from, 'hour')} ·
+                    {isFee ? $t('fee') : energy(energyWh, $language)}
                   </span>
                 </span>
                 <span class="end">
-                  <strong>{money(cost, $language)}</strong>
+                  <strong>{cost ? money(cost, $language) : '—'}</strong>
                   {#if state !== 'BILLED'}<Badge text={$t(state)} tone="wait" />{/if}
                 </span>
               </a>

@@ -27,31 +27,32 @@
 
 <Loaded from={found}>
   {#snippet children(receipt)}
-    {@const { place, state, cdr } = receipt}
+    {@const { place, state, cdr, cost, retail, isFee } = receipt}
     <article class="card stack">
       <div class="head">
         <Badge text={$t(state)} tone={state === 'BILLED' ? 'good' : 'wait'} />
-        <strong>{money(receipt.cost, $language)}</strong>
+        <strong>{cost ? money(cost, $language) : '—'}</strong>
         <h2>{visible(place.location ?? place.operator)}</h2>
         {#if place.address}<p class="soft">{visible(place.address)}</p>{/if}
       </div>
-      {#if state !== 'BILLED'}<p class="note">{$t(`how.${state}`, names)}</p>{/if}
+      {#if state !== 'BILLED'}<p class="note">{$t(cost ? `how.${state}` : 'how.checking', names)}</p>{/if}
       <dl class="facts">
-        <dt>{$t('energy')}</dt><dd>{exactEnergy(receipt.energyWh, $language)}</dd>
+        {#if !isFee}<dt>{$t('energy')}</dt><dd>{exactEnergy(receipt.energyWh, $language)}</dd>{/if}
         <dt>{$t('start')}</dt><dd>{time(receipt.from)}</dd>
-        {#if state !== 'CHARGING'}<dt>{$t('end')}</dt><dd>{time(receipt.until)}</dd>{/if}
+        {#if state !== 'CHARGING' && !isFee}<dt>{$t('end')}</dt><dd>{time(receipt.until)}</dd>{/if}
         <dt>{$t('operator')}</dt><dd>{visible(place.operator)}</dd>
         {#if place.label}<dt>{$t('charger')}</dt><dd>{visible(place.label)}</dd>{/if}
-        <dt>{$t('type')}</dt><dd>{$t(receipt.isReserved ? 'reserved' : 'adHoc')}</dd>
+        <dt>{$t('type')}</dt><dd>{$t(isFee ? 'fee' : receipt.isReserved ? 'reserved' : 'adHoc')}</dd>
         {#if receipt.card}<dt>{$t('card')}</dt><dd>{visible(receipt.card)}</dd>{/if}
         <dt>{$t('provider')}</dt><dd>{names.company}</dd>
+        {#if retail}<dt>{$t('plan')}</dt><dd>{visible(retail.plan)}</dd>{/if}
         <dt>{$t('reference')}</dt>
         <dd>
           <span class="mono">{short(receipt.id)}</span>
           <Copy value={cdr ?? receipt.id} what={$t('reference')} />
         </dd>
       </dl>
-      {#if cdr !== undefined}<Breakdown {cdr} total={receipt.cost} />{/if}
+      {#if cost}<Breakdown {receipt} total={cost} />{/if}
       <p class="soft small">{$t('noInvoice')}</p>
     </article>
     <div class="actions">
@@ -59,7 +60,7 @@
         <Printer aria-hidden="true" />{$t('print')}
       </button>
       <ReportFault evse={place.evse} />
-      {#if cdr !== undefined && !network.isRestricted}
+      {#if cdr !== undefined && !retail && !network.isRestricted}
         <a href="/{link(['bills', cdr])}" target="_blank">{$t('record')}</a>
       {/if}
     </div>

@@ -1,6 +1,7 @@
 // The node's routes for a driver's own data. They use the credential of the MQTT connection.
 import { get } from 'svelte/store';
 import { HttpError, request, textOf, type Fetch } from '../../shared/http';
+import type { Tariff } from '../../shared/prices';
 import { driver } from '../driver.svelte';
 import type { Credential } from './enroll';
 import { t } from './errors.texts';
@@ -27,17 +28,37 @@ export interface Place {
   label?: string;
 }
 
+export interface Amount {
+  amount: number;
+  currency: string;
+}
+
 export interface Receipt {
   id: string;
   place: Place;
   from: string;
   until: string;
   energyWh: number;
-  cost: { amount: number; currency: string };
+  /** It is absent while the provider must check it. */
+  cost?: Amount;
+  /** The cost before a refund. */
+  original?: Amount;
+  /** The parts of the cost under a plan, in minor units. */
+  retail?: { plan: string; energy: number; fees: number; tax: number };
+  /** Whether it is the fee for a no-show or a late cancellation. */
+  isFee?: boolean;
   state: 'CHARGING' | 'PENDING' | 'BILLED' | 'DISPUTED' | 'CREDITED';
   isReserved: boolean;
   card?: string;
   cdr?: string;
+}
+
+type UnitPrices = Pick<Tariff, 'ocpi' | 'feePerKwhMicros' | 'feePerSessionMicros'> & { isExcluded: boolean };
+
+/** The version of the driver's plan, and its prices for the tariffs to which a rule applies. */
+export interface Prices {
+  plan?: string;
+  items: { id: string; hash: string; ac?: UnitPrices; dc?: UnitPrices }[];
 }
 
 export interface Card {
@@ -67,8 +88,9 @@ export function fetchAs(credential = driver.credential): Fetch {
 interface Routes {
   'GET account': [never, { name?: string; cards: Card[]; reports: Report[] }];
   'GET company': [never, Company];
+  'GET prices': [never, Prices];
   'GET receipt': [never, Receipt];
-  'GET receipts': [never, { items: Receipt[]; isCut: boolean }];
+  'GET receipts': [never, { items: Receipt[]; totals: Amount[]; isCut: boolean }];
   'GET session': [never, Credential | null];
   'PUT session': [never, null];
   'DELETE session': [never, null];

@@ -1,5 +1,5 @@
 // Calendar months in the driver's time zone, written as "2026-12".
-import { sumsOf, type Language } from '../../shared/format';
+import type { Language } from '../../shared/format';
 import type { Receipt } from './api';
 
 export function monthOf(ms: number): string {
@@ -20,13 +20,12 @@ export function monthName(month: string, language: Language): string {
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
-/** Adds up the charges that have ended, with one sum for each currency. */
+/** Counts the charges that have ended. The node adds up the amounts. */
 export function totalOf(receipts: Receipt[]) {
   const ended = receipts.filter((each) => each.state !== 'CHARGING');
   return {
-    count: ended.length,
+    count: ended.filter((each) => !each.isFee).length,
     energyWh: ended.reduce((sum, each) => sum + each.energyWh, 0),
-    costs: sumsOf(ended.map((each) => each.cost)),
     isProvisional: ended.some((each) => each.state === 'PENDING' || each.state === 'DISPUTED'),
   };
 }

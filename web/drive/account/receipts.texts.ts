@@ -15,8 +15,8 @@ export const t = texts({
     'Este mês tem mais recargas do que o app pode mostrar, então o total está incompleto. Peça um extrato a {company}.',
   ],
   scope: [
-    'These are the operators’ prices for your charges. They do not include no-show or cancellation fees, or any fees of {company}.',
-    'Estes são os preços das operadoras pelas suas recargas. Não incluem taxas de não comparecimento ou de cancelamento, nem tarifas de {company}.',
+    'The total includes taxes, no-show and cancellation fees, and refunds. {company} sees the same amounts.',
+    'O total inclui impostos, taxas de não comparecimento e de cancelamento, e reembolsos. {company} vê os mesmos valores.',
   ],
   none: ['No charges in this month', 'Nenhuma recarga neste mês'],
   'none.how': [
@@ -41,6 +41,10 @@ export const t = texts({
     'The original bill was reduced or withdrawn. This is the amount that remains.',
     'A cobrança original foi reduzida ou cancelada. Este é o valor restante.',
   ],
+  'how.checking': [
+    '{company} still has to confirm this amount.',
+    '{company} ainda precisa confirmar este valor.',
+  ],
 
   receipt: ['Receipt', 'Recibo'],
   operator: ['Operator', 'Operadora'],
@@ -51,6 +55,12 @@ export const t = texts({
   type: ['Type', 'Tipo'],
   reserved: ['With a reservation', 'Com reserva'],
   adHoc: ['Without a reservation', 'Sem reserva'],
+  fee: ['No-show or late cancellation', 'Não comparecimento ou cancelamento tardio'],
+  plan: ['Plan', 'Plano'],
+  fees: ['Time and fees', 'Tempo e taxas'],
+  tax: ['Tax', 'Impostos'],
+  original: ['Original price', 'Preço original'],
+  refund: ['Refund', 'Reembolso'],
   card: ['Card', 'Cartão'],
   provider: ['Your provider', 'Seu provedor'],
   reference: ['Reference', 'Referência'],

@@ -4,6 +4,7 @@
   import { language } from '../../shared/reader';
   import { plugName } from '../../shared/station';
   import { network } from '../network.svelte';
+  import { priceKey } from '../ownPrices';
   import { t } from './find.texts';
   import type { Filters } from './search';
 
@@ -21,7 +22,7 @@
   const standards = $derived([...new Set(connectors.map((each) => each.standard))].sort());
   /** A few of the prices that exist in each currency, evenly spread. */
   const priceSteps = $derived.by(() => {
-    const prices = [...new Set(connectors.map((each) => each.tariff))]
+    const prices = [...new Set(connectors.map(priceKey))]
       .flatMap((id) => network.energyPrices.get(id) ?? []).filter(isComparable);
     return [...new Set(prices.map((each) => each.currency))].sort().flatMap((currency) => {
       const own = prices.filter((each) => each.currency === currency).map((each) => each.high);

@@ -9,6 +9,8 @@
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import Prices from '../../shared/ui/Prices.svelte';
   import { network } from '../network.svelte';
+  import { priceKey, type ShownTariff } from '../ownPrices';
+  import { rejectionText } from '../rejections';
   import { watchStatuses } from './availability.svelte';
   import { describeConnector } from './describe';
   import EvseRow from './EvseRow.svelte';
@@ -31,13 +33,14 @@
   /** Each distinct tariff, with the chargers or connectors to which it applies. */
   const tariffs = $derived.by(() => {
     const uses = evses.flatMap((evse) => evse.connectors.map((connector) => ({
-      tariff: network.tariffs.get(connector.tariff),
+      tariff: network.tariffs.get(priceKey(connector)),
       label: evse.connectors.every((each) => each.tariff === connector.tariff)
         ? evseLabel(evse)
         : `${evseLabel(evse)} (${describeConnector(connector, $language)})`,
     })));
-    return [...new Set(uses.map((each) => each.tariff?.hash))].flatMap((hash) => {
-      const own = uses.filter((each) => each.tariff?.hash === hash);
+    const contentOf = (tariff?: ShownTariff) => JSON.stringify({ ...tariff, id: '' });
+    return [...new Set(uses.map((each) => contentOf(each.tariff)))].flatMap((content) => {
+      const own = uses.filter((each) => contentOf(each.tariff) === content);
       const labels = [...new Set(own.map((each) => each.label))].join(', ');
       return own[0]?.tariff ? [{ tariff: own[0].tariff, labels }] : [];
     });
@@ -80,10 +83,14 @@
       {#each evses as evse (evse.id)}<EvseRow {evse} status={statusOf(evse.id)} />{/each}
     </ul>
   </section>
-  {#each tariffs as { tariff, labels } (tariff.hash)}
+  {#each tariffs as { tariff, labels }, at (at)}
     <section class="card">
       <h2>{tariffs.length > 1 ? $t('pricesOf', { labels }) : $t('prices')}</h2>
-      <Prices {tariff} />
+      {#if tariff.isExcluded}
+        <p class="note">{$rejectionText({ code: 'UNAVAILABLE', reason: 'NOT_IN_PLAN' })}</p>
+      {:else}
+        <Prices {tariff} />
+      {/if}
     </section>
   {/each}
 {:else}

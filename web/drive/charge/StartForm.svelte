@@ -11,6 +11,7 @@
   import { driver } from '../driver.svelte';
   import { network } from '../network.svelte';
   import type { Evse } from '../node';
+  import { noPlan } from '../ownPrices';
   import { rejectionText } from '../rejections';
   import { t } from './charge.texts';
   import type { QuoteReply } from './contract';
@@ -60,7 +61,7 @@
     && (tariff !== undefined || offer.leg !== undefined));
 
   function tariffOf({ quote }: QuoteReply) {
-    return [...network.tariffs.values()].find((each) => each.hash === quote.tariff);
+    return network.pricesOf(evseId, quote);
   }
 
   function replied({ ok, code }: Reply) {
@@ -73,7 +74,8 @@
   }
 
   async function reserve({ quote }: QuoteReply) {
-    const body = { evse: evseId, connector, energyWh: quote.energyWh, tariff: quote.tariff };
+    const { energyWh, plan = noPlan } = quote;
+    const body = { evse: evseId, connector, energyWh, tariff: quote.tariff, plan };
     // It reserves from the time of its arrival, so it must not be sent after the driver has left.
     const reserved = await driver.order('charge', body, ChargeLimits.startTimeoutMs);
     if (reserved.ok && reserved.body?.trip) {
@@ -131,8 +133,11 @@
         <dd>{$t('maximumHint')}</dd>
       </div>
     </dl>
+    {#if !offer.leg}<p class="soft small">{$t('maximumWhy')}</p>{/if}
   {/if}
-  {#if tariff}<Prices {tariff} reservation={usesCode || offer?.leg !== undefined} />{/if}
+  {#if tariff && !tariff.isExcluded && reply?.reason !== 'NOT_IN_PLAN'}
+    <Prices {tariff} reservation={usesCode || offer?.leg !== undefined} />
+  {/if}
 </div>
 
 {#if driver.state !== 'online'}

@@ -4,6 +4,7 @@ import { priceSummary } from '../../shared/prices';
 import { plugName } from '../../shared/station';
 import { network } from '../network.svelte';
 import type { Connector, Evse } from '../node';
+import { priceKey } from '../ownPrices';
 
 const connectorsOf = (evses: readonly Evse[]) => evses.flatMap((each) => each.connectors);
 
@@ -18,4 +19,4 @@ export function describeConnectors(evses: readonly Evse[], language: Language): 
 }
 
 export const describePrices = (evses: readonly Evse[], language: Language): string => priceSummary(
-  connectorsOf(evses).flatMap((each) => network.energyPrices.get(each.tariff) ?? []), language);
+  connectorsOf(evses).flatMap((each) => network.energyPrices.get(priceKey(each)) ?? []), language);

@@ -3,6 +3,7 @@ import type { Bounds, Position } from '../../shared/map/geo';
 import { isComparable, type EnergyPrice } from '../../shared/prices';
 import { evseLabel } from '../../shared/station';
 import type { Connector, Evse, Location } from '../node';
+import { priceKey } from '../ownPrices';
 
 export interface Filters {
   isAvailable: boolean;
@@ -51,7 +52,7 @@ export function findLocations(
     && price.currency === currency && price.high <= Number(microsMax);
   const fits = (connector: Connector) => connector.maxPowerW >= powerMinW
     && (standard === '' || connector.standard === standard)
-    && (priceMax === '' || isAffordable(prices.get(connector.tariff)));
+    && (priceMax === '' || isAffordable(prices.get(priceKey(connector))));
   return locations
     .filter((location) => words.every((word) => searchTextOf(location).includes(word)))
     .map((location) => ({

@@ -14,15 +14,14 @@ test('months continue across the end of a year', () => {
   expect(monthOf(startOf('2027-01') - 1)).toBe('2026-12');
 });
 
-test('a total keeps currencies apart, and leaves out a running charge', () => {
-  const receipt = (state: Receipt['state'], amount: number, currency: string) =>
-    ({ state, energyWh: 1_000, cost: { amount, currency } }) as Receipt;
-  const final = [receipt('BILLED', 250, 'BRL'), receipt('CREDITED', 50, 'BRL')];
+test('a month counts neither a running charge nor a fee', () => {
+  const receipt = (state: Receipt['state'], isFee = false) =>
+    ({ state, isFee, energyWh: isFee ? 0 : 1_000 }) as Receipt;
+  const final = [receipt('BILLED'), receipt('CREDITED'), receipt('BILLED', true)];
   expect(totalOf(final).isProvisional).toBe(false);
-  expect(totalOf([...final, receipt('PENDING', 7, 'USD'), receipt('CHARGING', 900, 'BRL')])).toEqual({
+  expect(totalOf([...final, receipt('PENDING'), receipt('CHARGING')])).toEqual({
     count: 3,
     energyWh: 3_000,
-    costs: [{ amount: 300, currency: 'BRL' }, { amount: 7, currency: 'USD' }],
     isProvisional: true,
   });
 });

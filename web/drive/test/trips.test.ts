@@ -90,10 +90,10 @@ describe('a trip', () => {
   test('that left the ledger is rebuilt from the public record', () => {
     const empty = merge(undefined, { trip: 'a', state: 'COMPLETED', request: 'r', legs: [] });
     const done = stop('a/1', 10, { state: 'FULFILLED' });
-    expect(withRecord(empty, [{ ...done, cdr: { total: brl(7), energyWh: 3 } }], true).legs)
+    expect(withRecord(empty, [{ ...done, cdr: { energyWh: 3 }, price: brl(7) }], true).legs)
       .toEqual([{ ...done, price: brl(7), chargedWh: 3 }]);
-    const reversed = { total: brl(100), reverseChargedTax: brl(19), energyWh: 3 };
-    expect(withRecord(empty, [{ ...done, cdr: reversed }], true).legs[0]?.price).toEqual(brl(119));
+    const atListPrice = { total: brl(100), energyWh: 3 };
+    expect(withRecord(empty, [{ ...done, cdr: atListPrice }], true).legs[0]?.price).toBeUndefined();
   });
 });
 

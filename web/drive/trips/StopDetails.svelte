@@ -18,7 +18,7 @@
   const { stop, isBusy, change }: Props = $props();
 
   const now = $derived(driver.now($wallMs));
-  const tariff = $derived(pricesOf(stop.tariff));
+  const tariff = $derived(pricesOf(stop.evse, stop));
   // A stop without a plan was reserved at a charger that the app could not start.
   const isCodeShown = $derived(!stop.planned);
   const cannot = $derived(isBusy || driver.state !== 'online');

@@ -14,6 +14,8 @@ export interface Stop {
   priceCap: Money;
   state: string;
   tariff?: string;
+  /** The version of the driver's plan at the time of the reservation. */
+  plan?: string;
   connector?: number;
   /** The EVSE that was reserved first, if the operator moved the stop. */
   movedFrom?: string;
@@ -241,25 +243,23 @@ export function merge(known: Trip | undefined, reply: TripReply): Trip {
 
 export interface PublicLeg
   extends Pick<Stop, 'evse' | 'window' | 'energyWh' | 'priceCap' | 'state'> {
-  cdr?: { total: Money; reverseChargedTax?: Money; energyWh: number };
+  cdr?: { energyWh: number };
+  /** From the driver's receipt, because the public record has the list price. */
+  price?: Money | undefined;
 }
-
-/** Reverse charge lowers what the companies owe each other, not the driver's price. */
-const withTax = ({ total, reverseChargedTax }: NonNullable<PublicLeg['cdr']>): Money =>
-  ({ ...total, amount: total.amount + (reverseChargedTax?.amount ?? 0) });
 
 /** Adds what was billed. With `hasEnded`, the public record also replaces the legs' states. */
 export function withRecord(trip: Trip, record: readonly PublicLeg[], hasEnded: boolean): Trip {
-  const legs = record.map(({ evse, window, energyWh, priceCap, state, cdr }, i): Stop => {
+  const legs = record.map(({ evse, window, energyWh, priceCap, state, cdr, price }, i): Stop => {
     const known = trip.legs[i];
     const ended = {
-      leg: `${trip.id}/${i + 1}`, evse, window, energyWh, priceCap, state,
+      leg: `${trip.id}/${i + 1}`, evse, window, energyWh, priceCap: known?.priceCap ?? priceCap, state,
       ...(known?.canceledAt && { canceledAt: known.canceledAt }),
       ...(known?.fee && { fee: known.fee }),
     };
     return {
       ...(hasEnded ? ended : known ?? ended),
-      ...(cdr && { price: withTax(cdr), chargedWh: cdr.energyWh }),
+      ...(cdr && price && { price, chargedWh: cdr.energyWh }),
     };
   });
   return { ...trip, legs };

@@ -1,6 +1,6 @@
 // The driver's trips. The node has all of them; the browser stores a copy for offline use.
 import { request } from '../../shared/http';
-import { fetchAs } from '../account/api';
+import { call, fetchAs } from '../account/api';
 import type { Journey, Leg, Operation, Reply, Reservation, ReserveReply, Sent } from '../contract';
 import { driver, type Order } from '../driver.svelte';
 import { Limits } from '../limits';
@@ -98,9 +98,13 @@ class Trips {
   private async readRecord(id: string, hasEnded: boolean): Promise<void> {
     const record = await request<{ legs: PublicLeg[] }>(`/v1/trips/${id}`, { fetch: fetchAs() })
       .catch(() => null);
+    const legs = await Promise.all((record?.legs ?? []).map(async (leg, i) => {
+      const receipt = leg.cdr && await call('GET receipt', { query: { id: `${id}/${i + 1}` } }).catch(() => null);
+      return { ...leg, price: receipt?.cost };
+    }));
     const trip = this.stored.get(id);
     if (record && trip) {
-      this.stored.put(withRecord(trip, record.legs, hasEnded));
+      this.stored.put(withRecord(trip, legs, hasEnded));
     }
   }
 

@@ -3,20 +3,21 @@ import type { Tariff } from '../../shared/prices';
 import type { Leg, Replies, Reply } from '../contract';
 import { driver } from '../driver.svelte';
 import { network } from '../network.svelte';
+import { noPlan } from '../ownPrices';
 
 type Previewed = Replies['preview']['legs'][number];
 
 export interface Terms extends Previewed {
-  /** Names the tariff, so the node reserves it on these terms or not at all. */
+  /** Names the tariff and the plan, so the node reserves it on these terms or not at all. */
   leg: Leg;
   prices: Tariff;
 }
 
 export type Preview = { terms: Terms[] } | { rejection: Pick<Reply, 'code' | 'reason'> };
 
-/** Returns a current tariff by its hash, without the no-show fee, which the node computes. */
-export function pricesOf(hash: string | undefined): Tariff | undefined {
-  const tariff = [...network.tariffs.values()].find((each) => each.hash === hash);
+/** Returns the prices of some terms, without the no-show fee, which the node computes. */
+export function pricesOf(evse: string, terms: Parameters<typeof network.pricesOf>[1]): Tariff | undefined {
+  const tariff = network.pricesOf(evse, terms);
   if (!tariff?.ocpi) {
     return tariff;
   }
@@ -34,12 +35,17 @@ export async function preview(legs: Leg[]): Promise<Preview> {
   const previewed = reply.body.legs;
   const find = () => legs.flatMap((leg, i) => {
     const terms = previewed[i];
-    const prices = pricesOf(terms?.tariff);
-    return terms && prices ? { ...terms, prices, leg: { ...leg, tariff: terms.tariff } } : [];
+    const prices = terms && pricesOf(leg.evse, terms);
+    return prices ? { ...terms, prices, leg: { ...leg, tariff: terms.tariff, plan: terms.plan ?? noPlan } } : [];
   });
   let terms = find();
   if (terms.length < legs.length) {
     await network.readTariffs(previewed.map(({ tariff }) => tariff));
+    terms = find();
+  }
+  if (terms.length < legs.length) {
+    // A plan's rule depends on the EVSE, which the copy may lack.
+    await network.find({ id: legs.map(({ evse }) => evse).join() });
     terms = find();
   }
   return terms.length === legs.length

@@ -67,8 +67,8 @@ export const t = texts({
   ],
   prices: ['Prices and fees', 'Preços e taxas'],
   'prices.pinned': [
-    'The operator has changed its prices. You pay the prices at which you reserved.',
-    'A operadora alterou os preços. Você paga os preços do momento da reserva.',
+    'The prices have changed. You pay the prices at which you reserved.',
+    'Os preços mudaram. Você paga os preços do momento da reserva.',
   ],
   'prices.loading': ['Getting the current prices…', 'Consultando os preços atuais…'],
   navigate: ['Navigate', 'Como chegar'],

@@ -18,7 +18,8 @@ namespace Tomada.Node.Handlers.Conflicts;
 /// </summary>
 internal sealed class ConflictHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
-    StationHandler stations, ChargingHandler charging, TimeProvider wall)
+    StationHandler stations, ChargingHandler charging, TimeProvider wall,
+    Func<DeviceAddress, RetailPlan?>? planOf = null)
 {
     private readonly LegWatches _legs = new(store.Database, ledger.Now());
     private readonly Timestamp _startedAt = ledger.Now();
@@ -298,7 +299,7 @@ internal sealed class ConflictHandler(
             RequestOf(state, broken.Leg).Evse,
             EnumNames.UpperSnake(broken.Reason.ToString()),
             broken.Penalty,
-            Offers.Of(ledger, state, broken.Leg, now));
+            Offers.Of(ledger, state, broken.Leg, now, planOf?.Invoke(car!)));
         return broker.TrySend(car!, new DownTopic.LegBrokenEvent(), broker.NewId(), body);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -13,7 +14,7 @@ internal static class Offers
 {
     /// <summary>Free now; nothing is held by showing it.</summary>
     public static ImmutableArray<AlternativeBody> Of(
-        HandlerLedger ledger, LedgerState state, LegId broken, Timestamp now)
+        HandlerLedger ledger, LedgerState state, LegId broken, Timestamp now, RetailPlan? plan)
     {
         Trip trip = state.Trips[broken.Trip];
         LegRequest request = trip.Legs[broken.Number - 1].Request;
@@ -28,10 +29,12 @@ internal static class Offers
                 .Where(leg => leg.State == LegState.Confirmed)
                 .Select(leg => (Timestamp?)leg.Request.Window.From).FirstOrDefault(),
         };
+        Estimates prices = new(state, plan);
         IEnumerable<AlternativeEvse> all = ledger.Locations(state).Tree.Within(Around(query.From))
             .SelectMany(location => location.Evses)
             .Select(each => state.Evses.GetValueOrDefault(each.Evse)).OfType<Evse>()
             .Where(evse => state.IsOffered(evse, now) && evse.Published.Evse != request.Evse)
+            .Where(evse => prices.RetailAt(evse.Published.Evse)?.IsAllowed != false)
             .Select(evse => new AlternativeEvse(
                 evse.Published.Evse, evse.Published.Location, PlaceOf(state, evse.Published),
                 PlugsOf(evse.Published)));
@@ -40,7 +43,7 @@ internal static class Offers
             .. AlternativeFinder.Find(query, all, evse => BusyOf(state, evse)).Select(
                 each => new AlternativeBody(
                     each.Evse, each.Location, each.DistanceM, each.Window, request.EnergyWh,
-                    TariffBook.Estimate(state, each.Evse, each.Charging, request.EnergyWh))),
+                    prices.At(each.Evse, each.Charging, request.EnergyWh)!.Value)),
         ];
     }
 

@@ -28,6 +28,7 @@ internal sealed class DriverHandler
     private readonly HandlerLoop _loop;
     private readonly TimeProvider _wall;
     private readonly EmspService _emsp;
+    private readonly QuoteHandler _quotes;
 
     /// <summary>The requests that wait for a CPO.</summary>
     private readonly HashSet<(string Car, MessageId Id)> _open = [];
@@ -40,7 +41,7 @@ internal sealed class DriverHandler
         HandlerLoop loop, TimeProvider wall, EmspService emsp)
     {
         (_ledger, _broker, _store, _own, _loop, _wall) = (ledger, broker, store, own, loop, wall);
-        _emsp = emsp;
+        (_emsp, _quotes) = (emsp, new QuoteHandler(ledger, emsp));
         Extender = new LegExtender(ledger, emsp, wall);
         emsp.Progressed += SendProgress;
     }
@@ -73,9 +74,8 @@ internal sealed class DriverHandler
         }
         else if (message.TryRead(out QuoteRequest? quote))
         {
-            Send(message, RejectEvse(id, quote.Evse, quote.Connector) ?? Reply.Done(id, Quotes.Make(
-                _ledger.State(), _ledger.Now(), Self, quote,
-                _emsp.FindDueLeg(message.From.Id, quote.Evse)?.Leg)));
+            Send(message, RejectEvse(id, quote.Evse, quote.Connector)
+                ?? _quotes.Answer(id, message.From.Id, quote));
         }
     }
 
@@ -162,10 +162,11 @@ internal sealed class DriverHandler
 
         foreach (Cdr cdr in issued)
         {
+            DriverSession? session = _emsp.Find(cdr.Session.Leg);
+            Money price = session?.Retail ?? cdr.DriverTotal;
             Send(
-                _emsp.Find(cdr.Session.Leg)?.Driver, new DownTopic.PriceEvent(),
-                new PriceBody(
-                    cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.DriverTotal, cdr.Voucher));
+                session?.Driver, new DownTopic.PriceEvent(),
+                new PriceBody(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, price, cdr.Voucher));
         }
     }
 
@@ -174,7 +175,7 @@ internal sealed class DriverHandler
         ImmutableArray<WaitingStart> waiting = [.. _emsp.WaitingOf(driver).Take(limit).Select(
             each => new WaitingStart(each.Evses[0], each.Authorization!.Value, each.CreatedAt))];
         return new SessionsReply(
-            [.. _emsp.SessionsOf(driver, limit).Select(each => each.Describe()!)],
+            [.. _emsp.SessionsOf(driver, limit).Select(each => each.DescribeForDriver())],
             waiting.IsEmpty ? null : waiting);
     }
 
@@ -196,51 +197,30 @@ internal sealed class DriverHandler
             return;
         }
 
+        RemoteStart start = new(
+            driver, id.ToString(), request.Evse, request.Connector, leg, request.UntilFull == true,
+            request.Quote);
+
         // A repeated request keeps its first terms, because its session may be running.
         if (request.Quote is not null && _emsp.HasVoucher(driver, id.ToString()))
         {
-            leg = null;
+            start = start with { Leg = null };
         }
-        else if (RejectQuote(id, request, leg) is { } changed)
+        else if (_quotes.Accept(id, ref start) is { } changed)
         {
             Finish(message, changed);
             return;
         }
 
-        RemoteStart start = new(
-            driver, id.ToString(), request.Evse, request.Connector, leg, request.UntilFull == true,
-            request.Quote);
         Await(message, isPending: true, async () =>
         {
             (OrderResult result, Digest? authorization) =
                 await _emsp.StartAsync(start, ct).ConfigureAwait(false);
             return result.Code == ReplyCode.Ok
                 ? Reply.Done(
-                    id, new StartReply(result.LeaveBy, result.Next, authorization, leg?.Leg))
+                    id, new StartReply(result.LeaveBy, result.Next, authorization, start.Leg?.Leg))
                 : Rejected(id, result);
         });
-    }
-
-    private Reply? RejectQuote(MessageId id, StartRequest request, LegSecret? due)
-    {
-        if (request.Quote is not { } accepted)
-        {
-            return null;
-        }
-
-        Quote current = Quotes.TermsOf(
-            _ledger.State(), _ledger.Now(),
-            new QuoteRequest(request.Evse, request.Connector!.Value, accepted.EnergyWh));
-        if (due is null && current == accepted)
-        {
-            return null;
-        }
-
-        string why = due is null
-            ? $"body.quote: the terms have changed, and the maximum is now {current.Maximum}; "
-                + "request a new quote"
-            : $"body.quote: leg {due.Leg} is due at this EVSE; start it without a quote";
-        return Reply.Refused(id, ReplyCode.Conflict, why) with { Reason = "PRICE_CHANGED" };
     }
 
     private Reply? RejectEvse(MessageId id, EvseId named, int? connector)
@@ -384,7 +364,7 @@ internal sealed class DriverHandler
         new Timestamp(_wall.GetUtcNow().ToUnixTimeMilliseconds()));
 
     private void SendProgress(DriverSession session) =>
-        Send(session.Driver, new DownTopic.ProgressEvent(), session.Describe()!);
+        Send(session.Driver, new DownTopic.ProgressEvent(), session.DescribeForDriver());
 
     private void Send(Received message, Reply reply) =>
         Send(message.From.Id, new DownTopic.Reply(((UpTopic.Request)message.Topic).Op), reply);

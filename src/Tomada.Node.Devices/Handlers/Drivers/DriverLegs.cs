@@ -21,6 +21,9 @@ internal static class DriverLegs
         return ReservationMaking.DecodeCodes(kept.Legs).ElementAtOrDefault(leg.Number - 1).Secret
             is { } secret
             ? new DriverLeg(car!.Id, secret, ReservationMaking.IsUntilFull(kept.Legs))
+            {
+                Plan = ReservationMaking.DecodePlan(kept),
+            }
             : null;
     }
 }

@@ -17,21 +17,25 @@ internal static class Quotes
     /// <param name="self">The driver's eMSP.</param>
     /// <param name="request">The connector and the energy.</param>
     /// <param name="due">The driver's reservation that is due at the EVSE, if any.</param>
+    /// <param name="plan">The plan of that reservation, or else from <see cref="Pin"/>.</param>
     public static QuoteReply Make(
-        LedgerState state, Timestamp now, CompanyId self, QuoteRequest request, LegId? due)
+        LedgerState state, Timestamp now, CompanyId self, QuoteRequest request, LegId? due,
+        PinnedPlan? plan = null)
     {
         PutEvse evse = state.Evses[request.Evse].Published;
-        Quote quote = due is { } leg
-            ? TermsOf(state.Trips[leg.Trip].Legs[leg.Number - 1].Request)
-            : TermsOf(state, now, request);
+        Leg? leg = state.FindLeg(due);
+        Quote quote = leg is null ? TermsOf(state, now, request) : TermsOf(leg.Request);
+        TariffContent tariff = TariffContent.Find(state, quote.Tariff)!;
+        plan = leg is null ? plan : plan?.For(leg, tariff);
+        quote = plan?.Show(quote) ?? quote;
         long durationMs = Math.Clamp(
             quote.EnergyWh * HourMs / ConnectorOf(evse, request).MaxPowerW,
             1_000, LedgerLimits.SessionMsMax);
-        Money estimate = ReportPricing.Price(
-            TariffContent.Find(state, quote.Tariff)!,
-            state.Locations[evse.Location].TimeZone,
-            ReportedPeriods.Of(
-                now, [new TimedReading(new Timestamp(now.UnixMs + durationMs), quote.EnergyWh)]));
+        string timeZone = state.Locations[evse.Location].TimeZone;
+        ReportedPeriods session = ReportedPeriods.Of(
+            now, [new TimedReading(new Timestamp(now.UnixMs + durationMs), quote.EnergyWh)]);
+        Money estimate = ReportPricing.Price(tariff, timeZone, session);
+        estimate = plan?.Price(evse.Evse, [tariff], timeZone, session, estimate)?.Total ?? estimate;
         Booking? next = state.Calendar.GetValueOrDefault(request.Evse, [])
             .FirstOrDefault(each => each.Window.Until > now);
         return new QuoteReply(
@@ -46,8 +50,9 @@ internal static class Quotes
     }
 
     /// <summary>
-    /// Returns the terms of an ad hoc session. They do not depend on the time, because the maximum
-    /// uses the tariff's highest prices. It also covers the leg that request/charge would reserve.
+    /// Returns the terms of an ad hoc session at the list price. They do not depend on the time,
+    /// because the maximum uses the tariff's highest prices. It also covers the leg that
+    /// request/charge would reserve.
     /// </summary>
     public static Quote TermsOf(LedgerState state, Timestamp now, QuoteRequest request)
     {
@@ -60,17 +65,40 @@ internal static class Quotes
         long lengthMs = Math.Min(
             ((long)needed.TotalMilliseconds + gridMs - 1) / gridMs * gridMs,
             LedgerLimits.SessionMsMax);
+        Money maximum = TariffBook.Most(
+            state, tariff, new TimeWindow(now, new Timestamp(now.UnixMs + lengthMs)),
+            MostEnergyWh(evse.Published, request));
+        return new Quote(tariff, request.EnergyWh, maximum);
+    }
+
+    /// <summary>Pins a plan for an ad hoc session, with the maximum that the driver sees.</summary>
+    public static PinnedPlan? Pin(
+        LedgerState state, Timestamp now, QuoteRequest request, RetailPlan? plan)
+    {
+        if (plan is null)
+        {
+            return null;
+        }
+
+        Quote list = TermsOf(state, now, request);
+        long energyWh = MostEnergyWh(state.Evses[request.Evse].Published, request);
+        return plan.Pin(state, [(request.Evse, list.Maximum.Currency)]) with
+        {
+            Maximum = plan.At(state, request.Evse, list.Tariff).Maximum(list.Maximum, energyWh),
+        };
+    }
+
+    private static long MostEnergyWh(PutEvse evse, QuoteRequest request)
+    {
+        Connector connector = ConnectorOf(evse, request);
         long energyWh = Math.Max(
             request.EnergyWh + EnergyIn(EmspLimits.QuoteOverrun),
             EnergyIn(EmspLimits.QuoteAtLeast));
 
         // The CPO checks the first cap with the power of the EVSE's strongest connector.
         long firstMs = (long)ChargingLimits.FirstReading.TotalMilliseconds;
-        energyWh = Math.Max(energyWh, EnergyCheck.PowerOf(evse.Published) * firstMs / HourMs);
-        Money maximum = TariffBook.Most(
-            state, tariff, new TimeWindow(now, new Timestamp(now.UnixMs + lengthMs)),
-            Math.Min(energyWh, LedgerLimits.EnergyWhMax));
-        return new Quote(tariff, request.EnergyWh, maximum);
+        energyWh = Math.Max(energyWh, EnergyCheck.PowerOf(evse) * firstMs / HourMs);
+        return Math.Min(energyWh, LedgerLimits.EnergyWhMax);
 
         long EnergyIn(TimeSpan time) => connector.MaxPowerW * (long)time.TotalMilliseconds / HourMs;
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
@@ -42,15 +43,18 @@ internal sealed partial class PlanHandler(
     /// <param name="answer">Takes the reply, on another thread.</param>
     /// <param name="ct">Stops it before it begins.</param>
     /// <param name="begun">Told before it begins.</param>
+    /// <param name="retail">The driver's retail plan; default: list prices.</param>
     public Reply? TryBegin(
         MessageId re,
         PlanRequest request,
         ImmutableArray<MissedBody> missed,
         Func<Reply, Task> answer,
         CancellationToken ct,
-        Action? begun = null) => TryRun(
+        Action? begun = null,
+        RetailPlan? retail = null) => TryRun(
         re,
         request,
+        retail,
         (planning, world) => PlanAroundAsync(
             planning, re, request,
             world with { Removed = [.. missed.Select(each => (each.Evse, each.Window))] }, ct),
@@ -60,15 +64,17 @@ internal sealed partial class PlanHandler(
 
     /// <summary>Begins to check the rest of a trip. Returns the rejection, or null.</summary>
     public Reply? TryCheck(
-        MessageId re, CheckRequest request, Func<Reply, Task> answer, CancellationToken ct) =>
+        MessageId re, CheckRequest request, RetailPlan? retail, Func<Reply, Task> answer,
+        CancellationToken ct) =>
         TryRun(
-            re, request.Plan,
+            re, request.Plan, retail,
             (planning, world) => Task.FromResult(planning.Check(re, request, world)), answer,
             null, ct);
 
     private Reply? TryRun(
         MessageId re,
         PlanRequest request,
+        RetailPlan? retail,
         Func<RoutePlanning, PlanWorld, Task<Reply>> work,
         Func<Reply, Task> answer,
         Action? begun,
@@ -90,7 +96,7 @@ internal sealed partial class PlanHandler(
                 (long)HandlerLimits.PlanRetry.TotalMilliseconds);
         }
 
-        PlanWorld world = World();
+        PlanWorld world = World() with { Retail = retail };
         begun?.Invoke();
         _ = Task.Run(
             async () =>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -37,18 +38,22 @@ public sealed record PlanWorld(
     /// <summary>Owners whose nodes are away: nobody there could accept a reservation.</summary>
     public ImmutableSortedSet<CompanyId> Away { get; init; } = [];
 
+    /// <summary>The driver's retail plan; null for list prices.</summary>
+    public RetailPlan? Retail { get; init; }
+
     /// <summary>The planner's view of it.</summary>
     public PlannerView View()
     {
         // A plan asks for the same site hundreds of times.
         Dictionary<LocationId, ImmutableArray<TimeWindow>> closed = [];
+        Estimates prices = new(State, Retail);
         return new PlannerView(evse => Busy(evse, closed), Price)
         {
             Outlook = OutlookOf,
             IsLocked = IsLocked,
-            PriceAtPlug = (evse, plug, energyWh, charging) => TariffBook.Estimate(
-                State, evse, charging, energyWh, PlannedPlug.Of(State, evse, plug).Tariff),
-            PriceFloorPerKwh = PriceFloorPerKwh,
+            PriceAtPlug = (evse, plug, energyWh, charging) => prices.At(
+                evse, charging, energyWh, PlannedPlug.Of(State, evse, plug).Tariff),
+            PriceFloorPerKwh = evse => PriceFloorPerKwh(evse, prices),
         };
     }
 
@@ -82,6 +87,7 @@ public sealed record PlanWorld(
         && ReferenceEquals(State.TariffHashes, other.State.TariffHashes)
         && ReferenceEquals(State.Tariffs, other.State.Tariffs)
         && ReferenceEquals(State.OcpiTariffs, other.State.OcpiTariffs)
+        && Retail?.Hash() == other.Retail?.Hash()
         && Removed.SequenceEqual(other.Removed)
         && (Shown == other.Shown || Shown.SequenceEqual(other.Shown))
         && (Told is { } told && other.Told is { } before
@@ -179,7 +185,7 @@ public sealed record PlanWorld(
 
     /// <summary>Of a simple tariff its energy price; others have too many ways to be cheap, and so
     /// have plugs with prices of their own.</summary>
-    private decimal PriceFloorPerKwh(EvseId evse)
+    private decimal PriceFloorPerKwh(EvseId evse, Estimates prices)
     {
         PutEvse published = State.Evses[evse].Published;
         if (!State.Tariffs.TryGetValue(State.TariffHashes[published.Tariff], out Tariff? tariff)
@@ -191,6 +197,12 @@ public sealed record PlanWorld(
         decimal micros = tariff.Elements.SelectMany(element => element.Components)
             .Where(component => component.Type == TariffDimension.Energy)
             .Sum(component => (decimal)component.PriceMicros);
+        if (prices.RetailAt(evse) is { } retail)
+        {
+            micros = retail.Fees.PerKwh + retail.Show().Elements.SelectMany(each => each.Components)
+                .Where(each => each.Type == PriceDimension.Energy).Sum(each => each.PriceMicros);
+        }
+
         decimal minorPerUnit = tariff.Currency.Exponent switch { 0 => 1, 2 => 100, _ => 1_000 };
         return tariff.Elements.Length == 1 ? micros * minorPerUnit / 1_000_000 : 0;
     }

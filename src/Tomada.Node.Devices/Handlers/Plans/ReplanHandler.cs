@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 
 namespace Tomada.Node.Handlers.Plans;
@@ -21,6 +22,7 @@ internal sealed class ReplanHandler(
     /// <param name="body">The body of that reply.</param>
     /// <param name="journey">What was reserved for; null when the car has not said it.</param>
     /// <param name="lost">Legs that could not be had.</param>
+    /// <param name="retail">The driver's retail plan, if any.</param>
     /// <param name="ct">Stops it.</param>
     public Reply? TryBegin(
         string key,
@@ -28,6 +30,7 @@ internal sealed class ReplanHandler(
         ReserveReply body,
         JourneyBody? journey,
         IEnumerable<LegBody> lost,
+        RetailPlan? retail,
         CancellationToken ct)
     {
         if (journey is null)
@@ -55,7 +58,8 @@ internal sealed class ReplanHandler(
             found => tell(
                 new HandlerInput.Replanned(key, With(found, refusal, body, replans, missed)), ct)
                 .AsTask(),
-            ct);
+            ct,
+            retail: retail);
         return cannot is null ? null : Without(refusal, cannot.Why!);
     }
 

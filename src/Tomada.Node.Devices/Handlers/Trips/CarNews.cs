@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -16,7 +17,8 @@ namespace Tomada.Node.Handlers.Trips;
 /// the ledger.
 /// </summary>
 internal sealed class CarNews(
-    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, TripHandler trips)
+    HandlerLedger ledger, DeviceBroker broker, DeviceStore store, TripHandler trips,
+    Func<DeviceAddress, RetailPlan?> planOf)
 {
     private readonly AwaitedOwners _awaited = new(ledger, broker, trips.FindWaiting);
 
@@ -35,15 +37,16 @@ internal sealed class CarNews(
         }
     }
 
-    public void On(Effect effect)
+    public void On(Effect effect, LedgerState after)
     {
         _awaited.On(effect);
         if (effect is CdrIssued { Cdr: var cdr } && cdr.Home == ledger.Self
             && CarOf(cdr.Session.Leg.Trip) is { } car)
         {
+            Money price = TotalOf(after, cdr);
             broker.TrySend(
                 car, new DownTopic.PriceEvent(), broker.NewId(),
-                new PriceBody(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, cdr.DriverTotal));
+                new PriceBody(cdr.Session, cdr.Evse, cdr.Period, cdr.EnergyWh, price));
         }
     }
 
@@ -87,6 +90,19 @@ internal sealed class CarNews(
         _seen = areAllTold ? state.Evses : null;
     }
 
+    private Money TotalOf(LedgerState state, Cdr cdr)
+    {
+        KeptReservation? kept = store.FindReservation(cdr.Session.Leg.Trip);
+        if (ReservationMaking.DecodePlan(kept) is not { } plan
+            || state.FindLeg(cdr.Session.Leg) is not { } leg)
+        {
+            return cdr.DriverTotal;
+        }
+
+        CdrPrice? price = state.Of(Tables.CdrPrices).GetValueOrDefault(cdr.Session);
+        return plan.For(leg, TariffContent.Find(state, cdr.Tariff)).Price(cdr, price).Total;
+    }
+
     private bool IsOurs(LedgerState state, LegId leg)
     {
         Trip trip = state.Trips[leg.Trip];
@@ -100,7 +116,7 @@ internal sealed class CarNews(
                 leg,
                 evse.Published.Evse,
                 EnumNames.UpperSnake(evse.Availability.ToString()),
-                Offers.Of(ledger, state, leg, now)));
+                Offers.Of(ledger, state, leg, now, planOf(car))));
 
     /// <summary>Null when the trip came from no device of this node.</summary>
     private DeviceAddress? CarOf(TripId trip) =>

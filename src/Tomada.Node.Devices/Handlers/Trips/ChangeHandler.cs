@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -93,9 +94,13 @@ internal sealed class ChangeHandler(
         if (Find(message, request.Trip, end => TooLate(message, end)) is { } trip)
         {
             Send(message, Reply.Done(
-                message.Envelope.Id, TripCosts.Of(ledger.State(), ledger.Now(), trip)));
+                message.Envelope.Id,
+                TripCosts.Of(ledger.State(), ledger.Now(), trip, PlanOf(trip.Id))));
         }
     }
+
+    private PinnedPlan? PlanOf(TripId id) =>
+        ReservationMaking.DecodePlan(store.FindReservation(id));
 
     private static string KeyOf(Received message) =>
         $"change {message.From.User} {message.Envelope.Id}";
@@ -188,7 +193,8 @@ internal sealed class ChangeHandler(
     /// <summary>The stop as the ledger has it now; whatever asked first made it so.</summary>
     private Reply Extended(Received message, LegId id) =>
         ledger.State().Trips.TryGetValue(id.Trip, out Trip? trip)
-            ? Reply.Done(message.Envelope.Id, Extending.Body(id, trip.Legs[id.Number - 1]))
+            ? Reply.Done(message.Envelope.Id, Extending.Body(
+                ledger.State(), id, trip.Legs[id.Number - 1], PlanOf(id.Trip)))
             : Reply.Done(message.Envelope.Id);
 
     private static bool IsTakenBack(Trip trip, int? leg) => leg is { } number

@@ -56,7 +56,7 @@ internal static class ChargingNow
             [
                 new LegBody(
                     request.Evse, new TimeWindow(from, until), request.EnergyWh, request.Connector,
-                    request.Tariff),
+                    request.Tariff, request.Plan),
             ],
             Math.Min(
                 (long)HandlerLimits.NowDecidedWithin.TotalMilliseconds * state.Clock.Factor,

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -47,8 +48,8 @@ internal static class Extending
             most with { Amount = Math.Max(most.Amount, before.PriceCap.Amount) });
     }
 
-    public static ExtendReply Body(LegId id, Leg leg) => new(
-        id, leg.Request.Window, leg.Request.EnergyWh, leg.Request.PriceCap);
+    public static ExtendReply Body(LedgerState state, LegId id, Leg leg, PinnedPlan? plan) => new(
+        id, leg.Request.Window, leg.Request.EnergyWh, TripCosts.CapOf(state, leg, plan));
 
     /// <summary>Returns whether the ledger would extend a leg at its pinned tariff.</summary>
     public static bool IsPossible(LedgerState state, Timestamp now, Leg leg) =>

@@ -2,9 +2,11 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Devices;
 using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
@@ -19,23 +21,50 @@ internal static class ReservationMaking
     /// <summary>Starts the line of a stored reservation that holds its itinerary's JSON.</summary>
     private const char ItineraryStart = '{';
 
+    /// <summary>Starts the line that holds the pinned retail plan in Base64.</summary>
+    private const char PlanStart = '$';
+
     /// <summary>Returns the rejection of a request that must not be proposed, or null.</summary>
-    public static Reply? Reject(MessageId id, LedgerState state, ReserveRequest request)
+    public static Reply? Reject(
+        MessageId id, LedgerState state, ReserveRequest request, RetailPlan? plan)
     {
         if ((Refuse(state, request) ?? WaitMaking.Refuse(state, request)) is var (code, why))
         {
             return Reply.Refused(id, code, why);
         }
 
-        LegBody? changed = request.Legs
-            .Concat((request.Wait?.Others ?? []).SelectMany(choice => choice.Legs))
-            .FirstOrDefault(leg => leg.Tariff is { } expected && expected != TariffOf(state, leg));
-        return changed is null ? null : new Reply(
+        Digest version = plan?.Hash() ?? Digest.Zero;
+        foreach (LegBody leg in LegsOf(request))
+        {
+            Digest tariff = TariffOf(state, leg);
+            if (leg.Tariff is { } expected && expected != tariff)
+            {
+                return Changed($"the tariff of {leg.Evse} is no longer {expected}");
+            }
+
+            if (leg.Plan is { } shown && shown != version)
+            {
+                return Changed("the driver's retail plan has changed");
+            }
+
+            if (plan?.At(state, leg.Evse, tariff).IsAllowed == false)
+            {
+                return Estimates.Excluded(id, leg.Evse);
+            }
+        }
+
+        return null;
+
+        Reply Changed(string what) => new(
             id, Ok: false, ReplyCode.Conflict,
-            Why: $"the tariff of {changed.Evse} is no longer {changed.Tariff}; send "
-                + "request/preview for the current price",
-            Reason: "PRICE_CHANGED");
+            Why: $"{what}; send request/preview for the current price", Reason: "PRICE_CHANGED");
     }
+
+    /// <summary>Fixes a plan's rules for every choice of a request that was not rejected.</summary>
+    public static PinnedPlan? PinPlan(
+        LedgerState state, ReserveRequest request, RetailPlan? plan) =>
+        plan?.Pin(state, LegsOf(request).Select(
+            leg => (leg.Evse, TariffBook.CurrencyOf(state, TariffOf(state, leg))!.Value)));
 
     /// <summary>Builds the transaction for a request that was not rejected.</summary>
     public static ProposeTrip Propose(
@@ -154,6 +183,9 @@ internal static class ReservationMaking
             PricedConnectorOf(state, leg)?.Number);
     }
 
+    private static IEnumerable<LegBody> LegsOf(ReserveRequest request) =>
+        request.Legs.Concat((request.Wait?.Others ?? []).SelectMany(choice => choice.Legs));
+
     private static Digest TariffOf(LedgerState state, LegBody leg) => state.TariffHashes[
         PricedConnectorOf(state, leg)?.Tariff ?? state.Evses[leg.Evse].Published.Tariff];
 
@@ -175,14 +207,20 @@ internal static class ReservationMaking
 
     /// <summary>
     /// Encodes a reservation for the database: one line for the code of each leg, then the optional
-    /// itinerary, whose JSON is ASCII without line breaks.
+    /// itinerary, whose JSON is ASCII without line breaks, and the optional plan.
     /// </summary>
     public static byte[] EncodeCodes(
-        ImmutableArray<string> codes, bool isUntilFull = false, JsonElement? itinerary = null)
+        ImmutableArray<string> codes, bool isUntilFull = false, JsonElement? itinerary = null,
+        PinnedPlan? plan = null)
     {
         ImmutableArray<string> lines = itinerary is { } json
             ? codes.Add(Encoding.ASCII.GetString(Itineraries.Encode(json)))
             : codes;
+        if (plan is not null)
+        {
+            lines = lines.Add(PlanStart + Convert.ToBase64String(PinnedPlan.Codec.Encode(plan)));
+        }
+
         return Encoding.ASCII.GetBytes(
             string.Join('\n', lines) + (isUntilFull ? UntilFullLine : null));
     }
@@ -192,6 +230,13 @@ internal static class ReservationMaking
         Encoding.ASCII.GetString(kept).Split('\n')
             .FirstOrDefault(line => line.StartsWith(ItineraryStart)) is { } json
             ? JsonElement.Parse(json)
+            : null;
+
+    /// <summary>Returns the retail plan of a stored reservation, or null.</summary>
+    public static PinnedPlan? DecodePlan(KeptReservation? kept) =>
+        Encoding.ASCII.GetString(kept?.Legs ?? []).Split('\n')
+            .FirstOrDefault(line => line.StartsWith(PlanStart)) is { } text
+            ? PinnedPlan.Codec.Decode(Convert.FromBase64String(text[1..]))
             : null;
 
     /// <summary>Returns whether a stored reservation may pass its planned energy.</summary>
@@ -206,7 +251,7 @@ internal static class ReservationMaking
     [
         .. Encoding.ASCII.GetString(kept).Replace(UntilFullLine, null, StringComparison.Ordinal)
             .Split('\n')
-            .Where(line => !line.StartsWith(ItineraryStart))
+            .Where(line => !line.StartsWith(ItineraryStart) && !line.StartsWith(PlanStart))
             .Select(each => each.Length == PlugCode.Length
                 ? (PlugCode.SecretOf(each), each)
                 : (Convert.FromHexString(each), (string?)null)),

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -7,13 +9,47 @@ namespace Tomada.Node.Handlers.Trips;
 /// <summary>What a driver can still do with a trip, and what each costs.</summary>
 internal static class TripCosts
 {
-    public static CostsReply Of(LedgerState state, Timestamp now, Trip trip) => new(
-        trip.Id, [.. trip.Legs.Where(IsOpen).Select(leg => Of(state, now, trip, leg))]);
+    public static CostsReply Of(
+        LedgerState state, Timestamp now, Trip trip, PinnedPlan? plan = null) => new(
+        trip.Id, [.. trip.Legs.Where(IsOpen).Select(leg => Of(state, now, trip, leg, plan))]);
+
+    /// <summary>Returns the most that the driver pays for a leg.</summary>
+    public static Money CapOf(LedgerState state, Leg leg, PinnedPlan? plan) =>
+        plan?.At(state, leg)?.Maximum(leg.Request) ?? leg.Request.PriceCap;
+
+    /// <summary>Returns what the driver pays for a leg's fee at the list price.</summary>
+    public static Money? FeeOf(LedgerState state, Leg leg, PinnedPlan? plan, Money? list) =>
+        list is { } fee ? plan?.At(state, leg)?.Fee(leg.Request, fee).Total ?? fee : null;
 
     public static bool IsOpen(Leg leg) => leg.State is LegState.Waiting or LegState.Held
         or LegState.Accepted or LegState.Confirmed or LegState.Charging;
 
-    public static LegCostsBody Of(LedgerState state, Timestamp now, Trip trip, Leg leg)
+    public static LegCostsBody Of(
+        LedgerState state, Timestamp now, Trip trip, Leg leg, PinnedPlan? plan)
+    {
+        LegCostsBody list = AtListPrice(state, now, trip, leg);
+        if (plan?.At(state, leg) is not { } retail)
+        {
+            return list;
+        }
+
+        return list with
+        {
+            More = Reprice(list.More),
+            CancelNow = FeeOf(state, leg, plan, list.CancelNow),
+            NotCome = FeeOf(state, leg, plan, list.NotCome),
+            MoreEnergy = list.MoreEnergy is { } energy ? Reprice(energy) : null,
+        };
+
+        ImmutableArray<MoreBody> Reprice(ImmutableArray<MoreBody> offers) =>
+        [
+            .. from each in offers
+               let cap = retail.Maximum(leg.Request.PriceCap + each.AtMost, each.EnergyWh)
+               select each with { AtMost = cap - retail.Maximum(leg.Request) },
+        ];
+    }
+
+    private static LegCostsBody AtListPrice(LedgerState state, Timestamp now, Trip trip, Leg leg)
     {
         LegId id = new(trip.Id, leg.Number);
         bool isConfirmed = leg.State == LegState.Confirmed;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -15,7 +16,7 @@ namespace Tomada.Node.Handlers.Trips;
 internal sealed class TripHandler(
     HandlerLedger ledger, DeviceBroker broker, DeviceStore store, Submitter submitter,
     TimeProvider wall, ReceiptHandler receipts, ReplanHandler replans, OwnTrips own,
-    Func<ImmutableSortedSet<CompanyId>> silent)
+    Func<ImmutableSortedSet<CompanyId>> silent, Func<DeviceAddress, RetailPlan?>? planOf = null)
 {
     private readonly SortedDictionary<string, WaitingRequest> _proposing =
         new(StringComparer.Ordinal);
@@ -43,7 +44,8 @@ internal sealed class TripHandler(
             return;
         }
 
-        if (ReservationMaking.Reject(asked.Id, state, request) is { } rejection)
+        RetailPlan? plan = planOf?.Invoke(asked.From);
+        if (ReservationMaking.Reject(asked.Id, state, request, plan) is { } rejection)
         {
             Finish(asked, rejection);
             return;
@@ -58,7 +60,8 @@ internal sealed class TripHandler(
         // The secrets first: a trip whose secrets are lost could never be used.
         store.PutReply(asked.User, asked.Id, new KeptReply(asked.BodyHash, null), WallNow);
         store.PutReservation(asked.User, asked.Id, ReservationMaking.EncodeCodes(
-            codes, request.UntilFull == true, request.Itinerary));
+            codes, request.UntilFull == true, request.Itinerary,
+            ReservationMaking.PinPlan(state, request, plan)));
         Send(asked, Reply.Pending(asked.Id));
         _proposing[asked.Key] = asked;
         asked.Trace?.Propose();
@@ -322,7 +325,7 @@ internal sealed class TripHandler(
                 break;
             default:
                 Finish(asked, Reply.Done(asked.Id, TripReplies.Confirmed(
-                    trip, store.FindReservation(asked.User, asked.Id)!)));
+                    ledger.State(), trip, store.FindReservation(asked.User, asked.Id)!)));
                 break;
         }
 
@@ -356,8 +359,9 @@ internal sealed class TripHandler(
         _replanning[asked.Key] = asked;
         asked.Trace?.Replan();
         Reply refusal = Reply.Refused(asked.Id, code, why, body) with { Reason = reason };
+        RetailPlan? plan = planOf?.Invoke(asked.From);
         if (replans.TryBegin(
-            asked.Key, refusal, body, journey, lost, asked.Stop) is { } final)
+            asked.Key, refusal, body, journey, lost, plan, asked.Stop) is { } final)
         {
             _replanning.Remove(asked.Key);
             Finish(asked, final);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -9,13 +10,15 @@ using Tomada.Primitives;
 namespace Tomada.Node.Handlers.Trips;
 
 /// <summary>Replies to the requests about trips that change nothing.</summary>
-internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTrips own)
+internal sealed class TripQueries(
+    HandlerLedger ledger, DeviceStore store, OwnTrips own, Func<DeviceAddress, RetailPlan?>? planOf)
 {
     /// <summary>Prices legs with the same code that prices a reservation.</summary>
-    public Reply Preview(MessageId id, PreviewRequest request)
+    public Reply Preview(MessageId id, DeviceAddress car, PreviewRequest request)
     {
         LedgerState state = ledger.State();
-        return ReservationMaking.Reject(id, state, new ReserveRequest(request.Legs))
+        RetailPlan? plan = planOf?.Invoke(car);
+        return ReservationMaking.Reject(id, state, new ReserveRequest(request.Legs), plan)
             ?? request.Legs.Select(leg => RejectWindow(id, state, leg.Window))
                 .FirstOrDefault(rejection => rejection is not null)
             ?? Reply.Done(id, new PreviewReply([.. request.Legs.Select(TermsOf)]));
@@ -26,13 +29,16 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
                 1, ReservationMaking.Pin(state, asked, new byte[Digest.Size]), LegState.Held, 0);
             Trip trip = new(
                 default, ledger.Self, default, TripState.Confirmed, state.Time, state.Time, [leg]);
+            PinnedPlan? pinned = ReservationMaking.PinPlan(state, new([asked]), plan);
             return new LegTermsBody(
                 leg.Request.Tariff,
-                leg.Request.PriceCap,
-                NoShowRules.CostOf(state, trip, leg, null),
+                TripCosts.CapOf(state, leg, pinned),
+                TripCosts.FeeOf(state, leg, pinned, NoShowRules.CostOf(state, trip, leg, null))!
+                    .Value,
                 new Timestamp(asked.Window.From.UnixMs - state.Rules.LeadMs),
-                Estimate(state, asked),
-                TakenUntil(state, asked));
+                Estimate(state, asked, plan),
+                TakenUntil(state, asked),
+                pinned?.Version);
         }
     }
 
@@ -49,9 +55,11 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
         if (state.Trips.TryGetValue(asked, out Trip? trip))
         {
             var codes = ReservationMaking.DecodeCodes(kept.Legs);
+            PinnedPlan? plan = ReservationMaking.DecodePlan(kept);
             return Done(
                 (ReservationState)trip.State,
-                [.. trip.Legs.Select((leg, i) => Describe(state, trip, leg, codes[i].Code))]);
+                [.. trip.Legs.Select(
+                    (leg, i) => Describe(state, car, trip, leg, codes[i].Code, plan))]);
         }
 
         return own.FindEnd(kept) is { } end
@@ -67,7 +75,7 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
                 trip?.Waiting?.SnoozedUntil));
     }
 
-    private static Money Estimate(LedgerState state, LegBody leg)
+    private static Money? Estimate(LedgerState state, LegBody leg, RetailPlan? plan)
     {
         const long HourMs = 3_600_000;
         ImmutableArray<Connector> all = state.Evses[leg.Evse].Published.Connectors;
@@ -77,8 +85,8 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
         long lengthMs = leg.Window.Until.UnixMs - fromMs;
         long energyWh = Math.Min(leg.EnergyWh, powerW * lengthMs / HourMs);
         Timestamp until = new(fromMs + Math.Max(1_000, energyWh * HourMs / powerW));
-        return TariffBook.Estimate(
-            state, leg.Evse, leg.Window with { Until = until }, energyWh, named?.Tariff);
+        return new Estimates(state, plan).At(
+            leg.Evse, leg.Window with { Until = until }, energyWh, named?.Tariff);
     }
 
     private static Timestamp? TakenUntil(LedgerState state, LegBody leg)
@@ -105,7 +113,8 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
             Reason: window.Until > now ? "WINDOW_TOO_FAR" : "WINDOW_BEGAN");
     }
 
-    private TripLegBody Describe(LedgerState state, Trip trip, Leg leg, string? code)
+    private TripLegBody Describe(
+        LedgerState state, DeviceAddress car, Trip trip, Leg leg, string? code, PinnedPlan? plan)
     {
         Timestamp now = ledger.Now();
         LegId id = new(trip.Id, leg.Number);
@@ -114,15 +123,20 @@ internal sealed class TripQueries(HandlerLedger ledger, DeviceStore store, OwnTr
             leg is { State: LegState.Charging } or { State: LegState.Confirmed, GivenUpAt: null };
         BrokenLeg? ended = state.Of(Tables.BrokenLegs).GetValueOrDefault(id);
         return new TripLegBody(
-            id, request.Evse, request.Window, request.EnergyWh, request.Tariff, request.PriceCap,
+            id, request.Evse, request.Window, request.EnergyWh, request.Tariff,
+            TripCosts.CapOf(state, leg, plan),
             leg.State.ToString().ToUpperInvariant(),
             request.Connector,
             isUsable ? code : null,
             leg.GivenUpAt,
-            TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg) : null,
-            NeedsAlternative(state, leg, now) ? Offers.Of(ledger, state, id, now) : null,
-            ended is { Reason: BreakReason.NotUsed } ? ended.DriverTotal : null,
-            leg.MovedFrom);
+            TripCosts.IsOpen(leg) ? TripCosts.Of(state, now, trip, leg, plan) : null,
+            NeedsAlternative(state, leg, now)
+                ? Offers.Of(ledger, state, id, now, planOf?.Invoke(car))
+                : null,
+            TripCosts.FeeOf(
+                state, leg, plan, ended?.Reason == BreakReason.NotUsed ? ended.DriverTotal : null),
+            leg.MovedFrom,
+            plan?.Version);
     }
 
     private static bool NeedsAlternative(LedgerState state, Leg leg, Timestamp now) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Devices;
@@ -11,16 +12,17 @@ namespace Tomada.Node.Handlers.Trips;
 internal static class TripReplies
 {
     /// <summary>With the secrets that open the plugs.</summary>
-    public static ReserveReply Confirmed(Trip trip, KeptReservation kept)
+    public static ReserveReply Confirmed(LedgerState state, Trip trip, KeptReservation kept)
     {
+        PinnedPlan? plan = ReservationMaking.DecodePlan(kept);
         ImmutableArray<(byte[] Secret, string? Code)> shown =
             ReservationMaking.DecodeCodes(kept.Legs);
         return new ReserveReply(trip.Id, (ReservationState)trip.State,
         [
             .. trip.Legs.Select((leg, i) => new ReservedLegBody(
                 new LegId(trip.Id, leg.Number), leg.Request.Evse, leg.Request.Window,
-                leg.Request.EnergyWh,
-                leg.Request.Tariff, leg.Request.PriceCap, shown[i].Secret, shown[i].Code)),
+                leg.Request.EnergyWh, leg.Request.Tariff, TripCosts.CapOf(state, leg, plan),
+                shown[i].Secret, shown[i].Code)),
         ]);
     }
 

@@ -1,3 +1,5 @@
+using Tomada.Charging;
+
 namespace Tomada.Node.Roaming.Emsp;
 
 /// <summary>What only the eMSP knows of a reserved leg.</summary>
@@ -8,4 +10,7 @@ internal sealed record DriverLeg(string Driver, byte[] Secret, bool IsUntilFull)
 {
     /// <summary>Present if an OCPI backend made the reservation.</summary>
     public BackendUse? Backend { get; init; }
+
+    /// <summary>The driver's retail plan at the time of the reservation, if any.</summary>
+    public PinnedPlan? Plan { get; init; }
 }

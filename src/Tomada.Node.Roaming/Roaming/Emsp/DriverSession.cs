@@ -21,12 +21,15 @@ namespace Tomada.Node.Roaming.Emsp;
 /// CPO is first sent <paramref name="Stop"/>.</param>
 /// <param name="Cdr">The session's CDR on the ledger.</param>
 /// <param name="IsUntilFull">True if a remote start allowed a reserved session more energy.</param>
-/// <param name="Quote">The terms that the driver accepted with an ad hoc remote start.</param>
+/// <param name="Quote">The terms that the driver accepted with an ad hoc remote start, at
+/// the list price.</param>
 /// <param name="Backend">Present if the driver is a customer of an OCPI backend.</param>
 /// <param name="IsCapped">True if the CPO learned in time that a limit ends the rises of the cap.
 /// Any cost above the cap is then the CPO's loss, and does not wait for staff.</param>
 /// <param name="AcceptedRequest">The hash of the CPO's request, if staff accepted the session. Its
 /// cap then never rises by itself.</param>
+/// <param name="Plan">The retail plan that was pinned for it, if any.</param>
+/// <param name="Retail">Its latest cost under that plan.</param>
 internal sealed record DriverSession(
     LegId Leg,
     ImmutableArray<EvseId> Evses,
@@ -42,14 +45,17 @@ internal sealed record DriverSession(
     Quote? Quote = null,
     BackendUse? Backend = null,
     bool? IsCapped = null,
-    Digest? AcceptedRequest = null)
+    Digest? AcceptedRequest = null,
+    PinnedPlan? Plan = null,
+    Money? Retail = null)
 {
     public const string NoVoucher = "this node has no record of the CDR's voucher";
 
     private static readonly Codec<Quote> s_quote = RecordCodec<Quote>.Part()
         .Field(1, "tariff", x => x.Tariff, Digest.Codec)
         .Field(2, "energyWh", x => x.EnergyWh, Codecs.Long(1, DeviceLimits.EnergyWhMax))
-        .Field(3, "maximum", x => x.Maximum, Money.Codec);
+        .Field(3, "maximum", x => x.Maximum, Money.Codec)
+        .OptionalValue(4, "plan", x => x.Plan, Digest.Codec);
 
     public static Codec<DriverSession> Codec { get; } = RecordCodec<DriverSession>.Versioned(1)
         .Field(1, "leg", x => x.Leg, LegId.Codec)
@@ -66,7 +72,9 @@ internal sealed record DriverSession(
         .Optional(12, "quote", x => x.Quote, s_quote)
         .Optional(13, "backend", x => x.Backend, BackendUse.Codec)
         .OptionalValue(14, "isCapped", x => x.IsCapped, Codecs.Bool)
-        .OptionalValue(15, "acceptedRequest", x => x.AcceptedRequest, Digest.Codec);
+        .OptionalValue(15, "acceptedRequest", x => x.AcceptedRequest, Digest.Codec)
+        .Optional(16, "plan", x => x.Plan, PinnedPlan.Codec)
+        .OptionalValue(17, "retail", x => x.Retail, Money.Codec);
 
     /// <summary>The id of the driver's car device. It is stored apart, so it can be erased.
     /// For a backend's customer, it is <see cref="BackendUse.Label"/>.</summary>
@@ -86,6 +94,11 @@ internal sealed record DriverSession(
 
     /// <summary>Whether the node knows it only from a CDR under a standing voucher.</summary>
     public bool IsOnlyStanding => Voucher?.Voucher.Standing is not null;
+
+    /// <summary>False if the node knows it only from its CDR, as after a restore.</summary>
+    public bool IsAuthorizedHere =>
+        PowerW > 0 || (Voucher is null && (Driver is not null || Progress is not null))
+        || Backend is not null;
 
     public bool HasStarted => Progress is not null || Cdr is not null;
 
@@ -118,7 +131,19 @@ internal sealed record DriverSession(
             : null;
     }
 
-    /// <summary>Returns the state for the driver, or null if the session has not started.</summary>
+    /// <summary>Returns the state with the driver's own prices. The session must have started.
+    /// </summary>
+    public ProgressBody DescribeForDriver()
+    {
+        ProgressBody list = Describe()!;
+        return Plan is null ? list : list with
+        {
+            Cost = Retail ?? list.Cost,
+            Quote = list.Quote is null ? null : Plan.Show(list.Quote),
+        };
+    }
+
+    /// <summary>Returns the state at the list price, or null if it has not started.</summary>
     public ProgressBody? Describe()
     {
         LegId? leg = Voucher is null ? Leg : null;

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using System.Threading.Channels;
 using Tomada.Charging;
 using Tomada.Common;
@@ -11,20 +10,6 @@ using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;
-
-/// <summary>A driver's request to start a session.</summary>
-/// <param name="Driver">The id of the driver's car device.</param>
-/// <param name="Request">Identifies the request, so that a repeated one gets no second voucher.
-/// </param>
-/// <param name="Evse">An EVSE on the ledger.</param>
-/// <param name="Connector">The connector's number, if the driver chose one.</param>
-/// <param name="Leg">The driver's reservation. Without one, the session is ad hoc.</param>
-/// <param name="IsUntilFull">Whether a reserved session may pass its planned energy.</param>
-/// <param name="Quote">The terms of an ad hoc session that the driver accepted.</param>
-/// <param name="Backend">The token, if an OCPI backend sent the request.</param>
-internal sealed record RemoteStart(
-    string Driver, string Request, EvseId Evse, int? Connector, LegSecret? Leg, bool IsUntilFull,
-    Quote? Quote = null, BackendUse? Backend = null);
 
 /// <summary>
 /// The company's side of its drivers' sessions at every CPO, itself included: authorizations,
@@ -38,6 +23,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     private readonly EmspStore _store;
     private readonly VoucherIssuer _issuer;
     private readonly ProgressTracker _tracker;
+    private readonly StartRecorder _starts;
+    private readonly CdrRecorder _cdrs;
     private readonly TokenBuckets<CompanyId> _logs;
 
     // A stop that does not fit is not lost: the reply to the session's next progress carries it.
@@ -62,10 +49,13 @@ internal sealed partial class EmspService : IAsyncDisposable
         Spending = new(ledger, _store.Write(rows => rows.Terms.KeepLimits(config, ledger.Now())));
         Standing = new StandingSender(ledger, calls, sign, config);
         Tariffs = new TariffHistory(ledger, _store, Standing.Refresh);
-        _issuer = new(ledger, cards, sign, FindLeg, Spending, areCardsHeld, unbilledPerCpoMax);
-        _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer);
+        Plans = new RetailPlans(ledger, _store, FindLeg);
+        _issuer = new(
+            ledger, cards, sign, FindLeg, Spending, Plans, areCardsHeld, unbilledPerCpoMax);
+        _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer, Plans);
+        (_starts, _cdrs) = (new(ledger, FindLeg, _issuer), new(ledger, FindLeg, Plans));
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);
-        Requests = new PaymentRequests(ledger, cards, _store, _issuer, Spending, Backends, wall);
+        Requests = new(ledger, cards, _store, _issuer, Spending, Backends, Plans, wall);
         _logs = new(EmspLimits.RejectionLogsMax / 60.0, EmspLimits.RejectionLogsMax, wall);
         calls.Handle(RoamingCalls.Authorize, AuthorizeAsync);
         calls.Handle(RoamingCalls.Progress, TakeProgressAsync);
@@ -80,6 +70,8 @@ internal sealed partial class EmspService : IAsyncDisposable
     public BackendSessions Backends { get; }
 
     public PaymentRequests Requests { get; }
+
+    public RetailPlans Plans { get; }
 
     public SpendingGuard Spending { get; }
 
@@ -186,14 +178,14 @@ internal sealed partial class EmspService : IAsyncDisposable
         CompanyId owner = start.Evse.Company;
         if (_issuer.RejectPlace(_ledger.State(), start.Evse) is { Why: var why })
         {
-            return (Failed(ReplyCode.Unavailable, why!), null);
+            return (new OrderResult(ReplyCode.Unavailable, why!, null, null), null);
         }
 
         SignedVoucher? voucher = null;
         if (start.Leg is null)
         {
-            (DriverSession? session, OrderResult? done) =
-                await _store.WriteAsync(rows => Prepare(rows, start), ct).ConfigureAwait(false);
+            (DriverSession? session, OrderResult? done) = await _store
+                .WriteAsync(rows => _starts.Prepare(rows, start), ct).ConfigureAwait(false);
             if (done is not null)
             {
                 return (done, session?.Authorization);
@@ -203,7 +195,8 @@ internal sealed partial class EmspService : IAsyncDisposable
         }
         else
         {
-            await _store.WriteAsync(rows => PrepareLeg(rows, start), ct).ConfigureAwait(false);
+            await _store.WriteAsync(rows => _starts.PrepareLeg(rows, start), ct)
+                .ConfigureAwait(false);
         }
 
         OrderResult? result = await _calls.CallAsync(
@@ -257,7 +250,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Copies the newest state of the company's CDRs into their sessions.</summary>
     public Task NoteCdrsAsync(SessionId[] sessions, CancellationToken ct) =>
-        _store.WriteAsync(rows => sessions.Count(each => Note(rows, each)), ct);
+        _store.WriteAsync(rows => sessions.Count(each => _cdrs.Note(rows, each)), ct);
 
     public ValueTask DisposeAsync()
     {
@@ -266,13 +259,11 @@ internal sealed partial class EmspService : IAsyncDisposable
         return ValueTask.CompletedTask;
     }
 
-    private static OrderResult Failed(ReplyCode code, string why) => new(code, why, null, null);
-
     private static OrderResult Unreachable(CompanyId owner, string action)
     {
         string why =
             $"{owner} did not reply to the request to {action}; check the station, then try again";
-        return Failed(ReplyCode.Unavailable, why) with { IsUnanswered = true };
+        return new OrderResult(ReplyCode.Unavailable, why, null, null) { IsUnanswered = true };
     }
 
     private DriverLeg? FindLeg(LegId leg) =>
@@ -303,99 +294,6 @@ internal sealed partial class EmspService : IAsyncDisposable
         }
 
         return result;
-    }
-
-    /// <summary>Returns the session of a remote start, and the result if the CPO is not needed.
-    /// </summary>
-    private (DriverSession? Session, OrderResult? Done) Prepare(SessionRows rows, RemoteStart start)
-    {
-        if (rows.FindRequest(start.Backend?.Label ?? start.Driver, start.Request) is { } known
-            && (start.Backend is null || IsDuplicate(known)))
-        {
-            if (known.HasStarted)
-            {
-                return (known, new OrderResult(ReplyCode.Ok, null, null, null));
-            }
-
-            if (known.Stop is null && known.Voucher!.Voucher.Start.Contains(_ledger.Now()))
-            {
-                return (known, null);
-            }
-
-            return (null, Failed(ReplyCode.Expired, "the start has expired; retry with a new id"));
-        }
-
-        Digest id = new(RandomNumberGenerator.GetBytes(Digest.Size));
-        AuthorizeResult issued = _issuer.Issue(
-            rows,
-            new VoucherRequest(
-                id, [start.Evse], start.Driver, Request: start.Request, Quote: start.Quote,
-                Backend: start.Backend));
-        return issued.Voucher is { } signed
-            ? (rows.Find(signed.Voucher.Leg), null)
-            : (null, Failed(ReplyCode.Unavailable, issued.Why!));
-    }
-
-    /// <summary>OCPI commands have no ID, so a backend may send the same one for a new session.
-    /// </summary>
-    private bool IsDuplicate(DriverSession known)
-    {
-        Timestamp now = _ledger.Now();
-        if (known.HasEnded)
-        {
-            return now.Since(known.CreatedAt)
-                < EmspLimits.DuplicateWithin * _ledger.State().Clock.Factor;
-        }
-
-        return known.HasStarted
-            || (known.Stop is null && known.Voucher!.Voucher.Start.Contains(now));
-    }
-
-    /// <summary>Notes that the driver, and not a card, starts a reserved session.</summary>
-    private bool PrepareLeg(SessionRows rows, RemoteStart start)
-    {
-        Timestamp now = _ledger.Now();
-        DriverSession session = rows.Find(start.Leg!.Leg)
-            ?? new DriverSession(start.Leg.Leg, [start.Evse], 0, now) { Driver = start.Driver };
-        rows.Put(
-            session with
-            {
-                Card = null,
-                Stop = null,
-                IsUntilFull = session.IsUntilFull || start.IsUntilFull,
-                Backend = start.Backend?.Opening(FindLeg(session.Leg)?.Backend),
-            },
-            now);
-        return true;
-    }
-
-    private bool Note(SessionRows rows, SessionId id)
-    {
-        LedgerState state = _ledger.StateWith(id.Leg);
-        if (!state.Cdrs.TryGetValue(id, out Cdr? cdr))
-        {
-            return false;
-        }
-
-        Timestamp now = _ledger.Now();
-        BilledSession billed = BilledSession.Of(state, cdr);
-        DriverSession? session = rows.Find(id.Leg);
-        if (session?.Cdr == billed || session?.Cdr?.Session.Attempt > id.Attempt)
-        {
-            return false;
-        }
-
-        // A voucher that is missing here, as after a restore, is still listed for staff.
-        DriverLeg? reserved = session is null ? FindLeg(id.Leg) : null;
-        session ??= new DriverSession(
-            id.Leg, [cdr.Evse], 0, now,
-            state.Of(Tables.Reports).GetValueOrDefault(id)?.Report.Voucher,
-            Backend: reserved?.Backend)
-        {
-            Driver = reserved?.Driver,
-        };
-        rows.Put(session with { Cdr = billed }, now);
-        return true;
     }
 
     private Task<bool> MarkStoppedAsync(LegId leg, string why, CancellationToken ct) =>

@@ -22,7 +22,7 @@ internal sealed record WaitingRequest(
 /// </summary>
 internal sealed class PaymentRequests(
     HandlerLedger ledger, ICards cards, EmspStore store, VoucherIssuer issuer, SpendingGuard guard,
-    BackendSessions backends, TimeProvider wall)
+    BackendSessions backends, RetailPlans plans, TimeProvider wall)
 {
     private static readonly AuthorizeResult s_waiting =
         new(null, null, "its staff have not decided", IsTemporary: true);
@@ -201,15 +201,18 @@ internal sealed class PaymentRequests(
         ProgressCall final = new(
             voucher.Id, null, request.Offer.Evse, start, end, request.EnergyWh, request.Amount,
             IsEnded: true, null, null);
-        rows.Put(
-            new DriverSession(
-                voucher.Leg, [request.Offer.Evse],
-                (int)Math.Clamp(powerW, 1, LedgerLimits.PowerWMax), now, signed, waiting.Card,
-                final, Cdr: known?.Cdr, Backend: waiting.Backend, AcceptedRequest: waiting.Id)
-            {
-                Driver = waiting.Driver,
-            },
-            now);
+        DriverSession session = new(
+            voucher.Leg, [request.Offer.Evse], (int)Math.Clamp(powerW, 1, LedgerLimits.PowerWMax),
+            now, signed, waiting.Card, final, Cdr: known?.Cdr, Backend: waiting.Backend,
+            AcceptedRequest: waiting.Id)
+        {
+            Driver = waiting.Driver,
+            Plan = known is { IsAuthorizedHere: true } || waiting.Backend is not null
+                ? known?.Plan
+                : rows.Plans.Find(waiting.Driver, waiting.Card?.Number, start)
+                    ?.Pin(ledger.State(), [(request.Offer.Evse, request.Amount.Currency)]),
+        };
+        rows.Put(plans.Reprice(rows, session), now);
         return signed;
     }
 

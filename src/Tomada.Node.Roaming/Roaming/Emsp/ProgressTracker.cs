@@ -12,7 +12,7 @@ namespace Tomada.Node.Roaming.Emsp;
 /// </summary>
 internal sealed class ProgressTracker(
     HandlerLedger ledger, ICards cards, Func<LegId, DriverLeg?> findLeg, SpendingGuard guard,
-    VoucherIssuer issuer)
+    VoucherIssuer issuer, RetailPlans plans)
 {
     /// <summary>Returns the reply for the CPO, and the session if its state changed.</summary>
     public (ProgressResult Result, DriverSession? Changed) Take(
@@ -45,6 +45,7 @@ internal sealed class ProgressTracker(
 
         if (after != before)
         {
+            after = plans.Reprice(rows, after);
             rows.Put(after, now);
         }
 

@@ -49,6 +49,8 @@ internal sealed class SessionRows(SqliteConnection connection)
 
     public TermsRows Terms => new(connection);
 
+    public PlanRows Plans => new(connection);
+
     public DriverSession? Find(LegId leg) =>
         connection.Select(Select + " WHERE leg = ?1", Read, leg.ToString()).SingleOrDefault();
 
@@ -138,8 +140,8 @@ internal sealed class SessionRows(SqliteConnection connection)
             IsUnbilled(session), OrNull(IsFollowed(session) ? NextChange(now) : null));
     }
 
-    /// <summary>Removes the driver from all sessions, and returns their number.</summary>
-    public int Forget(string driver) => connection.Execute(
+    /// <summary>Removes the driver from all sessions and plans, and counts the rows.</summary>
+    public int Forget(string driver) => Plans.Forget(driver) + connection.Execute(
         "UPDATE sessions SET driver = NULL, request = NULL WHERE driver = ?1", driver);
 
     public void Prune(Timestamp now) => connection.Execute(

@@ -19,18 +19,23 @@ namespace Tomada.Node.Roaming.Emsp;
 /// <param name="Backend">The token, if the driver is a backend's customer.</param>
 /// <param name="Stop">Present if the session is paid for, but must stop now.</param>
 /// <param name="HasHappened">True if it is too late to keep the session from charging.</param>
+/// <param name="Plan">The retail plan of the quote, if any.</param>
 internal sealed record VoucherRequest(
     Digest Id, ImmutableArray<EvseId> Evses, string? Driver, CardUse? Card = null,
     Timestamp? StartedAt = null, string? Request = null, Quote? Quote = null,
-    BackendUse? Backend = null, string? Stop = null, bool HasHappened = false);
+    BackendUse? Backend = null, string? Stop = null, bool HasHappened = false,
+    PinnedPlan? Plan = null);
 
 /// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
 /// </summary>
 internal sealed class VoucherIssuer(
     HandlerLedger ledger, ICards cards, SignMessage sign, Func<LegId, DriverLeg?> findLeg,
-    SpendingGuard guard, Func<bool> areCardsHeld, int unbilledPerCpoMax)
+    SpendingGuard guard, RetailPlans plans, Func<bool> areCardsHeld, int unbilledPerCpoMax)
 {
     public const string CardInvalid = "the card is blocked or has expired";
+
+    // The CPO reads this, so it does not mention the plan.
+    public const string TooExpensive = "the driver's provider does not accept this price per kWh";
 
     private const string CardsHeld =
         "the card's provider was restored from a backup and has not confirmed its cards yet";
@@ -126,6 +131,12 @@ internal sealed class VoucherIssuer(
         if (tariffs.Length == 0)
         {
             return Rejected("the quoted tariff does not apply here; request a new quote");
+        }
+
+        (request, tariffs) = ApplyPlan(rows, request, evses, tariffs, unused);
+        if (tariffs.Length == 0)
+        {
+            return Rejected(TooExpensive);
         }
 
         LocationId location = evses[0].Location;
@@ -260,6 +271,37 @@ internal sealed class VoucherIssuer(
         LedgerState state, SessionRows rows, ImmutableArray<EvseId> evses, Timestamp? startedAt) =>
         [.. evses.Select(each => TariffHistory.Find(state, rows, each, startedAt)!)];
 
+    /// <summary>Pins the driver's plan, and removes the tariffs that it does not accept.</summary>
+    private (VoucherRequest, TariffContent[]) ApplyPlan(
+        SessionRows rows, VoucherRequest request, PutEvse[] evses, TariffContent[] tariffs,
+        DriverSession? unused)
+    {
+        LedgerState state = ledger.State();
+        PinnedPlan? plan = (request, unused) switch
+        {
+            ({ Quote: not null } or { Backend: not null }, _) => request.Plan,
+            (_, { IsAuthorizedHere: true }) => unused.Plan,
+            _ => rows.Plans.Find(request.Driver, request.Card?.Number, request.StartedAt)
+                ?.Pin(state, request.Evses.Select(each => (each, tariffs[0].Currency))),
+        };
+        if (plan is null)
+        {
+            return (request, tariffs);
+        }
+
+        HashSet<Digest> above =
+            VoucherTariffs.AboveListMax(state, rows, evses, request.StartedAt, plan);
+        TariffContent[] allowed = [.. tariffs.Where(each => !above.Contains(each.Hash()))];
+        if (request.StartedAt is null)
+        {
+            return (request with { Plan = plan }, allowed);
+        }
+
+        // Energy that has already flowed is paid for, and the session is stopped.
+        string? stop = request.Stop ?? (allowed.Length == 0 ? TooExpensive : null);
+        return (request with { Plan = plan, Stop = stop }, tariffs);
+    }
+
     private AuthorizeResult Sign(
         SessionRows rows, VoucherRequest request, CapPolicy policy, EvseTerms evse, Money cap,
         Voucher? earlier)
@@ -290,17 +332,18 @@ internal sealed class VoucherIssuer(
             rows.KeepTariff(hash, tariff);
         }
 
-        rows.Put(
-            new DriverSession(voucher.Leg, request.Evses, policy.PowerW, now, signed, request.Card)
-            {
-                Driver = request.Driver,
-                Request = request.Request,
-                Quote = request.Quote,
-                Backend = request.Backend,
-                Stop = request.Stop,
-                Cdr = earlier?.Standing is null ? null : rows.Find(voucher.Leg)!.Cdr,
-            },
-            now);
+        DriverSession session = new(voucher.Leg, request.Evses, policy.PowerW, now, signed)
+        {
+            Card = request.Card,
+            Driver = request.Driver,
+            Request = request.Request,
+            Quote = request.Quote,
+            Plan = request.Plan,
+            Backend = request.Backend,
+            Stop = request.Stop,
+            Cdr = earlier?.Standing is null ? null : rows.Find(voucher.Leg)!.Cdr,
+        };
+        rows.Put(plans.Reprice(rows, session), now);
         return new AuthorizeResult(signed, null, null);
     }
 

@@ -28,6 +28,17 @@ internal static class VoucherTariffs
         return [.. all.Where(x => x.Currency == all[0].Currency).Take(VoucherLimits.TariffsMax)];
     }
 
+    /// <summary>Lists the tariffs whose price per kWh is above what a plan accepts.</summary>
+    public static HashSet<Digest> AboveListMax(
+        LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt,
+        PinnedPlan plan) =>
+    [
+        .. from evse in evses
+           from tariff in VersionsOf(state, rows, [evse], startedAt)
+           where !new RetailTariff(plan.RuleAt(evse.Evse, tariff.Currency), tariff).IsAllowed
+           select tariff.Hash(),
+    ];
+
     private static IEnumerable<TariffContent> VersionsOf(
         LedgerState state, SessionRows rows, PutEvse[] evses, Timestamp? startedAt)
     {

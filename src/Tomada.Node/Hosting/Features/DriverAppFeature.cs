@@ -1,4 +1,3 @@
-using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
@@ -10,9 +9,9 @@ using Tomada.Node.DriverApp.Reports;
 using Tomada.Node.Handlers;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Storage;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -23,7 +22,9 @@ internal sealed class DriverAppFeature(
     LedgerClient ledger,
     CardService cards,
     EmspService emsp,
+    CpoService cpo,
     DeviceHandlers devices,
+    HistoryReader histories,
     Supervisor tasks,
     TimeProvider clock,
     ILogger<DriverAppService> logger) : NodeFeature<DriverAppService>
@@ -31,6 +32,7 @@ internal sealed class DriverAppFeature(
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<DriverAppFeature, DriverAppService>()
         .AddSingleton(AppSettings.Extension)
+        .AddRoutes<RetailPlanEndpoints>(RetailPlanEndpoints.Map)
         .AddRoutes<DriverAppService>(DriverAppEndpoints.Map)
         .AddRoutes<DriverEndpoints>(DriverEndpoints.Map);
 
@@ -38,24 +40,20 @@ internal sealed class DriverAppFeature(
     {
         HandlerLedger chain = HandlerLedger.Of(ledger);
         DeviceRegistry registry = devices.Registry;
-        DeviceStore trips = new(store);
         AppSettings settings = new(store);
         FaultReports reports = new(store, chain, peers.Calls);
         Subscriptions subscriptions = new(store, registry, settings);
         PushSender push = new(settings, subscriptions, tasks, logger);
-        NoticeSource notices = new(chain, DriverOf, push.Enqueue);
+        SessionRecords records =
+            new(chain.Self, new(store), registry, devices.Timeline.TripsOf, emsp, cpo.Store);
+        NoticeSource notices = new(chain, records.CarOf, push.Enqueue);
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
-            chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, clock,
-            logger);
+            chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, records,
+            histories, clock, logger);
         tasks.Add(reports.CreateWorker());
         tasks.Add(notices.CreateWorker());
         tasks.Add(Worker.Loop("push notifications", push.RunAsync, () => push.IsIdle));
         return Task.FromResult(service);
-
-        string? DriverOf(TripId trip) => DeviceAddress.TryParseUser(
-            chain.Self, trips.FindReservation(trip)?.Device, out DeviceAddress? car)
-            ? car!.Id
-            : null;
     }
 }

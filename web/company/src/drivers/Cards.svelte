@@ -11,9 +11,10 @@
   import Action from '../parts/Action.svelte';
   import type { Schemas } from '../setup/api';
   import { control, may } from '../world';
-  import { findDrivers } from './api';
+  import { findDrivers, readPlans } from './api';
   import CardFields from './CardFields.svelte';
   import { t } from './drivers.texts';
+  import PlanChoice from './PlanChoice.svelte';
 
   const { driver }: { driver?: string } = $props();
 
@@ -46,6 +47,7 @@
   const names = resource(async () => new Map(
     driver === undefined
       ? (await findDrivers({})).drivers.map((each) => [each.id, each.name]) : []));
+  const plans = resource(async (signal) => (driver === undefined ? readPlans(signal) : []));
 
   export const refresh = (): void => page.refresh();
 
@@ -112,6 +114,9 @@
                 {/if}
               </span>
               <span class="row">
+                {#if each.driver === null && plans.data?.length}
+                  <PlanChoice plans={plans.data} holder={{ card: each.number }} changed={plans.refresh} />
+                {/if}
                 {#each actionsOf(each) as path (path)}
                   <Action
                     label={$t(`card.${path}`)}

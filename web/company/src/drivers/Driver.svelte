@@ -12,15 +12,17 @@
   import SessionList from '../sessions/SessionList.svelte';
   import { t as sessionText } from '../sessions/sessions.texts';
   import { control } from '../world';
-  import { accessOf, accessTones, createLink, findDrivers } from './api';
+  import { accessOf, accessTones, createLink, findDrivers, readPlans } from './api';
   import Cards from './Cards.svelte';
   import { t } from './drivers.texts';
+  import PlanChoice from './PlanChoice.svelte';
   import SignInLink from './SignInLink.svelte';
 
   const { id }: { id: string } = $props();
 
   const periodMs = 10_000;
   const found = resource(async () => (await findDrivers({ id })).drivers[0] ?? null, periodMs);
+  const plans = resource(readPlans);
   const title = $derived(visible(found.data?.name ?? id));
   // A refresh that returns the same name must not reset the field.
   const saved = $derived(found.data?.name ?? '');
@@ -111,6 +113,11 @@
         </div>
         {#if url}<SignInLink {url} />{/if}
       </section>
+      {#if plans.data?.length}
+        <section class="card actions spread">
+          <PlanChoice plans={plans.data} holder={{ driver: id }} changed={plans.refresh} />
+        </section>
+      {/if}
       <Cards driver={id} bind:this={cards} />
       <h2>{$sessionText('title')}</h2>
       <SessionList driver={id} />

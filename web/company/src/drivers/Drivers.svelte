@@ -1,5 +1,5 @@
 <script lang="ts">
-  // The section for drivers: #/drivers, #/drivers/new, #/drivers/ID, #/cards and #/devices.
+  // The section for drivers: #/drivers, #/drivers/new, #/drivers/ID, #/cards, #/plans and #/devices.
   import Plus from '@lucide/svelte/icons/plus';
   import { address } from '../../../shared/router';
   import Navigation from '../../../shared/ui/Navigation.svelte';
@@ -12,11 +12,12 @@
   import DriverList from './DriverList.svelte';
   import { t } from './drivers.texts';
   import NewDriver from './NewDriver.svelte';
+  import Plans from './Plans.svelte';
 
   const { facts }: { facts: Facts } = $props();
 
   const [tab, id] = $derived($address.parts);
-  const tabs = $derived((['drivers', 'cards', 'devices'] as const).map((name) =>
+  const tabs = $derived((['drivers', 'cards', 'plans', 'devices'] as const).map((name) =>
     ({ href: `#/${name}`, label: $t(`tab.${name}`), isCurrent: name === tab })));
 </script>
 
@@ -26,13 +27,15 @@
   {#key id}<Driver {id} />{/key}
 {:else}
   <PageHeader title={$t('tab.drivers')}>
-    {#if $may('operate')}
+    {#if $may('operate') && tab !== 'plans'}
       <a class="button primary" href="#/drivers/new"><Plus aria-hidden="true" />{$t('add')}</a>
     {/if}
   </PageHeader>
   <Navigation items={tabs} label={$t('tab.drivers')} />
   {#if tab === 'cards'}
     <Cards />
+  {:else if tab === 'plans'}
+    <Plans operators={facts.network.members} />
   {:else if tab === 'devices'}
     <Devices company={facts.status.company} />
   {:else}

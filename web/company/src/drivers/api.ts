@@ -4,6 +4,11 @@ import { control } from '../world';
 
 export type Driver = Schemas['Driver'];
 
+export type Plan = Schemas['RetailPlan'];
+
+export const readPlans = async (signal: AbortSignal): Promise<Plan[]> =>
+  (await control.get('/plans', signal)).plans;
+
 export const findDrivers = (search: { text?: string; id?: string }) =>
   control.post('/drivers/search', search);
 

@@ -3,6 +3,7 @@ import { texts } from '../../../shared/texts';
 export const t = texts({
   'tab.drivers': ['Drivers', 'Motoristas'],
   'tab.cards': ['Cards', 'Cartões'],
+  'tab.plans': ['Plans', 'Planos'],
   'tab.devices': ['MQTT devices', 'Dispositivos MQTT'],
   add: ['Add driver', 'Adicionar motorista'],
   added: ['{name} was added.', 'O cadastro de {name} foi criado.'],

@@ -1,9 +1,17 @@
 <script lang="ts">
   // Edits a list of price rules.
+  import { named } from '../world';
   import { t } from './prices.texts';
-  import { emptyRule, readEnergy, readOther, type RuleDraft } from './rules';
+  import { emptyRule, readEnergy, readOther, readPrice, type RuleDraft } from './rules';
 
-  let { rules = $bindable() }: { rules: RuleDraft[] } = $props();
+  interface Props {
+    rules: RuleDraft[];
+    /** The operators to which a rule can be limited. With them, it has the fields of a retail plan. */
+    retail?: string[];
+  }
+  let { rules = $bindable(), retail }: Props = $props();
+
+  const retailPrices = $derived(retail ? ['perKwh', 'perSession', 'listMax'] as const : []);
 </script>
 
 {#each rules as rule, at (rule)}
@@ -14,7 +22,16 @@
         <button type="button" class="link" onclick={() => rules.splice(at, 1)}>{$t('remove')}</button>
       </p>
     {/if}
-    <div class="grid" style:--column="11rem">
+    <div class="grid" style:align-items="end" style:--column="11rem">
+      {#if retail}
+        <label class="field">
+          <span>{$t('cpo')}</span>
+          <select bind:value={rule.cpo}>
+            <option value="">{$t('cpo.all')}</option>
+            {#each retail as each (each)}<option value={each}>{$named(each)}</option>{/each}
+          </select>
+        </label>
+      {/if}
       <label class="field">
         <span>{$t('current')}</span>
         <select bind:value={rule.current}>
@@ -46,7 +63,19 @@
         <span>{$t('other')}</span>
         <input inputmode="decimal" required aria-invalid={readOther(rule) === null} bind:value={rule.other} />
       </label>
+      {#each retailPrices as name (name)}
+        <label class="field">
+          <span>{$t(name)}</span>
+          <input
+            inputmode="decimal"
+            required={name === 'listMax' && rule.isFixed}
+            aria-invalid={readPrice(rule[name]) === null}
+            bind:value={rule[name]}
+          />
+        </label>
+      {/each}
     </div>
+    {#if retail && rule.isFixed}<p class="soft small">{$t('listMax.why')}</p>{/if}
   </div>
 {/each}
 <p class="row">

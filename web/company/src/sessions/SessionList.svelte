@@ -15,8 +15,8 @@
   import { cash, control, facts, language, ledgerMs, named, when } from '../world';
   import Driver from './Driver.svelte';
   import {
-    asOwed, boundsOf, directionOf, isEstimate, loadPages, pagesPerLoad, recentMonths, sessionLink,
-    toneOf, totalOf, type Row,
+    asMargin, asOwed, asSold, boundsOf, directionOf, isEstimate, loadPages, pagesPerLoad, recentMonths,
+    sessionLink, toneOf, totalOf, type Row,
   } from './history';
   import { label as nameOf, t } from './sessions.texts';
 
@@ -104,6 +104,7 @@
 <Loaded from={history}>
   {#snippet children({ complete, next })}
     {#if !complete}<p class="note">{$t('incomplete')}</p>{/if}
+    {#if all.some((row) => row.planMissing)}<p class="note">{$t('planMissing.some')}</p>{/if}
     {#if next !== null}
       <p class="note row spread">
         {$t('partial')}
@@ -127,9 +128,12 @@
           <Stat label={$t('energy')} value={energy(wh, $language)} />
           <Stat
             label={$t(driver ? 'total.driver' : 'total.own')}
-            value={total((row) => row.emsp === self)}
+            value={total((row) => row.emsp === self, all.map(asSold))}
             {detail}
           />
+          {#if all.some((row) => row.retail)}
+            <Stat label={$t('margin')} value={total(() => true, all.map(asMargin))} detail={$t('margin.how')} />
+          {/if}
           {#if !driver}
             <Stat label={$t('total.visitors')} value={total((row) => row.emsp !== self, owed)} {detail} />
           {/if}
@@ -181,7 +185,9 @@
             <small>
               {isEstimate(row) ? $t('estimate') : $nameOf(`direction.${directionOf(row, self)}`)}
             </small>
+            {#if row.retail}<small>{$t('retail.short', { amount: $cash(row.retail.total) })}</small>{/if}
           {:else}
+            {#if row.planMissing}<Badge text={$t('planMissing')} tone="bad" />{/if}
             <Badge text={$nameOf(`state.${row.state}`)} tone={toneOf(row.state)} />
           {/if}
         {/snippet}

@@ -57,11 +57,21 @@
           ? $t('reducedFrom', { amount: $cash(session.originalAmount) })
           : undefined}
       />
+      {#if session.retail}
+        {@const { plan, net, tax, total, margin } = session.retail}
+        <Stat
+          label={$t('retail')}
+          value={$cash(total)}
+          detail={$t('retail.parts', { plan: visible(plan), net: $cash(net), tax: $cash(tax) })}
+        />
+        <Stat label={$t('margin')} value={$cash(margin)} detail={$t('margin.how')} />
+      {/if}
       {#if !fee}
         <Stat label={$t('energy')} value={exactEnergy(session.energyWh, $language)} />
         <Stat label={$t('duration')} value={$t('minutes', { n: minutes })} />
       {/if}
     </div>
+    {#if session.planMissing}<p class="note">{$t('planMissing.how')}</p>{/if}
     {#if cpoSession}<Review session={cpoSession} done={detail.refresh} />{/if}
     {#if dispute}<DisputePanel {dispute} detail={found} {facts} done={detail.refresh} />{/if}
 

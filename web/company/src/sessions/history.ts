@@ -43,6 +43,12 @@ export const asOwed = (row: Row): Row => (row.amount && row.reverseChargedTax
   ? { ...row, amount: { ...row.amount, amount: row.amount.amount - row.reverseChargedTax.amount } }
   : row);
 
+/** Returns the row with the amount that the company's own driver pays. */
+export const asSold = (row: Row): Row =>
+  ({ ...row, amount: row.planMissing ? null : row.retail?.total ?? row.amount });
+
+export const asMargin = (row: Row): Row => ({ ...row, amount: row.retail?.margin ?? null });
+
 /**
  * Returns the bounds of a range in the user's time zone. A range is a number of days that end
  * today ("30"), a month ("2026-11") or "all".

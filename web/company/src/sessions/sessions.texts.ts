@@ -80,6 +80,20 @@ export const t = texts({
 
   details: ['Details', 'Detalhes'],
   owedBeforeTax: ['Owed under reverse charge', 'Devido com cobrança reversa'],
+  retail: ['Driver’s price', 'Preço para o motorista'],
+  'retail.short': ['Driver pays {amount}', 'Motorista paga {amount}'],
+  'retail.parts': ['{plan}: {net} + {tax} tax', '{plan}: {net} + {tax} de impostos'],
+  margin: ['Margin', 'Margem'],
+  'margin.how': ['Without tax and rebates', 'Sem impostos nem devoluções'],
+  planMissing: ['Plan unknown', 'Plano desconhecido'],
+  'planMissing.some': [
+    'Sessions marked “Plan unknown” have no price for the driver, and are not in your drivers’ total.',
+    'As sessões marcadas como “Plano desconhecido” não têm preço para o motorista e ficam fora do total dos seus motoristas.',
+  ],
+  'planMissing.how': [
+    'Your node has no record of the plan that applied, for example after a restore. Decide what to bill the driver.',
+    'Seu nó não tem registro do plano que valia, por exemplo após uma restauração. Decida quanto cobrar do motorista.',
+  ],
   reducedFrom: ['Reduced from {amount}', 'Valor original: {amount}'],
   duration: ['Duration', 'Duração'],
   minutes: ['{n} min', '{n} min'],

@@ -1,0 +1,36 @@
+using System.Text.Json.Serialization;
+using Tomada.Charging;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Control;
+
+/// <summary>The company's retail plans.</summary>
+/// <param name="Plans">The plans, by name.</param>
+public sealed record RetailPlanListAnswer(RetailPlanAnswer[] Plans);
+
+/// <summary>The prices that some of the company's drivers pay in place of the list price.</summary>
+/// <param name="Name">Identifies the plan. Drivers see it.</param>
+/// <param name="Version">The hash of its name and rules.</param>
+/// <param name="Rules">The first rule that matches a session applies.</param>
+/// <param name="Drivers">The IDs of its drivers.</param>
+/// <param name="Cards">The numbers of its cards that have no driver.</param>
+public sealed record RetailPlanAnswer(
+    string Name, Digest Version, PriceRule[] Rules, string[] Drivers, long[] Cards);
+
+/// <summary>Creates a plan, or replaces its rules for later sessions and reservations.</summary>
+/// <param name="Name">The plan's name.</param>
+/// <param name="Rules">The first rule that matches a session applies.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record SavePlanRequest(string Name, PriceRule[] Rules);
+
+/// <summary>Deletes a plan. Its drivers and cards pay the list price from then on.</summary>
+/// <param name="Name">The plan's name.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record RemovePlanRequest(string Name);
+
+/// <summary>Chooses the plan of one driver, or of one card that has no driver.</summary>
+/// <param name="Plan">The plan's name; null for the list price.</param>
+/// <param name="Driver">The driver's ID.</param>
+/// <param name="Card">The card's number.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record AssignPlanRequest(string? Plan, string? Driver = null, long? Card = null);

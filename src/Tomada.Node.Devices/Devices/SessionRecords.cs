@@ -1,0 +1,30 @@
+using Tomada.DeviceApi;
+using Tomada.Node.Roaming.Cpo;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
+using Tomada.Node.Storage.History;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Devices;
+
+/// <summary>The records from which both the staff's export and the drivers' receipts are made.
+/// </summary>
+internal sealed class SessionRecords(
+    CompanyId self, DeviceStore devices, DeviceRegistry registry,
+    Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo)
+{
+    public SessionSources In(HistoryView history) => new(history, self)
+    {
+        Emsp = emsp,
+        Cpo = cpo,
+        TripsOf = tripsOf,
+        NameOf = registry.Names.Of,
+        CarOf = CarOf,
+    };
+
+    /// <summary>Returns the car that reserved a trip at this node, or null.</summary>
+    public string? CarOf(TripId trip) => DeviceAddress.TryParseUser(
+        self, devices.FindReservation(trip)?.Device, out DeviceAddress? car)
+        ? car!.Id
+        : null;
+}

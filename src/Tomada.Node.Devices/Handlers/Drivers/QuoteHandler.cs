@@ -1,0 +1,60 @@
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Handlers.Drivers;
+
+/// <summary>Quotes a driver's own price, and checks at the start that it still holds.</summary>
+internal sealed class QuoteHandler(HandlerLedger ledger, EmspService emsp)
+{
+    public Reply Answer(MessageId id, string driver, QuoteRequest request)
+    {
+        (LedgerState state, Timestamp now) = (ledger.State(), ledger.Now());
+        if (emsp.FindDueLeg(driver, request.Evse)?.Leg is { } due)
+        {
+            PinnedPlan? reserved = emsp.Plans.FindLeg(due)?.Plan;
+            return Reply.Done(id, Quotes.Make(state, now, ledger.Self, request, due, reserved));
+        }
+
+        RetailPlan? plan = emsp.Plans.Of(driver);
+        QuoteReply reply = Quotes.Make(
+            state, now, ledger.Self, request, null, Quotes.Pin(state, now, request, plan));
+        return plan?.At(state, request.Evse, reply.Quote.Tariff).IsAllowed == false
+            ? Estimates.Excluded(id, request.Evse)
+            : Reply.Done(id, reply);
+    }
+
+    /// <summary>
+    /// Replaces a start's quote with the list terms, which bound the voucher, and pins the plan.
+    /// Returns the rejection if the terms have changed.
+    /// </summary>
+    public Reply? Accept(MessageId id, ref RemoteStart start)
+    {
+        if (start.Quote is not { } accepted)
+        {
+            return null;
+        }
+
+        (LedgerState state, Timestamp now) = (ledger.State(), ledger.Now());
+        QuoteRequest request = new(start.Evse, start.Connector!.Value, accepted.EnergyWh);
+        Quote list = Quotes.TermsOf(state, now, request);
+        PinnedPlan? plan = Quotes.Pin(state, now, request, emsp.Plans.Of(start.Driver));
+        Quote current = plan?.Show(list) ?? list;
+
+        // An older client drops the plan's version, and then the maximum alone must match.
+        if (start.Leg is null && current == accepted with { Plan = accepted.Plan ?? current.Plan })
+        {
+            start = start with { Quote = list, Plan = plan };
+            return null;
+        }
+
+        string why = start.Leg is not { Leg: var due }
+            ? $"body.quote: the terms have changed, and the maximum is now {current.Maximum}; "
+                + "request a new quote"
+            : $"body.quote: leg {due} is due at this EVSE; start it without a quote";
+        return Reply.Refused(id, ReplyCode.Conflict, why) with { Reason = "PRICE_CHANGED" };
+    }
+}

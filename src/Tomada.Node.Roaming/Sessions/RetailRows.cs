@@ -1,0 +1,101 @@
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Sessions;
+
+/// <summary>Adds what the company's own drivers pay to the rows of the session list.</summary>
+internal sealed class RetailRows(SessionSources sources)
+{
+    /// <summary>Returns what an own driver pays for a row, with or without a plan.</summary>
+    public static Money? DriverTotal(SessionRowAnswer row, CompanyId self) =>
+        IsSold(row, self) && !row.PlanMissing ? row.Retail?.Total ?? row.Amount : null;
+
+    /// <summary>Returns the reservation or the voucher's leg of a row, if it has one.</summary>
+    public LegId? LegOf(SessionRowAnswer row) => Digest.TryParse(row.Id, out Digest local)
+        ? sources.Cpo?.Find(local)?.Voucher?.Leg
+        : ChargeId.Parse(row.Id).Leg;
+
+    public SessionRowAnswer Add(SessionRowAnswer row)
+    {
+        if (!IsSold(row, sources.Self) || sources.Emsp is not { } emsp || LegOf(row) is not { } leg)
+        {
+            return row;
+        }
+
+        DriverSession? session = emsp.Find(leg);
+        DriverLeg? reserved = row.Kind == "AD_HOC" ? null : emsp.Plans.FindLeg(leg);
+        if ((session?.Plan ?? reserved?.Plan) is not { } plan)
+        {
+            bool isLost = reserved is null && session?.IsAuthorizedHere != true;
+            return row with { PlanMissing = isLost && emsp.Plans.Read(x => x.HadPlans(row.At)) };
+        }
+
+        if (Price(row, leg, plan, session?.Voucher?.Voucher) is not { Owed: var owed } price)
+        {
+            return row with { PlanMissing = true };
+        }
+
+        bool isCredited = row.OriginalAmount is not null || price.Original != price.Total;
+        return row with
+        {
+            Retail = new RetailAnswer(
+                plan.Name, owed.EnergyNet, owed.Net, owed.Tax, owed.Total, price.Margin,
+                isCredited ? price.Original : null),
+        };
+    }
+
+    /// <summary>A penalty is between the companies, so it is never repriced.</summary>
+    private static bool IsSold(SessionRowAnswer row, CompanyId self) =>
+        row.Emsp == self.Value && row is { Kind: not "PENALTY", Amount: not null };
+
+    /// <summary>Returns null if the history no longer has the tariff of a reservation.</summary>
+    private RetailPrice? Price(SessionRowAnswer row, LegId id, PinnedPlan plan, Voucher? voucher)
+    {
+        Money total = row.OriginalAmount ?? row.Amount!.Value;
+        Money? remaining = row.OriginalAmount is null ? null : row.Amount;
+        EvseId evse = EvseId.Parse(row.Evse);
+        CpoSession? local = Digest.TryParse(row.Id, out Digest key) ? sources.Cpo!.Find(key) : null;
+        SessionId? billed = local is null ? ChargeId.Parse(row.Id).Session : null;
+        ReportedPeriods periods = local is null
+            ? ReportedPeriods.Of(row.StartedAt, [new(row.At, row.EnergyWh)])
+            : SessionCosts.PeriodsOf(local);
+        if (voucher is not null)
+        {
+            return billed is { } session && sources.History.Report(session) is { } report
+                ? plan.Price(
+                    report.Cdr, report.Price,
+                    report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 })
+                : plan.Price(
+                    evse, sources.Emsp!.Plans.TariffsOf(voucher), voucher.TimeZone, periods, total,
+                    remaining);
+        }
+
+        if (sources.History.Trip(id.Trip) is not { } trip)
+        {
+            return null;
+        }
+
+        Leg leg = trip.Trip.Legs[id.Number - 1];
+        TariffContent? tariff = TariffContent.Find(sources.History.State, leg.Request.Tariff)
+            ?? (sources.History.OcpiTariff(leg.Request.Tariff) is { } old ? new(null, old) : null);
+        plan = plan.For(leg, tariff);
+        if (trip.Cdrs.FirstOrDefault(each => each.Session == billed) is { } cdr)
+        {
+            CdrPrice? price = trip.Prices.FirstOrDefault(each => each.Session == billed);
+            return plan.Maximum is null ? null : plan.Price(cdr, price, remaining);
+        }
+
+        if (tariff is null)
+        {
+            return null;
+        }
+
+        string timeZone = RetailPlans.TimeZoneOf(sources.History.State, evse);
+        return row.Kind == "NO_SHOW"
+            ? plan.At(leg, tariff).Fee(leg.Request, total, remaining)
+            : plan.Price(evse, [tariff], timeZone, periods, total, remaining);
+    }
+}

@@ -1,0 +1,163 @@
+using Tomada.Api.Control;
+using Tomada.Charging;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Handlers.Drivers;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sessions;
+using Tomada.Primitives;
+using static Tomada.Node.Roaming.Tests.Emsp.EmspWorld;
+
+namespace Tomada.Node.Roaming.Tests.Emsp;
+
+/// <summary>Ad hoc sessions under a retail plan, at a list price of 2.00 without tax.</summary>
+public sealed class RetailTests : IAsyncDisposable
+{
+    private static readonly MessageId s_id = new(Guid.CreateVersion7());
+
+    private readonly EmspWorld _world = new();
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    private QuoteHandler Handler => new(_world.Ledger.Desk, _world.Service);
+
+    public ValueTask DisposeAsync() => _world.DisposeAsync();
+
+    [Fact]
+    public async Task Without_a_plan_a_driver_gets_the_same_messages_as_before()
+    {
+        await SellAsync(3_000_000, holder: PlanRows.Driver + "bia");
+        SignedVoucher voucher = await _world.VoucherAsync();
+        await ChargeAsync(voucher, 10_000);
+
+        DriverSession session = _world.Service.Find(voucher.Voucher.Leg)!;
+        Assert.Equal((null, session.Describe()), (session.Plan, session.DescribeForDriver()));
+        Assert.DoesNotContain("plan", $"{Ask().Body}", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ana", PlanRows.Driver + "ana")]
+    [InlineData("pool", PlanRows.Card + "2")]
+    public async Task Changing_or_deleting_a_plan_does_not_change_a_running_session(
+        string card, string holder)
+    {
+        _world.Cards.Add("pool", null);
+        await SellAsync(3_000_000, holder: holder);
+        SignedVoucher first = await _world.VoucherAsync(card);
+
+        await SellAsync(5_000_000, holder: holder);
+        await ChargeAsync(first, 5_000);
+        Assert.Equal(Brl(1_500), CostOf(first));
+
+        await ChangeAsync((rows, now) => rows.Delete("Basic", now));
+        await _world.RestartAsync();
+        ProgressResult last = await ChargeAsync(first, 10_000, isEnded: true);
+        await BillAsync(last.Voucher!, first.Voucher.IssuedAt, 10_000);
+        Assert.Equal(Brl(3_000), CostOf(first));
+        Assert.Null(_world.Service.Find((await _world.VoucherAsync(card)).Voucher.Leg)!.Plan);
+    }
+
+    [Fact]
+    public async Task The_driver_pays_at_most_the_retail_maximum_and_the_cap_stays_a_list_price()
+    {
+        await SellAsync(3_000_000);
+        Assert.True(Ask().TryRead(out QuoteReply? reply, out _));
+        Assert.Equal((Brl(6_000), Brl(6_600)), (reply.Estimate, reply.Quote.Maximum));
+        RemoteStart start = new("ana", "request", EmspWorld.Evse, 1, null, false, reply.Quote);
+        RemoteStart stale = start;
+        Assert.Null(Handler.Accept(s_id, ref start));
+        await _world.Service.StartAsync(start, Stop);
+        SignedVoucher first = Assert.Single(_world.Starts).Voucher!;
+
+        await ChargeAsync(first, 10_000);
+        Assert.Equal(
+            reply.Quote, _world.Service.Find(first.Voucher.Leg)!.DescribeForDriver().Quote);
+        ProgressResult last = await ChargeAsync(first, 30_000, isEnded: true);
+        await BillAsync(last.Voucher!, first.Voucher.IssuedAt, 30_000);
+        Assert.Equal((Brl(4_400), Brl(6_600)), (last.Voucher!.Voucher.Cap, CostOf(first)));
+
+        // This version has the same maximum, and is still another one.
+        await SellAsync(3_000_000, listMax: 2_600_000);
+        Assert.Equal("PRICE_CHANGED", Handler.Accept(s_id, ref stale)?.Reason);
+    }
+
+    [Fact]
+    public async Task Above_the_highest_list_price_only_energy_that_has_flowed_is_paid()
+    {
+        await SellAsync(3_000_000, listMax: 1_990_000);
+        Timestamp start = _world.Now;
+        _world.Ledger.Pass(TimeSpan.FromMinutes(10));
+        Assert.Equal("NOT_IN_PLAN", Ask().Reason);
+        Assert.Equal(VoucherIssuer.TooExpensive, (await _world.AuthorizeAsync()).Why);
+
+        // A session that began offline has the plan of its start.
+        await SellAsync(5_000_000);
+        SignedVoucher late = (await _world.AuthorizeAsync(startedAt: start)).Voucher!;
+        ProgressResult result = await _world.CallAsync(
+            RoamingCalls.Progress,
+            new ProgressCall(
+                late.Voucher.Id, null, EmspWorld.Evse, start, _world.Now, 9_000, Brl(1_800), false,
+                null, null));
+
+        Assert.Equal((VoucherIssuer.TooExpensive, Brl(2_700)), (result.Stop, CostOf(late)));
+        Assert.InRange(result.Voucher!.Voucher.Cap.Amount, 1_800, long.MaxValue);
+    }
+
+    [Fact]
+    public void A_penalty_is_neither_repriced_nor_billed_to_the_driver()
+    {
+        LegId leg = new(new TripId(Digest.Zero), 1);
+        PinnedRule twice = new(
+            EmspWorld.Evse, Currency.Brl, new(Currency.Brl, null, 20_000, null, 20_000));
+        _world.Legs[leg] = new("ana", [], false) { Plan = new("Basic", default, [twice]) };
+        SessionRowAnswer penalty = new(
+            $"{leg}", "PENALTY", "ACCEPTED", Home.Value, Owner.Value, $"{EmspWorld.Evse}",
+            _world.Now, _world.Now, 0, Brl(500));
+        RetailRows rows = new(new(null!, Home) { Emsp = _world.Service });
+
+        Assert.Equal(penalty, rows.Add(penalty));
+        Assert.Null(RetailRows.DriverTotal(penalty, Home));
+    }
+
+    [Fact]
+    public async Task An_erased_driver_has_no_plan()
+    {
+        await SellAsync(3_000_000);
+
+        Assert.True(await _world.Service.ForgetAsync("ana", Stop));
+        Assert.Null(_world.Service.Plans.Of("ana"));
+    }
+
+    private Reply Ask() => Handler.Answer(s_id, "ana", new(EmspWorld.Evse, 1, 20_000));
+
+    private Money CostOf(SignedVoucher voucher) =>
+        _world.Service.Find(voucher.Voucher.Leg)!.DescribeForDriver().Cost;
+
+    private Task<ProgressResult> ChargeAsync(SignedVoucher first, long wh, bool isEnded = false)
+    {
+        _world.Ledger.Pass(TimeSpan.FromMinutes(wh / 1_000));
+        return _world.ProgressAsync(first, wh, isEnded);
+    }
+
+    private Task BillAsync(SignedVoucher voucher, Timestamp start, long energyWh) =>
+        _world.Service.NoteCdrsAsync([_world.Report(voucher, start, energyWh)], Stop);
+
+    private Task<bool> SellAsync(
+        long price, long listMax = 2_500_000, string holder = PlanRows.Driver + "ana") =>
+        ChangeAsync((rows, now) =>
+        {
+            PriceRule rule = new(
+                Currency.Brl, CurrentKind.Dc, null, price, PriceRule.Whole, null, null, listMax);
+            rows.Save(new("Basic", [rule]), now);
+            rows.Assign(holder, "Basic", now);
+        });
+
+    private Task<bool> ChangeAsync(Action<PlanRows, Timestamp> change) =>
+        _world.Service.Plans.WriteAsync(
+            (rows, now) =>
+            {
+                change(rows, now);
+                return true;
+            },
+            Stop);
+}

@@ -1,0 +1,28 @@
+<script lang="ts">
+  // Shows and changes the retail plan of a driver, or of a card without a driver.
+  import { visible } from '../../../shared/format';
+  import Action from '../parts/Action.svelte';
+  import { control } from '../world';
+  import type { Plan } from './api';
+  import { t } from './plans.texts';
+
+  interface Props { plans: Plan[]; holder: { driver: string } | { card: number }; changed: () => void }
+  const { plans, holder, changed }: Props = $props();
+
+  const current = $derived(plans.find((each) =>
+    ('driver' in holder ? each.drivers.includes(holder.driver) : each.cards.includes(holder.card)))?.name ?? '');
+  let chosen = $derived(current);
+
+  const assign = () => control.post('/plans/assigned', { plan: chosen || null, ...holder }).then(changed);
+</script>
+
+<span>{$t('plan')}: <strong>{current === '' ? $t('list') : visible(current)}</strong></span>
+<Action label={$t('choose')} meaning={$t('edit.means')} needs="money" act={assign} quiet={'card' in holder}>
+  <label class="field">
+    <span>{$t('plan')}</span>
+    <select bind:value={chosen}>
+      <option value="">{$t('list')}</option>
+      {#each plans as { name } (name)}<option value={name}>{visible(name)}</option>{/each}
+    </select>
+  </label>
+</Action>

@@ -1,0 +1,53 @@
+<script lang="ts">
+  // The company's retail plans.
+  import Tag from '@lucide/svelte/icons/tag';
+  import { visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import Empty from '../../../shared/ui/Empty.svelte';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import Action from '../parts/Action.svelte';
+  import RuleText from '../prices/RuleText.svelte';
+  import { control } from '../world';
+  import { readPlans } from './api';
+  import PlanEditor from './PlanEditor.svelte';
+  import { t } from './plans.texts';
+
+  const { operators }: { operators: string[] } = $props();
+
+  const list = resource(readPlans);
+  const remove = (name: string) => () => control.post('/plans/removed', { name }).then(list.refresh);
+</script>
+
+<Loaded from={list}>
+  {#snippet children(all)}
+    <div class="actions spread">
+      <p class="soft">{$t('intro')}</p>
+      <PlanEditor {all} {operators} changed={list.refresh} />
+    </div>
+    {#each all as plan (plan.version)}
+      {@const name = visible(plan.name)}
+      <section class="card stack" aria-label={name}>
+        <div class="actions spread">
+          <h2>{name}</h2>
+          <div class="actions">
+            <PlanEditor {plan} {all} {operators} changed={list.refresh} />
+            <Action
+              label={$t('remove')}
+              meaning={$t('remove.means', { name })}
+              needs="money"
+              act={remove(plan.name)}
+              danger
+            />
+          </div>
+        </div>
+        {#each plan.rules as rule, at (at)}<RuleText {rule} />{/each}
+        <p class="soft small">
+          {$t('drivers', { n: plan.drivers.length })}
+          {#if plan.cards.length > 0}· {$t('cards', { n: plan.cards.length })}{/if}
+        </p>
+      </section>
+    {:else}
+      <Empty icon={Tag} title={$t('none')} text={$t('none.how')} />
+    {/each}
+  {/snippet}
+</Loaded>
