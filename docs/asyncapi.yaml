@@ -3871,6 +3871,10 @@ components:
                 type: "string"
                 pattern: "^[0-9a-f]{64}$"
                 description: "32 bytes in lower-case hexadecimal"
+              plan:
+                type: "string"
+                pattern: "^[0-9a-f]{64}$"
+                description: "32 bytes in lower-case hexadecimal"
             required: ["evse","window","energyWh"]
           minItems: 1
           maxItems: 16
@@ -4065,6 +4069,10 @@ components:
                           minimum: 1
                           maximum: 8
                         tariff:
+                          type: "string"
+                          pattern: "^[0-9a-f]{64}$"
+                          description: "32 bytes in lower-case hexadecimal"
+                        plan:
                           type: "string"
                           pattern: "^[0-9a-f]{64}$"
                           description: "32 bytes in lower-case hexadecimal"
@@ -4639,6 +4647,10 @@ components:
                 type: "string"
                 pattern: "^[0-9a-f]{64}$"
                 description: "32 bytes in lower-case hexadecimal"
+              plan:
+                type: "string"
+                pattern: "^[0-9a-f]{64}$"
+                description: "32 bytes in lower-case hexadecimal"
             required: ["evse","window","energyWh"]
           minItems: 1
           maxItems: 16
@@ -4833,6 +4845,10 @@ components:
                           minimum: 1
                           maximum: 8
                         tariff:
+                          type: "string"
+                          pattern: "^[0-9a-f]{64}$"
+                          description: "32 bytes in lower-case hexadecimal"
+                        plan:
                           type: "string"
                           pattern: "^[0-9a-f]{64}$"
                           description: "32 bytes in lower-case hexadecimal"
@@ -5726,6 +5742,10 @@ components:
                 type: "string"
                 pattern: "^[0-9a-f]{64}$"
                 description: "32 bytes in lower-case hexadecimal"
+              plan:
+                type: "string"
+                pattern: "^[0-9a-f]{64}$"
+                description: "32 bytes in lower-case hexadecimal"
             required: ["evse","window","energyWh"]
           minItems: 1
           maxItems: 16
@@ -5805,6 +5825,10 @@ components:
                     type: "string"
                     pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,7})?(Z|[+-]\\d{2}:\\d{2})$"
                     description: "a time such as 2026-11-23T14:00:00.000Z"
+                  plan:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}$"
+                    description: "32 bytes in lower-case hexadecimal"
                 required: ["tariff","priceCap","noShowFee","freeUntil"]
               minItems: 1
               maxItems: 16
@@ -6428,6 +6452,10 @@ components:
                     type: "string"
                     pattern: "^[a-z]{2}-[a-z]{3}/[a-z0-9-]{1,40}$"
                     description: "company/name, such as br-abc/ followed by 1 to 40 characters of a-z, 0-9 and '-'"
+                  plan:
+                    type: "string"
+                    pattern: "^[0-9a-f]{64}$"
+                    description: "32 bytes in lower-case hexadecimal"
                 required: ["leg","evse","window","energyWh","tariff","priceCap","state"]
               minItems: 0
               maxItems: 16
@@ -6756,6 +6784,10 @@ components:
         untilFull:
           type: ["boolean","null"]
         tariff:
+          type: "string"
+          pattern: "^[0-9a-f]{64}$"
+          description: "32 bytes in lower-case hexadecimal"
+        plan:
           type: "string"
           pattern: "^[0-9a-f]{64}$"
           description: "32 bytes in lower-case hexadecimal"
@@ -7207,6 +7239,10 @@ components:
                       pattern: "^[A-Z]{3}$"
                       description: "ISO 4217"
                   required: ["amount","currency"]
+                plan:
+                  type: "string"
+                  pattern: "^[0-9a-f]{64}$"
+                  description: "32 bytes in lower-case hexadecimal"
               required: ["tariff","energyWh","maximum"]
             estimate:
               type: "object"
@@ -7333,6 +7369,10 @@ components:
                   pattern: "^[A-Z]{3}$"
                   description: "ISO 4217"
               required: ["amount","currency"]
+            plan:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
           required: ["tariff","energyWh","maximum"]
       required: ["evse"]
     reply-start:
@@ -7674,6 +7714,10 @@ components:
                             pattern: "^[A-Z]{3}$"
                             description: "ISO 4217"
                         required: ["amount","currency"]
+                      plan:
+                        type: "string"
+                        pattern: "^[0-9a-f]{64}$"
+                        description: "32 bytes in lower-case hexadecimal"
                     required: ["tariff","energyWh","maximum"]
                   stopping:
                     type: ["boolean","null"]
@@ -8517,6 +8561,10 @@ components:
                   pattern: "^[A-Z]{3}$"
                   description: "ISO 4217"
               required: ["amount","currency"]
+            plan:
+              type: "string"
+              pattern: "^[0-9a-f]{64}$"
+              description: "32 bytes in lower-case hexadecimal"
           required: ["tariff","energyWh","maximum"]
         stopping:
           type: ["boolean","null"]

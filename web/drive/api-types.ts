@@ -23,6 +23,7 @@ export interface Requests {
     connector?: number;
     untilFull?: boolean;
     tariff?: string;
+    plan?: string;
   };
   check: {
     plan: {
@@ -125,6 +126,7 @@ export interface Requests {
       energyWh: number;
       connector?: number;
       tariff?: string;
+      plan?: string;
     }[];
   };
   quote: {
@@ -146,6 +148,7 @@ export interface Requests {
       energyWh: number;
       connector?: number;
       tariff?: string;
+      plan?: string;
     }[];
     decideWithinMs?: number;
     journey?: {
@@ -201,6 +204,7 @@ export interface Requests {
           energyWh: number;
           connector?: number;
           tariff?: string;
+          plan?: string;
         }[];
       }[];
     };
@@ -246,6 +250,7 @@ export interface Requests {
       energyWh: number;
       connector?: number;
       tariff?: string;
+      plan?: string;
     }[];
     decideWithinMs?: number;
     journey?: {
@@ -301,6 +306,7 @@ export interface Requests {
           energyWh: number;
           connector?: number;
           tariff?: string;
+          plan?: string;
         }[];
       }[];
     };
@@ -327,6 +333,7 @@ export interface Requests {
         amount: number;
         currency: string;
       };
+      plan?: string;
     };
   };
   stop: {
@@ -659,6 +666,7 @@ export interface Replies {
         currency: string;
       };
       takenUntil?: string;
+      plan?: string;
     }[];
   };
   quote: {
@@ -669,6 +677,7 @@ export interface Replies {
         amount: number;
         currency: string;
       };
+      plan?: string;
     };
     estimate: {
       amount: number;
@@ -922,6 +931,7 @@ export interface Replies {
           amount: number;
           currency: string;
         };
+        plan?: string;
       };
       stopping?: boolean;
     }[];
@@ -1025,6 +1035,7 @@ export interface Replies {
         currency: string;
       };
       movedFrom?: string;
+      plan?: string;
     }[];
     itinerary?: object;
     snoozedUntil?: string;
@@ -1109,6 +1120,7 @@ export interface Events {
         amount: number;
         currency: string;
       };
+      plan?: string;
     };
     stopping?: boolean;
   };

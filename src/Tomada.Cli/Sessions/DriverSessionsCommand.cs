@@ -17,8 +17,8 @@ internal static class DriverSessionsCommand
         """
         List your drivers' ad hoc sessions at all operators.
 
-        The newest come first. Bill your drivers from this list. A price is final in the states
-        own, accepted and credited. A * marks a CDR that you should review.
+        The newest come first. Prices are list prices, and are final in the states own, accepted
+        and credited. A * marks a CDR that you should review. The staff app has retail prices.
 
         Example: tomada session drivers --data aratu --from 2026-12-01 --until 2027-01-01 --csv
         """;

@@ -76,7 +76,7 @@ public sealed class RetailPlanTests : IAsyncDisposable
         // One credit comes before netting, and the other after it.
         SessionId adHoc = await ChargeAdHocAsync();
         await CreditHalfAsync(adHoc);
-        SessionId reserved = await ChargeReservedAndMissAStopAsync();
+        SessionId reserved = await ChargeReservedAndCancelLateAsync();
         await SubmitAsync(_network, _cpo, new ClosePeriod(1));
         await CreditHalfAsync(reserved);
 
@@ -91,7 +91,8 @@ public sealed class RetailPlanTests : IAsyncDisposable
                 $"RESERVED,ana,{Name},33.00,5.61,38.61,3.00",
             ],
             export);
-        JsonNode month = await DriveAsync($"receipts?from=0&until={_emsp.Ledger.Now().UnixMs}");
+        long untilMs = _emsp.Ledger.Now().Plus(TimeSpan.FromDays(1)).UnixMs;
+        JsonNode month = await DriveAsync($"receipts?from=0&until={untilMs}");
         long[] billed = [.. export[1..].Select(each => CentsOf(each.Split(',')[^2])).Order()];
         Assert.Equal(billed, month["items"]!.AsArray().Select(x => AmountOf(x!["cost"])).Order());
         Assert.Equal(billed.Sum(), AmountOf(month["totals"]![0]));
@@ -227,7 +228,7 @@ public sealed class RetailPlanTests : IAsyncDisposable
         return session;
     }
 
-    private async Task<SessionId> ChargeReservedAndMissAStopAsync()
+    private async Task<SessionId> ChargeReservedAndCancelLateAsync()
     {
         await SellAsync(2_200_000);
         long gridMs = _emsp.Ledger.State.Rules.GridMs;
@@ -266,8 +267,11 @@ public sealed class RetailPlanTests : IAsyncDisposable
         SessionEnd end = new(session, 1, _cpo.Ledger.Now(), 30_000, EndReason.Complete);
         await SubmitAsync(_network, _cpo, new EndSession(end, key.Sign(end.SignedMessage(id))));
         await AssertCostAsync(leg.Leg, 7_722);
-        await _network.AdvanceAsync(
-            (60 * s_minute) + TimeSpan.FromMilliseconds(_emsp.Ledger.State.Rules.SessionGraceMs));
+
+        await _network.AdvanceAsync(second.Window.From.Since(_emsp.Ledger.Now()) - s_minute);
+        Assert.True((await SendAsync(RequestOp.Cancel, new CancelRequest(leg.Leg.Trip, 2))).Ok);
+        await _network.TickDuringAsync(
+            Eventually.UntilAsync(() => !_emsp.Ledger.State.Of(Tables.BrokenLegs).IsEmpty));
         return session;
     }
 

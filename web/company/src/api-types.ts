@@ -2708,6 +2708,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/plans": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the company's retail plans.
+         * @description Role: `look`.
+         */
+        get: operations["listPlans"];
+        put?: never;
+        /**
+         * Create or change a retail plan.
+         * @description Role: `money`.
+         */
+        post: operations["savePlan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/plans/removed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete a retail plan.
+         * @description Role: `money`.
+         */
+        post: operations["removePlan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/plans/assigned": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Choose the retail plan of a driver or a card.
+         * @description Role: `money`.
+         */
+        post: operations["assignPlan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/fault-reports": {
         parameters: {
             query?: never;
@@ -3339,6 +3403,18 @@ export interface components {
             proposal?: string;
             /** @description A connected candidate to admit. */
             company?: string;
+        };
+        /** @description Chooses the plan of one driver, or of one card that has no driver. */
+        AssignPlanRequest: {
+            /** @description The plan's name; null for the list price. */
+            plan: null | string;
+            /** @description The driver's ID. */
+            driver?: string;
+            /**
+             * Format: int64
+             * @description The card's number.
+             */
+            card?: number;
         };
         /** @description One change that was requested through the control API. */
         AuditEntry: {
@@ -7202,6 +7278,11 @@ export interface components {
             /** @description Whether to remove it although CDRs or sessions would be lost. */
             force?: boolean;
         };
+        /** @description Deletes a plan. Its drivers and cards pay the list price from then on. */
+        RemovePlanRequest: {
+            /** @description The plan's name. */
+            name: string;
+        };
         /** @description A location whose power limit is removed. */
         RemovePowerLimitRequest: {
             /** @description The location, as COMPANY/LOCATION. */
@@ -7293,6 +7374,41 @@ export interface components {
             /** @description The databases that a start found missing, damaged or replaced, such as "bank.db". The list is cleared by the confirmation that leaves no device or card suspended. */
             lostFiles: null | string[];
         };
+        /** @description The price of a session or a no-show fee under a retail plan, after any credit. */
+        Retail: {
+            /** @description The plan's name. */
+            plan: string;
+            /** @description The part of the net amount that pays for energy. */
+            energyNet: components["schemas"]["Money"];
+            /** @description The amount without tax. */
+            net: components["schemas"]["Money"];
+            /** @description The tax, also if the CDR is reverse-charged. */
+            tax: components["schemas"]["Money"];
+            /** @description What the driver pays. */
+            total: components["schemas"]["Money"];
+            /** @description The net amount minus that of the list price. It has no rebates. */
+            margin: components["schemas"]["Money"];
+            /** @description The total before a credit; null if there was none. */
+            originalTotal: null | components["schemas"]["Money"];
+        };
+        /** @description The prices that some of the company's drivers pay in place of the list price. */
+        RetailPlan: {
+            /** @description Identifies the plan. Drivers see it. */
+            name: string;
+            /** @description The hash of its name and rules. */
+            version: components["schemas"]["Digest"];
+            /** @description The first rule that matches a session applies. */
+            rules: components["schemas"]["PriceRule"][];
+            /** @description The IDs of its drivers. */
+            drivers: string[];
+            /** @description The numbers of its cards that have no driver. */
+            cards: number[];
+        };
+        /** @description The company's retail plans. */
+        RetailPlanList: {
+            /** @description The plans, by name. */
+            plans: components["schemas"]["RetailPlan"][];
+        };
         /** @description A key of this company to replace. */
         RotateKeyRequest: {
             /** @description `identity`, `voting` or `tls`. */
@@ -7330,6 +7446,13 @@ export interface components {
             name: string;
             /** @description The car ID of the driver to rename. Omit it to add a driver. */
             id?: string;
+        };
+        /** @description Creates a plan, or replaces its rules for later sessions and reservations. */
+        SavePlanRequest: {
+            /** @description The plan's name. */
+            name: string;
+            /** @description The first rule that matches a session applies. */
+            rules: components["schemas"]["PriceRule"][];
         };
         /** @description A CPO's copy of this company's card list. */
         SentCards: {
@@ -7497,6 +7620,10 @@ export interface components {
              * @description The number of the card that started the session.
              */
             card: null | number;
+            /** @description What an own driver pays under a retail plan; null without a plan. */
+            retail: null | components["schemas"]["Retail"];
+            /** @description True if the driver may have a plan, but this node has no record of which one applied, as after a restore. Staff must decide what to bill. */
+            planMissing: boolean;
         };
         /** @description Changes a connection. What is left out stays as it is. */
         SetOcpiRequest: {
@@ -11823,6 +11950,106 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OcpiCheck"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    listPlans: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetailPlanList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    savePlan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SavePlanRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetailPlanList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removePlan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemovePlanRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetailPlanList"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    assignPlan: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AssignPlanRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetailPlanList"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -31,7 +31,7 @@ const typed = (value: number | undefined, decimals: number) =>
 
 export const toDraft = (rule: PriceRule): RuleDraft => ({
   currency: rule.currency,
-  current: rule.current ?? '',
+  current: (rule.current ?? '') as RuleDraft['current'],
   isFixed: rule.energyPriceMicros !== undefined,
   energy: typed(rule.energyPriceMicros, 6) || typed(rule.energyBasisPoints, 2),
   other: typed(rule.otherBasisPoints, 2),
