@@ -45,6 +45,9 @@ test('a driver with a plan and the staff see the same retail price', async ({
   await expect(figure(page, 'Estimate')).toHaveText('R$68.00');
   await expect(figure(page, 'Your provider’s fee per session')).toHaveText('R$1.00');
   await glance(page, 'a retail quote');
+  await button(page, 'Reserve for later').click();
+  await expect(page.getByRole('dialog').getByText('R$2.20/kWh')).toBeVisible();
+  await page.keyboard.press('Escape');
   await button(page, 'Start charging').click();
   await expect(page.getByRole('heading', { name: 'Plug in your car' })).toBeVisible();
   const car = await plugIn(company, evse);

@@ -51,7 +51,7 @@
     {@const minutes = Math.round((Date.parse(session.at) - Date.parse(session.startedAt)) / 60_000)}
     <div class="grid" style:--column="9.5rem">
       <Stat
-        label={$t(isEstimate(session) ? 'estimate' : 'amount')}
+        label={$t(isEstimate(session) ? 'estimate' : session.retail ? 'listPrice' : 'amount')}
         value={session.amount ? $cash(session.amount) : '—'}
         detail={session.originalAmount
           ? $t('reducedFrom', { amount: $cash(session.originalAmount) })

@@ -80,6 +80,7 @@ export const t = texts({
 
   details: ['Details', 'Detalhes'],
   owedBeforeTax: ['Owed under reverse charge', 'Devido com cobrança reversa'],
+  listPrice: ['List price', 'Preço de tabela'],
   retail: ['Driver’s price', 'Preço para o motorista'],
   'retail.short': ['Driver pays {amount}', 'Motorista paga {amount}'],
   'retail.parts': ['{plan}: {net} + {tax} tax', '{plan}: {net} + {tax} de impostos'],
