@@ -46,7 +46,8 @@ public sealed class RevenueTests : IDisposable
 
         using (HistoryIndex upgraded = Index([]))
         {
-            Assert.Equal(0, RevenueOf(upgraded));
+            // The earlier sums serve a day until its blocks are counted again.
+            Assert.Equal(1_785, RevenueOf(upgraded));
             upgraded.Fill([.. blocks.Skip(skipped).Select(BlockView.Of)]);
         }
 

@@ -11,7 +11,7 @@ internal sealed class DataHistory
 {
     private const string ReleasedId = "0";
 
-    // Oldest first. Each branch has at least one change, so the ends increase.
+    // Oldest first. Each branch has at least one change, so the ends never fall.
     private readonly ImmutableArray<(string Id, long End)> _branches;
 
     private DataHistory(IEnumerable<(string, long)> branches) => _branches = [.. branches];
@@ -67,6 +67,11 @@ internal sealed class DataHistory
     /// </summary>
     public bool Contains(DataHistory other) =>
         other._branches is not [.., var (id, end)] || EndOf(id) >= end;
+
+    /// <summary>Returns the history of a copy that has taken in the changes of another.</summary>
+    public DataHistory Merge(DataHistory other) => new(_branches.Concat(other._branches)
+        .OrderByDescending(each => each.End).DistinctBy(each => each.Id)
+        .Take(BackupLimits.BranchesMax).Reverse());
 
     /// <summary>Returns whether another copy ends in a start that this one has had too.</summary>
     public bool HasLastStartOf(DataHistory other) =>

@@ -29,7 +29,10 @@ internal static class OfferEndpoints
             new("/offer-renewals", "renewOffers", StaffRole.Operate,
                 "Renew the offers of the EVSEs that are in service."),
             (RenewOffersRequest request, HttpContext context) =>
-                RenewAsync(client(), request, context.RequestAborted));
+            {
+                routes.RequireQuorum(context);
+                return RenewAsync(client(), request, context.RequestAborted);
+            });
     }
 
     /// <summary>Creates the transaction that sets the mode of an EVSE.</summary>

@@ -1,4 +1,5 @@
 using Tomada.Common;
+using Tomada.Faults.Workloads;
 using Tomada.Node.Common;
 
 namespace Tomada.Faults.Injection;
@@ -167,6 +168,8 @@ public sealed record TwoCopies(CopySource Source) : Slip
         spare.ExpectedExitCode = ExitCodes.Configuration;
         if (Source == CopySource.Backup)
         {
+            // A restore rejects events that do not reach the backup yet.
+            await Operator.ShippedAsync(site, Journal.Now, stop);
             await Operator.RestoreAsync(site, spare, incident.Backup, withEvents: true, stop);
         }
         else if (Source == CopySource.Snapshot)

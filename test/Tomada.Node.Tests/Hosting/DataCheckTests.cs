@@ -131,6 +131,46 @@ public sealed class DataCheckTests : IAsyncDisposable
         }
     }
 
+    [Theory]
+    [FullCheck]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Nothing_is_left_to_recover_once_a_file_is_back_from_the_events(bool starts)
+    {
+        string events = Directory.CreateDirectory(Path.Combine(_network.Folder, "events")).FullName;
+        InProcessNode node = _network.Add(config => config with { Backup = new(ShipTo: events) });
+        await node.StartAsync(Stop);
+        Unpack(node);
+        await PostAsync(node, "tokens", """{"name":"billing"}""");
+        await node.StopAsync();
+        File.Delete(Path.Combine(node.Data, "staff.db"));
+        if (starts)
+        {
+            await node.StartAsync(Stop);
+            await node.StopAsync();
+        }
+
+        RecoverRequest request =
+            new(node.Data) { Backups = [Path.Combine(_network.Folder, "night.backup")] };
+        using DirectoryRecovery first = new(request, BackupSite.Silent, TimeProvider.System);
+        RecoverPlan plan = await first.PlanAsync(() => throw new InvalidOperationException(), Stop);
+        if (plan.Choices is [_, var shipped, ..])
+        {
+            request = request with { Use = shipped };
+        }
+
+        using DirectoryRecovery chosen = new(request, BackupSite.Silent, TimeProvider.System);
+        await chosen.PlanAsync(() => throw new InvalidOperationException(), Stop);
+        Assert.Equal(RecoverAction.RestoreFiles, (await chosen.PerformAsync(Stop)).Steps[0].Action);
+        await node.StartAsync(Stop);
+        await node.StopAsync();
+
+        using DirectoryRecovery last =
+            new(request with { Use = null }, BackupSite.Silent, TimeProvider.System);
+        plan = await last.PlanAsync(() => throw new InvalidOperationException(), Stop);
+        Assert.Equal((0, 0), (plan.Steps.Count, plan.Choices.Count));
+    }
+
     [Fact]
     public void Copied_keys_wait_for_their_original_and_new_keys_do_not()
     {

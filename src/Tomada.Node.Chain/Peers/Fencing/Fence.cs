@@ -25,6 +25,9 @@ internal sealed class Fence
     private readonly TaskCompletionSource _stale =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private readonly TaskCompletionSource _replaced =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     private readonly Dictionary<PublicKey, InstanceClaim> _newest;
     private readonly Dictionary<PublicKey, MemberRecord> _owners = [];
     private readonly Dictionary<CompanyId, (long At, string Message)> _duplicates = [];
@@ -59,6 +62,9 @@ internal sealed class Fence
 
     /// <summary>Fails when this node is proven to be a stale copy, and never succeeds.</summary>
     public Task Stale => _stale.Task;
+
+    /// <summary>Completes when this is not a restored copy whose original may be running.</summary>
+    public Task OriginalGone => _original is null ? Task.CompletedTask : _replaced.Task;
 
     /// <summary>This node's claim, which it sends with its Hello. It is empty while a restored copy
     /// must not stop its original, and the connection then only serves <see cref="Observe"/>.
@@ -299,6 +305,7 @@ internal sealed class Fence
             {
                 new InstanceFile(_own.Mark, PeerClaims()).TrySave(_directory);
                 _original = null;
+                _replaced.TrySetResult();
             }
         }
     }

@@ -92,7 +92,7 @@ public sealed record InstanceFile(
     /// <param name="dataDirectory">The restored directory.</param>
     /// <param name="source">Where the proof came from.</param>
     public static DataDirectoryException Refused(string dataDirectory, string source) => new(
-        $"{HealthCodes.DuplicateNode}: {dataDirectory} was restored from a backup, but another "
+        $"{HealthCodes.DuplicateNode}: {dataDirectory} was restored or copied, but another "
         + $"node of this company was still running (proof from {source}), so this copy has "
         + "stopped. If this was a drill, delete the directory, and use 'tomada restore --rehearse' "
         + "next time. To replace the other node and lose its newer local changes, run 'tomada "

@@ -108,11 +108,15 @@ internal static class DayRows
         connection.Select(
             """
             SELECT day, company, measure, unit, value, sha256 FROM sums
-            WHERE day >= ?1 AND day <= ?2 ORDER BY day, company, measure, unit
+            WHERE day >= ?1 AND day <= ?2
+            UNION ALL SELECT DISTINCT * FROM earlier_sums WHERE day >= ?1 AND day <= ?2
+                AND day < (SELECT ifnull(min(at) / ?3, ?2 + 1) FROM revenue_starts)
+            ORDER BY day, company, measure, unit
             """,
             Read,
             from,
-            until);
+            until,
+            DayMs);
 
     /// <summary>
     /// What was said of EVSEs since a time, and last before it; each EVSE's words together and in

@@ -12,10 +12,13 @@ namespace Tomada.Node.Storage.History;
 /// </summary>
 internal static class RevenueRows
 {
-    /// <summary>Earlier releases counted measures 6, 7 and 12 differently, without part 10.
-    /// </summary>
+    /// <summary>Earlier releases counted measures 6, 7 and 12 differently, without part 10. Their
+    /// sums still serve the days whose blocks are pruned.</summary>
     public const string Table =
         """
+        CREATE TABLE IF NOT EXISTS earlier_sums AS SELECT * FROM sums WHERE 0;
+        INSERT INTO earlier_sums SELECT * FROM sums WHERE measure IN (6, 7, 12)
+            AND NOT EXISTS (SELECT 1 FROM reach WHERE part = 10);
         DELETE FROM sums WHERE measure IN (6, 7, 12)
             AND NOT EXISTS (SELECT 1 FROM reach WHERE part = 10);
         CREATE TABLE IF NOT EXISTS revocable (

@@ -152,7 +152,19 @@ public sealed class DirectoryRecovery(
             }
         }
 
-        return AcceptLoss(found);
+        AcceptLoss(found);
+        if (found.Length == step.Files!.Count)
+        {
+            // Otherwise the copy that supplied the files would look like a rival from now on.
+            DataHistory source =
+                _facts!.Copies.First(each => each.Source == (step.Events ?? step.Backup)).History!;
+            DataHistory own =
+                _facts.Directory.Lost is [] ? _facts.Directory.History : DataHistory.Empty;
+            using NodeStore store = NodeHost.OpenStore(_directory);
+            store.Write(new HistoryRecord(own.Merge(source)).Write);
+        }
+
+        return true;
     }
 
     private bool GiveUpOthers()

@@ -84,8 +84,9 @@ internal sealed class RecoverPlanner(DataFacts facts)
         if (rivals.FindAll(IsUsable) is not [_, ..] usable)
         {
             return Choose(
-                "No usable copy was found. Name your backups with --backup. Shipped events need "
-                + "one too. If you have a standby, run this command on its machine.",
+                "No usable copy was found. Name your backups with --backup, and their passphrase "
+                + "if they have one. Shipped events need a backup too. If you have a standby, run "
+                + "this command on its machine.",
                 []);
         }
 
@@ -177,7 +178,8 @@ internal sealed class RecoverPlanner(DataFacts facts)
         if (takesOnlyFiles && !_own.History.Contains(copy.History!))
         {
             losses.Insert(0, new(
-                copy.Source, $"Any changes to the other databases that only {copy.Source} has."));
+                copy.Source,
+                "Newer changes to the other databases, if this directory was rolled back."));
         }
 
         bool suspends = takesOnlyFiles || copy.Kind == CopyKind.Backup || losses is not [];
@@ -362,6 +364,7 @@ internal sealed class RecoverPlanner(DataFacts facts)
                 .. credentials is [] ? [] : Confirmations,
                 new("Check each held payment with your bank before 'tomada company bank release', "
                     + "and each held invoice before you use --not-issued."),
+                new("Make a new backup."),
                 Again,
             ],
         };

@@ -3,6 +3,7 @@ using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
+using Tomada.Node.Peers;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -10,6 +11,7 @@ namespace Tomada.Node.Hosting.Features;
 internal sealed class ShippingFeature(
     NodeSettings settings,
     LedgerClient ledger,
+    PeerNetwork peers,
     HealthSources health,
     Supervisor tasks,
     TimeProvider clock,
@@ -33,8 +35,19 @@ internal sealed class ShippingFeature(
             target, () => new Shipment(data, target, IsSoleMember, clock), clock, logger);
         health.Add(shipper.Check);
         health.Add(shipper.CheckDiverged);
-        tasks.Add(Worker.Loop("event shipping", shipper.RunAsync, () => shipper.IsIdle));
+        tasks.Add(
+            Worker.Loop("event shipping", ct => ShipAsync(shipper, ct), () => shipper.IsIdle));
         return Task.FromResult<EventShipper?>(shipper);
+    }
+
+    /// <summary>A drill that is about to be stopped must not leave events beside the real ones.
+    /// </summary>
+    private async Task ShipAsync(EventShipper shipper, CancellationToken stop)
+    {
+        await peers.Fence.OriginalGone.WaitAsync(2 * PeerLimits.RestoredWaitMax, clock, stop)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        stop.ThrowIfCancellationRequested();
+        await shipper.RunAsync(stop);
     }
 
     private bool IsSoleMember() => ledger.State.Members.Count == 1;
