@@ -33,7 +33,7 @@ internal sealed class RetailRows(SessionSources sources)
             return row with { PlanMissing = isLost && emsp.Plans.Read(x => x.HadPlans(row.At)) };
         }
 
-        if (Price(row, leg, plan, session?.Voucher?.Voucher) is not { Owed: var owed } price)
+        if (Price(row, leg, plan, session) is not { Owed: var owed } price)
         {
             return row with { PlanMissing = true };
         }
@@ -51,8 +51,9 @@ internal sealed class RetailRows(SessionSources sources)
     private static bool IsSold(SessionRowAnswer row, CompanyId self) =>
         row.Emsp == self.Value && row is { Kind: not "PENALTY", Amount: not null };
 
-    /// <summary>Returns null if the history no longer has the tariff of a reservation.</summary>
-    private RetailPrice? Price(SessionRowAnswer row, LegId id, PinnedPlan plan, Voucher? voucher)
+    /// <summary>Returns null if the history lacks what the price depends on.</summary>
+    private RetailPrice? Price(
+        SessionRowAnswer row, LegId id, PinnedPlan plan, DriverSession? session)
     {
         Money total = row.OriginalAmount ?? row.Amount!.Value;
         Money? remaining = row.OriginalAmount is null ? null : row.Amount;
@@ -62,12 +63,17 @@ internal sealed class RetailRows(SessionSources sources)
         ReportedPeriods periods = local is null
             ? ReportedPeriods.Of(row.StartedAt, [new(row.At, row.EnergyWh)])
             : SessionCosts.PeriodsOf(local);
-        if (voucher is not null)
+        if (session?.Voucher?.Voucher is { } voucher)
         {
-            return billed is { } session && sources.History.Report(session) is { } report
-                ? plan.Price(
+            if (billed is { } reported && sources.History.Report(reported) is { } report)
+            {
+                return plan.Price(
                     report.Cdr, report.Price,
-                    report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 })
+                    report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 });
+            }
+
+            return session.Cdr is { State: CdrState.Credited }
+                ? PriceCredited(session, plan, periods)
                 : plan.Price(
                     evse, sources.Emsp!.Plans.TariffsOf(voucher), voucher.TimeZone, periods, total,
                     remaining);
@@ -97,5 +103,27 @@ internal sealed class RetailRows(SessionSources sources)
         return row.Kind == "NO_SHOW"
             ? plan.At(leg, tariff).Fee(leg.Request, total, remaining)
             : plan.Price(evse, [tariff], timeZone, periods, total, remaining);
+    }
+
+    /// <summary>
+    /// Prices a credited session whose report is missing. Its row has only the amount after the
+    /// credit, so the list total comes from the CPO's last progress. Returns null unless the result
+    /// equals the total that was stored with the credit.
+    /// </summary>
+    private RetailPrice? PriceCredited(
+        DriverSession session, PinnedPlan plan, ReportedPeriods periods)
+    {
+        (BilledSession cdr, Voucher voucher) = (session.Cdr!, session.Voucher!.Voucher);
+        if (session.Progress is not { IsEnded: true }
+            || (session with { Cdr = null }).Describe() is not { Cost: var total }
+            || total.Amount < cdr.Owed.Amount)
+        {
+            return null;
+        }
+
+        RetailPrice? price = plan.Price(
+            cdr.Evse, sources.Emsp!.Plans.TariffsOf(voucher), voucher.TimeZone, periods, total,
+            cdr.Owed);
+        return price?.Total == session.Retail ? price : null;
     }
 }

@@ -73,8 +73,14 @@ internal sealed class SessionHistory(
     /// <summary>The eMSP's records reach further back than a car's list of trips.</summary>
     private void AddTripsOf(string driver)
     {
+        // A row can be a fee for another leg of the session's trip, before or after the session.
+        long marginMs = Math.Max(sources.History.State.Rules.HorizonMs, Rules.Default.HorizonMs);
+        long fromMs = (query.From?.UnixMs ?? 0) - marginMs;
+        long untilMs = Math.Min(query.Until?.UnixMs ?? long.MaxValue, long.MaxValue - marginMs)
+            + marginMs;
         IEnumerable<TripId> billed =
-            from session in sources.Emsp?.SessionsOf(driver, int.MaxValue) ?? []
+            from session in sources.Emsp?.StartedBetween(driver, fromMs, untilMs, int.MaxValue)
+                ?? []
             where session.Voucher is null
             select session.Leg.Trip;
         _rows.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)

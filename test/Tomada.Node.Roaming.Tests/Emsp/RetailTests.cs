@@ -3,8 +3,10 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Handlers.Drivers;
+using Tomada.Node.Keys;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Sessions;
+using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 using static Tomada.Node.Roaming.Tests.Emsp.EmspWorld;
 
@@ -16,12 +18,17 @@ public sealed class RetailTests : IAsyncDisposable
     private static readonly MessageId s_id = new(Guid.CreateVersion7());
 
     private readonly EmspWorld _world = new();
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tomada-");
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     private QuoteHandler Handler => new(_world.Ledger.Desk, _world.Service);
 
-    public ValueTask DisposeAsync() => _world.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        _folder.Delete(recursive: true);
+        return _world.DisposeAsync();
+    }
 
     [Fact]
     public async Task Without_a_plan_a_driver_gets_the_same_messages_as_before()
@@ -104,6 +111,83 @@ public sealed class RetailTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_started_session_is_stopped_if_one_connector_is_above_the_highest_price()
+    {
+        await SellAsync(3_000_000);
+        TariffId dear = new(Owner, "dear");
+        PutEvse evse = _world.Ledger.State.Evses[EmspWorld.Evse].Published;
+        Connector second = evse.Connectors[0] with { Number = 2, Tariff = dear };
+        Tariff tariff = new(Currency.Brl, [new([new(TariffDimension.Energy, 5_000_000, 1)])]);
+        Assert.Null(_world.Ledger.Submit(Owner, new PutTariff(dear, tariff)).Why);
+        evse = evse with { Connectors = [evse.Connectors[0], second] };
+        Assert.Null(_world.Ledger.Submit(Owner, evse).Why);
+        await Eventually.UntilAsync(() => _world.Service.IsIdle);
+
+        Voucher late = (await _world.AuthorizeAsync(startedAt: _world.Now)).Voucher!.Voucher;
+
+        Assert.Equal(2, late.Tariffs.Length);
+        Assert.Equal(VoucherIssuer.TooExpensive, _world.Service.Find(late.Leg)!.Stop);
+    }
+
+    [Theory]
+    [InlineData(1_000, 2_000, 1_500L)]
+    [InlineData(0, 2_000, 0L)]
+    [InlineData(1_000, 1_600, null)]
+    public async Task A_credited_session_without_its_report_is_not_billed_again(
+        long owed, long lastCost, long? expected)
+    {
+        await SellAsync(3_000_000);
+        LedgerState withoutReport = _world.Ledger.State;
+        SignedVoucher first = await _world.VoucherAsync();
+        SignedVoucher last = (await ChargeAsync(first, 10_000)).Voucher ?? first;
+        await _world.ProgressAsync(first, 10_000, isEnded: true, lastCost);
+        SessionId id = _world.Report(last, first.Voucher.IssuedAt, 10_000);
+        Assert.Null(_world.Ledger.Submit(Home, new AcknowledgeCdr(id)).Why);
+        Assert.Null(_world.Ledger.Submit(Home, new AcceptCdr(id)).Why);
+        CreditCdr credit = new(id, owed == 0 ? null : Brl(owed));
+        Assert.Null(_world.Ledger.Submit(Owner, credit).Why);
+        await _world.Service.NoteCdrsAsync([id], Stop);
+
+        using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
+        SessionRowAnswer row = Assert.Single(List(new(withoutReport, index), new(Driver: "ana")));
+
+        Assert.Equal(("CREDITED", expected is null), (row.State, row.PlanMissing));
+        Assert.Equal(expected, RetailRows.DriverTotal(row, Home)?.Amount);
+    }
+
+    [Theory]
+    [InlineData(-100, 0)]
+    [InlineData(-20, 1)]
+    [InlineData(0, 1)]
+    [InlineData(20, 1)]
+    [InlineData(100, 0)]
+    public async Task A_drivers_list_reads_only_the_trips_near_its_range(int days, int expected)
+    {
+        using Ed25519Key key = new(Digest.Of([8]).ToArray());
+        LocalLedger ledger = _world.Ledger;
+        EvseId evse = EvseId.Parse("br-bbb/dc-2");
+        ledger.Offer(evse, key.Public, _world.Now.Plus(TimeSpan.FromDays(1)));
+        byte[] secret = Digest.Zero.ToArray();
+        (LegId leg, Timestamp from) = ledger.Reserve(Home, evse, secret);
+        _world.Legs[leg] = new("ana", secret, false);
+        ledger.Pass(from.Since(_world.Now));
+        SessionStart start = new(new(leg, 1), evse, secret, from, 0);
+        StartSession signed = new(start, key.Sign(start.SignedMessage(ledger.State.Network)));
+        Assert.Null(ledger.Submit(Owner, signed).Why);
+        await _world.CallAsync(
+            RoamingCalls.Progress,
+            new ProgressCall(null, leg, evse, from, from, 0, Brl(0), false, null, null));
+        using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
+        Timestamp at = new(from.UnixMs + (days * 86_400_000L));
+        List<string> named = [];
+
+        SessionRowAnswer[] rows = List(
+            new(ledger.State, index), new(at, new(at.UnixMs + 1), Driver: "ana"), named);
+
+        Assert.Equal((expected, days == 0 ? 1 : 0), (named.Count, rows.Length));
+    }
+
+    [Fact]
     public void A_penalty_is_neither_repriced_nor_billed_to_the_driver()
     {
         LegId leg = new(new TripId(Digest.Zero), 1);
@@ -129,6 +213,22 @@ public sealed class RetailTests : IAsyncDisposable
     }
 
     private Reply Ask() => Handler.Answer(s_id, "ana", new(EmspWorld.Evse, 1, 20_000));
+
+    /// <summary>Lists rows, and collects the driver of each row that was read for it.</summary>
+    private SessionRowAnswer[] List(
+        HistoryView history, SessionQuery query, List<string>? named = null)
+    {
+        SessionSources sources = new(history, Home)
+        {
+            Emsp = _world.Service,
+            NameOf = driver =>
+            {
+                named?.Add(driver);
+                return null;
+            },
+        };
+        return new SessionHistory(sources, query).Read(SessionCursor.First, 0).Items;
+    }
 
     private Money CostOf(SignedVoucher voucher) =>
         _world.Service.Find(voucher.Voucher.Leg)!.DescribeForDriver().Cost;

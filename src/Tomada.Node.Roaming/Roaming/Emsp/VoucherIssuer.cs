@@ -297,8 +297,9 @@ internal sealed class VoucherIssuer(
             return (request with { Plan = plan }, allowed);
         }
 
-        // Energy that has already flowed is paid for, and the session is stopped.
-        string? stop = request.Stop ?? (allowed.Length == 0 ? TooExpensive : null);
+        // Energy that has already flowed is paid for, and the session is stopped. The CPO can
+        // bill any of the tariffs, so one above the limit is enough.
+        string? stop = request.Stop ?? (allowed.Length < tariffs.Length ? TooExpensive : null);
         return (request with { Plan = plan, Stop = stop }, tariffs);
     }
 
