@@ -46,6 +46,10 @@ internal static class Properties
         gen.Sample(it => assert(it.Item1, it.Item2, it.Item3, it.Item4), iter);
 
     /// <summary>Fails if the property returns false for a case.</summary>
+    public static void Sample<T1, T2, T3, T4, T5>(
+        this Gen<(T1, T2, T3, T4, T5)> gen, Action<T1, T2, T3, T4, T5> assert, long iter = 100) =>
+        gen.Sample(it => assert(it.Item1, it.Item2, it.Item3, it.Item4, it.Item5), iter);
+
     public static void Sample<T>(this Gen<T> gen, Func<T, bool> holds, long iter = 100) =>
         gen.Sample(it => Assert.True(holds(it), "The property returned false."), iter);
 

@@ -35,7 +35,7 @@ public sealed class AgreementBook
 {
     private const long DayMs = 86_400_000;
 
-    private readonly ImmutableHashSet<(CompanyId Signer, RebatePayment Payment)> _paid;
+    private readonly ImmutableSortedSet<(CompanyId, CompanyId, int, Currency)> _paid;
 
     /// <param name="self">This company.</param>
     /// <param name="partner">The other one.</param>
@@ -51,7 +51,7 @@ public sealed class AgreementBook
                 .OrderBy(each => each.Key)
                 .Select(each => StatusOf(each.Key.Cpo, each.Key.Period, [.. each])),
         ];
-        _paid = [.. steps.Where(x => x.Paid is not null).Select(x => (x.Signer, x.Paid!))];
+        _paid = [.. steps.Where(x => x.Paid is not null).Select(x => KeyOf(x.Signer, x.Paid!))];
     }
 
     public CompanyId Self { get; }
@@ -85,7 +85,7 @@ public sealed class AgreementBook
         .FirstOrDefault();
 
     public bool SaysPaid(CompanyId company, RebatePayment payment) =>
-        _paid.Contains((company, payment));
+        _paid.Contains(KeyOf(company, payment));
 
     /// <summary>
     /// Lists when each agreement applied until a period ended. The list is cut a day later, so that
@@ -102,6 +102,9 @@ public sealed class AgreementBook
                    each.Id, each.Start!.Value, each.End < cut ? each.End.Value : cut),
         ];
     }
+
+    private static (CompanyId, CompanyId, int, Currency) KeyOf(
+        CompanyId signer, RebatePayment paid) => (signer, paid.Cpo, paid.Period, paid.Currency);
 
     private static ImmutableArray<AgreementStatus> ListAgreements(
         IReadOnlyList<AgreementStep> steps)

@@ -119,7 +119,7 @@ public sealed class FenceTests
             wall.Advance(PeerLimits.RestoredWaitMax);
             return copy.Fence.OwnClaim.Length > 0;
         });
-        Assert.False(InstanceFile.IsJustRestored(restored.Path));
+        Assert.Null(InstanceFile.Open(restored.Path, takesOver: false, wall).IsRestored);
     }
 
     [Fact]

@@ -187,7 +187,7 @@ internal sealed class RecoverDataCommand : Command
             Use = parsed.GetValue(_use) is var use && Path.Exists(use) ? FullPath(use) : use,
             TakesOver = parsed.GetValue(_takeOver),
             Review = parsed.GetValue(_review),
-            TempDirectory = parsed.GetValue(_temp)?.FullName,
+            TempDirectory = parsed.GetValue(_temp)?.FullName ?? Path.GetTempPath(),
         };
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)

@@ -45,7 +45,8 @@ internal sealed class CopySurvey(
     : IDisposable
 {
     private readonly string _scratch = Path.Combine(
-        request.TempDirectory ?? Path.GetTempPath(), $"tomada-recover-{Guid.NewGuid():N}");
+        request.TempDirectory ?? Path.GetDirectoryName(request.Directory)!,
+        $"tomada-recover-{Guid.NewGuid():N}");
 
     private readonly List<(DataCopy Copy, KeyHolder Holder, (long, long) Order)> _backups = [];
 

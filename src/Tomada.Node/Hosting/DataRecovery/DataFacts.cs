@@ -25,6 +25,7 @@ public sealed record RecoverRequest(string Directory)
 
     public bool Review { get; init; }
 
+    /// <summary>Where backups are unpacked; null for the folder above the directory.</summary>
     public string? TempDirectory { get; init; }
 }
 
