@@ -42,6 +42,7 @@ public sealed class RevenueTests : IDisposable
         using (HistoryIndex old = Index(blocks))
         {
             old.Write(db => db.Execute("DELETE FROM reach WHERE part = 10"));
+            old.Write(db => db.Execute("DROP TABLE revenue_starts"));
         }
 
         using (HistoryIndex upgraded = Index([]))

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using Microsoft.Data.Sqlite;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 
 namespace Tomada.Golden.Tests;
@@ -131,9 +132,9 @@ internal sealed class StoredCompanies : IAsyncDisposable
 
     private void MoveConnections(Company company)
     {
+        // Any other connection would leave the pages with outdated checksums.
         using SqliteConnection db =
-            new($"Data Source={Path.Combine(company.Data, "ocpi.db")};Pooling=False");
-        db.Open();
+            SqliteFiles.Connect(Path.Combine(company.Data, "ocpi.db"), SqliteOpenMode.ReadWrite);
         using SqliteCommand update = new(
             $"""
             UPDATE connections SET json = replace(json, '{StoredHost}', $host);

@@ -74,6 +74,10 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await UseOcpiAsync();
         await UseBankAsync();
         await CallAgreementsAsync();
+        await _node.CallAsync("GET /plans");
+        await _node.CallAsync("POST /plans", """{"name":"Basic","rules":[]}""", 400);
+        await _node.CallAsync("POST /plans/removed", """{"name":"Basic"}""", 404);
+        await _node.CallAsync("POST /plans/assigned", """{"plan":"Basic"}""", 400);
         await ManageStaffAsync();
         await SetUpNotificationsAsync();
         await ChangeMembershipAsync();

@@ -133,7 +133,7 @@ public sealed class CardImportTests : IAsyncDisposable
         string file = _world.FileOf(A);
         DataDirectoryException error = await Assert.ThrowsAsync<DataDirectoryException>(
             () => _world.RestartAsync(A, path => File.WriteAllText(path, new string('x', 4096))));
-        Assert.Contains("tomada restore", error.Message, StringComparison.Ordinal);
+        Assert.Contains("tomada recover", error.Message, StringComparison.Ordinal);
         Assert.Equal(4096, new FileInfo(file).Length);
     }
 }

@@ -39,7 +39,8 @@ public sealed partial class ReadinessTests
         Assert.Equal(
             [
                 "/audit-log", "/chain/progress", "/company-details", "/health", "/import",
-                "/network", "/ocpp/chargers", "/ocpp/gateway", "/ocpp/power-limits",
+                "/network", "/notifications", "/ocpp/chargers", "/ocpp/gateway",
+                "/ocpp/power-limits",
                 "/openapi.json", "/restore", "/shipping", "/sign-in", "/sign-in/methods", "/staff",
                 "/staff/sign-ins", "/stations", "/status", "/tokens",
             ],
