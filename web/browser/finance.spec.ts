@@ -265,7 +265,13 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   await page.goto(`${companies[0].address}/#/settlements/${period}`);
   await expect(page.getByText('Your browser verified the balances and payments')).toBeVisible();
   await expect(page.getByText('These debts add up to the balances.')).toBeVisible();
-  await expect(page.getByText('These items add up to the balances.')).toBeVisible();
+
+  // The cars may have charged often enough to fill several pages.
+  const more = page.getByRole('button', { name: 'Load more', disabled: false });
+  await expect.poll(async () => {
+    await more.evaluateAll((buttons: HTMLElement[]) => buttons[0]?.click());
+    return page.getByText('These items add up to the balances.').isVisible();
+  }).toBe(true);
   await glance(page, 'the netted items');
 });
 
