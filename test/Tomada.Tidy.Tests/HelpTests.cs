@@ -8,7 +8,7 @@ namespace Tomada.Tidy.Tests;
 /// <summary>The help fits a terminal, and completion offers what the help lists.</summary>
 public class HelpTests
 {
-    private const int OverviewLinesMax = 55;
+    private const int OverviewLinesMax = 54;
     private const int SummaryColumnsMax = 76;
 
     [Fact]

@@ -20,8 +20,8 @@ internal static class CommandGroups
                 "init node network keys doctor backup recover restore standby promote staff "
                 + "token rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
-            ("Drive and simulate", "car cars plan station fleet"),
-            ("Inspect and measure (sim and bench need the source)", "trip audit sim bench"),
+            ("Simulate and inspect (sim and bench need the source)",
+                "car cars plan station fleet trip audit sim bench"),
         ],
         ["tomada ocpp"] =
         [

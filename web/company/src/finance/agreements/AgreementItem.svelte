@@ -24,8 +24,8 @@
 {#snippet details()}
   {#each terms.rules as rule, at (at)}<RuleText {rule} />{/each}
   <p class="soft small">
-    {$t('since', { time: $when(start ?? terms.from, 'minute') })}
-    {#if end !== null && (isOpen || start !== null)}{$t('ends', { time: $when(end, 'minute') })}{/if}
+    {$t('since', { time: $when(start ?? terms.from, 'full') })}
+    {#if end !== null && (isOpen || start !== null)}{$t('ends', { time: $when(end, 'full') })}{/if}
     {$t('days', { notice: terms.noticeDays, payment: terms.paymentDays })}
     {$t('reasonIs', { reason: visible(terms.reason) })}
     {#if terms.contractHash}{$t('contract')} <code>{terms.contractHash}</code>{/if}
@@ -43,7 +43,7 @@
   {#if start !== null && endedBy !== null && noticeAt !== null && noticeReceivedAt !== null}
     <p class="note">
       {$t('notice', {
-        company: $named(endedBy), time: $when(noticeAt, 'minute'), received: $when(noticeReceivedAt, 'minute'),
+        company: $named(endedBy), time: $when(noticeAt, 'full'), received: $when(noticeReceivedAt, 'full'),
       })}
     </p>
   {/if}
