@@ -208,7 +208,11 @@ public sealed class ReleaseTests : IAsyncLifetime
         {
             foreach (Acknowledged answer in answers)
             {
-                Answer entry = await company.GetAsync($"/v1/transactions/{answer.Id}", stop);
+                // A slow update leaves more trips than the public API's rate limit allows at once.
+                Answer entry = await Eventually.UntilAsync(
+                    () => company.GetAsync($"/v1/transactions/{answer.Id}", stop),
+                    seen => seen.Status != HttpStatusCode.TooManyRequests,
+                    $"{company.Id} to accept a request");
                 Assert.True(entry.Status == HttpStatusCode.OK, entry.Text);
                 Assert.Equal(answer.Height, entry.Json["height"]!.GetValue<long>());
                 await Eventually.UntilAsync(
