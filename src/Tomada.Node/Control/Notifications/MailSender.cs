@@ -59,7 +59,7 @@ internal static class MailSender
         string? password = asked.Password ?? (isSameLogin ? stored?.Password : null);
         return (asked.Username, password) is (null, null)
             or ({ Length: > 0 and <= NotificationLimits.TextMax },
-                { Length: > 0 and <= NotificationLimits.TextMax })
+            { Length: > 0 and <= NotificationLimits.TextMax })
             ? asked with { Password = password }
             : throw ControlProblem.BadRequest(
                 $"Give both username and password, of at most {NotificationLimits.TextMax} "
