@@ -46,7 +46,7 @@ internal sealed class OfferRenewer(
         Timestamp now = ledger.Now();
         Timestamp soon = now.Plus(EvseLimits.RenewedBefore);
         IEnumerable<SetEvseAvailability> due =
-            from evse in ListInService()
+            from evse in ListRenewable()
             where evse.AvailableUntil < soon && standing.Contains(evse.AvailableUntil.UnixMs)
             where isFree(evse.Published.Evse)
             select new SetEvseAvailability(
@@ -60,17 +60,20 @@ internal sealed class OfferRenewer(
         ];
     }
 
-    // The OCPI bridge renews the offers of a backend's EVSEs while that backend is connected.
-    private IEnumerable<Evse> ListInService() => EvseSnapshot.EvsesOf(ledger.State(), ledger.Self)
+    /// <summary>
+    /// The OCPI bridge renews the offers of a backend's EVSEs, and offers one again when its
+    /// closure ends. So for those, it is the closure that is renewed here.
+    /// </summary>
+    private IEnumerable<Evse> ListRenewable() => EvseSnapshot.EvsesOf(ledger.State(), ledger.Self)
         .Where(each =>
-            each.Availability != Availability.Inoperative && !each.Published.IsAtBackend);
+            each.Published.IsAtBackend == (each.Availability == Availability.Inoperative));
 
     private HashSet<long> UpdateStanding()
     {
         HashSet<long> standing = _standing ??= [.. store.Read(db =>
             db.Select("SELECT until_ms FROM standing_offers", row => row.GetInt64(0)))];
         long longFromMs = ledger.Now().Plus(EvseLimits.StandingOfferMin).UnixMs;
-        HashSet<long> ends = [.. ListInService().Select(each => each.AvailableUntil.UnixMs)];
+        HashSet<long> ends = [.. ListRenewable().Select(each => each.AvailableUntil.UnixMs)];
         long[] added = [.. ends.Where(each => each > longFromMs && !standing.Contains(each))];
 
         // A fault that was published during a renewal puts the previous end back.

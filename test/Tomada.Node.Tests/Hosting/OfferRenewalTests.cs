@@ -112,5 +112,39 @@ public sealed class OfferRenewalTests
         }
     }
 
+    [Fact]
+    public async Task A_long_closure_of_a_backends_EVSE_is_renewed_so_that_it_stays_closed()
+    {
+        using LocalLedger ledger = new(s_self, Rules.Default, _clock);
+        using TempDirectory data = new();
+        using NodeStore store = NodeStore.Open(data.Path, [OfferRenewer.Extension]);
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(Stop);
+        using Supervisor tasks = new(_clock, NullLogger.Instance, stop.Token);
+        Timestamp until = ledger.Now().Plus(EvseLimits.OfferLife);
+        SetEvseAvailability[] modes =
+        [
+            new(Evse(1), Availability.Inoperative, until),
+            new(Evse(2), Availability.Inoperative, ledger.Now().Plus(20 * s_day)),
+            new(Evse(3), Availability.Available, until),
+        ];
+        Body[] plugs = [.. modes.Select(x => LedgerWorld.Plug(x.Evse) with { StationKey = null })];
+        Array.ForEach([.. Site, .. plugs, .. modes], each => ledger.Submit(each));
+        tasks.Add(new OfferRenewer(ledger.Desk, new(_clock), store, () => true).CreateWorker());
+        Task running = tasks.RunAsync(CancellationToken.None);
+
+        foreach (TimeSpan time in (TimeSpan[])[TimeSpan.Zero, 16 * s_day])
+        {
+            ledger.Pass(time);
+            _clock.Advance(EvseLimits.RenewalPeriod);
+            await Eventually.UntilAsync(() => !tasks.ListBusy().Any());
+        }
+
+        Assert.Equal(
+            modes.Select(each => (each.Availability, each.Evse == Evse(1))),
+            ledger.State.Evses.Values.Select(x => (x.Availability, x.AvailableUntil > until)));
+        await stop.CancelAsync();
+        await running;
+    }
+
     private static EvseId Evse(int number) => LedgerWorld.Evse(s_self, number);
 }
