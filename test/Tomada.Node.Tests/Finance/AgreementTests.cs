@@ -5,6 +5,8 @@ using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Ledger;
+using Tomada.Node.Backup;
+using Tomada.Node.Hosting;
 using Tomada.Node.Keys;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
@@ -22,20 +24,27 @@ public sealed class AgreementTests : IAsyncDisposable
     private const string Rule =
         """{"currency":"BRL","energyPriceMicros":1700000,"otherBasisPoints":10000}""";
 
-    private static readonly OcpiTariff s_tariff = new(
-        Currency.Brl, TaxIncluded.No,
-        [new OcpiElement([new OcpiPrice(PriceDimension.Energy, 2_000_000, 170_000, 1)], null)],
-        null, null, ZoneData.Newest);
+    private const string CpoIban = "DE09000000000000000001";
+    private const string EmspIban = "PT23000000000000000000002";
 
-    private readonly TestNetwork _network = new(founders: 3, new TestClock());
+    // A restore reads the real clock, and must come after all that the test has done.
+    private readonly TestNetwork _network =
+        new(founders: 3, new TestClock(TimeProvider.System.GetUtcNow().AddHours(-12)));
+
     private readonly InProcessNode _cpo;
     private readonly InProcessNode _emsp;
     private readonly InProcessNode _other;
+    private Currency _currency = Currency.Brl;
 
     public AgreementTests() =>
         (_cpo, _emsp, _other) = (_network.Add(), _network.Add(), _network.Add());
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    private OcpiTariff Tariff => new(
+        _currency, TaxIncluded.No,
+        [new OcpiElement([new OcpiPrice(PriceDimension.Energy, 2_000_000, 170_000, 1)], null)],
+        null, null, ZoneData.Newest);
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
@@ -81,6 +90,46 @@ public sealed class AgreementTests : IAsyncDisposable
 
         await Task.WhenAll(_cpo.StopAsync(), _other.StopAsync());
         Assert.Equal((true, false), (HasReason(_cpo), HasReason(_other)));
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task A_rebate_in_a_payment_file_is_not_ordered_again_after_a_restore()
+    {
+        _currency = Currency.Eur;
+        await StartAsync();
+        await Task.WhenAll(((InProcessNode[])[_cpo, _emsp]).Select(node => File.WriteAllTextAsync(
+            Path.Combine(node.Data, "accounts.json"),
+            $$"""
+            {"accounts": [{"company": "br-aaa", "name": "Aratu GmbH", "iban": "{{CpoIban}}"},
+              {"company": "br-bbb", "name": "Baoba Lda.", "iban": "{{EmspIban}}"}]}
+            """,
+            Stop)));
+        string backup = Path.Combine(_network.Folder, "backup");
+        new BackupMaker(_cpo.Data, BackupSite.Silent, TimeProvider.System).Run(backup, null);
+        await AgreeAsync(Rule.Replace("BRL", "EUR", StringComparison.Ordinal));
+        await ChargeAsync();
+        await SubmitAsync(_network, _cpo, new ClosePeriod(1));
+        await SubmitAsync(_network, _cpo, new ConfirmPayment(1, 1, Digest.Zero));
+        string reference = (string)(await RebateAsync(_cpo, 1, "DUE"))["reference"]!;
+
+        JsonNode file = (await CallAsync(_cpo, "bank/payment-files", "{}"))["file"]!;
+        Assert.Equal(
+            (reference, 1_053),
+            ((string?)file["references"]!.AsArray().Single(), AmountOf(file["totals"]![0])));
+
+        // The backup has neither the agreement nor the payment file.
+        await RestoreAsync(_cpo, backup);
+        Assert.Equal(1_053, AmountOf((await RebateAsync(_cpo, 1, "DUE"))["total"]));
+        JsonNode again = await CallAsync(_cpo, "bank/payment-files", "{}");
+        Assert.Equal(
+            (null, "RESTORED"),
+            (again["file"], (string?)again["leftOut"]!.AsArray().Single()!["payment"]!["hold"]));
+
+        await BookAsync(_cpo, CpoIban, "DBIT", reference);
+        await RebateAsync(_emsp, 1, "REPORTED");
+        await BookAsync(_emsp, EmspIban, "CRDT", reference);
+        await RebateAsync(_cpo, 1, "PAID");
     }
 
     [Fact]
@@ -151,12 +200,46 @@ public sealed class AgreementTests : IAsyncDisposable
         return JsonNode.Parse(text)!;
     }
 
+    /// <summary>Imports a bank statement with the rebate, and submits what it proves.</summary>
+    private static async Task BookAsync(
+        InProcessNode node, string iban, string direction, string reference)
+    {
+        string day = $"{TimeProvider.System.GetUtcNow():yyyy-MM-dd}";
+        string camt = $"""
+            <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
+            <Id>1</Id><Acct><Id><IBAN>{iban}</IBAN></Id></Acct>
+            <Ntry><Amt Ccy="EUR">10.53</Amt><CdtDbtInd>{direction}</CdtDbtInd>
+            <Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>{day}</Dt></BookgDt><AcctSvcrRef>1</AcctSvcrRef>
+            <NtryDtls><TxDtls><RmtInf><Ustrd>{reference}</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>
+            </Stmt></BkToCstmrStmt></Document>
+            """;
+        await CallAsync(node, $"bank/imports?sizes={camt.Length}", camt);
+        JsonNode submitted =
+            (await CallAsync(node, "bank/submissions", "{}"))["submitted"]!.AsArray().Single()!;
+        Assert.Null(submitted["failure"]);
+    }
+
+    private async Task RestoreAsync(InProcessNode node, string backup)
+    {
+        await _network.TickDuringAsync(node.StopAsync());
+        using (Restoration restoration =
+            Restoration.Stage(backup, null, node.Data, replace: true, BackupSite.Silent))
+        {
+            LocalRestore.Run(
+                restoration.Staging, restoration.Manifest.CreatedAt.ToDateTimeOffset(), null,
+                review: false, BackupSite.Silent);
+            restoration.Install();
+        }
+
+        await _network.TickDuringAsync(node.StartAsync(Stop));
+    }
+
     private async Task StartAsync()
     {
         await _network.StartAsync(Stop);
         CompanyId cpo = _cpo.Ledger.Self;
         await SubmitAsync(_network, _cpo, LedgerWorld.Site(cpo));
-        await SubmitAsync(_network, _cpo, new PutOcpiTariff(LedgerWorld.TariffOf(cpo), s_tariff));
+        await SubmitAsync(_network, _cpo, new PutOcpiTariff(LedgerWorld.TariffOf(cpo), Tariff));
         await SubmitAsync(_network, _cpo, LedgerWorld.Plug(LedgerWorld.Evse(cpo)));
     }
 
@@ -191,12 +274,12 @@ public sealed class AgreementTests : IAsyncDisposable
         (CompanyId cpo, Timestamp start) = (_cpo.Ledger.Self, end.Plus(TimeSpan.FromHours(-1)));
         Voucher voucher = new(
             Digest.Zero, _emsp.Ledger.Self, LedgerWorld.Location(cpo), "America/Bahia",
-            [s_tariff.Hash()], new TimeWindow(start, end), new Money(100_000, Currency.Brl), end,
+            [Tariff.Hash()], new TimeWindow(start, end), new Money(100_000, _currency), end,
             Vouchers.ReportBy(state.Rules, end));
         byte[] signature = _emsp.Services.GetRequiredService<NodeKeys>()
             .SignIdentity(voucher.SignedMessage(state.Network));
         ReportCharge report = new(
-            new SignedVoucher(voucher, signature), 1, LedgerWorld.Evse(cpo), s_tariff.Hash(),
+            new SignedVoucher(voucher, signature), 1, LedgerWorld.Evse(cpo), Tariff.Hash(),
             [new(start, Activity.Charging, 30_000)], end, ChargeWitness.Gateway);
         await SubmitAsync(_network, _cpo, report);
         await _network.TickDuringAsync(Task.WhenAll(

@@ -245,6 +245,29 @@ public sealed class InvoiceFileTests
             .ReplaceAsync(number, company.Now, TestContext.Current.CancellationToken);
     }
 
+    [Theory]
+    [InlineData("de-aaa", "de-bbb")]
+    [InlineData("nl-ccc", "nl-ddd")]
+    public async Task A_rebate_is_a_credit_note_and_a_later_credit_is_invoiced_back(
+        string seller, string buyer)
+    {
+        using InvoicedCompany company = new(seller);
+        company.Credit(company.Sell(buyer, 10_000, 19), 5_950, period: 2);
+        await company.GiveRebateAsync(buyer);
+        await company.GiveRebateAsync(buyer, period: 2);
+
+        InvoiceAnswer[] first = await company.IssueAsync();
+        XElement ubl = await UblAsync(company, first[1]);
+        Assert.Equal([11_900, -1_190], first.Select(each => each.Amounts.Total.Amount));
+        Assert.Equal("381", Values(ubl, "CreditNoteTypeCode"));
+        Assert.Equal($"{first[0].Number} 2027-01-04", Values(ubl, "BillingReference"));
+        Assert.Equal("10.00 10.00 11.90 11.90", Values(ubl, "LegalMonetaryTotal"));
+
+        InvoiceAnswer[] second = await company.IssueAsync(2);
+        Assert.Equal([-5_950, 595], second.Select(each => each.Amounts.Total.Amount));
+        Assert.Equal("380", Values(await UblAsync(company, second[1], 2), "InvoiceTypeCode"));
+    }
+
     private static async Task<XElement> UblAsync(
         InvoicedCompany company, InvoiceAnswer invoice, int period = 1) =>
         XElement.Parse(await company.TextAsync(invoice.Files.Ubl, period));

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -16,6 +17,7 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
     private static readonly Timestamp s_ended = Timestamp.Parse("2026-12-01T01:30:00.000Z");
 
     private readonly Dictionary<int, List<StatementItemAnswer>> _claims = [];
+    private readonly List<AgreedRebate> _rebates = [];
     private int _sessions;
 
     public string Data { get; } = Directory.CreateTempSubdirectory("tomada-invoices").FullName;
@@ -80,6 +82,27 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
         Add(period, new(Price: sale.Price, Credit: dispute, CreditedCdr: cdr));
     }
 
+    /// <summary>Agrees on a tenth off the energy that a period has sold so far.</summary>
+    public async Task GiveRebateAsync(string buyer, int period = 1)
+    {
+        (CompanyId cpo, CompanyId emsp) = (CompanyId.Parse(id), CompanyId.Parse(buyer));
+        PriceRule rule = new(Currency.Parse(currency), null, 9_000, null, PriceRule.Whole);
+        Agreement terms =
+            new(cpo, emsp, cpo, default, default, null, 30, 30, [rule], "Fleet", null);
+        AgreementBook book = new(cpo, emsp, [new(cpo, emsp, default, terms)]);
+        RebateLines Begin() =>
+            new(book, cpo, period, [new(terms.Hash(), default, Now)], (_, _) => null);
+        RebateLines lines = Begin();
+        Statement statement =
+            await Statement.OpenAsync((_, _) => Task.FromResult(Page(period)), Stop);
+        await foreach (StatementLine line in statement.LinesAsync(Stop))
+        {
+            lines.Add(line);
+        }
+
+        _rebates.Add(new(lines.Result, Begin));
+    }
+
     public void Prune(StatementItemAnswer claim) => _claims[1].Remove(claim);
 
     public void Change(string company, Func<PaymentAccount, PaymentAccount> change)
@@ -101,6 +124,7 @@ internal sealed class InvoicedCompany(string id, string currency = "EUR") : IDis
             id.StartsWith("br", StringComparison.Ordinal) ? "America/Bahia" : "Europe/Berlin")
         {
             MayLackInvoices = _ => IsRestored,
+            Rebates = _rebates.FindAll(each => each.Rebate.Period == period),
         },
         new InvoiceArchive(Data, records: Data), InvoiceTexts.English, language);
 
