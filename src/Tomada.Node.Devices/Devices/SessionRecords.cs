@@ -11,12 +11,14 @@ namespace Tomada.Node.Devices;
 /// </summary>
 internal sealed class SessionRecords(
     CompanyId self, DeviceStore devices, DeviceRegistry registry,
-    Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo)
+    Func<string, IReadOnlyList<TripId>> tripsOf, EmspService emsp, CpoStore cpo,
+    long? lostBeforeMs)
 {
     public SessionSources In(HistoryView history) => new(history, self)
     {
         Emsp = emsp,
         Cpo = cpo,
+        LostBeforeMs = lostBeforeMs,
         TripsOf = tripsOf,
         NameOf = registry.Names.Of,
         CarOf = CarOf,

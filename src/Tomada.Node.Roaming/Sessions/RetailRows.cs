@@ -30,7 +30,7 @@ internal sealed class RetailRows(SessionSources sources)
         if ((session?.Plan ?? reserved?.Plan) is not { } plan)
         {
             bool isLost = reserved is null && session?.IsAuthorizedHere != true;
-            return row with { PlanMissing = isLost && emsp.Plans.Read(x => x.HadPlans(row.At)) };
+            return row with { PlanMissing = isLost && MayHaveHadPlan(row, emsp) };
         }
 
         if (Price(row, leg, plan, session) is not { Owed: var owed } price)
@@ -50,6 +50,20 @@ internal sealed class RetailRows(SessionSources sources)
     /// <summary>A penalty is between the companies, so it is never repriced.</summary>
     private static bool IsSold(SessionRowAnswer row, CompanyId self) =>
         row.Emsp == self.Value && row is { Kind: not "PENALTY", Amount: not null };
+
+    /// <summary>A restore can lose the plans together with the session.</summary>
+    private bool MayHaveHadPlan(SessionRowAnswer row, EmspService emsp)
+    {
+        if (emsp.Plans.Read(x => x.HadPlans(row.At)))
+        {
+            return true;
+        }
+
+        LedgerState state = sources.History.State;
+        long aheadMs = row.Kind == "AD_HOC" ? 0 : state.Rules.HorizonMs;
+        Timestamp earliest = new(Math.Max(0, row.StartedAt.UnixMs - aheadMs));
+        return state.Clock.ToWall(earliest).UnixMs < sources.LostBeforeMs;
+    }
 
     /// <summary>Returns null if the history lacks what the price depends on.</summary>
     private RetailPrice? Price(

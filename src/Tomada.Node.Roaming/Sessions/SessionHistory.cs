@@ -79,10 +79,7 @@ internal sealed class SessionHistory(
         long untilMs = Math.Min(query.Until?.UnixMs ?? long.MaxValue, long.MaxValue - marginMs)
             + marginMs;
         IEnumerable<TripId> billed =
-            from session in sources.Emsp?.StartedBetween(driver, fromMs, untilMs, int.MaxValue)
-                ?? []
-            where session.Voucher is null
-            select session.Leg.Trip;
+            sources.Emsp?.Reserved(driver, fromMs, untilMs).Select(each => each.Leg.Trip) ?? [];
         _rows.AddRange(sources.TripsOf(driver).Union(billed).Select(sources.History.Trip)
             .OfType<RetiredTrip>().SelectMany(_describer.Describe));
     }

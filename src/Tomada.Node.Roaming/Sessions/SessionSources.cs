@@ -16,6 +16,9 @@ internal sealed record SessionSources(HistoryView History, CompanyId Self)
     /// <summary>The ad hoc sessions at the company's EVSEs.</summary>
     public CpoStore? Cpo { get; init; }
 
+    /// <summary>The wall time in Unix ms before which a restore may have lost records.</summary>
+    public long? LostBeforeMs { get; init; }
+
     /// <summary>Returns the car that reserved a trip, or null.</summary>
     public Func<TripId, string?> CarOf { get; init; } = _ => null;
 

@@ -203,6 +203,31 @@ public sealed class RetailTests : IAsyncDisposable
         Assert.Null(RetailRows.DriverTotal(penalty, Home));
     }
 
+    [Theory]
+    [InlineData("AD_HOC", null, false)]
+    [InlineData("AD_HOC", -1, false)]
+    [InlineData("AD_HOC", 1, true)]
+    [InlineData("RESERVED", -1, true)]
+    [InlineData("NO_SHOW", -1, true)]
+    [InlineData("RESERVED", -24 * 400, false)]
+    public void A_restore_that_lost_a_session_and_all_plans_does_not_bill_the_list_price(
+        string kind, int? restoredAfterHours, bool isMissing)
+    {
+        using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
+        LedgerState state = _world.Ledger.State;
+        SessionRowAnswer row = new(
+            $"{new LegId(new TripId(Digest.Zero), 1)}", kind, "ACCEPTED", Home.Value, Owner.Value,
+            $"{EmspWorld.Evse}", _world.Now, _world.Now, 0, Brl(500));
+        SessionSources sources = new(new(state, index), Home)
+        {
+            Emsp = _world.Service,
+            LostBeforeMs =
+                state.Clock.ToWall(_world.Now).UnixMs + (restoredAfterHours * 3_600_000L),
+        };
+
+        Assert.Equal(row with { PlanMissing = isMissing }, new RetailRows(sources).Add(row));
+    }
+
     [Fact]
     public async Task An_erased_driver_has_no_plan()
     {

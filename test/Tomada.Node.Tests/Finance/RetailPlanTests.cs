@@ -12,6 +12,8 @@ using Tomada.Node.Handlers;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming;
+using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 using static Tomada.Node.Tests.Hosting.TestClockTests;
 
@@ -91,6 +93,11 @@ public sealed class RetailPlanTests : IAsyncDisposable
                 $"RESERVED,ana,{Name},33.00,5.61,38.61,3.00",
             ],
             export);
+
+        // The fee keeps its driver and its plan when the car's older trips are deleted.
+        _emsp.Services.GetRequiredService<NodeStore>()
+            .Write(db => db.Execute("DELETE FROM device_reservations"));
+        Assert.Equal(export, await ExportAsync());
         long untilMs = _emsp.Ledger.Now().Plus(TimeSpan.FromDays(1)).UnixMs;
         JsonNode month = await DriveAsync($"receipts?from=0&until={untilMs}");
         long[] billed = [.. export[1..].Select(each => CentsOf(each.Split(',')[^2])).Order()];
@@ -98,6 +105,11 @@ public sealed class RetailPlanTests : IAsyncDisposable
         Assert.Equal(billed.Sum(), AmountOf(month["totals"]![0]));
 
         await SendAsync($"{_emsp.Addresses!.Http}/drive/api/prices", "", null, 401);
+        await ControlAsync("devices/revoked", """{"kind":"car","id":"ana"}""");
+        await ControlAsync("devices/erased", """{"kind":"car","id":"ana"}""");
+        Assert.Equal(
+            export.Select(each => each.Replace(",ana,", ",,", StringComparison.Ordinal)),
+            await ExportAsync());
         await Task.WhenAll(_emsp.StopAsync(), _cpo.StopAsync(), _other.StopAsync());
         Assert.Equal([true, false, false], [HasName(_emsp), HasName(_cpo), HasName(_other)]);
     }
@@ -272,6 +284,7 @@ public sealed class RetailPlanTests : IAsyncDisposable
         Assert.True((await SendAsync(RequestOp.Cancel, new CancelRequest(leg.Leg.Trip, 2))).Ok);
         await _network.TickDuringAsync(
             Eventually.UntilAsync(() => !_emsp.Ledger.State.Of(Tables.BrokenLegs).IsEmpty));
+        await _network.SettleAsync();
         return session;
     }
 

@@ -26,6 +26,7 @@ internal sealed class ArchivedCharges(
             await (cdrs.Length == 0
                 ? Task.CompletedTask
                 : emsp.NoteCdrsAsync([.. cdrs.Select(each => each.Session)], ct));
+            await emsp.NoteFeesAsync(records.SelectMany(each => each.Broken), ct);
             await emsp.Backends.NoteAsync(
                 cdrs.Where(each => each.Voucher is null).Select(each => each.Session.Leg)
                     .Union(records.SelectMany(each => each.Broken)

@@ -119,6 +119,13 @@ internal sealed class DriverHandler
             _loop.Spawn(() => NoteAsync(changed, issued), Stop);
         }
 
+        BrokenLeg[] fees =
+            [.. HandlerLedger.EffectsOf(block).OfType<LegBroken>().Select(each => each.Broken)];
+        if (fees.Length > 0)
+        {
+            _loop.Spawn(() => _emsp.NoteFeesAsync(fees, Stop), Stop);
+        }
+
         if (legs.Count > 0)
         {
             _loop.Spawn(() => _emsp.Backends.NoteAsync(legs, Stop), Stop);
@@ -141,6 +148,7 @@ internal sealed class DriverHandler
                 select cdr.Session,
                 []),
             Stop);
+        _loop.Spawn(() => _emsp.NoteFeesAsync(state.Of(Tables.BrokenLegs).Values, Stop), Stop);
         _loop.Spawn(() => _emsp.Backends.NoteAllAsync(Stop), Stop);
     }
 

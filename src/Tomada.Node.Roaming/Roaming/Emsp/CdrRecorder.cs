@@ -1,15 +1,16 @@
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Roaming.Emsp;
 
-/// <summary>Copies the state of a CDR into its session. It runs inside the store's writes.
+/// <summary>Notes the ledger's charges in the sessions. It runs inside the store's writes.
 /// </summary>
 internal sealed class CdrRecorder(
     HandlerLedger ledger, Func<LegId, DriverLeg?> findLeg, RetailPlans plans)
 {
-    /// <summary>Returns whether the session changed.</summary>
+    /// <summary>Copies the state of a CDR, and returns whether the session changed.</summary>
     public bool Note(SessionRows rows, SessionId id)
     {
         LedgerState state = ledger.StateWith(id.Leg);
@@ -34,8 +35,27 @@ internal sealed class CdrRecorder(
             Backend: reserved?.Backend)
         {
             Driver = reserved?.Driver,
+            IsCharged = reserved is null ? null : true,
         };
         rows.Put(plans.Reprice(rows, session with { Cdr = billed }), now);
+        return true;
+    }
+
+    /// <summary>Keeps the driver and the plan of a no-show fee, and returns whether it was new.
+    /// </summary>
+    public bool NoteFee(SessionRows rows, LegId id)
+    {
+        DriverSession? session = rows.Find(id);
+        if (session?.IsCharged == true
+            || findLeg(id) is not { Backend: null } reserved
+            || ledger.StateWith(id).FindLeg(id) is not { } leg)
+        {
+            return false;
+        }
+
+        Timestamp now = ledger.Now();
+        session ??= new DriverSession(id, [leg.Request.Evse], 0, now) { Driver = reserved.Driver };
+        rows.Put(session with { Plan = session.Plan ?? reserved.Plan, IsCharged = true }, now);
         return true;
     }
 }

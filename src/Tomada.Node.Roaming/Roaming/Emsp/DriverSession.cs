@@ -30,6 +30,8 @@ namespace Tomada.Node.Roaming.Emsp;
 /// cap then never rises by itself.</param>
 /// <param name="Plan">The retail plan that was pinned for it, if any.</param>
 /// <param name="Retail">Its latest cost under that plan.</param>
+/// <param name="IsCharged">True if the ledger has charged for a reservation of this node. Its
+/// driver and plan were then copied here, because a car's older trips are deleted.</param>
 internal sealed record DriverSession(
     LegId Leg,
     ImmutableArray<EvseId> Evses,
@@ -47,7 +49,8 @@ internal sealed record DriverSession(
     bool? IsCapped = null,
     Digest? AcceptedRequest = null,
     PinnedPlan? Plan = null,
-    Money? Retail = null)
+    Money? Retail = null,
+    bool? IsCharged = null)
 {
     public const string NoVoucher = "this node has no record of the CDR's voucher";
 
@@ -74,7 +77,8 @@ internal sealed record DriverSession(
         .OptionalValue(14, "isCapped", x => x.IsCapped, Codecs.Bool)
         .OptionalValue(15, "acceptedRequest", x => x.AcceptedRequest, Digest.Codec)
         .Optional(16, "plan", x => x.Plan, PinnedPlan.Codec)
-        .OptionalValue(17, "retail", x => x.Retail, Money.Codec);
+        .OptionalValue(17, "retail", x => x.Retail, Money.Codec)
+        .OptionalValue(18, "isCharged", x => x.IsCharged, Codecs.Bool);
 
     /// <summary>The id of the driver's car device. It is stored apart, so it can be erased.
     /// For a backend's customer, it is <see cref="BackendUse.Label"/>.</summary>
@@ -98,7 +102,7 @@ internal sealed record DriverSession(
     /// <summary>False if the node knows it only from its CDR, as after a restore.</summary>
     public bool IsAuthorizedHere =>
         PowerW > 0 || (Voucher is null && (Driver is not null || Progress is not null))
-        || Backend is not null;
+        || Backend is not null || IsCharged == true;
 
     public bool HasStarted => Progress is not null || Cdr is not null;
 

@@ -148,6 +148,10 @@ internal sealed partial class EmspService : IAsyncDisposable
     public List<DriverSession> StartedBetween(string driver, long from, long until, int limit) =>
         _store.Read(rows => rows.StartedBetween(driver, from, until, limit));
 
+    /// <inheritdoc cref="SessionRows.Reserved"/>
+    public List<DriverSession> Reserved(string driver, long from, long until) =>
+        _store.Read(rows => rows.Reserved(driver, from, until));
+
     /// <inheritdoc cref="SessionRows.List"/>
     public List<DriverSession> List(SessionFilter filter) => _store.Read(rows => rows.List(filter));
 
@@ -251,6 +255,22 @@ internal sealed partial class EmspService : IAsyncDisposable
     /// <summary>Copies the newest state of the company's CDRs into their sessions.</summary>
     public Task NoteCdrsAsync(SessionId[] sessions, CancellationToken ct) =>
         _store.WriteAsync(rows => sessions.Count(each => _cdrs.Note(rows, each)), ct);
+
+    /// <summary>Keeps who owes the company's no-show fees among these, and under which plan.
+    /// </summary>
+    public async Task NoteFeesAsync(IEnumerable<BrokenLeg> fees, CancellationToken ct)
+    {
+        IEnumerable<LegId> legs =
+            from fee in fees
+            where fee.Home == _ledger.Self
+            where fee is { Reason: BreakReason.NotUsed, Penalty.Amount: > 0 }
+            select fee.Leg;
+        foreach (LegId[] some in legs.Chunk(EmspLimits.BatchMax))
+        {
+            await _store.WriteAsync(rows => some.Count(each => _cdrs.NoteFee(rows, each)), ct)
+                .ConfigureAwait(false);
+        }
+    }
 
     public ValueTask DisposeAsync()
     {

@@ -79,6 +79,12 @@ internal sealed class SessionRows(SqliteConnection connection)
                 + "ORDER BY started_ms DESC LIMIT ?4",
             Read, driver, from, until, limit);
 
+    /// <summary>Returns a driver's reserved legs that started in a range, or never did.</summary>
+    public List<DriverSession> Reserved(string driver, long from, long until) => connection.Select(
+        Select + " WHERE driver = ?1 AND NOT is_ad_hoc "
+            + "AND (started_ms IS NULL OR (started_ms >= ?2 AND started_ms < ?3))",
+        Read, driver, from, until);
+
     public List<DriverSession> OpenOfCard(long card, Timestamp now) => connection.Select(
         Select + " WHERE card = ?1 AND open_until_ms > ?2", Read, card, now.UnixMs);
 
@@ -187,6 +193,7 @@ internal sealed class SessionRows(SqliteConnection connection)
     private static Timestamp? OpenUntil(DriverSession session, Timestamp now) => session switch
     {
         { HasEnded: true } or { HasStarted: false, Stop: not null } => null,
+        { HasStarted: false, IsCharged: true } => null,
         { HasStarted: true } => now.Plus(EmspLimits.SilentOpen),
 
         // The start window of a session that began offline may be long past.

@@ -44,8 +44,9 @@ internal sealed class DriverAppFeature(
         FaultReports reports = new(store, chain, peers.Calls);
         Subscriptions subscriptions = new(store, registry, settings);
         PushSender push = new(settings, subscriptions, tasks, logger);
-        SessionRecords records =
-            new(chain.Self, new(store), registry, devices.Timeline.TripsOf, emsp, cpo.Store);
+        SessionRecords records = new(
+            chain.Self, new(store), registry, devices.Timeline.TripsOf, emsp, cpo.Store,
+            store.Holds.LostBeforeMs);
         NoticeSource notices = new(chain, records.CarOf, push.Enqueue);
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
