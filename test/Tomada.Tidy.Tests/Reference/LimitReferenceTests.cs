@@ -88,10 +88,25 @@ public partial class LimitReferenceTests
     /// <summary>Parses the speed limits of roads, and holds no limits of Tomada.</summary>
     private const string RoadSpeeds = "SpeedLimits";
 
+    private static readonly ILookup<string, string> s_internal = (
+        from line in Repository.Lines("test/Tomada.Tidy.Tests/Reference/internal-limits.txt")
+        where !line.StartsWith('#')
+        let words = line.Split(' ')
+        from name in words.Skip(1)
+        select (Class: words[0], Name: name)).ToLookup(each => each.Class, each => each.Name);
+
     [Fact]
     public void The_page_of_limits_is_current() => GeneratedPage.AssertCurrent(
         "docs/reference/limits.md",
-        string.Concat(s_areas.Select(area => Section(area.Heading, ClassOf(area)))));
+        string.Concat(s_areas.Where(area => !s_internal[area.Class].Contains("*"))
+            .Select(area => Section(area.Heading, ClassOf(area)))));
+
+    [Fact]
+    public void Every_limit_that_is_left_out_exists() => Faults.AssertNone(
+        from names in s_internal
+        let type = ClassOf(s_areas.Single(area => area.Class == names.Key))
+        from name in names.Except(["*", .. LimitsOf(type).Select(limit => limit.Name)])
+        select $"internal-limits.txt names {names.Key}.{name}, which does not exist");
 
     [Fact]
     public void Every_class_of_limits_has_a_section() => Assert.Equal(
@@ -129,6 +144,7 @@ public partial class LimitReferenceTests
         + Markdown.Table(
             ["Name", "Value", "Description"],
             from limit in LimitsOf(type)
+            where !s_internal[type.Name].Contains(limit.Name)
             let value = Units.Show(limit.Name, limit.Value)
             select new[] { $"`{limit.Name}`", value, limit.Comment ?? "" });
 
