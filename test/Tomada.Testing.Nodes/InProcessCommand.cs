@@ -40,7 +40,7 @@ internal static class InProcessCommand
         return new Ended(exitCode, $"{output}".TrimEnd('\n'), $"{errors}".TrimEnd('\n'));
     }
 
-    private static ParseResult Parse(string[] arguments)
+    public static ParseResult Parse(string[] arguments)
     {
         lock (s_parsing)
         {

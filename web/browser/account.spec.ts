@@ -71,7 +71,12 @@ test('a driver stays signed in, adds an installed app and signs a lost phone out
 
   // An installed app has storage of its own, and Safari has used the link.
   const app = await (await browser.newContext(phone)).newPage();
+  let isAway = true;
+  await app.routeWebSocket(/./, (socket) => (isAway ? socket.close() : socket.connectToServer()));
   await app.goto(link);
+  await expect(app.getByRole('alert')).toContainText('not responding');
+  isAway = false;
+  await button(app, 'Try again').click();
   await expect(app.getByRole('alert')).toContainText('already used');
   await glance(app, 'sign-in');
   await button(page, 'Add a device').click();

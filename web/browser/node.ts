@@ -3,8 +3,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { expect } from '@playwright/test';
 import { tomada } from './control';
-import { environment, executable, hasEnded, prefix, type Company } from './network';
+import { environment, executable, hasEnded, prefix, startLimitMs, type Company } from './network';
 import { reservePort } from './ports';
 import { untilReady } from './wait';
 
@@ -13,8 +14,8 @@ const logLengthMax = 4_000;
 export class NodeProcess {
   private running: ChildProcess | null = null;
 
-  /** `control` is the origin of the control API and the staff app. */
-  constructor(readonly company: Company, readonly control: string) {}
+  /** `control` is the origin of the staff app. `listeners` are the options that set the ports. */
+  constructor(readonly company: Company, readonly control: string, readonly listeners: string[]) {}
 
   /** Replaces top-level settings in tomada.json. They apply from the next start. */
   async configure(settings: object): Promise<void> {
@@ -25,8 +26,24 @@ export class NodeProcess {
 
   /** Starts or restarts the node, and returns when it is ready. */
   async start(): Promise<void> {
+    const { check } = await this.launch('node');
+    await untilReady(this.company, check);
+  }
+
+  /** Runs `tomada start`, and returns its link for the set-up or for a sign-in. */
+  async startWithLink(...options: string[]): Promise<string> {
+    const { check, log } = await this.launch('start', ...this.listeners, ...options);
+    const link = () => /http\S+#\w+=[0-9a-f]{64}/.exec(log())?.[0] ?? '';
+    await expect.poll(() => {
+      check();
+      return link();
+    }, { timeout: startLimitMs, intervals: [100] }).not.toBe('');
+    return link();
+  }
+
+  private async launch(...words: string[]) {
     await this.kill();
-    const running = spawn(executable, [...prefix, 'node', '--data', this.company.data], {
+    const running = spawn(executable, [...prefix, ...words, '--data', this.company.data], {
       env: environment, stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.running = running;
@@ -34,11 +51,12 @@ export class NodeProcess {
     for (const output of [running.stdout, running.stderr]) {
       output.on('data', (text: Buffer) => (log = (log + text.toString()).slice(-logLengthMax)));
     }
-    await untilReady(this.company, () => {
+    const check = () => {
       if (hasEnded(running)) {
         throw new Error(`The node of ${this.company.name} exited before it was ready:\n${log}`);
       }
-    });
+    };
+    return { check, log: () => log };
   }
 
   /** Ends the process without a shutdown, like a power failure. */
@@ -58,16 +76,24 @@ export async function startAll(nodes: NodeProcess[]): Promise<void> {
   await Promise.all(nodes.map((node) => node.start()));
 }
 
+const listener = async () => `127.0.0.1:${await reservePort()}`;
+
+/** Reserves the ports of a node whose data directory does not exist yet. */
+export async function newNode(folder: string, name: string): Promise<NodeProcess> {
+  const [http, control] = [await listener(), await listener()];
+  return new NodeProcess(
+    { name, data: join(folder, name), address: `http://${http}` }, `http://${control}`,
+    ['--http', http, '--control', control, '--mqtt', await listener(), '--peer', await listener()]);
+}
+
 /** Creates the data directory of company number `i` in the network of a folder. */
 export async function initNode(
   folder: string, name: string, i: number, ...options: string[]
 ): Promise<NodeProcess> {
-  const data = join(folder, name);
-  const listener = async () => `127.0.0.1:${await reservePort()}`;
-  const [http, control] = [await listener(), await listener()];
+  const node = await newNode(folder, name);
   await tomada(
-    'init', '--data', data, '--company', `br-${'abc'.charAt(i).repeat(3)}`, '--name', name,
-    '--network', basename(folder), '--code', basename(folder), '--http', http, '--control', control,
-    '--peer', await listener(), '--mqtt', await listener(), ...options);
-  return new NodeProcess({ name, data, address: `http://${http}` }, `http://${control}`);
+    'init', '--data', node.company.data, '--company', `br-${'abc'.charAt(i).repeat(3)}`,
+    '--name', name, '--network', basename(folder), '--code', basename(folder),
+    ...node.listeners, ...options);
+  return node;
 }

@@ -18,11 +18,10 @@ const gridMs = 5 * 60_000;
 const submit = (company: Company, kind: string, body: object): Promise<unknown> =>
   ask(company, '/transactions', { kind, body });
 
-async function publish(cpo: Company): Promise<void> {
-  const components = [{ type: 'ENERGY', priceMicros: 2_000_000, stepSize: 1 }];
+/** Publishes a location with one DC charge point, and a tariff in BRL. */
+export async function publishStation(cpo: Company, kind: string, prices: object): Promise<void> {
   const key = await tomada('ocpp', 'key', 'CP-1', '--data', cpo.data);
-  await submit(
-    cpo, 'PutTariff', { id: tariff, tariff: { currency: 'BRL', elements: [{ components }] } });
+  await submit(cpo, kind, { id: tariff, tariff: { currency: 'BRL', ...prices } });
   await submit(cpo, 'PutLocation', {
     location, name: '<b>Posto da Praia</b>', address: 'Av. Oceânica, 400', city: 'Salvador',
     timeZone: 'America/Bahia', latitudeE6: -13_010_000, longitudeE6: -38_520_000,
@@ -31,6 +30,14 @@ async function publish(cpo: Company): Promise<void> {
     evse, location, tariff, label: '7190*1', stationKey: key.trim(),
     connectors: [{ number: 1, standard: 'IEC_62196_T2_COMBO', powerType: 'DC', maxPowerW: 150_000 }],
   });
+}
+
+/** Connects the charging station of that charge point. */
+export async function connectStation(cpo: Company): Promise<Charger> {
+  const { address, name, password } = await ask(
+    cpo, '/ocpp/chargers', { charger: 'CP-1', evses: [evse] },
+  ) as { address: string; name: string; password: string };
+  return Charger.connect(address, name, password);
 }
 
 /** Reserves 20 kWh at R$2.00 for half an hour. Throws if the ledger rejects it. */
@@ -71,11 +78,9 @@ export async function startOperator() {
     report: async (status: string) => charger?.report(status),
     async start() {
       await startAll([first, second]);
-      await publish(cpo);
-      const { address, name, password } = await ask(
-        cpo, '/ocpp/chargers', { charger: 'CP-1', evses: [evse] },
-      ) as { address: string; name: string; password: string };
-      charger = await Charger.connect(address, name, password);
+      const components = [{ type: 'ENERGY', priceMicros: 2_000_000, stepSize: 1 }];
+      await publishStation(cpo, 'PutTariff', { elements: [{ components }] });
+      charger = await connectStation(cpo);
     },
     async end() {
       charger?.close();

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { Charger } from './charger';
-import { ask } from './control';
+import { ask, setClockFactor } from './control';
 import { environment, executable, prefix, type Company } from './network';
 import { initNode, startAll } from './node';
 import * as app from './phone';
@@ -84,12 +84,6 @@ async function addCharger(page: Page): Promise<Charger> {
   const charger = await Charger.connect(url, 'ALP-0012', password);
   await expect(page.getByRole('main').getByText('Connected', { exact: true })).toBeVisible();
   return charger;
-}
-
-async function setClockFactor(members: Company[], clockFactor: number): Promise<void> {
-  const { rules } = await ask(members[0]!, '/rules') as { rules: { version: number } };
-  const body = { rules: { ...rules, version: rules.version + 1, clockFactor } };
-  await Promise.all(members.map((each) => ask(each, '/transactions', { kind: 'SetRules', body })));
 }
 
 /** Plans a trip that needs the new station, reserves it, and starts and stops it by phone. */

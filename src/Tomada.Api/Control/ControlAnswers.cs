@@ -132,7 +132,18 @@ public sealed record NetworkAnswer(
 
     /// <summary>The public part of this company's recovery key; null if none is in force.</summary>
     public string? RecoveryKey { get; init; }
+
+    /// <summary>This company's public identity key, which members compare before they admit it.
+    /// </summary>
+    public string IdentityKey { get; init; } = "";
 }
+
+/// <summary>What a new member needs.</summary>
+/// <param name="Text">The invitation. It holds no secret.</param>
+/// <param name="Code">The secret invitation code; null if the node stores only its hash.</param>
+/// <param name="IsReachable">Whether the invitation has an address that another machine could
+/// reach.</param>
+public sealed record NetworkInvitationAnswer(string Text, string? Code, bool IsReachable);
 
 /// <summary>A company that no longer votes.</summary>
 /// <param name="Company">Its ID.</param>

@@ -165,6 +165,7 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(LinkAnswer))]
 [JsonSerializable(typeof(MoneyOverviewAnswer))]
 [JsonSerializable(typeof(NetworkAnswer))]
+[JsonSerializable(typeof(NetworkInvitationAnswer))]
 [JsonSerializable(typeof(RemovedChargerAnswer))]
 [JsonSerializable(typeof(ImportBlocksRequest))]
 [JsonSerializable(typeof(RecoveryAnswer))]

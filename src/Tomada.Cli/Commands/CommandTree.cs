@@ -22,6 +22,7 @@ internal static class CommandTree
     {
         DemoCommand.Create(),
         PlayCommand.Create(),
+        StartCommand.Create(),
         InitCommand.Create(),
         NodeCommand.Create(),
         NetworkCommand.Create(),

@@ -6,6 +6,7 @@ using Tomada.Demo.Cars;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
+using Tomada.Node.Hosting.Setup;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -161,27 +162,58 @@ internal static class InitCommand
             + "is and exit with code 0. Default: an existing data directory is an error.",
     };
 
+    /// <summary>The options that <c>tomada start</c> shares, for what its form does not ask.
+    /// </summary>
+    public static Option[] NodeOptions =>
+    [
+        s_hideCode, s_simulated, s_admission, s_group, s_port, s_interface, s_seeds, s_advertise,
+        s_peer, s_mqtt, s_http, s_page, s_proxies, s_control, s_metrics,
+    ];
+
     public static Command Create()
     {
         Command command = new("init", Help)
         {
-            s_data, s_company, s_name, s_network, s_code, s_hideCode, s_founders, s_simulated,
-            s_admission, s_group, s_port, s_interface, s_seeds, s_advertise, s_peer, s_mqtt, s_http,
-            s_page, s_proxies, s_control, s_metrics, s_ifMissing,
+            s_data, s_company, s_name, s_network, s_code, s_founders,
         };
+        Array.ForEach([.. NodeOptions, s_ifMissing], command.Options.Add);
         command.SetAction(parsed =>
         {
             string directory = parsed.GetRequiredValue(s_data).FullName;
             bool hasConfig = File.Exists(Path.Combine(directory, NodeConfig.FileName));
-            return hasConfig && parsed.GetValue(s_ifMissing)
-                ? Keep(
-                    directory, parsed.GetRequiredValue(s_company),
-                    parsed.GetRequiredValue(s_network))
-                : Init(
-                    directory, parsed.GetValue(s_code) is null, parsed.GetValue(s_hideCode),
-                    ConfigOf(parsed));
+            CompanyId company = parsed.GetRequiredValue(s_company);
+            string network = parsed.GetRequiredValue(s_network);
+            if (hasConfig && parsed.GetValue(s_ifMissing))
+            {
+                return Keep(directory, company, network);
+            }
+
+            string? code = parsed.GetValue(s_code);
+            NodeConfig config = ConfigOf(
+                parsed, company, parsed.GetRequiredValue(s_name), network, code,
+                parsed.GetRequiredValue(s_founders));
+            Init(directory, code is null, parsed.GetValue(s_hideCode), config);
+            return PrintNextSteps(directory, config);
         });
         return command;
+    }
+
+    /// <summary>Applies <see cref="NodeOptions"/> to a company that a form describes later.
+    /// </summary>
+    public static SetupOptions PrepareSetup(ParseResult parsed, string directory)
+    {
+        const string Placeholder = "zz-000";
+        NodeConfig draft = ConfigOf(
+            parsed, CompanyId.Parse(Placeholder), Placeholder, Placeholder, code: null,
+            founders: 1);
+        Validate(draft);
+        bool hidesCode = parsed.GetValue(s_hideCode);
+        return new SetupOptions(
+            directory, draft, HasFixedPeer: parsed.GetValue(s_peer) is not null,
+            // The staff app shows the code, unless only its hash is stored.
+            config => Init(
+                directory, hidesCode && config.Network.Code == draft.Network.Code, hidesCode,
+                config));
     }
 
     /// <summary>Accepts the directory of an earlier init, and finishes an interrupted one.
@@ -214,10 +246,13 @@ internal static class InitCommand
                 + "keys/ from a backup, or request new keys with 'tomada keys replace'.");
         }
 
-        return CreateKeys(directory, printsCode: false, config);
+        CreateKeys(directory, printsCode: false, config);
+        return PrintNextSteps(directory, config);
     }
 
-    private static NodeConfig ConfigOf(ParseResult parsed)
+    private static NodeConfig ConfigOf(
+        ParseResult parsed, CompanyId company, string name, string network, string? code,
+        int founders)
     {
         FreeAddresses free = FreeAddresses.Draw();
         string @interface = parsed.GetRequiredValue(s_interface);
@@ -225,14 +260,10 @@ internal static class InitCommand
             parsed.GetRequiredValue(s_group), parsed.GetRequiredValue(s_port), @interface);
         HostPort? advertise = parsed.GetValue(s_advertise);
         return new NodeConfig(
-            parsed.GetRequiredValue(s_company),
-            parsed.GetRequiredValue(s_name),
+            company,
+            name,
             new NetworkConfig(
-                parsed.GetRequiredValue(s_network),
-                parsed.GetValue(s_code) ?? NewCode(),
-                null,
-                parsed.GetRequiredValue(s_founders),
-                parsed.GetValue(s_simulated),
+                network, code ?? NewCode(), null, founders, parsed.GetValue(s_simulated),
                 parsed.GetValue(s_admission)),
             multicast,
             new ListenConfig(
@@ -252,7 +283,7 @@ internal static class InitCommand
     /// <summary>
     /// Writes configuration and keys; an existing directory with either is left as it is.
     /// </summary>
-    private static int Init(string directory, bool printsCode, bool hidesCode, NodeConfig config)
+    private static void Init(string directory, bool printsCode, bool hidesCode, NodeConfig config)
     {
         if (FollowerMark.WhyNotForCompany(directory) is { } follower)
         {
@@ -266,19 +297,22 @@ internal static class InitCommand
                 + "--data, or edit its tomada.json.");
         }
 
-        // Validate with the file's own parser, so that init never writes what node rejects.
-        byte[] json = NodeConfig.Codec.EncodeJson(config);
-        if (!NodeConfig.TryParse(json, out _, out string? why))
+        Validate(config);
+        PrivateFiles.CreateDirectory(directory);
+        (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
+        CreateKeys(directory, printsCode, config);
+    }
+
+    /// <summary>Uses the file's own parser, so that init never writes what node rejects.</summary>
+    private static void Validate(NodeConfig config)
+    {
+        if (!NodeConfig.TryParse(NodeConfig.Codec.EncodeJson(config), out _, out string? why))
         {
             throw new UserException(ExitCodes.Usage, why);
         }
-
-        PrivateFiles.CreateDirectory(directory);
-        (hidesCode ? config with { Network = HashedOf(config.Network) } : config).Save(directory);
-        return CreateKeys(directory, printsCode, config);
     }
 
-    private static int CreateKeys(string directory, bool printsCode, NodeConfig config)
+    private static void CreateKeys(string directory, bool printsCode, NodeConfig config)
     {
         DeviceKeys.Create(config.Company, directory, TimeProvider.System);
         using NodeKeys keys = NodeKeys.Create(directory, config.Company, TimeProvider.System);
@@ -289,7 +323,10 @@ internal static class InitCommand
             Console.WriteLine(
                 $"Invitation code (share it only with the other members): {config.Network.Code}");
         }
+    }
 
+    private static int PrintNextSteps(string directory, NodeConfig config)
+    {
         Console.WriteLine($"Start the node with: tomada node --data {ShellWord.Of(directory)}");
         Console.WriteLine($"Explorer, once the network exists: {ExplorerOf(config)}");
         return ExitCodes.Passed;

@@ -47,7 +47,8 @@ internal static class NodeCommand
         return command;
     }
 
-    private static async Task<int> RunAsync(
+    /// <summary>Runs a node, and gives each failure its exit code.</summary>
+    public static async Task<int> RunAsync(
         string directory, Func<Task> run, CancellationToken stop)
     {
         PrivateFiles.MakeDefault();

@@ -44,27 +44,34 @@ internal static class OpenCommand
         Command command = new("open", Help) { data, role };
         command.SetAction(async (parsed, stop) =>
         {
-            if (!PublicApiHost.HasPages)
-            {
-                throw UserException.Failed(
-                    "this build does not include the web apps; install a release instead");
-            }
-
-            using ControlClient control =
-                ControlClient.Open(parsed.GetRequiredValue(data).FullName);
-            LinkAnswer link = await control.LinkAsync(parsed.GetValue(role) ?? [], stop);
-            Console.WriteLine(link.Address);
-            await Console.Error.WriteLineAsync(
-                $"The link is valid for one sign-in until {Display.Time(link.Until)}. "
-                + $"Roles: {string.Join(", ", link.Roles)}.");
-            if (!Console.IsOutputRedirected && HasScreen)
-            {
-                Show(link.Address);
-            }
-
+            RequirePages();
+            string directory = parsed.GetRequiredValue(data).FullName;
+            Show(await PrintLinkAsync(directory, parsed.GetValue(role) ?? [], stop));
             return ExitCodes.Passed;
         });
         return command;
+    }
+
+    public static void RequirePages()
+    {
+        if (!PublicApiHost.HasPages)
+        {
+            throw UserException.Failed(
+                "this build does not include the web apps; install a release instead");
+        }
+    }
+
+    /// <summary>Creates a sign-in link, prints it and returns it.</summary>
+    public static async Task<string> PrintLinkAsync(
+        string directory, string[] roles, CancellationToken stop)
+    {
+        using ControlClient control = ControlClient.Open(directory);
+        LinkAnswer link = await control.LinkAsync(roles, stop);
+        Console.WriteLine(link.Address);
+        await Console.Error.WriteLineAsync(
+            $"The link is valid for one sign-in until {Display.Time(link.Until)}. "
+            + $"Roles: {string.Join(", ", link.Roles)}.");
+        return link.Address;
     }
 
     /// <summary>Without a screen Linux would open a browser in the terminal.</summary>
@@ -72,8 +79,14 @@ internal static class OpenCommand
         || Environment.GetEnvironmentVariable("DISPLAY") is { Length: > 0 }
         || Environment.GetEnvironmentVariable("WAYLAND_DISPLAY") is { Length: > 0 };
 
-    private static void Show(string address)
+    /// <summary>Opens a link in the browser, if a person is at this machine's screen.</summary>
+    public static void Show(string address)
     {
+        if (Console.IsOutputRedirected || !HasScreen)
+        {
+            return;
+        }
+
         try
         {
             Process.Start(new ProcessStartInfo(address) { UseShellExecute = true })?.Dispose();

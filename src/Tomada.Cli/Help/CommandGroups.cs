@@ -17,7 +17,7 @@ internal static class CommandGroups
         [
             ("Try Tomada", "demo play"),
             ("Operate a node",
-                "init node network keys doctor backup recover restore standby promote staff "
+                "init node start network keys doctor backup recover restore standby promote staff "
                 + "token rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Simulate and inspect (sim and bench need the source)",

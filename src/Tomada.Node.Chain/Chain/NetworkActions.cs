@@ -98,9 +98,7 @@ internal sealed class NetworkActions(
                 + "'tomada network abandon' and then join again";
         }
 
-        // One member can sign a break alone, so its invitation could lead to a fork of the network.
-        string[] unconfirmed =
-            [.. (invitation.Breaks ?? []).Select(each => $"{each}").Except(acceptedBreaks ?? [])];
+        string[] unconfirmed = invitation.ListUnconfirmedBreaks(acceptedBreaks);
         if (unconfirmed.Length > 0)
         {
             return "the invitation leads across a break in the log, which a single member can "
@@ -180,6 +178,7 @@ internal sealed class NetworkActions(
                     "waiting for a member of the network in the invitation to connect",
                 _ => _founding?.Status.Explain() ?? "",
             },
+            IdentityKey = keys.IdentityKey.ToString(),
             RecoveryKey = state is null
                 ? null
                 : RecoveryKeyHistory.Current(state, config.Company)?.ToString(),

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
+using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
@@ -17,6 +18,9 @@ namespace Tomada.Node.Peers;
 /// <param name="Original">Whether that node is running.</param>
 /// <param name="HasNewer">Whether a copy has run after the one that asked.</param>
 internal sealed record MemberReport(CompanyId[] Members, Original Original, bool HasNewer);
+
+/// <summary>How a node identified itself, and why it cannot be a peer; null if it can.</summary>
+internal sealed record Greeting(Hello Hello, PeerRefusal? Refusal);
 
 /// <summary>
 /// Asks the members for the newest mark of a company's node, which rises while that node runs. It
@@ -75,36 +79,64 @@ internal static class MemberProbe
         return new(members, hasRisen.Contains(true) ? Original.Running : otherwise, hasNewer);
 
         Task<Reply?[]> AskAllAsync() =>
-            Task.WhenAll(addresses.Select(each => AskOneAsync(each, config, keys, wall, stop)));
+            Task.WhenAll(addresses.Select(each => DialAsync(
+                each, keys, (stream, ended) => ReadAsync(stream, config, keys, ended), wall,
+                stop)));
+    }
+
+    /// <summary>Returns the greeting of each node that responds.</summary>
+    public static async Task<Greeting[]> GreetAsync(
+        HostPort[] addresses, NodeConfig config, NodeKeys keys, TimeProvider wall,
+        CancellationToken stop)
+    {
+        Invitation invitation = new(config.Network);
+        SignedMember self = keys.SignedMember(config.Company, config.Name);
+        Greeting?[] greetings = await Task.WhenAll(addresses.Select(each => DialAsync(
+            each, keys, (stream, ended) => GreetAsync(stream, self, invitation, ended), wall,
+            stop)));
+        return [.. greetings.OfType<Greeting>()];
     }
 
     private static HostPort Of(IPEndPoint address) => new($"{address.Address}", address.Port);
 
-    private static async Task<Reply?> AskOneAsync(
-        HostPort address, NodeConfig config, NodeKeys keys, TimeProvider wall,
-        CancellationToken stop)
+    private static async Task<T?> DialAsync<T>(
+        HostPort address, NodeKeys keys, Func<PeerStream, CancellationToken, Task<T?>> read,
+        TimeProvider wall, CancellationToken stop)
+        where T : class
     {
-        Reply? reply = null;
+        T? reply = null;
         using CancellationTokenSource limit = new(2 * PeerLimits.HandshakeTimeout, wall);
         using CancellationTokenRegistration linked = stop.Register(limit.Cancel);
-        try
+        IPEndPoint[] resolved = [];
+        if (address.Port > 0)
         {
-            if (address.Port > 0
-                && await address.ResolveAsync(PeerLimits.ResolveTimeout, stop) is [var at, ..])
-            {
-                await PeerDialer.DialAsync(
-                    at,
-                    keys,
-                    async (stream, ended) => reply = await ReadAsync(stream, config, keys, ended),
-                    limit.Token);
-            }
+            await TryAsync(async () =>
+                resolved = await address.ResolveAsync(PeerLimits.ResolveTimeout, stop));
         }
-        catch (Exception broken) when (LinkRunner.IsBrokenStream(broken))
+
+        foreach (IPEndPoint at in resolved.Take(PeerLimits.AddressesPerNameMax))
         {
-            stop.ThrowIfCancellationRequested();
+            await TryAsync(() => PeerDialer.DialAsync(
+                at, keys, async (stream, ended) => reply = await read(stream, ended), limit.Token));
+            if (reply is not null)
+            {
+                break;
+            }
         }
 
         return reply;
+
+        async Task TryAsync(Func<Task> step)
+        {
+            try
+            {
+                await step();
+            }
+            catch (Exception broken) when (LinkRunner.IsBrokenStream(broken))
+            {
+                stop.ThrowIfCancellationRequested();
+            }
+        }
     }
 
     private static async Task<Reply?> ReadAsync(
@@ -116,25 +148,44 @@ internal static class MemberProbe
         }
 
         Invitation invitation = new(config.Network);
-        Hello mine = new(
-            Hello.CurrentVersion, invitation.Tag, null,
-            keys.SignedMember(config.Company, config.Name),
-            new Digest(RandomNumberGenerator.GetBytes(Digest.Size)));
-        Handshake handshake = new(mine, isDialer: true, invitation, _ => Acquaintance.Stranger);
-        await stream.WriteAsync(mine, stop);
-        if (await stream.ReadHandshakeAsync(stop) is not Hello theirs
-            || handshake.Judge(theirs, stream.PresentedKey) is not null
-            || await stream.ReadHandshakeAsync(stop) is not Proof proof
-            || handshake.JudgeProof(theirs, proof) is not null)
+        SignedMember self = keys.SignedMember(config.Company, config.Name);
+        if (await GreetAsync(stream, self, invitation, stop) is not { Refusal: null } greeting)
         {
             return null;
         }
 
+        return new(
+            greeting.Hello.Member.Member.Company,
+            InstanceClaim.Read(stream.OwnClaim, keys.IdentityKey, invitation.Tag)?.Mark);
+    }
+
+    private static async Task<Greeting?> GreetAsync(
+        PeerStream stream, SignedMember self, Invitation invitation, CancellationToken stop)
+    {
+        Hello mine = new(
+            Hello.CurrentVersion, invitation.Tag, null, self,
+            new Digest(RandomNumberGenerator.GetBytes(Digest.Size)));
+        Handshake handshake = new(mine, isDialer: true, invitation, _ => Acquaintance.Stranger);
+        await stream.WriteAsync(mine, stop);
+        if (await stream.ReadHandshakeAsync(stop) is not Hello theirs)
+        {
+            return null;
+        }
+
+        if (handshake.Judge(theirs, stream.PresentedKey) is { } refusal)
+        {
+            return new(theirs, refusal);
+        }
+
+        if (await stream.ReadHandshakeAsync(stop) is not Proof proof
+            || handshake.JudgeProof(theirs, proof) is not null)
+        {
+            return new(theirs, PeerRefusal.Proof);
+        }
+
         // This is the only way to end a handshake that the peer does not log as a fault.
         await stream.WriteAsync(new Refused(PeerRefusal.Duplicate), stop);
-        return new(
-            theirs.Member.Member.Company,
-            InstanceClaim.Read(stream.OwnClaim, keys.IdentityKey, invitation.Tag)?.Mark);
+        return new(theirs, null);
     }
 
     private sealed record Reply(CompanyId Company, InstanceMark? Mark);

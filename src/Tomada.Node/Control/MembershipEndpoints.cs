@@ -3,6 +3,7 @@ using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Keys;
@@ -13,7 +14,7 @@ namespace Tomada.Node.Control;
 
 /// <summary>The routes behind <c>tomada network</c>.</summary>
 internal sealed class MembershipEndpoints(
-    NetworkActions network, HealthReport health, Started<LedgerClient> client)
+    NodeConfig config, NetworkActions network, HealthReport health, Started<LedgerClient> client)
 {
     private const int RuneBytesMax = 4;
 
@@ -29,8 +30,8 @@ internal sealed class MembershipEndpoints(
             _ => self().Describe());
         routes.Get(
             new("/network/invitation", "getInvitation", StaffRole.Govern,
-                "Get an invitation for a new member."),
-            _ => new TextAnswer(self().Network.Invite(self().Ledger).ToText()));
+                "Get an invitation and the invitation code for a new member."),
+            _ => self().Invite());
         routes.Post(
             new("/network/join", "joinNetwork", StaffRole.Token,
                 "Start joining the network of an invitation."),
@@ -98,6 +99,12 @@ internal sealed class MembershipEndpoints(
 
     private NetworkAnswer Describe() =>
         network.Snapshot() with { Troubles = health.ListTroubles() };
+
+    private NetworkInvitationAnswer Invite()
+    {
+        JoinInvitation invitation = network.Invite(Ledger);
+        return new(invitation.ToText(), config.Network.Code, invitation.IsReachable);
+    }
 
     private Body Approve(ApproveRequest request)
     {

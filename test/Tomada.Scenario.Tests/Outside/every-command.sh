@@ -70,6 +70,17 @@ END
   ok 'auditor.key' tomada audit create-key --out auditor.key
 }
 
+set_up_in_the_browser() {
+  local link form='"name": "Eco", "company": "br-eee", "network": "alone"'
+  start eco tomada start --data eco --interface none
+  soon '#setup=' cat eco.log
+  link=$(found 'http\S+')
+  ok 'signInCode' get "${link%/company*}/setup/company" -d "{\"secret\": \"${link#*=}\", $form}"
+  soon '#code=' cat eco.log
+  soon 'RUNNING' tomada network status --data eco
+  stop eco
+}
+
 create_network() {
   local name
   for name in aratu:aaa baoba:bbb caju:ccc dende:ddd; do
@@ -405,8 +416,9 @@ demos() {
   ok '' wait "${running[play]}"
 }
 
-for part in ${TOMADA_PARTS:-without_a_node create_network publish cards charge sessions disputes \
-  statements payments audit routes staff devices ocpp ocpi keys membership operations demos}; do
+for part in ${TOMADA_PARTS:-without_a_node set_up_in_the_browser create_network publish cards \
+  charge sessions disputes statements payments audit routes staff devices ocpp ocpi keys \
+  membership operations demos}; do
   echo "$part, after $SECONDS s"
   "$part" "$1"
 done

@@ -7,15 +7,15 @@
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import Shell from '../../shared/ui/Shell.svelte';
   import { t } from './frame.texts';
-  import { mattersOf } from './matters';
+  import { isCandidate, mattersOf } from './matters';
   import ExplorerLink from './parts/ExplorerLink.svelte';
   import { renamed, sections } from './sections';
-  import { invitation, open } from './settings/signIn';
+  import { invitation, open, setupSecret } from './settings/signIn';
   import SignIn from './settings/SignIn.svelte';
   import { facts, link, refresh, signOut, when } from './world';
 
   // A sign-in link opens the dashboard. Its code leaves the address without an event.
-  const path = $derived($address.parts[0]?.replace(/^(code|invitation)=.*/, '') ?? '');
+  const path = $derived($address.parts[0]?.replace(/^(code|invitation|setup)=.*/, '') ?? '');
   const section = $derived(sections.find(({ paths }) => paths.includes(path)));
   const needsSignIn = $derived($link === 'signed-out' || ($invitation !== null && $link === 'live'));
   const company = $derived(
@@ -29,6 +29,9 @@
     count: matters.filter(({ at }) => at.split('/')[1] === each.paths[0]).length,
   })));
   const title = $derived(needsSignIn ? $t('signIn') : section ? $t(section.name) : '');
+
+  const loadNewCompany = () => import('./start/NewCompany.svelte');
+  const loadWaiting = () => import('./start/Waiting.svelte');
 
   $effect(() => {
     const current = renamed.get(path);
@@ -47,7 +50,7 @@
 
   /** Handles a sign-in link that is pasted into an open page. */
   function openLink() {
-    if (/^#(code|invitation)=/.test(location.hash) || $invitation !== null) {
+    if (/^#(code|invitation|setup)=/.test(location.hash) || ($invitation ?? $setupSecret) !== null) {
       void open();
     }
   }
@@ -71,8 +74,18 @@
       <button type="button" class="button" onclick={refresh}>{$t('retry')}</button>
     </p>
   {/if}
-  {#if needsSignIn}
+  {#if $setupSecret !== null}
+    {#key $setupSecret}
+      <Lazy script={loadNewCompany}>
+        {#snippet children(View)}<View secret={$setupSecret ?? ''} />{/snippet}
+      </Lazy>
+    {/key}
+  {:else if needsSignIn}
     <SignIn />
+  {:else if $facts && path === '' && isCandidate($facts.network)}
+    <Lazy script={loadWaiting}>
+      {#snippet children(View)}{#if $facts}<View facts={$facts} />{/if}{/snippet}
+    </Lazy>
   {:else if $facts && section}
     {#key section}
       <Lazy script={section.script}>

@@ -33,6 +33,12 @@ function isTranslated(
     || (code === 'member-not-voting' && subject === self && notVoting !== '');
 }
 
+/** Whether the company has accepted an invitation, and has never been a member. */
+export function isCandidate({ phase, self, members, parties }: Facts['network']): boolean {
+  const isKnown = members.includes(self) || parties.some((each) => each.company === self);
+  return phase === 'JOINING' || (phase === 'RUNNING' && !isKnown);
+}
+
 function ofNode({ status, network, ocpi }: Facts): Matter[] {
   const at = '#/network';
   const texts: Matter[] = [];

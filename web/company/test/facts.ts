@@ -23,7 +23,7 @@ export const calm: Facts = {
   network: {
     phase: 'RUNNING', self: 'br-aaa', members: ['br-aaa', 'br-bbb', 'br-ccc'], names: {},
     candidates: [], proposals: [], founding: '', troubles: [], upgrade: null, parties: [],
-    recoveryKey: null,
+    recoveryKey: null, identityKey: '',
   },
   rules: { rules, votesNeeded: 2, asked: [], publicAuditAt: null },
   ocpi: null,

@@ -4,8 +4,9 @@
   import { onMount } from 'svelte';
   import { visible } from '../../shared/format';
   import { address, go } from '../../shared/router';
-  import { errorText } from '../../shared/ui/errors';
+  import { errorText, isUnreachable } from '../../shared/ui/errors';
   import Lazy from '../../shared/ui/Lazy.svelte';
+  import { t as ui } from '../../shared/ui/texts';
   import { driver } from '../driver.svelte';
   import { connect } from '../wire';
   import { call } from './api';
@@ -112,6 +113,9 @@
       {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>
       {:else if problem}<p class="note bad" role="alert">{$t(problem)}</p>
       {:else if driver.credential}<p class="note" role="alert">{$t('revoked')}</p>{/if}
+      {#if isOffer && (problem === 'offline' || isUnreachable(failure)) && entered.trim() === ''}
+        <button class="button primary large">{$ui('retry')}</button>
+      {/if}
       <label class="field">
         <span>{$t('field')}</span>
         <input autocomplete="one-time-code" autocapitalize="off" spellcheck="false"

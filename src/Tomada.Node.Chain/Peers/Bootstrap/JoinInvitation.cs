@@ -46,6 +46,13 @@ public sealed record JoinInvitation(
     public bool IsReachable => Peers.Any(each =>
         !(IPAddress.TryParse(each.Host, out IPAddress? address) && IPAddress.IsLoopback(address)));
 
+    /// <summary>
+    /// Lists the breaks that a person must still confirm. One member can sign a break alone, so its
+    /// invitation could lead to a fork of the network.
+    /// </summary>
+    public string[] ListUnconfirmedBreaks(string[]? accepted) =>
+        [.. (Breaks ?? []).Select(each => $"{each}").Except(accepted ?? [])];
+
     /// <summary>One line that survives a chat window.</summary>
     public string ToText() => Prefix + Base64Url.EncodeToString(Codec.Encode(this));
 

@@ -12,11 +12,11 @@
   const { facts }: { facts: Facts } = $props();
 
   const { members, self, upgrade } = $derived(facts.network);
-  let invitation = $state('');
+  let invitation = $state<{ text: string; code: string | null; isReachable: boolean } | null>(null);
   let reason = $state('');
 
   async function invite() {
-    invitation = (await control.get('/network/invitation', undefined)).text;
+    invitation = await control.get('/network/invitation', undefined);
   }
 
   async function propose(change: 'suspend' | 'remove', company: string) {
@@ -32,8 +32,18 @@
       <Admission isAlone={members.length === 1} />
     </Action>
   </div>
-  {#if invitation !== ''}
-    <Secret note={$t('invite.send')} value={invitation} close={() => (invitation = '')} />
+  {#if invitation !== null}
+    {#if !invitation.isReachable}<p class="note">{$t('invite.local')}</p>{/if}
+    <Secret note={$t('invite.send')} value={invitation.text} />
+    {#if invitation.code === null}
+      <p class="note">{$t('invite.hidden')}</p>
+    {:else}
+      <Secret note={$t('invite.code')} value={invitation.code} />
+    {/if}
+    <div class="actions spread">
+      <p>{$t('invite.next')}</p>
+      <button type="button" class="button" onclick={() => (invitation = null)}>{$t('invite.hide')}</button>
+    </div>
   {/if}
   <ul class="rows">
     {#each members as company (company)}

@@ -53,11 +53,31 @@ export const t = texts({
     + 'contrato entre os membros.',
   ],
   'invite.send': [
-    'Send this invitation to the company. It also needs the network’s invitation code, which '
-    + 'you should send separately.',
-    'Envie este convite à empresa. Ela também precisa do código de convite da rede, que você '
-    + 'deve enviar separadamente.',
+    'Send this invitation to the company. It runs “tomada start” and pastes the invitation there.',
+    'Envie este convite à empresa. Ela executa “tomada start” e cola o convite na página.',
   ],
+  'invite.code': [
+    'Send this invitation code separately, over a private channel. All members share this secret.',
+    'Envie este código de convite separadamente, por um canal privado. Todos os membros '
+    + 'compartilham este segredo.',
+  ],
+  'invite.hidden': [
+    'The company also needs the secret invitation code. This node stores only its hash, so ask '
+    + 'the person who set the node up, or another member.',
+    'A empresa também precisa do código de convite secreto. Este nó guarda apenas o hash dele; '
+    + 'peça o código a quem configurou o nó ou a outro membro.',
+  ],
+  'invite.local': [
+    'This invitation has no address that another machine can reach. Set advertise and peer.listen '
+    + 'in tomada.json and restart the node, or give the company the address of another member.',
+    'Este convite não tem um endereço que outra máquina alcance. Defina advertise e peer.listen '
+    + 'em tomada.json e reinicie o nó, ou informe à empresa o endereço de outro membro.',
+  ],
+  'invite.next': [
+    'When the company has accepted, it appears under Votes.',
+    'Quando a empresa aceitar, ela aparece em Votações.',
+  ],
+  'invite.hide': ['Hide invitation', 'Ocultar convite'],
   'propose.suspend': ['Propose suspension', 'Propor suspensão'],
   'propose.remove': ['Propose removal', 'Propor remoção'],
   reason: ['Reason', 'Motivo'],

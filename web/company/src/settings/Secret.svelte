@@ -3,7 +3,7 @@
   import Copy from '../../../shared/ui/Copy.svelte';
   import { t } from './settings.texts';
 
-  const { note, value, close }: { note: string; value: string; close: () => void } = $props();
+  const { note, value, close }: { note: string; value: string; close?: () => void } = $props();
 </script>
 
 <div class="note good stack" role="status">
@@ -11,7 +11,7 @@
   <p><code>{value}</code></p>
   <div class="actions">
     <Copy {value} what={$t('thisText')} labeled />
-    <button type="button" class="button" onclick={close}>{$t('close')}</button>
+    {#if close}<button type="button" class="button" onclick={close}>{$t('close')}</button>{/if}
   </div>
 </div>
 

@@ -4,6 +4,7 @@
   import { errorText } from '../../../shared/ui/errors';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { t as ui } from '../../../shared/ui/texts';
   import { control } from '../world';
   import { failure, invitation, signInAtProvider, signInWithPasskey } from './signIn';
   import { t } from './signIn.texts';
@@ -24,6 +25,10 @@
   <PageHeader title={$t(isInvited ? 'invited' : 'title')} />
   {#if $failure !== null}
     <p class="note bad" role="alert">{$t($failure.key, { why: $errorText($failure.cause) })}</p>
+    {#if $failure.retry}
+      {@const { retry } = $failure}
+      <button type="button" class="button primary large" onclick={() => run(retry)}>{$ui('retry')}</button>
+    {/if}
   {/if}
   <Loaded from={methods}>
     {#snippet children({ passkey, provider })}

@@ -9,8 +9,12 @@ type FailureKey = 'failed' | 'cancelled' | 'linkSpent';
 /** The code of the invitation that opened the page, until it is accepted. */
 export const invitation = writable<string | null>(null);
 
-/** Why the latest sign-in failed. */
-export const failure = writable<{ key: FailureKey; cause: unknown } | null>(null);
+/** The secret of the link with which `tomada start` opened the page, until the company exists. */
+export const setupSecret = writable<string | null>(null);
+
+/** Why the latest sign-in failed. `retry` repeats it with a link that may still be valid. */
+export const failure =
+  writable<{ key: FailureKey; cause: unknown; retry?: () => Promise<void> } | null>(null);
 
 async function attempt(signIn: () => Promise<unknown>, key: FailureKey = 'failed'): Promise<void> {
   failure.set(null);
@@ -27,16 +31,27 @@ async function attempt(signIn: () => Promise<unknown>, key: FailureKey = 'failed
 /** Removes a code from the address bar and the browser's history. */
 const clearAddress = () => history.replaceState(null, '', location.pathname);
 
+async function signInWithLink(code: string): Promise<void> {
+  await attempt(() => control.post('/sign-in', { code }), 'linkSpent');
+  // The code has left the address, so a reload would not try it again.
+  const retry = () => signInWithLink(code).then(refresh);
+  failure.update((last) => (last?.key === 'failed' ? { ...last, retry } : last));
+}
+
 /** Uses the link, invitation or redirect of a provider that opened the page, if there is one. */
 export async function open(): Promise<void> {
-  const [, kind, code] = /^#(code|invitation)=([0-9a-f]+)$/.exec(location.hash) ?? [];
+  const [, kind, code] = /^#(code|invitation|setup)=([0-9a-f]+)$/.exec(location.hash) ?? [];
   const query = new URLSearchParams(location.search);
   const state = query.get('state');
   // An invitation stays in the address until it is accepted, so that a reload keeps it.
   invitation.set(kind === 'invitation' ? code ?? null : null);
+  setupSecret.set(kind === 'setup' ? code ?? null : null);
+  if (kind === 'setup') {
+    return;
+  }
   if (kind === 'code' && code !== undefined) {
     clearAddress();
-    await attempt(() => control.post('/sign-in', { code }), 'linkSpent');
+    await signInWithLink(code);
   } else if (state !== null) {
     clearAddress();
     const granted = query.get('code');

@@ -1,0 +1,137 @@
+using System.Net;
+using System.Net.Sockets;
+using Tomada.Common;
+using Tomada.Node.Configuration;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.Keys;
+using Tomada.Node.Peers;
+using Tomada.Node.Peers.Authentication;
+using Tomada.Node.Peers.Bootstrap;
+using Tomada.Node.Storage;
+
+namespace Tomada.Node.Hosting.Setup;
+
+/// <summary>What the command line decides about a set-up.</summary>
+/// <param name="Directory">The new data directory.</param>
+/// <param name="Draft">The configuration of a sole founder, without its names.</param>
+/// <param name="HasFixedPeer">Whether peer.listen stays, whatever address the form has.</param>
+/// <param name="Initialize">Writes the configuration and keys, as <c>tomada init</c> does.</param>
+public sealed record SetupOptions(
+    string Directory, NodeConfig Draft, bool HasFixedPeer, Action<NodeConfig> Initialize);
+
+/// <summary>Checks a set-up form, and then creates the company's data directory.</summary>
+public static class CompanySetup
+{
+    private const string TrialKeysFolder = "setup.new";
+
+    /// <summary>Returns whether a directory has nothing of a node or a follower.</summary>
+    public static bool IsNeeded(string directory) => !Directory.Exists(directory) || !(
+        File.Exists(Path.Combine(directory, NodeConfig.FileName))
+        || Directory.Exists(NodeKeys.FolderOf(directory))
+        || FollowerMark.WhyNotForCompany(directory) is not null
+        || Directory.EnumerateFiles(directory, "*.db").Any());
+
+    /// <summary>Returns the code of a sign-in link. After a failure, nothing is left.</summary>
+    /// <exception cref="SetupRejectedException">The owner must correct a field.</exception>
+    internal static async Task<string> CreateAsync(
+        SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
+        CancellationToken stop)
+    {
+        (NodeConfig config, JoinInvitation? invitation) = SetupFields.Read(form, options);
+        RequireFreePeerPort(config);
+        if (invitation is not null)
+        {
+            await TryInvitationAsync(options.Directory, config, invitation, wall, stop);
+        }
+
+        string directory = options.Directory;
+        string[] before = Directory.GetFileSystemEntries(directory);
+        try
+        {
+            options.Initialize(config);
+            using (NodeStore store = NodeHost.OpenStore(directory))
+            {
+                invitation?.WriteTo(store);
+            }
+
+            await using StaffServices staff = new(directory, config, wall, logger);
+            return (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code;
+        }
+        catch (Exception failure) when (failure is not UserException)
+        {
+            // Initialize rejects before it writes, for example if another process was first.
+            foreach (string path in Directory.GetFileSystemEntries(directory).Except(before))
+            {
+                PrivateFiles.DeleteDirectory(path);
+                File.Delete(path);
+            }
+
+            throw;
+        }
+    }
+
+    private static void RequireFreePeerPort(NodeConfig config)
+    {
+        IPEndPoint listen = config.Peer.Listen;
+        IPEndPoint?[] others = [config.Http.Listen, config.Mqtt.Listen, config.Metrics?.Listen];
+        SetupRejectedException taken = new("address", "taken", $"{listen.Port}");
+        if (listen.Port > 0 && others.Any(each => each?.Port == listen.Port))
+        {
+            throw taken;
+        }
+
+        try
+        {
+            using Socket socket = new(listen.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            socket.Bind(listen);
+        }
+        catch (SocketException)
+        {
+            throw taken;
+        }
+    }
+
+    /// <summary>Greets the members with keys that are discarded, and never become a candidate's.
+    /// </summary>
+    private static async Task TryInvitationAsync(
+        string directory, NodeConfig config, JoinInvitation invitation, TimeProvider wall,
+        CancellationToken stop)
+    {
+        HostPort[] addresses = [.. invitation.Peers.Union(config.Seeds ?? [])];
+        string folder = Path.Combine(directory, TrialKeysFolder);
+        Greeting[] greetings;
+        try
+        {
+            NodeKeys.Generate(folder, config.Company, wall);
+            using NodeKeys keys = NodeKeys.LoadFolder(folder);
+            greetings = await MemberProbe.GreetAsync(addresses, config, keys, wall, stop);
+        }
+        finally
+        {
+            PrivateFiles.DeleteDirectory(folder);
+        }
+
+        PeerRefusal?[] refusals =
+        [
+            .. greetings.Where(each => each.Hello.Network?.Digest == invitation.Network)
+                .Select(each => each.Refusal),
+        ];
+        if (refusals.Contains(PeerRefusal.Self))
+        {
+            throw new SetupRejectedException("company", "taken");
+        }
+
+        if (refusals.Contains(null))
+        {
+            return;
+        }
+
+        if (refusals.Contains(PeerRefusal.Tag))
+        {
+            throw new SetupRejectedException("code", "wrong");
+        }
+
+        string reason = addresses.Length == 0 ? "missing" : "unreachable";
+        throw new SetupRejectedException("seed", reason, [.. addresses.Select(each => $"{each}")]);
+    }
+}

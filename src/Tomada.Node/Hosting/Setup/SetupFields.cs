@@ -1,0 +1,120 @@
+using System.Net;
+using System.Text;
+using Tomada.Ledger;
+using Tomada.Node.Configuration;
+using Tomada.Node.Peers.Bootstrap;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Hosting.Setup;
+
+/// <summary>Rejects a set-up form before anything is written.</summary>
+internal sealed class SetupRejectedException(string field, string reason, params string[] values)
+    : Exception($"{field}: {reason}")
+{
+    public SetupProblem Problem { get; } = new(field, reason, values);
+}
+
+/// <summary>Turns the fields of the set-up form into a configuration.</summary>
+internal static class SetupFields
+{
+    /// <summary>A joining node must never create a network by itself, as a sole founder does.
+    /// </summary>
+    private const int FoundersWhenJoining = 3;
+
+    /// <exception cref="SetupRejectedException">A field is invalid.</exception>
+    public static (NodeConfig Config, JoinInvitation? Invitation) Read(
+        SetupForm form, SetupOptions options)
+    {
+        NodeConfig draft = options.Draft;
+        string name = ReadText("name", form.Name, 1);
+        if (!CompanyId.TryParse(form.Company?.Trim(), out CompanyId company))
+        {
+            throw new SetupRejectedException("company", "invalid");
+        }
+
+        HostPort? address = ReadAddress("address", form.Address);
+        NodeConfig config = draft with
+        {
+            Company = company,
+            Name = name,
+            Advertise = address,
+            Peer = address is null || options.HasFixedPeer ? draft.Peer : ListenerFor(address),
+        };
+        if (form.Invitation is null)
+        {
+            string network = ReadText("network", form.Network, 1);
+            return (config with { Network = draft.Network with { Name = network } }, null);
+        }
+
+        JoinInvitation invitation = ReadInvitation(form);
+        config = config with
+        {
+            Network = draft.Network with
+            {
+                Name = invitation.Name,
+                Code = ReadText("code", form.Code, NetworkConfig.CodeBytesMin),
+                Founders = FoundersWhenJoining,
+            },
+            Seeds = ReadAddress("seed", form.Seed) is { } seed
+                ? [.. (draft.Seeds ?? []).Prepend(seed).Distinct().Take(NodeConfig.SeedsMax)]
+                : draft.Seeds,
+        };
+        return (config, invitation);
+    }
+
+    private static JoinInvitation ReadInvitation(SetupForm form)
+    {
+        // Mail programs break long lines.
+        string text = string.Concat(form.Invitation!.Where(each => !char.IsWhiteSpace(each)));
+        if (!JoinInvitation.TryParse(text, out JoinInvitation? invitation, out _))
+        {
+            throw new SetupRejectedException("invitation", "invalid");
+        }
+
+        return invitation.ListUnconfirmedBreaks(form.AcceptBreaks) is [_, ..] breaks
+            ? throw new SetupRejectedException("invitation", "breaks", breaks)
+            : invitation;
+    }
+
+    private static string ReadText(string field, string? entered, int bytesMin)
+    {
+        string text = entered?.Trim() ?? "";
+        int bytes = Encoding.UTF8.GetByteCount(text);
+        return bytes < bytesMin || bytes > LedgerLimits.TextMax || text.Any(char.IsControl)
+            ? throw new SetupRejectedException(field, "invalid")
+            : text;
+    }
+
+    private static HostPort? ReadAddress(string field, string? entered)
+    {
+        if (string.IsNullOrWhiteSpace(entered))
+        {
+            return null;
+        }
+
+        try
+        {
+            HostPort address = HostPort.Parse(entered.Trim());
+            bool isWildcard = address.Host is "0.0.0.0" or "::";
+            return isWildcard || address.ToString().Length > HostPort.TextMax
+                ? throw new SetupRejectedException(field, "invalid")
+                : address;
+        }
+        catch (FormatException)
+        {
+            throw new SetupRejectedException(field, "invalid");
+        }
+    }
+
+    /// <summary>Behind a router, the public address is not one of this machine's.</summary>
+    private static ListenConfig ListenerFor(HostPort address)
+    {
+        IPAddress any = address.Host.Contains(':', StringComparison.Ordinal)
+            ? IPAddress.IPv6Any
+            : IPAddress.Any;
+        IPAddress? own = address.Host == "localhost" ? IPAddress.Loopback
+            : IPAddress.TryParse(address.Host, out IPAddress? literal) ? literal
+            : null;
+        return new(new(own is not null && IPAddress.IsLoopback(own) ? own : any, address.Port));
+    }
+}

@@ -1,0 +1,172 @@
+// Two new companies go from one command each to an agreement, a retail charge and a closed month.
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import { ask, setClockFactor } from './control';
+import type { Company } from './network';
+import { newNode, type NodeProcess } from './node';
+import { connectStation, publishStation } from './operator';
+import { reservePort } from './ports';
+import { expect, glance, test } from './test';
+import { untilCaughtUp } from './wait';
+
+const card = '04C1C2C3';
+
+const button = (page: Page, name: string) =>
+  page.getByRole('main').getByRole('button', { name, exact: true });
+const open = (page: Page, hash: string) => page.evaluate((to) => (location.hash = to), hash);
+const checklist = (page: Page) => page.getByRole('heading', { name: 'Get ready for your first charge' });
+
+/** Opens the dialog of an action, checks its text, and confirms it. */
+async function act(page: Page, name: string, text: RegExp): Promise<void> {
+  await button(page, name).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText(text);
+  await dialog.getByRole('button', { name, exact: true }).click();
+  await expect(dialog).toHaveCount(0);
+}
+
+async function createNetwork(page: Page, link: string): Promise<void> {
+  await page.goto(link.replace(/=.*/, `=${'0'.repeat(64)}`));
+  await expect(page.getByRole('alert')).toContainText('no longer valid');
+  await page.goto(link);
+  await page.getByLabel('Company name').fill('<b>Aratu</b>');
+  await page.getByLabel('Company ID').fill('aratu');
+  await page.getByLabel('Network name').fill('Nordeste');
+  await button(page, 'Create company').click();
+  await expect(page.getByRole('alert')).toContainText('such as br-abc');
+  await expect(page.getByLabel('Company ID')).toBeFocused();
+  await glance(page, 'the set-up of a company');
+  await page.getByLabel('Company ID').fill('BR-AAA');
+  await button(page, 'Create company').click();
+  await expect(checklist(page)).toBeVisible();
+}
+
+async function joinNetwork(page: Page, member: Page, link: string, data: string): Promise<void> {
+  const warnings = /With two members, each depends on the other.*competition law/s;
+  await open(member, '#/network');
+  await act(member, 'Invite a company', warnings);
+  const [invitation = '', code = ''] = await member.getByRole('main').locator('code').allInnerTexts();
+  await expect(member.getByText('no address that another machine can reach')).toBeVisible();
+  await glance(member, 'an invitation');
+
+  await page.goto(link);
+  await page.getByLabel('Company name').fill('Baobá');
+  await page.getByLabel('Company ID').fill('br-bbb');
+  await page.getByRole('radio', { name: /^Accept an invitation/ }).check();
+  await expect(page.getByRole('main')).toContainText(warnings);
+  await page.getByLabel(/^Invitation It/).fill(invitation);
+  await page.getByLabel(/^Invitation code/).fill(`${code}x`);
+  await button(page, 'Create company and ask to join').click();
+  await expect(page.getByRole('alert')).toContainText('this is not its invitation code');
+  expect(await readdir(data)).toEqual([]);
+  await glance(page, 'a wrong invitation code');
+  await page.getByLabel(/^Invitation code/).fill(code);
+  await button(page, 'Create company and ask to join').click();
+  await expect(page.getByRole('heading', { name: 'Waiting for approval' })).toBeVisible();
+  const key = await page.getByRole('main').locator('code').innerText();
+  await glance(page, 'the wait for approval');
+
+  await open(member, '#/network/votes');
+  await expect(member.getByRole('article').locator('code')).toHaveText(key);
+  await act(member, 'Vote to admit', warnings);
+  await expect(checklist(page)).toBeVisible();
+}
+
+/** The list price is 2.00 per kWh plus 17% tax. The partner pays 1.70, and its driver 2.20. */
+async function setPrices(cpo: Company, emsp: Company): Promise<string> {
+  const components = [{ type: 'ENERGY', priceMicros: 2_000_000, vatMicros: 170_000, stepSize: 1 }];
+  await publishStation(cpo, 'PutOcpiTariff', { taxIncluded: 'NO', elements: [{ components }] });
+  await untilCaughtUp(emsp, cpo);
+  const rule = { currency: 'BRL', otherBasisPoints: 10_000 };
+  await ask(cpo, '/agreements', {
+    cpo: 'br-aaa', emsp: 'br-bbb', reason: 'Volume', rules: [{ ...rule, energyPriceMicros: 1_700_000 }],
+  });
+  const agreements = async (company: Company) =>
+    (await ask(company, '/agreements') as { agreements: { id: string }[] }).agreements;
+  await expect.poll(() => agreements(emsp)).toHaveLength(1);
+  await ask(emsp, '/agreements/accepted', { id: (await agreements(emsp))[0]?.id });
+  await expect.poll(() => agreements(cpo)).toMatchObject([{ state: 'ACTIVE' }]);
+
+  const { id: driver } = await ask(emsp, '/drivers', { name: 'Bia' }) as { id: string };
+  await ask(emsp, '/cards', { id: card, driver });
+  await ask(emsp, '/plans', {
+    name: 'Basic', rules: [{ ...rule, energyPriceMicros: 2_200_000, listMaxPerKwhMicros: 2_000_000 }],
+  });
+  await ask(emsp, '/plans/assigned', { plan: 'Basic', driver });
+  return driver;
+}
+
+/** Delivers 30 kWh, which take a quarter of an hour on the ledger's clock. */
+async function charge(cpo: Company, emsp: Company): Promise<void> {
+  const ledgerMs = async () => Date.parse((await ask(cpo, '/status') as { ledgerNow: string }).ledgerNow);
+  await ask(cpo, '/ocpp/gateway', { listen: `127.0.0.1:${await reservePort()}` });
+  const charger = await connectStation(cpo);
+  try {
+    await expect.poll(() => charger.authorize(card)).toBe('Accepted');
+    await charger.start(card);
+    const endMs = await ledgerMs() + 15 * 60_000;
+    await setClockFactor([cpo, emsp], 300);
+    await expect.poll(ledgerMs, { intervals: [100] }).toBeGreaterThan(endMs);
+    await setClockFactor([cpo, emsp], 1);
+    await charger.deliver(30_000, 120_000);
+    await charger.stop();
+    await expect.poll(() => ask(cpo, '/cdrs'))
+      .toMatchObject({ items: [{ energyWh: 30_000, total: { amount: 7_020 } }] });
+    await expect.poll(() => ask(cpo, '/money')).toMatchObject({ payments: [{}] });
+  } finally {
+    charger.close();
+  }
+}
+
+async function restartAndSignIn(page: Page, node: NodeProcess): Promise<void> {
+  await page.goto('about:blank');
+  await page.context().clearCookies();
+  const link = await node.startWithLink();
+  await page.route('**/sign-in', (route) =>
+    (route.request().method() === 'POST' ? route.abort('timedout') : route.fallback()));
+  await page.goto(link);
+  await expect(page.getByRole('alert')).toContainText('Sign-in failed');
+  await page.unrouteAll();
+  await button(page, 'Try again').click();
+  await expect(page.getByRole('link', { name: /^Revenue R\$70\.20/ })).toBeVisible();
+}
+
+test('two new companies get from one command each to a closed month', async ({
+  page, browser, complaints,
+}) => {
+  test.slow();
+  const folder = await mkdtemp(join(tmpdir(), 'tomada-start-'));
+  const [first, second] = [await newNode(folder, 'aratu'), await newNode(folder, 'baoba')];
+  const [cpo, emsp] = [first.company, second.company];
+  const partner = await (await browser.newContext()).newPage();
+  try {
+    const links = await Promise.all([first.startWithLink('--simulated'), second.startWithLink()]);
+    await createNetwork(page, links[0]);
+    await joinNetwork(partner, page, links[1], emsp.data);
+    const driver = await setPrices(cpo, emsp);
+    await charge(cpo, emsp);
+
+    await open(partner, `#/drivers/${driver}`);
+    await expect(partner.getByText('Driver pays R$77.22')).toBeVisible();
+    await partner.getByRole('table').getByRole('link').first().click();
+    await expect(partner.getByText('Basic: R$66.00 + R$11.22 tax')).toBeVisible();
+    await open(page, '#/finance');
+    await expect(page.getByRole('table')).toContainText('R$70.20');
+    await act(page, 'Close period', /Baobá pays <b>Aratu<\/b>\s*R\$70\.20/);
+    for (const [each, rebate] of [[page, 'to Baobá'], [partner, 'from <b>Aratu</b>']] as const) {
+      await open(each, '#/finance/payments');
+      await expect(each.getByRole('article')).toContainText('R$70.20');
+      await expect(each.getByText(`R$10.53 ${rebate}`)).toBeVisible();
+    }
+
+    await restartAndSignIn(page, first);
+    // The browser logs rejected forms, and each poll while the node replaces the set-up.
+    expect(complaints.splice(0).filter((each) => !each.startsWith('Failed to load'))).toEqual([]);
+  } finally {
+    await Promise.all([page.goto('about:blank'), partner.context().close()]);
+    await Promise.all([first.kill(), second.kill()]);
+    await rm(folder, { recursive: true });
+  }
+});

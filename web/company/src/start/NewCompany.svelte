@@ -1,0 +1,146 @@
+<script lang="ts">
+  // The form behind the link of `tomada start`.
+  import { tick } from 'svelte';
+  import { visible } from '../../../shared/format';
+  import { HttpError } from '../../../shared/http';
+  import { resource } from '../../../shared/resource.svelte';
+  import { errorText } from '../../../shared/ui/errors';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import Admission from '../network/Admission.svelte';
+  import Choice from '../ocpi/Choice.svelte';
+  import { open } from '../settings/signIn';
+  import { createCompany, problemOf, readDefaults, untilStarted, type Problem } from './api';
+  import { t } from './start.texts';
+
+  const { secret }: { secret: string } = $props();
+
+  const form = $state({
+    name: '', company: '', address: '', network: '', invitation: '', code: '', seed: '',
+  });
+  type Field = keyof typeof form;
+  let way = $state<'create' | 'join'>('create');
+  let stage = $state<'form' | 'sending' | 'starting'>('form');
+  let problem = $state.raw<Problem | null>(null);
+  let failure = $state.raw<unknown>(null);
+  let breaks = $state<string[]>([]);
+  let acceptBreaks = $state<string[]>([]);
+
+  const defaults = resource(async (signal) => {
+    form.address = (await readDefaults(secret, signal)).address ?? '';
+    return true;
+  });
+  const isLinkInvalid = $derived(defaults.error instanceof HttpError && defaults.error.status !== 0);
+  const problemText = $derived.by(() => {
+    const key = `problem.${problem?.field}.${problem?.reason}`;
+    return t.has(key) ? $t(key, { values: visible(problem?.values.join(', ') ?? '') }) : key;
+  });
+
+  async function submit(event: SubmitEvent) {
+    event.preventDefault();
+    [stage, problem, failure] = ['sending', null, null];
+    const isJoining = way === 'join';
+    try {
+      const { signInCode } = await createCompany(secret, {
+        ...form,
+        company: form.company.toLowerCase(),
+        invitation: isJoining ? form.invitation : null,
+        acceptBreaks,
+      });
+      stage = 'starting';
+      // A reload now signs in.
+      history.replaceState(null, '', `#code=${signInCode}`);
+      await untilStarted(isJoining);
+      await open();
+    } catch (cause) {
+      await show(cause);
+    }
+  }
+
+  async function show(cause: unknown) {
+    [stage, problem] = ['form', problemOf(cause)];
+    failure = problem === null ? cause : null;
+    if (problem?.reason === 'breaks') {
+      breaks = [...new Set([...acceptBreaks, ...problem.values])];
+    }
+    await tick();
+    document.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+  }
+</script>
+
+{#snippet field(name: Field, isRequired: boolean)}
+  {@const isInvalid = problem?.field === name}
+  <label class="field">
+    <span>{$t(`field.${name}`)}</span>
+    <input
+      bind:value={form[name]}
+      required={isRequired}
+      aria-invalid={isInvalid}
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+    />
+    <small>{$t(`hint.${name}`)}</small>
+  </label>
+  {#if isInvalid}<p class="note bad" role="alert">{problemText}</p>{/if}
+{/snippet}
+
+<div class="stack sheet">
+  <PageHeader title={$t('title')} />
+  {#if stage === 'starting'}
+    <p class="card" role="status">{$t('starting')}</p>
+  {:else if isLinkInvalid}
+    <p class="note bad" role="alert">{$t('linkInvalid')}</p>
+  {:else}
+    <Loaded from={defaults}>
+      <form class="stack" onsubmit={submit}>
+        <section class="card stack" aria-labelledby="company">
+          <h2 id="company">{$t('company')}</h2>
+          {@render field('name', true)}
+          {@render field('company', true)}
+          {@render field('address', false)}
+        </section>
+        <section class="card stack" aria-labelledby="network">
+          <h2 id="network">{$t('network')}</h2>
+          {#each ['create', 'join'] as const as each (each)}
+            <Choice text={$t(`way.${each}`)} hint={$t(`way.${each}.hint`)}>
+              <input type="radio" name="way" value={each} bind:group={way} />
+            </Choice>
+          {/each}
+          {#if way === 'create'}
+            {@render field('network', true)}
+          {:else}
+            {@render field('invitation', true)}
+            {#each breaks as digest (digest)}
+              <label class="break">
+                <input type="checkbox" value={digest} bind:group={acceptBreaks} />
+                {$t('break')} <code>{digest}</code>
+              </label>
+            {/each}
+            {@render field('code', true)}
+            {@render field('seed', false)}
+            <Admission isAlone />
+          {/if}
+        </section>
+        {#if failure !== null}<p class="note bad" role="alert">{$errorText(failure)}</p>{/if}
+        <div class="actions">
+          <button class="button primary large" disabled={stage === 'sending'}>
+            {$t(stage === 'sending' ? 'sending' : `submit.${way}`)}
+          </button>
+        </div>
+      </form>
+    </Loaded>
+  {/if}
+</div>
+
+<style>
+  .sheet {
+    width: 100%;
+    max-width: 38rem;
+    margin: 0 auto;
+  }
+
+  .break {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,145 @@
+import { texts } from '../../../shared/texts';
+
+export const t = texts({
+  title: ['Set up your company', 'Configure sua empresa'],
+  linkInvalid: [
+    'This set-up link is no longer valid. Open the newest link that “tomada start” printed.',
+    'Este link de configuração não é mais válido. Abra o link mais recente exibido por '
+    + '“tomada start”.',
+  ],
+  company: ['Your company', 'Sua empresa'],
+  network: ['Your network', 'Sua rede'],
+  'way.create': ['Start a new network', 'Criar uma nova rede'],
+  'way.create.hint': [
+    'You are its only member. You can charge your own drivers at once, and invite others later.',
+    'Você será o único membro. Já pode atender seus motoristas e convidar outras empresas depois.',
+  ],
+  'way.join': ['Accept an invitation', 'Aceitar um convite'],
+  'way.join.hint': [
+    'A member has sent you an invitation and the invitation code.',
+    'Um membro enviou a você um convite e o código de convite.',
+  ],
+
+  'field.name': ['Company name', 'Nome da empresa'],
+  'hint.name': ['Drivers and other companies see it.', 'Motoristas e outras empresas veem este nome.'],
+  'field.company': ['Company ID', 'ID da empresa'],
+  'hint.company': [
+    'Your country code and party ID, such as br-abc. It must be unique in the network, and cannot '
+    + 'change later.',
+    'O código do país e o identificador da empresa, como br-abc. Deve ser único na rede e não '
+    + 'pode ser alterado depois.',
+  ],
+  'field.address': ['Public address of this server (optional)', 'Endereço público deste servidor (opcional)'],
+  'hint.address': [
+    'Other companies’ servers connect to it, for example node.example.com:8443. Open that TCP '
+    + 'port in your firewall. You need it to invite a company on another machine.',
+    'Os servidores das outras empresas se conectam a ele, por exemplo node.example.com:8443. '
+    + 'Libere essa porta TCP no firewall. Ele é necessário para convidar uma empresa em outra '
+    + 'máquina.',
+  ],
+  'field.network': ['Network name', 'Nome da rede'],
+  'hint.network': ['It is public, and cannot change later.', 'É público e não pode ser alterado depois.'],
+  'field.invitation': ['Invitation', 'Convite'],
+  'hint.invitation': ['It starts with tomada-join-.', 'Começa com tomada-join-.'],
+  'field.code': ['Invitation code', 'Código de convite'],
+  'hint.code': [
+    'The secret that the member sent separately.', 'O segredo que o membro enviou separadamente.',
+  ],
+  'field.seed': ['Address of a member (optional)', 'Endereço de um membro (opcional)'],
+  'hint.seed': [
+    'Enter a host and port only if the address in the invitation does not work.',
+    'Informe host e porta somente se o endereço do convite não funcionar.',
+  ],
+  break: ['Another member has confirmed this break:', 'Outro membro confirmou esta ruptura:'],
+  'submit.create': ['Create company', 'Criar empresa'],
+  'submit.join': ['Create company and ask to join', 'Criar empresa e pedir para entrar'],
+  sending: ['Please wait…', 'Aguarde…'],
+  starting: [
+    'Your node is starting. If this takes more than a minute, look for an error in the terminal.',
+    'Seu nó está iniciando. Se demorar mais de um minuto, procure um erro no terminal.',
+  ],
+
+  'problem.name.invalid': [
+    'Enter a name of up to 200 characters. An accented letter counts as two or more.',
+    'Informe um nome de até 200 caracteres. Uma letra acentuada conta como dois ou mais.',
+  ],
+  'problem.network.invalid': [
+    'Enter a name of up to 200 characters. An accented letter counts as two or more.',
+    'Informe um nome de até 200 caracteres. Uma letra acentuada conta como dois ou mais.',
+  ],
+  'problem.company.invalid': [
+    'Enter two letters, a hyphen and three letters or digits, such as br-abc.',
+    'Informe duas letras, um hífen e três letras ou números, como br-abc.',
+  ],
+  'problem.company.taken': [
+    'A member of this network already has this ID. Choose another one.',
+    'Um membro desta rede já usa este ID. Escolha outro.',
+  ],
+  'problem.address.invalid': [
+    'Enter a host and a port, such as node.example.com:8443.',
+    'Informe host e porta, como node.example.com:8443.',
+  ],
+  'problem.address.taken': [
+    'This server cannot listen on port {values}. Choose a free port above 1023.',
+    'Este servidor não consegue usar a porta {values}. Escolha uma porta livre acima de 1023.',
+  ],
+  'problem.invitation.invalid': [
+    'This is not a complete invitation. Copy all of it again.',
+    'Este convite não está completo. Copie-o novamente por inteiro.',
+  ],
+  'problem.invitation.breaks': [
+    'This network’s log has a break, which a single member can sign. The invitation could lead to '
+    + 'a fork of the network. Confirm each break below with another member or a former member.',
+    'O log desta rede tem uma ruptura, que um único membro pode assinar. O convite pode levar a '
+    + 'uma bifurcação da rede. Confirme cada ruptura abaixo com outro membro ou ex-membro.',
+  ],
+  'problem.code.invalid': [
+    'An invitation code has 8 to 200 characters. Copy all of it again.',
+    'Um código de convite tem de 8 a 200 caracteres. Copie-o novamente por inteiro.',
+  ],
+  'problem.code.wrong': [
+    'The network responded, but this is not its invitation code. Check it with the member.',
+    'A rede respondeu, mas este não é o código de convite dela. Confira com o membro.',
+  ],
+  'problem.seed.invalid': [
+    'Enter a host and a port, such as node.example.com:8443.',
+    'Informe host e porta, como node.example.com:8443.',
+  ],
+  'problem.seed.missing': [
+    'The invitation has no address. Ask the member for the host and port of its node.',
+    'O convite não tem endereço. Peça ao membro o host e a porta do nó dele.',
+  ],
+  'problem.seed.unreachable': [
+    'No member of this network responded at {values}. Ask the member whether its node is running '
+    + 'and its firewall is open. Then try again, or enter another address.',
+    'Nenhum membro desta rede respondeu em {values}. Pergunte ao membro se o nó está ligado e o '
+    + 'firewall liberado. Depois, tente novamente ou informe outro endereço.',
+  ],
+
+  'wait.title': ['Waiting for approval', 'Aguardando aprovação'],
+  'wait.send': [
+    'The members now vote on your company. Give them your identity key over a channel that they '
+    + 'trust, such as a phone call. They compare it with the key that they see.',
+    'Agora os membros votam a entrada da sua empresa. Informe a eles sua chave de identidade por '
+    + 'um canal confiável, como um telefonema. Eles a comparam com a chave que veem.',
+  ],
+  'wait.key': ['Identity key of {company}', 'Chave de identidade de {company}'],
+  'wait.connecting': [
+    'Connecting to the network… If this lasts, ask the member whether its node is running, and '
+    + 'whether another company already has your ID.',
+    'Conectando à rede… Se demorar, pergunte ao membro se o nó dele está ligado e se outra '
+    + 'empresa já usa o seu ID.',
+  ],
+  'wait.noVote': ['Waiting for the first vote.', 'Aguardando o primeiro voto.'],
+  'wait.votes': [
+    'You have {n} of the {needed} votes that you need.',
+    'Você tem {n} dos {needed} votos necessários.',
+  ],
+  'wait.approved': [
+    'Approved. Waiting for the nodes to be ready.', 'Aprovada. Aguardando os nós ficarem prontos.',
+  ],
+  'wait.leave': [
+    'Keep your node running. Your dashboard appears here as soon as you are a member.',
+    'Mantenha seu nó ligado. O painel aparece aqui assim que você se tornar membro.',
+  ],
+});
