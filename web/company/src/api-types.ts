@@ -212,7 +212,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get an invitation for a new member.
+         * Get an invitation and the invitation code for a new member.
          * @description Role: `govern`.
          */
         get: operations["getInvitation"];
@@ -6605,6 +6605,17 @@ export interface components {
             upgrade: null | components["schemas"]["Upgrade"];
             /** @description The public part of this company's recovery key; null if none is in force. */
             recoveryKey: null | string;
+            /** @description This company's public identity key, which members compare before they admit it. */
+            identityKey: string;
+        };
+        /** @description What a new member needs. */
+        NetworkInvitation: {
+            /** @description The invitation. It holds no secret. */
+            text: string;
+            /** @description The secret invitation code; null if the node stores only its hash. */
+            code: null | string;
+            /** @description Whether the invitation has an address that another machine could reach. */
+            isReachable: boolean;
         };
         /** @description A new API token. */
         NewApiToken: {
@@ -8552,7 +8563,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Text"];
+                    "application/json": components["schemas"]["NetworkInvitation"];
                 };
             };
             "4XX": components["responses"]["Problem"];
