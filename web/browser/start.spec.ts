@@ -56,13 +56,13 @@ async function joinNetwork(page: Page, member: Page, link: string, data: string)
   await page.getByLabel('Company ID').fill('br-bbb');
   await page.getByRole('radio', { name: /^Accept an invitation/ }).check();
   await expect(page.getByRole('main')).toContainText(warnings);
-  await page.getByLabel(/^Invitation It/).fill(invitation);
-  await page.getByLabel(/^Invitation code/).fill(`${code}x`);
+  await page.getByRole('textbox', { name: 'tomada-join-' }).fill(invitation);
+  await page.getByRole('textbox', { name: /^Invitation code/ }).fill(`${code}x`);
   await button(page, 'Create company and ask to join').click();
   await expect(page.getByRole('alert')).toContainText('this is not its invitation code');
   expect(await readdir(data)).toEqual([]);
   await glance(page, 'a wrong invitation code');
-  await page.getByLabel(/^Invitation code/).fill(code);
+  await page.getByRole('textbox', { name: /^Invitation code/ }).fill(code);
   await button(page, 'Create company and ask to join').click();
   await expect(page.getByRole('heading', { name: 'Waiting for approval' })).toBeVisible();
   const key = await page.getByRole('main').locator('code').innerText();
@@ -77,7 +77,9 @@ async function joinNetwork(page: Page, member: Page, link: string, data: string)
 /** The list price is 2.00 per kWh plus 17% tax. The partner pays 1.70, and its driver 2.20. */
 async function setPrices(cpo: Company, emsp: Company): Promise<string> {
   const components = [{ type: 'ENERGY', priceMicros: 2_000_000, vatMicros: 170_000, stepSize: 1 }];
-  await publishStation(cpo, 'PutOcpiTariff', { taxIncluded: 'NO', elements: [{ components }] });
+  await publishStation(cpo, 'PutOcpiTariff', {
+    taxIncluded: 'NO', elements: [{ components }], timeZones: '2026f',
+  });
   await untilCaughtUp(emsp, cpo);
   const rule = { currency: 'BRL', otherBasisPoints: 10_000 };
   await ask(cpo, '/agreements', {
@@ -103,14 +105,17 @@ async function charge(cpo: Company, emsp: Company): Promise<void> {
   const ledgerMs = async () => Date.parse((await ask(cpo, '/status') as { ledgerNow: string }).ledgerNow);
   await ask(cpo, '/ocpp/gateway', { listen: `127.0.0.1:${await reservePort()}` });
   const charger = await connectStation(cpo);
+  const validUntil = new Date(await ledgerMs() + 86_400_000).toISOString();
+  const body = { evse: 'br-aaa/praia-1', availability: 'AVAILABLE', validUntil };
+  await ask(cpo, '/transactions', { kind: 'SetEvseAvailability', body });
   try {
     await expect.poll(() => charger.authorize(card)).toBe('Accepted');
     await charger.start(card);
     const endMs = await ledgerMs() + 15 * 60_000;
-    await setClockFactor([cpo, emsp], 300);
+    await setClockFactor([cpo, emsp], 120);
     await expect.poll(ledgerMs, { intervals: [100] }).toBeGreaterThan(endMs);
-    await setClockFactor([cpo, emsp], 1);
     await charger.deliver(30_000, 120_000);
+    await setClockFactor([cpo, emsp], 1);
     await charger.stop();
     await expect.poll(() => ask(cpo, '/cdrs'))
       .toMatchObject({ items: [{ energyWh: 30_000, total: { amount: 7_020 } }] });
@@ -165,7 +170,7 @@ test('two new companies get from one command each to a closed month', async ({
     // The browser logs rejected forms, and each poll while the node replaces the set-up.
     expect(complaints.splice(0).filter((each) => !each.startsWith('Failed to load'))).toEqual([]);
   } finally {
-    await Promise.all([page.goto('about:blank'), partner.context().close()]);
+    await Promise.allSettled([page.goto('about:blank'), partner.context().close()]);
     await Promise.all([first.kill(), second.kill()]);
     await rm(folder, { recursive: true });
   }
