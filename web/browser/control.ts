@@ -32,8 +32,10 @@ export async function ask(company: Company, path: string, body?: object): Promis
 }
 
 /** Votes for a speed of the ledger's clock, in a simulated network. */
-export async function setClockFactor(members: Company[], clockFactor: number): Promise<void> {
-  const { rules } = await ask(members[0]!, '/rules') as { rules: { version: number } };
+export async function setClockFactor(
+  members: [Company, ...Company[]], clockFactor: number,
+): Promise<void> {
+  const { rules } = await ask(members[0], '/rules') as { rules: { version: number } };
   const body = { rules: { ...rules, version: rules.version + 1, clockFactor } };
   await Promise.all(members.map((each) => ask(each, '/transactions', { kind: 'SetRules', body })));
 }

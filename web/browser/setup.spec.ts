@@ -87,7 +87,9 @@ async function addCharger(page: Page): Promise<Charger> {
 }
 
 /** Plans a trip that needs the new station, reserves it, and starts and stops it by phone. */
-async function driveTrip(page: Page, charger: Charger, members: Company[]): Promise<void> {
+async function driveTrip(
+  page: Page, charger: Charger, members: [Company, ...Company[]],
+): Promise<void> {
   const { button, choose, dialog, fact, heading, next, review, states, tab } = app;
   const request = (action: string) => charger.received.find((each) => each.startsWith(action));
   const terms = (within: Locator) => Promise.all(

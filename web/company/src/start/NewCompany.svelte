@@ -32,8 +32,11 @@
   });
   const isLinkInvalid = $derived(defaults.error instanceof HttpError && defaults.error.status !== 0);
   const problemText = $derived.by(() => {
-    const key = `problem.${problem?.field}.${problem?.reason}`;
-    return t.has(key) ? $t(key, { values: visible(problem?.values.join(', ') ?? '') }) : key;
+    if (problem === null) {
+      return '';
+    }
+    const key = `problem.${problem.field}.${problem.reason}`;
+    return t.has(key) ? $t(key, { values: visible(problem.values.join(', ')) }) : key;
   });
 
   async function submit(event: SubmitEvent) {
