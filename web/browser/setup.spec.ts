@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { Charger } from './charger';
-import { ask } from './control';
+import { ask, setClockFactor } from './control';
 import { environment, executable, prefix, type Company } from './network';
 import { initNode, startAll } from './node';
 import * as app from './phone';
@@ -86,14 +86,10 @@ async function addCharger(page: Page): Promise<Charger> {
   return charger;
 }
 
-async function setClockFactor(members: Company[], clockFactor: number): Promise<void> {
-  const { rules } = await ask(members[0]!, '/rules') as { rules: { version: number } };
-  const body = { rules: { ...rules, version: rules.version + 1, clockFactor } };
-  await Promise.all(members.map((each) => ask(each, '/transactions', { kind: 'SetRules', body })));
-}
-
 /** Plans a trip that needs the new station, reserves it, and starts and stops it by phone. */
-async function driveTrip(page: Page, charger: Charger, members: Company[]): Promise<void> {
+async function driveTrip(
+  page: Page, charger: Charger, members: [Company, ...Company[]],
+): Promise<void> {
   const { button, choose, dialog, fact, heading, next, review, states, tab } = app;
   const request = (action: string) => charger.received.find((each) => each.startsWith(action));
   const terms = (within: Locator) => Promise.all(
