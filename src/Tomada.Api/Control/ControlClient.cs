@@ -263,6 +263,10 @@ public sealed class ControlClient : IDisposable
     public Task EraseAsync(string kind, string id, CancellationToken stop) =>
         PostAsync<TextAnswer>("devices/erased", Json(new DeviceRequest(kind, id)), stop);
 
+    /// <summary>Adds or renames a driver.</summary>
+    public Task<DriverAnswer> SaveDriverAsync(SaveDriverRequest driver, CancellationToken stop) =>
+        PostAsync<DriverAnswer>("drivers", Json(driver), stop);
+
     /// <summary>Lists the credentials of all devices.</summary>
     public Task<DeviceAnswer[]> DevicesAsync(CancellationToken stop) =>
         GetAsync<DeviceAnswer[]>("devices", stop);

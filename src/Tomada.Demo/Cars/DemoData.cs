@@ -48,13 +48,17 @@ public sealed record DemoData(
             TimeZoneOf(place.State));
     }
 
-    public static PutEvse EvseOf(ChargingSite site, PlannerEvse evse, PublicKey stationKey) => new(
+    public PutEvse EvseOf(ChargingSite site, PlannerEvse evse, PublicKey stationKey) => new(
         evse.Id,
         site.Id,
         stationKey,
         [.. evse.Connectors.Select((each, index) => new Connector(
             index + 1, each.Standard, each.PowerType, each.PowerMaxW))],
-        evse.Tariff);
+        evse.Tariff,
+        $"{Places.Single(each => each.Id == site.Place).Name} {NumberOf(evse)}");
+
+    /// <summary>Returns an EVSE's number at its location, with which its ID ends.</summary>
+    public static string NumberOf(PlannerEvse evse) => evse.Id.Name.Split('-')[^1];
 
     // IANA's zones of these states; all of them lie three hours behind UTC, without summer time.
     private static string TimeZoneOf(string state) => state switch

@@ -7,7 +7,7 @@ namespace Tomada.Demo.Scenario;
 public static class BackendConnection
 {
     /// <summary>The name of the connection in the node.</summary>
-    public const string Name = "backend";
+    public const string Name = "central";
 
     /// <summary>Returns the options of a backend with the company's name and party ID.</summary>
     public static BackendOptions OptionsOf(DemoCompany company, BackendRoles roles) => new()

@@ -121,6 +121,7 @@ internal sealed class DemoBackends(DemoWorld world, SimulatedBackend cpo, Simula
     {
         JsonObject json = sample.DeepClone().AsObject();
         json["uid"] = evse.Id.Name;
+        json["physical_reference"] = DemoData.NumberOf(evse);
         json.Remove("evse_id");
         JsonNode connector = json["connectors"]![0]!;
         connector["max_electric_power"] = PowerOf(evse);

@@ -19,9 +19,9 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
 
     /// <summary>Starts a car of a company, and waits until it is connected.</summary>
     public static async Task<DemoCar> StartAsync(
-        DemoWorld world, DemoCompany home, string id, CancellationToken stop)
+        DemoWorld world, DemoCompany home, string id, string driver, CancellationToken stop)
     {
-        (_, string file) = await ConfigureAsync(home, id, world.Data, world.Cables, stop);
+        (_, string file) = await ConfigureAsync(home, id, driver, world.Data, world.Cables, stop);
         DemoCar car =
             new(world, home.StartDevices("car", file, "--events", "--timeout", ConnectTimeoutS));
         await car.WaitForAsync("a car to connect", ["Ready"], stop);
@@ -41,11 +41,13 @@ internal sealed class DemoCar(DemoWorld world, ChildProcess process)
             : throw DemoWorld.Failure(
                 $"{what} failed with {answer.GetProperty("code")} ({answer.GetProperty("why")}).");
 
-    /// <summary>Enrolls a car and writes its configuration file.</summary>
+    /// <summary>Enrolls a car, names its driver and writes its configuration file.</summary>
     public static async Task<(CarConfig Config, string File)> ConfigureAsync(
-        DemoCompany home, string id, DemoData data, string cables, CancellationToken stop)
+        DemoCompany home, string id, string driver, DemoData data, string cables,
+        CancellationToken stop)
     {
         EnrolAnswer enrolled = await home.Control.EnrolAsync("car", id, stop);
+        await home.Control.SaveDriverAsync(new(driver, id), stop);
         CarConfig config = new(
             home.Id,
             home.Endpoints.Mqtt!,

@@ -40,6 +40,7 @@ internal sealed class DemoNetwork(DemoWorld world)
         foreach (DemoCompany company in world.Companies)
         {
             company.Init(network, multicast);
+            DemoDetails.Write(world, company);
             company.StartNode();
         }
 

@@ -21,7 +21,12 @@ internal sealed class DemoPages(DemoWorld world)
         }
 
         // A second driver link would sign out the browser that opened the first.
-        _driver ??= await home.LinkAsync(Driver, stop);
+        if (_driver is null)
+        {
+            _driver = await home.LinkAsync(Driver, stop);
+            await home.Control.SaveDriverAsync(new("Ana", Driver), stop);
+        }
+
         world.Display.Copyable($"driver    {_driver}");
         // A staff link works once and expires after minutes, so always create a new one.
         LinkAnswer staff = await home.Control.LinkAsync([], stop);

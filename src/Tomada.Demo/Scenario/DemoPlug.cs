@@ -28,7 +28,7 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         DemoStations stations = new(world.Data, world.Cables, world.Decisions);
         FleetConfig fleet = await stations.AddAsync(world.A, SiteOf(world.Data), stop);
         (CarConfig config, _) =
-            await DemoCar.ConfigureAsync(world.C, "car-3", world.Data, world.Cables, stop);
+            await DemoCar.ConfigureAsync(world.C, "car-3", "Carla", world.Data, world.Cables, stop);
         TaskCompletionSource<LegBrokenBody> broken = new();
         await using Station station = new(fleet.ToOptions()[0], new Progress<StationEvent>());
         await using CarClient car = new(config.ToOptions(), new Progress<CarEvent>(happened =>

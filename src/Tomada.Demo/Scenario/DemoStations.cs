@@ -70,7 +70,7 @@ internal sealed class DemoStations(DemoData data, string cables, Latencies laten
             Timestamp.Parse((await company.Control.StatusAsync(stop)).LedgerNow).Plus(s_offer);
         await Task.WhenAll(site.Evses.Select(async evse =>
         {
-            await company.SubmitAsync(DemoData.EvseOf(site, evse, key), latencies, stop);
+            await company.SubmitAsync(data.EvseOf(site, evse, key), latencies, stop);
             await company.SubmitAsync(
                 new SetEvseAvailability(evse.Id, Availability.Available, until), latencies, stop);
         }));

@@ -39,8 +39,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     public static async Task<DemoTrip> PrepareAsync(DemoWorld world, CancellationToken stop)
     {
         DemoCar[] cars = await Task.WhenAll(
-            DemoCar.StartAsync(world, world.A, "car-1", stop),
-            DemoCar.StartAsync(world, world.B, "car-2", stop));
+            DemoCar.StartAsync(world, world.A, "car-1", "Alice", stop),
+            DemoCar.StartAsync(world, world.B, "car-2", "Bruno", stop));
         if (world.Backends is not null)
         {
             await world.A.Control.AddCardAsync(

@@ -54,8 +54,8 @@ public sealed class PlayRun
     private async Task LiveAsync(CancellationToken stop)
     {
         await _world.WatchAsync(FormAsync, stop);
-        (CarConfig own, _) =
-            await DemoCar.ConfigureAsync(_world.A, OwnCar, _world.Data, _world.Cables, stop);
+        (CarConfig own, _) = await DemoCar.ConfigureAsync(
+            _world.A, OwnCar, "Alice", _world.Data, _world.Cables, stop);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task[] living =
@@ -114,8 +114,8 @@ public sealed class PlayRun
     /// <summary>Starts a simulated customer, and returns the task that runs it.</summary>
     private async Task<Task> ComeAndGoAsync(DemoCompany home, int seed, CancellationToken stop)
     {
-        (CarConfig config, _) =
-            await DemoCar.ConfigureAsync(home, "visitor", _world.Data, _world.Cables, stop);
+        (CarConfig config, _) = await DemoCar.ConfigureAsync(
+            home, "visitor", "Visitor", _world.Data, _world.Cables, stop);
         ImmutableArray<EvseId> strong =
         [
             .. _world.Data.Sites.Sites.SelectMany(site => site.Evses)

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import demo from '../../../src/Tomada.Routing/DemoData/sites.json';
 import { landOf } from './land';
 import { spotOf } from './mercator';
 
@@ -22,6 +23,11 @@ function isLand(latitude: number, longitude: number): boolean {
   }
   return inside;
 }
+
+test('the simplified coast leaves no location of the demo in the sea', () => {
+  const wet = demo.sites.filter(({ at }) => !isLand(at.latitude / 1e6, at.longitude / 1e6));
+  expect(wet.map(({ id }) => id)).toEqual([]);
+});
 
 test('cities stand on land and ships do not', () => {
   expect(isLand(-9.67, -36.1)).toBe(true);
