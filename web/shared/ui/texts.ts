@@ -19,6 +19,10 @@ export const t = texts({
   page: ['Page {page} of {pages}', 'Página {page} de {pages}'],
   previous: ['Previous', 'Anterior'],
   next: ['Next', 'Próxima'],
+  tooLong: [
+    'This text is too long. Remove {n|# character|# characters}.',
+    'Este texto é longo demais. Remova {n|# caractere|# caracteres}.',
+  ],
   stale: ['The data shown may be out of date.', 'Os dados exibidos podem estar desatualizados.'],
   'error.offline': [
     'The server is not responding. Check your connection.',

@@ -8,6 +8,7 @@
   import { errorText } from '../../../shared/ui/errors';
   import type { PutEvse, PutLocation } from '../answers';
   import Action from '../parts/Action.svelte';
+  import { maxBytes } from '../parts/maxBytes';
   import { control } from '../world';
   import { deviceIdOf, nameOf, type Schemas } from './api';
   import { hasDuplicates, nextPoint, toEvses } from './chargePoints';
@@ -175,7 +176,7 @@
               {#if hasLabels}
                 <label class="field">
                   <span>{$t('point.label')}</span>
-                  <input maxlength="32" placeholder={$t('optional')} bind:value={point.label} />
+                  <input maxlength="32" {@attach maxBytes(64)} placeholder={$t('optional')} bind:value={point.label} />
                 </label>
               {/if}
             {/if}

@@ -5,6 +5,7 @@
   import Dialog from '../../../shared/ui/Dialog.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import type { PutEvse } from '../answers';
+  import { maxBytes } from '../parts/maxBytes';
   import { control } from '../world';
   import { nameOf } from './api';
   import { fromDraft, toDraft } from './chargePoints';
@@ -47,7 +48,7 @@
   </Loaded>
   <label class="field">
     <span>{$t('point.label')}</span>
-    <input maxlength="64" placeholder={$t('optional')} bind:value={form.label} />
+    <input maxlength="64" {@attach maxBytes(64)} placeholder={$t('optional')} bind:value={form.label} />
   </label>
   {#each form.connectors as each (each.draft.number)}
     <div class="grid" style:--column="8rem"><ConnectorFields bind:connector={each.draft} /></div>

@@ -8,6 +8,7 @@
   import { go, link } from '../../../shared/router';
   import Lazy from '../../../shared/ui/Lazy.svelte';
   import type { PutLocation } from '../answers';
+  import { maxBytes } from '../parts/maxBytes';
   import { control, may } from '../world';
   import { slug } from './api';
   import Form from './Form.svelte';
@@ -93,16 +94,16 @@
       <h2>{$t('location.details')}</h2>
       <label class="field">
         <span>{$t('location.name')}</span>
-        <input required pattern=".*\S.*" maxlength="200" bind:value={form.name} />
+        <input required pattern=".*\S.*" maxlength="200" {@attach maxBytes(200)} bind:value={form.name} />
         <small>{$t('location.public')}</small>
       </label>
       <label class="field">
         <span>{$t('location.address')}</span>
-        <input required pattern=".*\S.*" maxlength="200" bind:value={form.address} />
+        <input required pattern=".*\S.*" maxlength="200" {@attach maxBytes(200)} bind:value={form.address} />
       </label>
       <label class="field">
         <span>{$t('location.city')}</span>
-        <input required pattern=".*\S.*" maxlength="200" bind:value={form.city} />
+        <input required pattern=".*\S.*" maxlength="200" {@attach maxBytes(200)} bind:value={form.city} />
       </label>
       <label class="field">
         <span>{$t('location.zone')}</span>

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { visible } from '../../../../shared/format';
   import Dialog from '../../../../shared/ui/Dialog.svelte';
+  import { maxBytes } from '../../parts/maxBytes';
   import { control, named } from '../../world';
   import { t } from './accounts.texts';
   import {
@@ -31,6 +32,12 @@
   const account = $derived(accountFields.map((field) => draft[field]).join('\n'));
   let confirmed = $state<string | null>(null);
   const shown = (field: Field, value: string) => visible(grouped(field, value)) || $t('empty');
+
+  /** As in `PaymentAccount.Codec`. The other fields have a fixed form. */
+  const bytes: Partial<Record<Field, number>> = {
+    number: 34, legalName: 200, taxId: 35, address: 140, postcode: 16, town: 70, state: 70,
+    bankCode: 35, branch: 35, phone: 35, registration: 70,
+  };
 </script>
 
 {#snippet inputs(group: readonly Field[])}
@@ -38,7 +45,13 @@
     {#each group as field (field)}
       <label class="field" class:wide={['iban', 'legalName', 'address'].includes(field)}>
         <span>{$t(`field.${field}`)}</span>
-        <input autocomplete="off" spellcheck="false" placeholder={examples[field]} bind:value={draft[field]} />
+        <input
+          autocomplete="off"
+          spellcheck="false"
+          placeholder={examples[field]}
+          bind:value={draft[field]}
+          {@attach maxBytes(bytes[field])}
+        />
       </label>
     {/each}
   </div>
@@ -54,7 +67,7 @@
 >
   <label class="field">
     <span>{$t('field.name')}</span>
-    <input autocomplete="off" required bind:value={draft.name} />
+    <input autocomplete="off" required bind:value={draft.name} {@attach maxBytes(140)} />
     <small>{$t('nameHint')}</small>
   </label>
   <h3>{$t('account')}</h3>
