@@ -30,11 +30,12 @@ public sealed record OcpiAnswer(
 /// <param name="Evses">The backend's EVSEs that the node knows, published or not.</param>
 /// <param name="IgnoredCdrs">The CDRs of the last 100 days that the node acknowledged and that
 /// belong to no session, such as those of the backend's own customers.</param>
+/// <param name="PaymentProvider">Whether it takes the payments of guests.</param>
 public sealed record OcpiConnectionAnswer(
     string Name, string State, string? Failure, string[] Parties, string NetworkParty, bool Hub,
     string? Version, string? BusinessName, string? Url, string[] Roles, string[] Modules,
     string[] Origins, OcpiSettingValue[] Settings, Timestamp? LastSeen, long Unsent, long Problems,
-    int Evses, long IgnoredCdrs = 0);
+    int Evses, long IgnoredCdrs = 0, bool PaymentProvider = false);
 
 /// <summary>One setting of a connection.</summary>
 /// <param name="Name">The option of <c>tomada ocpi set</c>, without its dashes.</param>
@@ -52,10 +53,13 @@ public sealed record OcpiSettingValue(string Name, string Value);
 /// <param name="Settings">The settings that differ from their defaults.</param>
 /// <param name="Url">The backend's versions URL.</param>
 /// <param name="Token">The backend's token A.</param>
+/// <param name="PaymentProvider">Whether it takes the payments of guests. It is then an eMSP that
+/// can only start sessions at the company's own EVSEs. Default: false.</param>
 public sealed record AddOcpiRequest(
     string Name, string[] Parties, string? NetworkParty = null, bool? Hub = null,
     string? Role = null, string? Version = null, string[]? Origins = null,
-    OcpiSettingValue[]? Settings = null, string? Url = null, string? Token = null);
+    OcpiSettingValue[]? Settings = null, string? Url = null, string? Token = null,
+    bool? PaymentProvider = null);
 
 /// <summary>Changes a connection. What is left out stays as it is.</summary>
 /// <param name="Parties">Replaces the parties that the backend may act for.</param>

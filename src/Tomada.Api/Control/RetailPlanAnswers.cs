@@ -12,7 +12,7 @@ public sealed record RetailPlanListAnswer(RetailPlanAnswer[] Plans);
 /// <param name="Name">Identifies the plan. Drivers see it.</param>
 /// <param name="Version">The hash of its name and rules.</param>
 /// <param name="Rules">The first rule that matches a session applies.</param>
-/// <param name="Drivers">The IDs of its drivers.</param>
+/// <param name="Drivers">The IDs of its drivers, and `ocpi:NAME` for a payment provider.</param>
 /// <param name="Cards">The numbers of its cards that have no driver.</param>
 public sealed record RetailPlanAnswer(
     string Name, Digest Version, PriceRule[] Rules, string[] Drivers, long[] Cards);
@@ -30,7 +30,8 @@ public sealed record RemovePlanRequest(string Name);
 
 /// <summary>Chooses the plan of one driver, or of one card that has no driver.</summary>
 /// <param name="Plan">The plan's name; null for the list price.</param>
-/// <param name="Driver">The driver's ID.</param>
+/// <param name="Driver">The driver's ID, or `ocpi:NAME` for the guests of a payment provider.
+/// </param>
 /// <param name="Card">The card's number.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AssignPlanRequest(string? Plan, string? Driver = null, long? Card = null);

@@ -90,6 +90,8 @@ internal static class ConnectionCommands
             "The party under which the backend sees the network. Default: your country code and "
             + "TOM, such as BR-TOM.");
         Option<bool> hub = options.Add<bool>("--hub", "Show each member as its own party.");
+        Option<bool> provider = options.Add<bool>(
+            "--payment-provider", "Let it take guests' payments, only at your own EVSEs.");
         Option<string[]> origins =
             options.Add<string[]>("--origin", $"{OriginHelp} Default: none.");
         options.AddSettings(showsDefaults: true);
@@ -111,7 +113,7 @@ internal static class ConnectionCommands
                     name, parsed.GetRequiredValue(parties), parsed.GetValue(networkParty),
                     parsed.GetValue(hub), parsed.GetValue(role), parsed.GetValue(version),
                     parsed.GetValue(origins), options.ReadSettings(parsed), parsed.GetValue(url),
-                    token),
+                    token, parsed.GetValue(provider) ? true : null),
                 stop);
             Report(added, file);
         });

@@ -29,6 +29,8 @@ internal sealed record AppProblem(string Code, string Detail);
 
 internal sealed record AppCompany(string Name, SupportContact Support, string? PushKey);
 
+internal sealed record AppGuest(string? Url);
+
 internal sealed record AppCredential(string Company, string Car, string Secret);
 
 internal sealed record AppPairing(string Code, int ValidMinutes = 0);
@@ -99,6 +101,7 @@ internal sealed record AppNotification(string Title, string Body, string Tag, st
 [JsonSerializable(typeof(AppCompany))]
 [JsonSerializable(typeof(AppCredential))]
 [JsonSerializable(typeof(AppEndpoint))]
+[JsonSerializable(typeof(AppGuest))]
 [JsonSerializable(typeof(AppNewReport))]
 [JsonSerializable(typeof(AppNotification))]
 [JsonSerializable(typeof(AppPairing))]

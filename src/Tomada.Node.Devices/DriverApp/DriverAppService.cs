@@ -15,7 +15,8 @@ namespace Tomada.Node.DriverApp;
 internal sealed record DriverAppService(
     HandlerLedger Ledger, DeviceRegistry Registry, EmspService Emsp, OwnCards Cards,
     AppSettings Settings, FaultReports Reports, Subscriptions Subscriptions, PushSender Push,
-    SessionRecords Records, HistoryReader Histories, TimeProvider Wall, ILogger Logger)
+    SessionRecords Records, HistoryReader Histories, Func<EvseId, string?> FindGuestUrl,
+    TimeProvider Wall, ILogger Logger)
 {
     public string CompanyName =>
         Ledger.State().Members.GetValueOrDefault(Ledger.Self)?.Name ?? Ledger.Self.Value;
@@ -30,6 +31,7 @@ internal sealed record DriverAppService(
         routes.Open(HttpMethods.Get, "/company", _ => new AppCompany(
             CompanyName, Settings.Current.Support,
             Settings.Current.Push.Enabled ? Push.PublicKey : null));
+        routes.Open(HttpMethods.Get, "/guest", context => DescribeGuest(context.Request.Query));
         routes.Own(HttpMethods.Get, "/account", (driver, _) => Describe(driver.Car));
         routes.Own<AppCardChoice>("/cards/blocked", (driver, card) => Block(driver.Car, card));
         routes.Own<AppNewReport>("/reports", (driver, report) => Reports.Add(driver.Car, report));
@@ -50,6 +52,12 @@ internal sealed record DriverAppService(
 
     /// <summary>Deletes a driver's reports and subscriptions. False if there were none.</summary>
     public bool Erase(string driver) => Reports.Erase(driver) + Subscriptions.Erase(driver) > 0;
+
+    private AppGuest DescribeGuest(IQueryCollection query) => new(
+        query["evse"].ToString().Split('/') is [var company, var name]
+        && company == Ledger.Self.Value && IdRules.IsName(name)
+            ? FindGuestUrl(new EvseId(Ledger.Self, name))
+            : null);
 
     private AppAccount Describe(string driver) => new(
         Registry.Names.Of(driver),

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
@@ -48,6 +49,9 @@ internal sealed class OcpiContext : IDisposable
     public OcpiOutbox Outbox { get; }
 
     public OcpiPulls Pulls { get; }
+
+    /// <summary>Returns a payment provider's present plan; null for the list price.</summary>
+    public Func<OcpiConnection, RetailPlan?> PlanOf { get; set; } = _ => null;
 
     public void Dispose()
     {

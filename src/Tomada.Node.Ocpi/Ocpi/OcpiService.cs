@@ -1,8 +1,11 @@
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Emsp;
+using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Sqlite;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi;
 
@@ -64,6 +67,11 @@ internal sealed class OcpiService : IAsyncDisposable
             return Bridge!;
         }
     }
+
+    /// <summary>Returns the page on which a guest pays at an EVSE, or null.</summary>
+    public string? FindGuestUrl(EvseId evse) => Bridge is { } bridge
+        ? GuestLinks.Find(bridge.Context, bridge.Module<FeedModule>().Directory, evse)
+        : null;
 
     public IEnumerable<HealthFinding> CheckHealth()
     {

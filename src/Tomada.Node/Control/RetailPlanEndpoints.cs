@@ -5,8 +5,10 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Ocpi;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.DriverApp;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Primitives;
@@ -14,7 +16,7 @@ using Tomada.Primitives;
 namespace Tomada.Node.Control;
 
 /// <summary>The routes for the prices that the company's own drivers pay.</summary>
-internal sealed class RetailPlanEndpoints(DriverAppService drivers)
+internal sealed class RetailPlanEndpoints(DriverAppService drivers, OcpiService ocpi)
 {
     public static void Map(ControlRoutes routes, Func<RetailPlanEndpoints> self)
     {
@@ -30,7 +32,7 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers)
                 self().RemoveAsync(request.Name, context));
         routes.Post(
             new("/plans/assigned", "assignPlan", StaffRole.Money,
-                "Choose the retail plan of a driver or a card."),
+                "Choose the retail plan of a driver, a card or a payment provider."),
             (AssignPlanRequest request, HttpContext context) =>
                 self().AssignAsync(request, context));
     }
@@ -72,7 +74,7 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers)
         return ChangeAsync(
             context, name,
             rows => rows.List().Count(each => each.Name != name) < max
-                ? null
+                ? ProviderPlans.Reject(ocpi, plan, rows.Holders(PlanRows.Driver)[name])
                 : ControlProblem.Unprocessable(
                     $"You have {max} plans, which is the limit. Delete one first.",
                     $"Você já tem {max} planos, que é o limite. Exclua um antes."),
@@ -87,17 +89,22 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers)
     {
         (string holder, string subject) = request switch
         {
+            { Driver: { } id, Card: null } when ProviderPlans.IsProvider(ocpi, id) =>
+                (PlanRows.Driver + id, id),
             { Driver: { } id, Card: null } when IsDriver(id) => (PlanRows.Driver + id, $"car/{id}"),
             { Driver: null, Card: { } card } when FindCard(CardFilter.OfNumber(card)) is
             { Driver: null } => ($"{PlanRows.Card}{card}", $"card {card}"),
             _ => throw ControlProblem.BadRequest(
-                "Give either 'driver', the ID of one of your drivers, or 'card', the number of a "
-                + "card that has no driver.",
+                "Give either 'driver', the ID of one of your drivers or ocpi:NAME of a payment "
+                + "provider, or 'card', the number of a card that has no driver.",
                 "Informe um dos seus motoristas, ou um cartão sem motorista."),
         };
         return ChangeAsync(
-            context, subject, rows => RejectUnknown(rows, request.Plan),
-            (rows, now) => rows.Assign(holder, request.Plan, now));
+            context, subject,
+            rows => RejectUnknown(rows, request.Plan) ?? ProviderPlans.Reject(
+                ocpi, rows.List().Find(each => each.Name == request.Plan), [request.Driver]),
+            (rows, now) => rows.Assign(holder, request.Plan, now),
+            concernsGuests: ProviderPlans.IsProvider(ocpi, request.Driver));
     }
 
     private bool IsDriver(string id) => drivers.Registry.Names.Of(id) is not null
@@ -111,7 +118,7 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers)
     /// <summary>Checks and writes in one step, so that no other change comes between.</summary>
     private async Task<RetailPlanListAnswer> ChangeAsync(
         HttpContext context, string subject, Func<PlanRows, ControlProblemException?> reject,
-        Action<PlanRows, Timestamp> change)
+        Action<PlanRows, Timestamp> change, bool concernsGuests = true)
     {
         StaffGuard.SetLogSubject(context, subject);
         ControlProblemException? problem = await drivers.Emsp.Plans.WriteAsync(
@@ -125,7 +132,12 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers)
                 change(rows, now);
                 return null;
             },
-            context.RequestAborted);
+            CancellationToken.None);
+        if (concernsGuests)
+        {
+            ProviderPlans.Announce(ocpi);
+        }
+
         return problem is null ? List() : throw problem;
     }
 }

@@ -274,7 +274,7 @@ internal sealed class EmspNode : IAsyncDisposable
             OcpiDatabase.Open(_folder, OcpiModules.Tables), Ledger.Desk, new Backend(this),
             new FailingLogger());
         Module = new EmspModule(
-            Context, new FeedDirectory(Context), Cards, Service, Signed, ReadHistory);
+            Context, new FeedDirectory(Context), Cards, Service, Signed, ReadHistory, _ => null);
     }
 
     private sealed class FailingLogger : ILogger

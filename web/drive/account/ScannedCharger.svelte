@@ -8,6 +8,7 @@
   import { evseLabel } from '../../shared/station';
   import { describeConnectors, describePrices } from '../charge/describe';
   import { network } from '../network.svelte';
+  import { call } from './api';
   import { company } from './company.svelte';
   import { t } from './signIn.texts';
 
@@ -21,6 +22,7 @@
   const { id }: { id: string } = $props();
 
   const found = $derived(network.evse(id));
+  const guest = resource((signal) => call('GET guest', { query: { evse: id }, signal }, null));
   const members = resource((signal) => request<{ items: Member[] }>('/v1/companies', { signal }));
   const providers = $derived((members.data?.items ?? []).filter(({ member, name, page }) =>
     member && name !== company.name && page !== location.origin && originOf(page ?? null)));
@@ -32,6 +34,12 @@
     <p>{visible(found.location.name)} · {network.ownerOf(id)}</p>
     <p class="soft">{describeConnectors([found.evse], $language)}</p>
     <p class="soft">{describePrices([found.evse], $language)}</p>
+  </section>
+{/if}
+{#if guest.data?.url}
+  <section class="card stack">
+    <a class="button primary large" href={guest.data.url} rel="noreferrer">{$t('guest')}</a>
+    <p class="soft">{$t('guest.how', { host: new URL(guest.data.url).host })}</p>
   </section>
 {/if}
 <section class="card stack">

@@ -88,6 +88,7 @@ export function fetchAs(credential = driver.credential): Fetch {
 interface Routes {
   'GET account': [never, { name?: string; cards: Card[]; reports: Report[] }];
   'GET company': [never, Company];
+  'GET guest': [never, { url?: string }];
   'GET prices': [never, Prices];
   'GET receipt': [never, Receipt];
   'GET receipts': [never, { items: Receipt[]; totals: Amount[]; isCut: boolean }];

@@ -7,6 +7,11 @@ export const t = texts({
     'Encontre um carregador, reserve e recarregue com {company}.',
   ],
   charger: ['Charger {label}', 'Carregador {label}'],
+  guest: ['Pay without an account', 'Pagar sem conta'],
+  'guest.how': [
+    'You pay at {host}. Check the price there, because it can differ from the one above.',
+    'O pagamento é feito em {host}. Confira o preço lá, pois ele pode ser diferente do exibido acima.',
+  ],
   roaming: ['Do you use another provider?', 'Você usa outro provedor?'],
   'roaming.how': [
     'You do not need an account with {company}. Open your provider’s app, tap Scan to charge and scan the code again.',

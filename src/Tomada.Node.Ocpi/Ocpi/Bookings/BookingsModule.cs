@@ -169,10 +169,12 @@ internal sealed class BookingsModule : OcpiModule, IDisposable
     public void Dispose() => _emsp?.RemoveLegSource(FindLeg);
 
     private static bool HasBookings(OcpiConnection connection, OcpiVersion version) =>
-        version >= OcpiVersion.V230 || HasTrips(connection, version);
+        (version >= OcpiVersion.V230 && !connection.IsPaymentProvider)
+        || HasTrips(connection, version);
 
     private static bool HasTrips(OcpiConnection connection, OcpiVersion version) =>
-        version >= OcpiVersion.V221 && connection.IsOn(OcpiSettings.Trips);
+        version >= OcpiVersion.V221 && connection.IsOn(OcpiSettings.Trips)
+        && !connection.IsPaymentProvider;
 
     private static bool IsSettled(Reservation value) => !value.IsOpen || value.Cancellation is null;
 

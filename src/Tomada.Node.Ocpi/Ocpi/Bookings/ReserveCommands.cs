@@ -30,10 +30,17 @@ internal sealed class ReserveCommands(
         before.Status == BookingStatus.Reserved
         && (after.Broken is not null || after.Status == BookingStatus.NoShow);
 
-    public Task<CommandReply> ReserveAsync(OcpiRequest request, CancellationToken _) =>
-        context.Ledger.State().Edition.HasBackendEvses
+    public Task<CommandReply> ReserveAsync(OcpiRequest request, CancellationToken _)
+    {
+        if (request.Partner.Connection.IsPaymentProvider)
+        {
+            return Task.FromResult(new CommandReply("NOT_SUPPORTED", "Guests cannot reserve."));
+        }
+
+        return context.Ledger.State().Edition.HasBackendEvses
             ? context.Database.WriteAsync(db => Reserve(db, request.Partner, request.Fields))
             : Task.FromResult(CommandReply.Rejected(ReservationRequests.NeedsEdition));
+    }
 
     public Task<CommandReply> CancelAsync(OcpiRequest request, CancellationToken _) =>
         context.Database.WriteAsync(db =>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Connections;
 
@@ -14,6 +15,7 @@ internal static class ConnectionJson
         ["allowedParties"] = List(connection.AllowedParties, each => each.ToString()),
         ["state"] = connection.State.ToString(),
         ["isHub"] = connection.IsHub,
+        ["guestsOf"] = connection.GuestsOf?.Value,
         ["onlyRole"] = connection.OnlyRole?.ToString(),
         ["onlyVersion"] = connection.OnlyVersion?.Number(),
         ["origins"] = List(connection.Origins, each => each),
@@ -39,6 +41,7 @@ internal static class ConnectionJson
     {
         State = Enum.Parse<ConnectionState>(Text(json["state"])),
         IsHub = (bool)json["isHub"]!,
+        GuestsOf = json["guestsOf"] is { } cpo ? CompanyId.Parse(Text(cpo)) : null,
         OnlyRole = json["onlyRole"] is { } role ? Enum.Parse<OcpiRole>(Text(role)) : null,
         OnlyVersion = OcpiVersions.Parse((string?)json["onlyVersion"]),
         Origins = Items(json["origins"], Text),

@@ -38,6 +38,12 @@ internal sealed record OcpiConnection(
     /// <summary>Whether each member appears as its own party.</summary>
     public bool IsHub { get; init; }
 
+    /// <summary>For a payment provider, this company, whose EVSEs are the only ones that it gets.
+    /// It never changes, so a provider has no card or reservation from an earlier time.</summary>
+    public CompanyId? GuestsOf { get; init; }
+
+    public bool IsPaymentProvider => GuestsOf is not null;
+
     /// <summary>The only role that the backend may take; null allows both.</summary>
     public OcpiRole? OnlyRole { get; init; }
 
@@ -135,8 +141,8 @@ internal sealed record OcpiConnection(
     public bool IsOn(OcpiSetting flag) => Get(flag) == "true";
 
     /// <summary>Returns whether the backend must not get a member's objects.</summary>
-    public bool LeavesOut(CompanyId member) =>
-        Get(OcpiSettings.LeaveOut).Contains(member.Value, StringComparison.Ordinal);
+    public bool LeavesOut(CompanyId member) => (GuestsOf ?? member) != member
+        || Get(OcpiSettings.LeaveOut).Contains(member.Value, StringComparison.Ordinal);
 
     /// <summary>Returns whether the operator has turned off the pushes to an interface.</summary>
     public bool SkipsPush(string module, OcpiSide side) => side == OcpiSide.Receiver

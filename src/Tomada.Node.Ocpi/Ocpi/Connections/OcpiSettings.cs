@@ -78,6 +78,7 @@ public static class OcpiSettings
         // Charging at a CPO backend.
 
         // Cards and commands of an eMSP backend.
+        Emsp.GuestLinks.Template,
 
         // Bookings of an eMSP backend.
         Trips,

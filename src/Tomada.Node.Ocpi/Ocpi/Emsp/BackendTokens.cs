@@ -55,6 +55,18 @@ internal sealed class BackendTokens : IDisposable
             : throw token.Invalid("party_id", "must be one of the backend's eMSP parties");
     }
 
+    /// <summary>Reads a token to store. A payment provider has no cards, because other members
+    /// would get them and could accept them offline.</summary>
+    /// <exception cref="OcpiFieldException">It is invalid, or not allowed.</exception>
+    public BackendToken Read(OcpiPartner partner, OcpiFields fields)
+    {
+        BackendToken token = TokenJson.Read(partner.Name, fields, _context.Clock.GetUtcNow());
+        return partner.Connection.IsPaymentProvider
+            && token.Type is CardType.Rfid or CardType.Other
+            ? throw fields.Invalid("type", "must be AD_HOC_USER or APP_USER for a payment provider")
+            : token;
+    }
+
     /// <summary>Stores tokens in one write, and lists those that need a person.</summary>
     public async Task<StoredToken[]> StoreAsync(IReadOnlyList<BackendToken> tokens)
     {
@@ -127,8 +139,7 @@ internal sealed class BackendTokens : IDisposable
     {
         body["country_code"] ??= request.From.CountryCode;
         body["party_id"] ??= request.From.PartyId;
-        BackendToken token =
-            TokenJson.Read(request.Partner.Name, new(body), _context.Clock.GetUtcNow());
+        BackendToken token = Read(request.Partner, new(body));
         if (!token.Uid.Equals(request.Path["token_uid"], StringComparison.OrdinalIgnoreCase))
         {
             return OcpiReply.Invalid("uid", "must equal the ID in the URL");

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Roaming.Cards;
@@ -5,6 +6,7 @@ using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage.History;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Ocpi.Emsp;
 
@@ -18,12 +20,16 @@ internal sealed class EmspModule : OcpiModule, IDisposable
 
     public EmspModule(
         OcpiContext context, FeedDirectory directory, CardService cards, EmspService emsp,
-        SignedValueService signedValues, Func<HistoryView> readHistory)
+        SignedValueService signedValues, Func<HistoryView> readHistory,
+        Func<Digest, CpoSession?> findOwn)
     {
         (_context, _emsp) = (context, emsp);
+        context.PlanOf = connection => connection.IsPaymentProvider
+            ? emsp.Plans.Of(BackendUse.LabelOf(connection.Name))
+            : null;
         _tokens = new BackendTokens(context, cards.Backend);
         _ = new TokenPulls(context, _tokens);
-        Follower = new SessionFollower(context, directory, emsp, signedValues, readHistory);
+        Follower = new(context, directory, emsp, signedValues, readHistory, findOwn);
         Sender = new SessionSender(context, Follower);
         Commands = new BackendCommands(context);
         new SessionCommands(context, directory, emsp).AddTo(Commands);
@@ -60,6 +66,8 @@ internal sealed class EmspModule : OcpiModule, IDisposable
             _tokens.Cards.Erase(partner.Name);
             return true;
         });
+        await _emsp.Plans.WriteAsync(
+            (rows, _) => rows.Forget(BackendUse.LabelOf(partner.Name)), ct);
         await _context.Database.WriteAsync(db =>
             db.Execute("DELETE FROM emsp_cdrs WHERE connection = ?1", partner.Name)
             + db.Execute("DELETE FROM emsp_sessions WHERE connection = ?1", partner.Name));

@@ -48,4 +48,8 @@ internal static class EmspModuleLimits
 
     /// <summary>How long the backend can pull a session and its CDRs.</summary>
     public static readonly TimeSpan Retention = TimeSpan.FromDays(400);
+
+    /// <summary>The length of a payment provider's URL template. A longer one is rejected.
+    /// </summary>
+    public const int GuestUrlCharsMax = 256;
 }

@@ -1,3 +1,4 @@
+using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Roaming.Emsp;
@@ -25,10 +26,14 @@ internal sealed record OwedCharge(
     /// </summary>
     public bool IsOffLedger { get; init; }
 
+    /// <summary>For a guest, the total without tax. A guest's charge is never owed in part.
+    /// </summary>
+    public Money? GuestNet { get; init; }
+
     /// <summary>Returns a part of this charge without its tax.</summary>
-    public Money BeforeTax(Money amount) => Cdr.ReverseChargedTax is null
+    public Money BeforeTax(Money amount) => GuestNet ?? (Cdr.ReverseChargedTax is null
         ? ReverseCharging.Apply(Cdr with { Total = amount }, Price, applies: true).Total
-        : amount;
+        : amount);
 
     public static string OffLedgerKey(LegId leg) => $"{leg}/off-ledger";
 
@@ -70,6 +75,47 @@ internal sealed record OwedCharge(
         {
             Tariff = tariff,
             IsOffLedger = true,
+        };
+    }
+
+    /// <summary>
+    /// Turns a charge from progress into a guest's. It uses the CPO's own record, as the staff's
+    /// session list does, because progress shows neither parking nor when the energy flowed.
+    /// </summary>
+    /// <param name="session">The session.</param>
+    /// <param name="local">The CPO's record of it, if the node has one.</param>
+    /// <param name="tariffs">The tariffs of its voucher.</param>
+    public OwedCharge ForGuest(DriverSession session, CpoSession? local, TariffContent[] tariffs)
+    {
+        Voucher voucher = session.Voucher!.Voucher;
+        ReportedPeriods periods = local is null
+            ? ReportedPeriods.Of(Cdr.Period.From, [new(Cdr.Period.Until, Cdr.EnergyWh)])
+            : SessionCosts.PeriodsOf(local);
+
+        // The CPO's record gets a higher cap only after this side has signed it.
+        Money list = local?.Cost ?? Cdr.Total;
+        list = list with { Amount = Math.Min(list.Amount, voucher.Cap.Amount) };
+        Money? remaining = local?.State == CpoState.WrittenOff ? Money.Zero(list.Currency) : null;
+        TariffContent tariff = tariffs.FirstOrDefault(
+            each => each.Matches(local?.Offer?.Tariff ?? Cdr.Tariff), tariffs[0]);
+        RetailPrice price =
+            session.Plan?.Price(Cdr.Evse, tariffs, voucher.TimeZone, periods, list, remaining)
+            ?? RetailPrice.Of(
+                null, new RetailTariff(null, tariff).Split(voucher.TimeZone, periods, list),
+                remaining: remaining);
+        Cdr cdr = Cdr with
+        {
+            Tariff = tariff.Hash(),
+            Period = periods.Window,
+            EnergyWh = periods.EnergyWh,
+            Total = price.Total,
+        };
+        return this with
+        {
+            Cdr = cdr,
+            Periods = PeriodsOf(periods.Periods, cdr),
+            Tariff = new GuestTariff(session.Plan?.RuleAt(cdr.Evse, list.Currency), tariff).Show(),
+            GuestNet = price.Owed.Net,
         };
     }
 

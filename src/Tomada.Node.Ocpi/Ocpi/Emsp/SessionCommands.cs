@@ -54,7 +54,9 @@ internal sealed class SessionCommands(
             return s_unknown;
         }
 
-        LegSecret? leg = evses.Select(each => emsp.FindDueLeg(use.Driver, each.Published.Evse))
+        OcpiConnection connection = request.Partner.Connection;
+        LegSecret? leg = evses.Where(_ => !connection.IsPaymentProvider)
+            .Select(each => emsp.FindDueLeg(use.Driver, each.Published.Evse))
             .FirstOrDefault(due => due is not null);
         if (leg is null && evses.Length > 1)
         {
@@ -67,12 +69,38 @@ internal sealed class SessionCommands(
                 new CommandResult("EVSE_INOPERATIVE", "the charging point is out of service")));
         }
 
+        if (!TryPin(context.PlanOf(connection), evses[0].Published, out PinnedPlan? plan))
+        {
+            return CommandReply.Rejected("The operator has no guest price for this EVSE.");
+        }
+
         RemoteStart start = new(
             use.Driver, BackendCommands.KeyOf(request), leg?.Evse ?? evses[0].Published.Evse,
-            use.Connector, leg, IsUntilFull: false, Backend: use);
+            use.Connector, leg, IsUntilFull: false, Backend: use, Plan: plan);
         CommandReply reply =
             CommandReply.Accepted(async ct => ResultOf((await emsp.StartAsync(start, ct)).Result));
         return reply with { IsRemembered = true };
+    }
+
+    /// <summary>Fixes a provider's plan. Returns false if it lacks one of the EVSE's tariffs.
+    /// </summary>
+    private bool TryPin(RetailPlan? plan, PutEvse evse, out PinnedPlan? pinned)
+    {
+        pinned = null;
+        if (plan is null)
+        {
+            return true;
+        }
+
+        LedgerState state = context.Ledger.State();
+        TariffContent[] tariffs =
+        [
+            .. TariffHistory.TariffsOf(evse).Select(id => TariffHistory.FindCurrent(state, id))
+                .OfType<TariffContent>(),
+        ];
+        pinned = plan.Pin(state, tariffs.Select(each => (evse.Evse, each.Currency)));
+        return tariffs.Length > 0
+            && tariffs.All(x => GuestTariff.Of(plan, evse.Evse.Company, x).FindFault() is null);
     }
 
     private CommandReply Stop(OcpiRequest request)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
@@ -21,7 +22,7 @@ namespace Tomada.Node.Ocpi.Emsp;
 /// </summary>
 internal sealed class SessionFollower(
     OcpiContext context, FeedDirectory directory, EmspService emsp, SignedValueService signedValues,
-    Func<HistoryView> readHistory)
+    Func<HistoryView> readHistory, Func<Digest, CpoSession?> findOwn)
 {
     /// <summary>The problem of a CDR for which the node cannot write an OCPI object.</summary>
     public const string UnmatchedProblem = "cdr-unmatched";
@@ -167,10 +168,11 @@ internal sealed class SessionFollower(
         }
 
         history = history with { State = state };
-        SessionJson json = new(directory, history.State, connection, session, now);
+        SessionJson json = new(
+            directory, history.State, connection, session, now, context.PlanOf(connection)?.Hash());
         List<OwedCharge> charges = OwedCharge.OnLedger(history, session);
         OwedCharge? shown = charges.FindLast(each => !each.IsNoShow)
-            ?? (session.HasStarted ? OwedCharge.OfProgress(history, session) : null);
+            ?? FindLive(history, connection, session, isBilled: cdrs.Count > 0);
         string status = shown is { IsOffLedger: false }
             ? "COMPLETED"
             : StatusOf(history.State, session);
@@ -193,6 +195,22 @@ internal sealed class SessionFollower(
             context.Partners.All.ForEach(
                 each => OcpiProblems.Clear(db, each.Name, UnmatchedProblem, leg.ToString()));
         };
+    }
+
+    private OwedCharge? FindLive(
+        HistoryView history, OcpiConnection connection, DriverSession session, bool isBilled)
+    {
+        OwedCharge? live = session.HasStarted ? OwedCharge.OfProgress(history, session) : null;
+        if (!connection.IsPaymentProvider || session.Voucher?.Voucher is not { } voucher)
+        {
+            return live;
+        }
+
+        // Without the CPO's record the price is an estimate, which must not replace a CDR.
+        CpoSession? local = findOwn(voucher.Id);
+        return local is null && isBilled
+            ? null
+            : live?.ForGuest(session, local, emsp.Plans.TariffsOf(voucher));
     }
 
     private void Mark(SqliteConnection db, DriverSession session, bool isChanged, bool isBilled)

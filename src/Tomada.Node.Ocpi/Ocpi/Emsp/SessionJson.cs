@@ -18,9 +18,10 @@ namespace Tomada.Node.Ocpi.Emsp;
 /// <param name="connection">The backend.</param>
 /// <param name="session">The session, with its token.</param>
 /// <param name="now">The wall time.</param>
+/// <param name="plan">The version of a payment provider's present plan.</param>
 internal sealed class SessionJson(
     FeedDirectory directory, LedgerState state, OcpiConnection connection, DriverSession session,
-    DateTimeOffset now)
+    DateTimeOffset now, Digest? plan)
 {
     private const int PlainDataCharsMax = 5_000;
 
@@ -85,9 +86,8 @@ internal sealed class SessionJson(
         json["session_id"] = charge.IsNoShow ? null : IdOf(session);
         json["cdr_location"] = LocationOf(charge);
         json["tariffs"] = charge.Tariff is { } tariff
-            ? new JsonArray(OutgoingTariff.Write(
-                tariff, TariffIdOf(charge), Party.CountryCode, Party.PartyId, now,
-                connection.Version >= OcpiVersion.V230))
+            ? new JsonArray(
+                OutgoingTariff.Write(connection, session.Owner, tariff, TariffIdOf(charge), now))
             : null;
         json["charging_periods"] =
             Periods(charge, charge.Tariff is null ? null : TariffIdOf(charge));
@@ -233,12 +233,13 @@ internal sealed class SessionJson(
 
     /// <summary>Returns the published ID, unless that now stands for other prices.</summary>
     private string TariffIdOf(OwedCharge charge) =>
-        state.Evses.GetValueOrDefault(charge.Cdr.Evse)?.Published is { } evse
+        session.Plan?.Version == plan
+        && state.Evses.GetValueOrDefault(charge.Cdr.Evse)?.Published is { } evse
         && evse.Connectors.Select(each => each.Tariff ?? evse.Tariff)
             .Where(each => state.TariffHashes.GetValueOrDefault(each) == charge.Cdr.Tariff)
             .ToList() is [var published, ..]
             ? OutgoingIds.Of(published)
-            : OutgoingIds.Of(session.Owner, $"tariff/{charge.Cdr.Tariff}");
+            : OutgoingIds.Of(session.Owner, $"tariff/{charge.Cdr.Tariff}{session.Plan?.Version}");
 
     private string Time(Timestamp at) => OcpiJson.Time(state.Clock.ToWall(at).ToDateTimeOffset());
 

@@ -34,12 +34,11 @@ internal sealed class TokenPulls
     private async Task TakeAsync(PullRun run, IReadOnlyList<JsonObject> page, CancellationToken ct)
     {
         Pass pass = _passes[run.Partner.Name];
-        DateTimeOffset now = _context.Clock.GetUtcNow();
         foreach (JsonObject token in page)
         {
             try
             {
-                pass.Waiting.Add(TokenJson.Read(run.Partner.Name, new OcpiFields(token), now));
+                pass.Waiting.Add(_tokens.Read(run.Partner, new OcpiFields(token)));
             }
             catch (OcpiFieldException invalid)
             {

@@ -142,7 +142,9 @@ internal sealed class FeedModule : OcpiModule
                 await _networkFilled.Task.WaitAsync(2 * FeedLimits.StartWaitMax, _context.Clock, ct)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 OcpiConnection connection = request.Partner.Connection;
-                FeedView view = new(connection, only: connection.MemberOf(request.To));
+                FeedView view = new(
+                    connection, only: connection.MemberOf(request.To),
+                    plan: _context.PlanOf(connection));
                 return _context.Database.Read(db => read(request, view, db));
             });
 }

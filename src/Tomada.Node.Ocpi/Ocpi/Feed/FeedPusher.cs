@@ -56,11 +56,14 @@ internal sealed class FeedPusher
         {
             _context.Outbox.Mark(db, partner.Name, TariffKind, id.ToString(), OutboxPriority.Live);
         }
+
+        _context.Partners.All.FindAll(each => each.Connection.GuestsOf == id.Company)
+            .ForEach(each => GuestPrices.Review(_context, db, each.Connection, id));
     }
 
     /// <summary>
-    /// Marks everything if the backend is new, has done a new handshake, or leaves out other
-    /// members or modules than before.
+    /// Marks everything if the backend is new, has done a new handshake, leaves out other
+    /// members or modules than before, or has another plan.
     /// </summary>
     public async Task StartAsync(OcpiPartner partner, CancellationToken ct)
     {
@@ -71,7 +74,8 @@ internal sealed class FeedPusher
             OcpiSettings.NoPush.Default, "", StringComparison.Ordinal);
         string setup = Digest.Of(Encoding.UTF8.GetBytes(string.Join(
             ' ', connection.Tokens.Outgoing, connection.Version, connection.IsHub, connection.Party,
-            connection.Get(OcpiSettings.LeaveOut) + skipped))).ToString();
+            connection.Get(OcpiSettings.LeaveOut) + skipped + _context.PlanOf(connection)?.Hash())))
+            .ToString();
         string? before = _context.Database.Read(db => db.Select(
             "SELECT setup FROM feed_backends WHERE connection = ?1", row => row.GetString(0),
             partner.Name)).FirstOrDefault();
@@ -83,6 +87,11 @@ internal sealed class FeedPusher
         // The read comes after a write, so that it includes every change that missed this backend.
         await _context.Database.WriteAsync(db =>
             db.Execute("UPDATE feed_sent SET version = 0 WHERE connection = ?1", partner.Name));
+        if (connection.GuestsOf is { } self)
+        {
+            await _context.Database.WriteAsync(db => Reprice(db, connection, self));
+        }
+
         await MarkAllAsync(partner, ModuleIds.Tariffs, isNew: before is null, ct);
         await MarkAllAsync(partner, ModuleIds.Locations, isNew: before is null, ct);
         await _context.Database.WriteAsync(db => db.Execute(
@@ -100,6 +109,15 @@ internal sealed class FeedPusher
 
     private static bool Receives(OcpiPartner partner, string module) =>
         partner.IsEmsp && partner.IsRegistered && partner.Offers(module, OcpiSide.Receiver);
+
+    /// <summary>A provider would ignore new prices with the old time, and never pull them.
+    /// </summary>
+    private void Reprice(SqliteConnection db, OcpiConnection provider, CompanyId self) => db.Select(
+        "UPDATE feed_tariffs SET updated = max(updated + 1, ?2) WHERE company = ?1 "
+            + "RETURNING ledger_id",
+        row => TariffId.Parse(row.GetString(0)), self.Value,
+        _context.Clock.GetUtcNow().ToUnixTimeSeconds())
+        .ForEach(id => GuestPrices.Review(_context, db, provider, id));
 
     private IEnumerable<OcpiPartner> ReceiversOf(string module, CompanyId cpo, bool isPrivate) =>
         _context.Partners.All.Where(each =>
@@ -119,8 +137,10 @@ internal sealed class FeedPusher
         }
 
         List<string> keys = _context.Database.Read(db => db.Select(
-            $"SELECT ledger_id FROM {table} WHERE NOT from_backend AND instr(?1, company) = 0",
-            row => row.GetString(0), isNew ? partner.Connection.Get(OcpiSettings.LeaveOut) : ""));
+            $"SELECT ledger_id FROM {table} WHERE NOT from_backend AND instr(?1, company) = 0 "
+                + "AND ?2 IN ('', company)",
+            row => row.GetString(0), isNew ? partner.Connection.Get(OcpiSettings.LeaveOut) : "",
+            partner.Connection.GuestsOf?.Value ?? ""));
         foreach (string[] part in keys.Chunk(FeedLimits.RowsPerWriteMax))
         {
             ct.ThrowIfCancellationRequested();
@@ -137,7 +157,8 @@ internal sealed class FeedPusher
         }
 
         TariffId id = TariffId.Parse(item.Key);
-        FeedView view = new(item.Partner.Connection);
+        OcpiConnection connection = item.Partner.Connection;
+        FeedView view = new(connection, plan: _context.PlanOf(connection));
         TariffRow? row = _context.Database.Read(db => FeedRows.FindTariff(db, id));
         JsonObject? body =
             row is not null && view.Shows(id.Company, row.IsFromBackend) ? view.Write(row) : null;

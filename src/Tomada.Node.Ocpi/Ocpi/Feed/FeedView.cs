@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Microsoft.Data.Sqlite;
+using Tomada.Charging;
+using Tomada.Ledger;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
@@ -14,8 +16,10 @@ namespace Tomada.Node.Ocpi.Feed;
 /// <param name="publicOf">For the public feed, the company. The feed has all its objects and no
 /// others. Null for a backend.</param>
 /// <param name="only">The member that a request to a hub names; null for all.</param>
+/// <param name="plan">The plan of a payment provider.</param>
 internal sealed class FeedView(
-    OcpiConnection connection, CompanyId? publicOf = null, CompanyId? only = null)
+    OcpiConnection connection, CompanyId? publicOf = null, CompanyId? only = null,
+    RetailPlan? plan = null)
 {
     private const string Matching =
         """
@@ -58,12 +62,26 @@ internal sealed class FeedView(
     public OcpiReply ListTariffs(SqliteConnection db, PageQuery query, long cursor)
     {
         object[] filter = FilterOf(query);
-        List<TariffRow> rows = db.Select(
-            FeedRows.Tariffs + Paged, FeedRows.ReadTariff,
-            [.. filter, cursor, query.Limit + 1, query.Offset]);
+        List<TariffRow> rows;
+        long total;
+        if (plan is null)
+        {
+            rows = db.Select(
+                FeedRows.Tariffs + Paged, FeedRows.ReadTariff,
+                [.. filter, cursor, query.Limit + 1, query.Offset]);
+            total = db.Select("SELECT count(*) FROM feed_tariffs" + Matching, Count, filter)[0];
+        }
+        else
+        {
+            // SQL cannot tell which tariffs the plan withholds. These are only the company's own.
+            rows = db.Select(
+                FeedRows.Tariffs + Matching + " ORDER BY number", FeedRows.ReadTariff, filter);
+            total = rows.Count - rows.RemoveAll(each => ContentOf(each) is null);
+            rows = [.. rows.Where(each => each.Number > cursor).Skip(query.Offset)];
+        }
+
         return OcpiReply.Page(
-            rows.Take(query.Limit).Select(Write),
-            db.Select("SELECT count(*) FROM feed_tariffs" + Matching, Count, filter)[0],
+            rows.Take(query.Limit).Select(each => Write(each)!), total,
             rows.Count > query.Limit ? CursorOf(rows[query.Limit - 1].Number) : null);
     }
 
@@ -88,13 +106,12 @@ internal sealed class FeedView(
             : OcpiReply.UnknownLocation("connector_id is not a connector of this EVSE.");
     }
 
-    public JsonObject Write(TariffRow row)
-    {
-        OcpiParty party = connection.PartyOf(row.Id.Company);
-        return OutgoingTariff.Write(
-            row.Content, OutgoingIds.Of(row.Id), party.CountryCode, party.PartyId,
-            DateTimeOffset.FromUnixTimeSeconds(row.Updated), Is230);
-    }
+    /// <summary>Returns null if a payment provider's plan cannot be applied to it.</summary>
+    public JsonObject? Write(TariffRow row) => ContentOf(row) is { } content
+        ? OutgoingTariff.Write(
+            connection, row.Id.Company, content, OutgoingIds.Of(row.Id),
+            DateTimeOffset.FromUnixTimeSeconds(row.Updated))
+        : null;
 
     public JsonObject Write(LocationRow row, IEnumerable<EvseRow> evses)
     {
@@ -165,6 +182,10 @@ internal sealed class FeedView(
 
     private static string CursorOf(long number) => number.ToString(CultureInfo.InvariantCulture);
 
+    private TariffContent? ContentOf(TariffRow row) => connection.IsPaymentProvider
+        ? GuestTariff.Of(plan, row.Id.Company, row.Content).Show()
+        : row.Content;
+
     // Times are stored in whole seconds. A fraction in date_from must not hide a change that came
     // later in the same second, so both limits are rounded down.
     private object[] FilterOf(PageQuery query) =>
@@ -173,6 +194,6 @@ internal sealed class FeedView(
         connection.Get(OcpiSettings.LeaveOut),
         query.From?.ToUnixTimeSeconds() ?? long.MinValue,
         query.To?.ToUnixTimeSeconds() ?? long.MaxValue,
-        only?.Value ?? "",
+        (connection.GuestsOf ?? only)?.Value ?? "",
     ];
 }

@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
+using Tomada.Primitives;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Ocpi.Feed;
@@ -13,6 +15,18 @@ internal static class OutgoingTariff
     private const decimal Thousand = 1_000;
     private const decimal MicrosPerPercent = 10_000;
     private const int PriceDecimals = 6;
+
+    /// <summary>Writes a CPO's tariff for a backend.</summary>
+    public static JsonObject Write(
+        OcpiConnection connection, CompanyId cpo, TariffContent content, string id,
+        DateTimeOffset updated)
+    {
+        OcpiParty party = connection.PartyOf(cpo);
+        return Write(
+            content, id, party.CountryCode, party.PartyId, updated,
+            connection.Version >= OcpiVersion.V230)
+            .With("type", connection.IsPaymentProvider ? "AD_HOC_PAYMENT" : null);
+    }
 
     /// <summary>Writes a tariff in the form of OCPI 2.2.1.</summary>
     /// <param name="content">The tariff.</param>

@@ -42,7 +42,10 @@ internal sealed record BackendUse(
         Encoding.UTF8.GetBytes($"{Connection}/{Party}/{ContractId}".ToUpperInvariant()));
 
     /// <summary>What staff see in place of a driver.</summary>
-    public string Label => "ocpi:" + Connection;
+    public string Label => LabelOf(Connection);
+
+    /// <summary>Returns a connection's label. A payment provider holds its plan under it.</summary>
+    public static string LabelOf(string connection) => "ocpi:" + connection;
 
     /// <summary>Adds the values of the reservation that this token opens.</summary>
     public BackendUse Opening(BackendUse? reserved) =>

@@ -3,6 +3,7 @@ using System.Net;
 using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Connections;
+using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Ocpi.Protocol.Versions;
 using Tomada.Primitives;
@@ -38,6 +39,15 @@ internal static class OcpiInput
                         "role", request.Role, "CPO or EMSP", "CPO ou EMSP"),
                 },
             };
+        if (request.PaymentProvider == true)
+        {
+            connection = connection is { IsHub: false, OnlyRole: not OcpiRole.Cpo }
+                ? connection with { GuestsOf = self, OnlyRole = OcpiRole.Emsp }
+                : throw ControlProblem.BadRequest(
+                    "A payment provider is an eMSP. Add it without hub mode and the role CPO.",
+                    "Um provedor de pagamento é um eMSP. Adicione-o sem modo hub nem papel CPO.");
+        }
+
         return Change(
             connection, new(request.Parties, request.Origins, request.Settings, request.Version));
     }
@@ -45,6 +55,15 @@ internal static class OcpiInput
     public static OcpiConnection Change(OcpiConnection connection, SetOcpiRequest request)
     {
         connection = (request.Settings ?? []).Aggregate(connection, Set);
+        if (!connection.IsPaymentProvider
+            && connection.Get(GuestLinks.Template) != GuestLinks.Template.Default)
+        {
+            throw ControlProblem.BadRequest(
+                "Only a payment provider has a guest-url. Add the connection with "
+                + "--payment-provider.",
+                "Só um provedor de pagamento tem página para quem não tem conta.");
+        }
+
         if (request.Parties is { } parties)
         {
             connection = connection with { AllowedParties = Parties(connection, parties) };

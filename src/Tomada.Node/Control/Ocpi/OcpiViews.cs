@@ -84,7 +84,8 @@ internal static class OcpiViews
             partner.LastSeen is { } seen ? Of(seen) : null,
             bridge.Context.Outbox.Count(partner.Name), bridge.Context.Problems.Count(partner.Name),
             bridge.Module<SitesModule>().Evses.CountEvses(partner.Name),
-            bridge.Context.Database.Read(db => ReceivedObjects.CountIgnored(db, partner.Name)));
+            bridge.Context.Database.Read(db => ReceivedObjects.CountIgnored(db, partner.Name)),
+            connection.IsPaymentProvider);
     }
 
     /// <summary>Returns the objects of the company's backends; null while OCPI is off.</summary>

@@ -7,6 +7,7 @@ using Tomada.Node.DriverApp;
 using Tomada.Node.DriverApp.Push;
 using Tomada.Node.DriverApp.Reports;
 using Tomada.Node.Handlers;
+using Tomada.Node.Ocpi;
 using Tomada.Node.Peers;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Node.Roaming.Cpo;
@@ -24,6 +25,7 @@ internal sealed class DriverAppFeature(
     EmspService emsp,
     CpoService cpo,
     DeviceHandlers devices,
+    OcpiService ocpi,
     HistoryReader histories,
     Supervisor tasks,
     TimeProvider clock,
@@ -50,7 +52,7 @@ internal sealed class DriverAppFeature(
         emsp.Progressed += notices.Take;
         DriverAppService service = new(
             chain, registry, emsp, cards.Own, settings, reports, subscriptions, push, records,
-            histories, clock, logger);
+            histories, ocpi.FindGuestUrl, clock, logger);
         tasks.Add(reports.CreateWorker());
         tasks.Add(notices.CreateWorker());
         tasks.Add(Worker.Loop("push notifications", push.RunAsync, () => push.IsIdle));

@@ -69,7 +69,8 @@ internal sealed class OcpiFeature(
         feed.IsBackendTariff = sites.Evses.Owns;
         ChargingModule charging = new(context, sites.Evses, cpo, cards, IsConnected);
         ReservationsModule reservations = new(context, sites.Evses, charging);
-        EmspModule drivers = new(context, feed.Directory, cards, emsp, signed, ReadHistory);
+        EmspModule drivers = new(
+            context, feed.Directory, cards, emsp, signed, ReadHistory, cpo.Store.FindByGrant);
         BookingsModule bookings =
             BookingsModule.Create(context, drivers, emsp, devices.BackendTrips, ReadHistory);
         HubModule hub = new(context, IsConnected);

@@ -5,6 +5,7 @@
   import { resource } from '../../../shared/resource.svelte';
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
+  import { connectionIn } from '../ocpi/model';
   import Action from '../parts/Action.svelte';
   import RuleText from '../prices/RuleText.svelte';
   import { control } from '../world';
@@ -26,6 +27,7 @@
     </div>
     {#each all as plan (plan.version)}
       {@const name = visible(plan.name)}
+      {@const providers = plan.drivers.flatMap((id) => connectionIn(id) ?? [])}
       <section class="card stack" aria-label={name}>
         <div class="actions spread">
           <h2>{name}</h2>
@@ -42,7 +44,8 @@
         </div>
         {#each plan.rules as rule, at (at)}<RuleText {rule} />{/each}
         <p class="soft small">
-          {$t('drivers', { n: plan.drivers.length })}
+          {$t('drivers', { n: plan.drivers.length - providers.length })}
+          {#if providers.length > 0}· {$t('guests', { names: providers.join(', ') })}{/if}
           {#if plan.cards.length > 0}· {$t('cards', { n: plan.cards.length })}{/if}
         </p>
       </section>

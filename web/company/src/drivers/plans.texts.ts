@@ -29,6 +29,7 @@ export const t = texts({
   taken: ['You already have a plan with this name.', 'Você já tem um plano com esse nome.'],
   drivers: ['{n|# driver|# drivers}', '{n|# motorista|# motoristas}'],
   cards: ['{n|# card without a driver|# cards without a driver}', '{n|# cartão sem motorista|# cartões sem motorista}'],
+  guests: ['guests of {names}', 'clientes sem conta de {names}'],
   plan: ['Plan', 'Plano'],
   list: ['List price', 'Preço de tabela'],
   choose: ['Change plan', 'Trocar plano'],

@@ -11,6 +11,7 @@
   import Check from './Check.svelte';
   import ConnectionActions from './ConnectionActions.svelte';
   import ConnectionSettings from './ConnectionSettings.svelte';
+  import Guests from './Guests.svelte';
   import { isCpo, settingsOf } from './model';
   import { label, t } from './ocpi.texts';
   import Problems from './Problems.svelte';
@@ -97,6 +98,7 @@
       detail={$t('unsent.hint')}
     />
   </div>
+  {#if connection.paymentProvider}<Guests {connection} />{/if}
   <section class="card" aria-labelledby="details">
     <h2 id="details">{$t('details')}</h2>
     <dl class="facts">

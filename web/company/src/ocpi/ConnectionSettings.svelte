@@ -25,10 +25,11 @@
     'publish', 'keeps', 'promise-percent', 'default-tariff', 'tariff-types', 'trips',
   ];
   const isPromised = $derived(form.settings.some(({ value }) => value === 'promised'));
-  const roaming = $derived(ofRoaming.filter((name) => name !== 'promise-percent' || isPromised)
+  const roaming = $derived((before.paymentProvider ? ['guest-url'] : ofRoaming)
+    .filter((name) => name !== 'promise-percent' || isPromised)
     .flatMap((name) => form.settings.filter((each) => each.name === name)));
   const transport = $derived(
-    form.settings.filter(({ name }) => !ofRoaming.includes(name) && name !== 'leave-out'));
+    form.settings.filter(({ name }) => ![...ofRoaming, 'leave-out', 'guest-url'].includes(name)));
 
   async function save() {
     await control.post('/ocpi/connections/{name}/settings', {
@@ -47,11 +48,11 @@
 <Form label={$t('save')} {save} back={connectionLink(before.name)}>
   <div class="grid columns" style:--column="24rem">
     <section class="card stack" aria-labelledby="roaming">
-      <div><h2 id="roaming">{$t('roaming')}</h2></div>
+      <div><h2 id="roaming">{$t(before.paymentProvider ? 'guests' : 'roaming')}</h2></div>
       {#each roaming as setting (setting.name)}
         <SettingField name={setting.name} bind:value={setting.value} />
       {/each}
-      {#if members.length > 0}
+      {#if members.length > 0 && !before.paymentProvider}
         <div role="group" aria-labelledby="leave-out">
           <h3 id="leave-out">{$t('leaveOut')}</h3>
           <p class="soft small">{$t('leaveOut.hint')}</p>

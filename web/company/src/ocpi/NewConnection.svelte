@@ -26,13 +26,16 @@
     },
   });
 
+  const isProvider = $derived(form.role === 'PROVIDER');
+  const mayBeCpo = $derived(form.role === '' || form.role === 'CPO');
+
   async function add() {
     const { name, role, version, hub, url, token } = form;
     added(await control.post('/ocpi/connections', {
-      name, version, hub,
+      name, version,
+      ...(isProvider ? { paymentProvider: true } : { hub, role: role || undefined }),
       parties: listOf(form.parties),
       origins: listOf(form.origins),
-      role: role || undefined,
       networkParty: form.networkParty.trim() || undefined,
       settings: changesOf({ vat: 'unknown' }, form.settings),
       ...(form.starter === 'node' && { url, token: token.trim() }),
@@ -60,10 +63,12 @@
           <option value="">{$t('role.any')}</option>
           <option value="CPO">{$t('role.cpo')}</option>
           <option value="EMSP">{$t('role.emsp')}</option>
+          <option value="PROVIDER">{$t('role.provider')}</option>
         </select>
+        {#if isProvider}<small>{$t('role.provider.hint')}</small>{/if}
       </label>
     </div>
-    {#if form.role !== 'EMSP'}<SettingField name="publish" bind:value={form.settings.publish} />{/if}
+    {#if mayBeCpo}<SettingField name="publish" bind:value={form.settings.publish} />{/if}
   </div>
   <div class="card stack" role="group" aria-labelledby="starter">
     <h2 id="starter">{$t('starter')}</h2>
@@ -86,7 +91,7 @@
           </select>
           <small>{$t('version.hint')}</small>
         </label>
-        {#if form.role !== 'EMSP'}<SettingField name="vat" bind:value={form.settings.vat} />{/if}
+        {#if mayBeCpo}<SettingField name="vat" bind:value={form.settings.vat} />{/if}
         <label class="field">
           <span>{$t('networkParty')}</span>
           <input placeholder="{company.slice(0, 2).toUpperCase()}-TOM" bind:value={form.networkParty} />
@@ -98,9 +103,11 @@
           <small>{$t('origins.hint')}</small>
         </label>
       </div>
-      <Choice text={$t('hub')} hint={$t('hub.hint')}>
-        <input type="checkbox" bind:checked={form.hub} />
-      </Choice>
+      {#if !isProvider}
+        <Choice text={$t('hub')} hint={$t('hub.hint')}>
+          <input type="checkbox" bind:checked={form.hub} />
+        </Choice>
+      {/if}
       {#each ['allow-http', 'send-nulls', 'http-errors'] as const as name (name)}
         <SettingField {name} bind:value={form.settings[name]} />
       {/each}

@@ -8,6 +8,7 @@
 
   const flags = ['publish', 'trips', 'allow-http', 'send-nulls', 'http-errors'] as const;
   const guarantees = ['none', 'locked', 'promised'] as const;
+  const uid = '{evse_uid}';
   const flag = $derived(flags.find((each) => each === name));
 </script>
 
@@ -50,6 +51,17 @@
       bind:value={() => (value === 'none' ? '' : value), (text) => (value = text.trim() || 'none')}
     />
     <small>{$t('defaultTariff.hint')}</small>
+  </label>
+{:else if name === 'guest-url'}
+  <label class="field">
+    <span>{$t('guestUrl')}</span>
+    <input
+      type="url"
+      maxlength="256"
+      placeholder="https://pay.example/start/{uid}"
+      bind:value={() => (value === 'none' ? '' : value), (text) => (value = text.trim() || 'none')}
+    />
+    <small>{$t('guestUrl.hint', { uid, id: '{evse_id}' })}</small>
   </label>
 {:else if name === 'no-push'}
   <label class="field">

@@ -40,6 +40,17 @@ export const t = texts({
   'role.any': ['All that it registers', 'Todos os que ele registrar'],
   'role.cpo': ['Only charge points (CPO)', 'Só pontos de recarga (CPO)'],
   'role.emsp': ['Only cards and app (eMSP)', 'Só cartões e aplicativo (eMSP)'],
+  'role.provider': ['Payment provider for guests', 'Provedor de pagamento sem conta'],
+  'role.provider.hint': [
+    'It sees and starts only your own charge points. You cannot change this later.',
+    'Ele só vê e inicia os seus pontos de recarga. Não é possível alterar isso depois.',
+  ],
+  guests: ['Guests', 'Clientes sem conta'],
+  guestUrl: ['Provider’s payment page', 'Página de pagamento do provedor'],
+  'guestUrl.hint': [
+    'The page behind each QR code links to it. The node replaces {uid} or {id} with the charge point.',
+    'A página de cada QR code leva a ela. O nó troca {uid} ou {id} pelo ponto de recarga.',
+  ],
   starter: ['Handshake', 'Registro (handshake)'],
   'starter.backend': ['The backend starts', 'O backend inicia'],
   'starter.backend.hint': [

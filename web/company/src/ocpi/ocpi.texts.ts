@@ -4,6 +4,13 @@ import { labelsOf } from '../parts/labels';
 export const t = texts({
   title: ['OCPI backends', 'Backends OCPI'],
   add: ['Add connection', 'Adicionar conexão'],
+  'guests.how': [
+    'This provider takes guests’ payments at your own charge points. To set their price, add a plan '
+      + 'under Drivers, and choose it here.',
+    'Este provedor cobra os clientes sem conta nos seus pontos de recarga. Para definir o preço, '
+      + 'adicione um plano em Motoristas e escolha-o aqui.',
+  ],
+  'guests.addUrl': ['Add the link', 'Adicionar o link'],
   none: ['No backend is connected', 'Nenhum backend conectado'],
   'none.how': [
     'If you already run a charging backend, connect it as you would connect an OCPI roaming '

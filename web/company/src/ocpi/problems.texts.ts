@@ -121,6 +121,11 @@ export const t = texts({
     'The backend does not answer for its cards. Find the failed request in the connection’s trace.',
     'O backend não responde pelos seus cartões. Procure a falha na aba Requisições da conexão.',
   ],
+  'kind.guest-tariff': ['Tariffs without a guest price', 'Tarifas sem preço para clientes sem conta'],
+  'advice.guest-tariff': [
+    'Guests cannot start where these tariffs apply. Change the provider’s plan or the tariff.',
+    'Clientes sem conta não podem iniciar onde essas tarifas valem. Altere o plano do provedor ou a tarifa.',
+  ],
   'action.dismiss': ['Dismiss', 'Dispensar'],
   'meaning.dismiss': [
     'This removes the problem from the list, and changes nothing else.',

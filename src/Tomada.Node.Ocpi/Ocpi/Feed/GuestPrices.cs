@@ -1,0 +1,67 @@
+using Microsoft.Data.Sqlite;
+using Tomada.Charging;
+using Tomada.Ledger;
+using Tomada.Node.Ocpi.Connections;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Ocpi.Feed;
+
+/// <summary>Reports the tariffs to which a payment provider's plan cannot be applied.</summary>
+internal static class GuestPrices
+{
+    /// <summary>The problem of a tariff that a provider does not get.</summary>
+    public const string Problem = "guest-tariff";
+
+    /// <summary>Returns why a plan gives no exact tariff, and what to change; or null.</summary>
+    public static (string English, string Portuguese)? WhyNot(
+        RetailPlan? plan, TariffId id, TariffContent tariff)
+    {
+        if (GuestTariff.Of(plan, id.Company, tariff).FindFault() is not { } fault)
+        {
+            return null;
+        }
+
+        (string english, string portuguese) = Explain(fault);
+        return (
+            $"The plan '{plan!.Name}' cannot be the guest price of tariff {id}. {english}",
+            $"O plano '{plan.Name}' não pode ser o preço sem conta da tarifa {id}. {portuguese}");
+    }
+
+    /// <summary>Lists or clears the problem of one of the company's tariffs.</summary>
+    public static void Review(
+        OcpiContext context, SqliteConnection db, OcpiConnection provider, TariffId id)
+    {
+        if (FeedRows.FindTariff(db, id) is { IsFromBackend: false } row
+            && WhyNot(context.PlanOf(provider), id, row.Content) is var (why, _))
+        {
+            string text = $"{why} Until then, guests cannot start where that tariff applies.";
+            context.Problems.Raise(
+                db, new(provider.Name, Problem, id.ToString(), text) { IsAboutMoney = true });
+            return;
+        }
+
+        OcpiProblems.Clear(db, provider.Name, Problem, id.ToString());
+    }
+
+    private static (string, string) Explain(GuestFault fault) => fault switch
+    {
+        GuestFault.ByCurrent => (
+            "A provider gets one price for each tariff. Use a rule for both AC and DC.",
+            "O provedor recebe um só preço por tarifa. Use uma regra para AC e DC."),
+        GuestFault.AboveListMax => (
+            "Its price per kWh is above the rule's highest list price. Raise that limit.",
+            "O preço por kWh supera o maior preço de tabela aceito na regra. Aumente esse limite."),
+        GuestFault.PriceLimit => (
+            "It has a minimum or maximum price. Use one percentage for everything, without fees.",
+            "Ela tem preço mínimo ou máximo. Use um só percentual para tudo, sem taxas."),
+        GuestFault.TaxRates => (
+            "It has no single tax rate that always applies. Use percentages, without fees.",
+            "Ela não tem uma alíquota única que sempre se aplique. Use percentuais, sem taxas."),
+        GuestFault.EnergyStep => (
+            "It bills energy in steps. Use a fixed price per kWh, or remove the fee per kWh.",
+            "Ela cobra a energia em blocos. Use um preço fixo por kWh ou remova a taxa por kWh."),
+        _ => (
+            "Its session fee has conditions. Remove the plan's fee per session.",
+            "A taxa por sessão dela tem condições. Remova a taxa por sessão do plano."),
+    };
+}
