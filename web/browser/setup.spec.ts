@@ -243,10 +243,10 @@ const record = (id: string, name: string, publish: boolean) => ({
 
 const stateOf = (company: Company) => join(company.data, '../backend.json');
 
-/** Starts a simulated CPO backend. `type` sends a line to its shell. */
-function startBackend(company: Company) {
+/** Starts a simulated backend. `type` sends a line to its shell. */
+function startBackend(company: Company, role = 'cpo') {
   const running = spawn(executable, [
-    ...prefix, 'ocpi', 'simulate', '--party', 'BR-AAA', '--role', 'cpo',
+    ...prefix, 'ocpi', 'simulate', '--party', 'BR-AAA', '--role', role,
     '--state', stateOf(company),
   ], { env: environment, stdio: ['pipe', 'ignore', 'inherit'] });
   const gone = once(running, 'exit');
@@ -376,6 +376,8 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
   const attention = page.getByRole('region', { name: 'Needs attention' });
   await expect(attention).toContainText('1 imported charge point has no charging station yet');
   await expect(attention).not.toContainText('Out of service');
+  expect(await (await page.request.get(`${company.address}/v1/locations`)).json())
+    .toMatchObject({ items: [{ evses: [{ draft: true }] }] });
   await open(page, '#/settings/health');
   await expect(page.getByText('Full copy of the log')).toBeHidden();
   await page.getByText('All checks').click();
@@ -417,6 +419,70 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
       await backend.end();
     }
   });
+});
+
+newNetwork('Aratu')('guests get a link to the payment provider, until the location is deleted', async ({
+  page, members: [company],
+}) => {
+  await follow(page, 'Add location');
+  await page.getByLabel(/^Name/).fill('ã'.repeat(200));
+  await expect(page.getByLabel(/^Name/))
+    .toHaveJSProperty('validationMessage', 'This text is too long. Remove 100 characters.');
+  await addTariff(page);
+  await open(page, '#/import');
+  const buffer = Buffer.from(JSON.stringify(['a', 'b'].map((id) => record(id, `Posto ${id}`, true))));
+  await page.getByLabel(/^Files/).setInputFiles({ name: 'feed.json', mimeType: 'application/json', buffer });
+  await page.getByLabel('We operate the locations of BR-XYZ').check();
+  await page.getByLabel('Tariff for charge points').selectOption('padrao');
+  await button(page, 'Publish 4 records').click();
+  await expect(page.getByText('The import is complete.')).toBeVisible();
+  await open(page, '#/chargers/br-aaa%2Fa-1');
+  await follow(page, 'Add charging station');
+  (await addCharger(page)).close();
+
+  const provider = startBackend(company, 'emsp');
+  const guest = await page.context().newPage();
+  try {
+    await open(page, '#/ocpi');
+    await follow(page, 'Add connection');
+    await page.getByLabel(/^Name/).fill('terminal');
+    await page.getByLabel('Backend’s parties').fill('BR-AAA');
+    await page.getByLabel('Backend’s role').selectOption('Payment provider for guests');
+    await button(page, 'Add connection').click();
+    provider.type(`register ${await setting(page, 'Versions URL')} ${await setting(page, 'Token A')}`);
+    await expect(page.getByRole('main').getByText('Online', { exact: true })).toBeVisible();
+    await follow(page, 'Add the link');
+    await page.getByLabel('Provider’s payment page').fill('https://pay.example/{evse_uid}');
+    await glance(page, 'the settings of a payment provider');
+    await button(page, 'Save').click();
+    await ask(company, '/plans', {
+      name: 'Guests', rules: [{ currency: 'BRL', energyBasisPoints: 12_000, otherBasisPoints: 10_000 }],
+    });
+    await page.reload();
+    await button(page, 'Change plan').click();
+    await page.getByRole('dialog').getByLabel('Plan').selectOption('Guests');
+    await confirm(page, 'Change plan');
+    await expect(page.getByRole('region', { name: 'Guests' })).toContainText('Plan: Guests');
+    await glance(page, 'a payment provider');
+
+    await guest.goto(`${company.address}/#/`);
+    await expect(guest.getByText('of 1 charge point')).toBeVisible();
+    await guest.goto(`${company.address}/drive#/charge/br-aaa%2Fa-1`);
+    await expect(guest.getByRole('link', { name: 'Pay without an account' }))
+      .toHaveAttribute('href', 'https://pay.example/BRAAA-a-1');
+    await glance(guest, 'the page of a guest');
+  } finally {
+    await guest.close();
+    await provider.end();
+  }
+
+  await open(page, '#/locations/br-aaa%2Fa');
+  await button(page, 'Delete location').click();
+  await expect(page.getByText('No reservation is affected')).toBeVisible();
+  await glance(page, 'the deletion of a location');
+  await confirm(page, 'Delete location');
+  await expect(page.getByText('1 location, 1 charge point')).toBeVisible();
+  expect(await ask(company, '/ocpp/chargers')).toEqual([]);
 });
 
 test('staff enroll an MQTT station, unless they may only look', async ({ page, companies }) => {

@@ -86,7 +86,7 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: Item<'/v1/l
   address: address.toLowerCase().includes(city.toLowerCase()) ? address : `${address}, ${city}`,
   city,
   at: { latitude: Number(coordinates.latitude), longitude: Number(coordinates.longitude) },
-  evses: evses.map((evse) => ({
+  evses: evses.filter((evse) => !evse.draft).map((evse) => ({
     id: evse.id,
     label: evse.label,
     keeps: evse.keeps === 'LOCKED' ? undefined : evse.keeps,
@@ -124,7 +124,7 @@ export async function readLocations(query: LocationQuery, signal?: AbortSignal):
   const page = await request<Json<'/v1/locations'>>(
     `/v1/locations${queryOf(query)}`, { signal, timeoutMs: ChargeLimits.listTimeoutMs });
   return {
-    locations: page.items.filter((each) => each.evses.length > 0).map(locationOf),
+    locations: page.items.map(locationOf).filter((each) => each.evses.length > 0),
     isComplete: !page.next,
     rest: restOf(page),
   };

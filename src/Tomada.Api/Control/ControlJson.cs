@@ -100,6 +100,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(EvseListAnswer))]
 [JsonSerializable(typeof(EvseLogEntryAnswer[]))]
 [JsonSerializable(typeof(EvseModeRequest))]
+[JsonSerializable(typeof(RemoveEvsesRequest))]
+[JsonSerializable(typeof(RemovedEvsesAnswer))]
 [JsonSerializable(typeof(EvseReservationAnswer[]))]
 [JsonSerializable(typeof(OverviewAnswer))]
 [JsonSerializable(typeof(RenewOffersAnswer))]

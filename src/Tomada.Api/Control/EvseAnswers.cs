@@ -102,6 +102,18 @@ public sealed record EvseReservationAnswer(
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record EvseModeRequest(string Mode, string[]? Reservations = null);
 
+/// <summary>Deletes one EVSE, or a location with all its EVSEs. Give one of the two.</summary>
+/// <param name="Evse">The EVSE, as COMPANY/EVSE.</param>
+/// <param name="Location">The location, as COMPANY/LOCATION.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record RemoveEvsesRequest(string? Evse = null, string? Location = null);
+
+/// <summary>What was deleted.</summary>
+/// <param name="Evses">The EVSEs that were withdrawn from the ledger.</param>
+/// <param name="Chargers">The OCPP charging stations that had no other EVSE, and can no longer
+/// connect.</param>
+public sealed record RemovedEvsesAnswer(string[] Evses, string[] Chargers);
+
 /// <summary>The offers to renew. EVSEs that are out of service are left out.</summary>
 /// <param name="Expired">Whether to include offers that have already expired.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

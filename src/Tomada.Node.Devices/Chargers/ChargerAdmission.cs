@@ -98,6 +98,39 @@ internal sealed class ChargerAdmission(
         return new RemovedChargerAnswer(known.Id);
     }
 
+    /// <summary>Takes EVSEs from their charging stations. Removes and returns the stations that
+    /// have no other EVSE, and removes the power limit of a location that has no station left.
+    /// </summary>
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    public async Task<string[]> RemoveEvsesAsync(EvseId[] evses, CancellationToken stop)
+    {
+        string path = GatewayFile.PathOf(dataDirectory);
+        if (!evses.Any(each => ChargerList.Find(dataDirectory, each) is not null))
+        {
+            return [];
+        }
+
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        GatewayConfig config = GatewayFile.Load(path);
+        (LedgerClient ledger, DeviceRegistry registry) = RequireRunning();
+        ChargerConfig[] all = [.. config.Chargers.Select(Without)];
+        ChargerConfig[] unused = Array.FindAll(all, each => each.Evses.IsEmpty);
+        ImmutableArray<ChargerConfig> kept = [.. all.Where(each => !each.Evses.IsEmpty)];
+        foreach (LocationId location in unused.Select(each => each.Location)
+            .Except(kept.Select(each => each.Location)).OfType<LocationId>())
+        {
+            config = config with { PowerLimits = LocationPower.Without(config, location) };
+        }
+
+        GatewayFile.Save(dataDirectory, config, kept);
+        Array.ForEach(unused, each => registry.Revoke(DeviceKind.Station, each.Station));
+        return [.. unused.Select(each => each.Id)];
+
+        ChargerConfig Without(ChargerConfig charger) => LocationPower.Locate(
+            charger with { Evses = charger.Evses.RemoveAll(each => evses.Contains(each.Id)) },
+            ledger.State);
+    }
+
     /// <summary>Makes the node run the gateway on an address, or stop it if that is null.</summary>
     /// <exception cref="UserException">The gateway's file is invalid.</exception>
     public async Task SetListenAsync(IPEndPoint? listen, CancellationToken stop)

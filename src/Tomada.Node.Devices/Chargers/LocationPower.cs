@@ -160,7 +160,7 @@ public static class LocationPower
         }
     }
 
-    private static ImmutableArray<PowerLimit> Without(GatewayConfig config, LocationId location) =>
+    internal static ImmutableArray<PowerLimit> Without(GatewayConfig config, LocationId location) =>
         (config.PowerLimits ?? []).RemoveAll(each => each.Location == location);
 
     private static (PowerShareAnswer Share, PhaseLoad Load) ShareOf(

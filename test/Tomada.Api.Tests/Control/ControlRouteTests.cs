@@ -241,6 +241,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
 
         await _node.CallAsync("POST /evses/posto-1/mode", """{"mode":"OUT_OF_SERVICE"}""");
         await _node.CallAsync("POST /offer-renewals", "{}");
+        await _node.CallAsync("POST /evse-removals", """{"evse":"br-aaa/none"}""", 404);
     }
 
     private async Task UseInvoicesAsync()

@@ -55,6 +55,42 @@ public sealed class EvseRouteTests
     }
 
     [Fact]
+    public async Task Deleting_withdraws_the_EVSEs_and_removes_a_station_with_its_last_one()
+    {
+        const string Route = "POST /evse-removals";
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        await SubmitAsync(node, new PutLocation(
+            LocationId.Parse("br-aaa/c"), "Farol", "Rua B", "Maceió", 1, 1, "America/Bahia"));
+        await SubmitAsync(node, new PutEvse(
+            EvseId.Parse("br-aaa/a-2"), LocationId.Parse("br-aaa/a"), new(Digest.Of("key"u8)),
+            [new Connector(1, ConnectorStandard.Iec62196T2Combo, PowerType.Dc, 150_000)],
+            TariffId.Parse("br-aaa/dc")));
+        await node.CallAsync(
+            "POST /ocpp/chargers", """{"charger":"CP","evses":["br-aaa/a-1","br-aaa/a-2"]}""");
+        await node.CallAsync(
+            "POST /ocpp/power-limits", """{"location":"br-aaa/a","limitW":9000}""");
+        await node.CallAsync(Route, "{}", 400);
+        await node.CallAsync(Route, """{"evse":"br-aaa/a-1","location":"br-aaa/a"}""", 400);
+        await node.CallAsync(Route, """{"location":"br-bbb/a"}""", 404);
+
+        JsonElement first = await node.CallAsync(Route, """{"evse":"br-aaa/a-1"}""");
+        Assert.Equal(0, first.GetProperty("chargers").GetArrayLength());
+        JsonElement charger = (await node.CallAsync("GET /ocpp/chargers"))[0];
+        Assert.Equal("""["br-aaa/a-2"]""", charger.GetProperty("evses").GetRawText());
+        await node.CallAsync(Route, """{"evse":"br-aaa/a-1"}""", 404);
+
+        JsonElement rest = await node.CallAsync(Route, """{"location":"br-aaa/a"}""");
+        Assert.Equal("""{"evses":["br-aaa/a-2"],"chargers":["CP"]}""", rest.GetRawText());
+        Assert.Equal(0, (await node.CallAsync("GET /ocpp/chargers")).GetArrayLength());
+        Assert.Equal(0, (await node.CallAsync("GET /ocpp/power-limits")).GetArrayLength());
+
+        await node.CallAsync(Route, """{"location":"br-aaa/c"}""");
+        await Eventually.UntilAsync(async () =>
+            (await node.CallAsync("GET /evses")).GetProperty("locations").GetArrayLength() == 1);
+    }
+
+    [Fact]
     public async Task The_list_is_searched_and_paged_by_whole_locations()
     {
         await using ControlNode node = await ControlNode.StartAsync();

@@ -2508,6 +2508,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/evse-removals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete an EVSE or a location that has no reservation and no running session.
+         * @description Role: `operate`.
+         */
+        post: operations["removeEvses"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/ocpi": {
         parameters: {
             query?: never;
@@ -2762,7 +2782,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Choose the retail plan of a driver or a card.
+         * Choose the retail plan of a driver, a card or a payment provider.
          * @description Role: `money`.
          */
         post: operations["assignPlan"];
@@ -3425,6 +3445,8 @@ export interface components {
             url?: string;
             /** @description The backend's token A. */
             token?: string;
+            /** @description Whether it takes the payments of guests. It is then an eMSP that can only start sessions at the company's own EVSEs. Default: false. */
+            paymentProvider?: boolean;
         };
         /** @description A payment in a remittance advice. */
         AdvicePayment: {
@@ -3548,7 +3570,7 @@ export interface components {
         AssignPlanRequest: {
             /** @description The plan's name; null for the list price. */
             plan: null | string;
-            /** @description The driver's ID. */
+            /** @description The driver's ID, or `ocpi:NAME` for the guests of a payment provider. */
             driver?: string;
             /**
              * Format: int64
@@ -6707,6 +6729,11 @@ export interface components {
              * @default 0
              */
             ignoredCdrs: number;
+            /**
+             * @description Whether it takes the payments of guests.
+             * @default false
+             */
+            paymentProvider: boolean;
         };
         /** @description One result of checking an OCPI connection. */
         OcpiFinding: {
@@ -7462,6 +7489,13 @@ export interface components {
              */
             index: number;
         };
+        /** @description Deletes one EVSE, or a location with all its EVSEs. Give one of the two. */
+        RemoveEvsesRequest: {
+            /** @description The EVSE, as COMPANY/EVSE. */
+            evse?: string;
+            /** @description The location, as COMPANY/LOCATION. */
+            location?: string;
+        };
         /** @description Removes a connection. */
         RemoveOcpiRequest: {
             /** @description Whether to remove it although CDRs or sessions would be lost. */
@@ -7481,6 +7515,13 @@ export interface components {
         RemovedCharger: {
             /** @description Its identity, as it was spelled when it was added. */
             charger: string;
+        };
+        /** @description What was deleted. */
+        RemovedEvses: {
+            /** @description The EVSEs that were withdrawn from the ledger. */
+            evses: string[];
+            /** @description The OCPP charging stations that had no other EVSE, and can no longer connect. */
+            chargers: string[];
         };
         /** @description Renews a connection's tokens, or registers it again. */
         RenewOcpiRequest: {
@@ -7588,7 +7629,7 @@ export interface components {
             version: components["schemas"]["Digest"];
             /** @description The first rule that matches a session applies. */
             rules: components["schemas"]["PriceRule"][];
-            /** @description The IDs of its drivers. */
+            /** @description The IDs of its drivers, and `ocpi:NAME` for a payment provider. */
             drivers: string[];
             /** @description The numbers of its cards that have no driver. */
             cards: number[];
@@ -11875,6 +11916,32 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Text"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    removeEvses: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RemoveEvsesRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RemovedEvses"];
                 };
             };
             "4XX": components["responses"]["Problem"];

@@ -124,6 +124,12 @@ export function sitesNow(sites: readonly Location[], wish: Wish, ledgerMs: numbe
   });
 }
 
+/** Leaves out charge points that were imported without a station, and locations with only those. */
+export const withoutDrafts = (sites: readonly Location[]): Location[] => sites.flatMap((site) => {
+  const evses = site.evses.filter((evse) => !evse.draft);
+  return evses.length > 0 || site.evses.length === 0 ? [{ ...site, evses }] : [];
+});
+
 /** By name, as a reader looks a place up. */
 export function byName(sites: readonly Location[], language: string): Location[] {
   const { compare } = new Intl.Collator(language, { numeric: true });

@@ -96,5 +96,6 @@ internal sealed class DeviceFeature(
             ActivatorUtilities.CreateInstance<ChargerAdmission>(node, settings.DataDirectory);
         ChargerEndpoints.Map(routes, chargers);
         GatewayEndpoints.Map(routes, chargers, settings.Config);
+        routes.Add<EvseRemoval>((group, self) => EvseRemoval.Map(group, self, chargers));
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Tomada.Api.Public;
 using Tomada.Ledger;
+using Tomada.Node.Roaming;
 using Tomada.Node.Storage.History;
 using Tomada.Primitives;
 
@@ -84,6 +85,8 @@ internal static class StationAnswers
         PutEvse published = evse.Published;
         LedgerStatus status = LedgerStatus.Of(state, published.Evse, evse);
         status = live?.Over(status, state, published.Evse) ?? status;
+        bool isDraft = published.StationKey == StationKeys.None
+            && evse.Availability == Availability.Inoperative;
         return new(
             published.Evse,
             status.Status,
@@ -98,7 +101,8 @@ internal static class StationAnswers
                 each.Tariff ?? published.Tariff)),
             published.Label,
             published.MeterKey,
-            published.Guarantee);
+            published.Guarantee,
+            isDraft ? true : null);
     }
 
     /// <summary>Of millionths of a degree.</summary>

@@ -12,6 +12,7 @@
   import { language, may, when } from '../world';
   import type { EvseDetail } from './api';
   import { t } from './charger.texts';
+  import Delete from './Delete.svelte';
   import { backendOf, shortId } from './status';
   import { t as common } from './texts';
 
@@ -92,6 +93,7 @@
     <a class="button" href={link(['locations', evse.location, 'labels'], { evse: evse.id })}>
       <QrCode aria-hidden="true" />{$common('label')}
     </a>
+    {#if !backend}<Delete evses={[evse]} scope={{ evse: evse.id }} />{/if}
   </div>
 </section>
 {#if dialog === 'edit' && body}<EditChargePoint evse={body} {close} />{/if}

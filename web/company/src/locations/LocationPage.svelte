@@ -12,6 +12,7 @@
   import ManagedNote from '../ocpi/ManagedNote.svelte';
   import { may } from '../world';
   import { readList, refreshMs } from './api';
+  import Delete from './Delete.svelte';
   import EvseTable from './EvseTable.svelte';
   import LocationMap from './LocationMap.svelte';
   import NotFound from './NotFound.svelte';
@@ -48,6 +49,7 @@
       {#if location.backend}<ManagedNote what="location" backend={location.backend} />{/if}
       {#if data.evses.length === 0}
         <Empty title={$t('noEvses')} text={$t('noEvses.text')} icon={PlugZap} />
+        {#if !location.backend}<div class="actions"><Delete evses={[]} scope={{ location: id }} /></div>{/if}
         <LocationMap rows={[location]} />
       {:else}
         <EvseTable list={data} />
@@ -61,6 +63,7 @@
             isAtBackend={location.backend !== null}
             changed={list.refresh}
           />
+          {#if !location.backend}<Delete evses={data.evses} scope={{ location: id }} />{/if}
         </div>
         <div class="grid">
           <Reservations {id} evses={data.evses} />

@@ -66,6 +66,37 @@ export const t = texts({
     '{n|# session is|# sessions are} in progress. This does not stop {n|it|them}.',
     '{n|# sessão está|# sessões estão} em andamento. Esta ação não {n|a|as} interrompe.',
   ],
+  'delete.location': ['Delete location', 'Excluir local'],
+  'delete.location.means': [
+    'Drivers will no longer find this location or its charge points. Past sessions stay in your records.',
+    'Os motoristas não encontrarão mais este local nem seus pontos de recarga. As sessões anteriores '
+      + 'continuam nos seus registros.',
+  ],
+  'delete.evse': ['Delete charge point', 'Excluir ponto de recarga'],
+  'delete.evse.means': [
+    'Drivers will no longer find this charge point. If it is the last one, its location is deleted '
+      + 'too. Past sessions stay in your records.',
+    'Os motoristas não encontrarão mais este ponto de recarga. Se ele for o último, o local também '
+      + 'será excluído. As sessões anteriores continuam nos seus registros.',
+  ],
+  'delete.station': [
+    'An OCPP station that has no other charge point can no longer connect.',
+    'Uma estação OCPP que não tiver outro ponto de recarga não poderá mais se conectar.',
+  ],
+  'delete.offline': [
+    'A station is offline. Sessions that it has not reported yet will not be billed.',
+    'Há uma estação offline. As sessões que ela ainda não informou não serão cobradas.',
+  ],
+  'delete.charging': [
+    '{n|# session is|# sessions are} in progress. You can delete after {n|it ends|they end}.',
+    '{n|# sessão está|# sessões estão} em andamento. Você poderá excluir depois que {n|ela terminar|elas terminarem}.',
+  ],
+  'delete.reserved': [
+    '{n|# reservation is|# reservations are} still open. Choose “Stop taking reservations”, and '
+      + 'delete after the last one has ended.',
+    '{n|# reserva continua aberta|# reservas continuam abertas}. Escolha “Pausar novas reservas” e '
+      + 'exclua depois que a última terminar.',
+  ],
   unaffected: [
     'No reservation is affected. You owe no penalty.', 'Nenhuma reserva é afetada. Não há multa.',
   ],
