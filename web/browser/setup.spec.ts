@@ -455,6 +455,7 @@ newNetwork('Aratu')('guests get a link to the payment provider, until the locati
     await page.getByLabel('Provider’s payment page').fill('https://pay.example/{evse_uid}');
     await glance(page, 'the settings of a payment provider');
     await button(page, 'Save').click();
+    await expect(page.getByRole('link', { name: 'https://pay.example/{evse_uid}' })).toBeVisible();
     await ask(company, '/plans', {
       name: 'Guests', rules: [{ currency: 'BRL', energyBasisPoints: 12_000, otherBasisPoints: 10_000 }],
     });

@@ -29,9 +29,24 @@ internal sealed class EvseSnapshot(
     /// <summary>The EVSEs that are not withdrawn, in the order of their IDs.</summary>
     public IEnumerable<OwnEvse> Evses => own.Published.Where(each => !each.Record!.IsWithdrawn);
 
-    public IEnumerable<PutLocation> Locations => state.Locations
-        .SkipWhile(each => each.Key.Company != company)
-        .TakeWhile(each => each.Key.Company == company).Select(each => each.Value);
+    /// <summary>The locations, except those that wait to leave with their last withdrawn EVSE.
+    /// </summary>
+    public IEnumerable<PutLocation> Locations
+    {
+        get
+        {
+            HashSet<LocationId> deleted =
+            [
+                .. own.Published.Where(each => each.Record!.IsWithdrawn)
+                    .Select(each => each.Record!.Published.Location),
+            ];
+            deleted.ExceptWith(Evses.Select(each => each.Record!.Published.Location));
+            return state.Locations
+                .SkipWhile(each => each.Key.Company != company)
+                .TakeWhile(each => each.Key.Company == company)
+                .Where(each => !deleted.Contains(each.Key)).Select(each => each.Value);
+        }
+    }
 
     /// <summary>Lists a company's EVSEs that are not withdrawn.</summary>
     public static IEnumerable<Evse> EvsesOf(LedgerState state, CompanyId company) => state.Evses

@@ -84,10 +84,13 @@ public sealed class EvseRouteTests
         Assert.Equal("""{"evses":["br-aaa/a-2"],"chargers":["CP"]}""", rest.GetRawText());
         Assert.Equal(0, (await node.CallAsync("GET /ocpp/chargers")).GetArrayLength());
         Assert.Equal(0, (await node.CallAsync("GET /ocpp/power-limits")).GetArrayLength());
+        Assert.Equal(2, await CountLocationsAsync());
 
         await node.CallAsync(Route, """{"location":"br-aaa/c"}""");
-        await Eventually.UntilAsync(async () =>
-            (await node.CallAsync("GET /evses")).GetProperty("locations").GetArrayLength() == 1);
+        Assert.Equal(1, await CountLocationsAsync());
+
+        async Task<int> CountLocationsAsync() =>
+            (await node.CallAsync("GET /evses")).GetProperty("locations").GetArrayLength();
     }
 
     [Fact]
