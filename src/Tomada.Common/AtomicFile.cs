@@ -44,6 +44,14 @@ public static class AtomicFile
         DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(from))!);
     }
 
+    /// <summary>Replaces a file by one that is already synced, on the same disk.</summary>
+    /// <exception cref="IOException">The disk is failing.</exception>
+    public static void MoveOver(string from, string to)
+    {
+        File.Move(from, to, overwrite: true);
+        DiskSync.Folder(Path.GetDirectoryName(Path.GetFullPath(to))!);
+    }
+
     /// <summary>
     /// Writes UTF-8 text and syncs it before the rename, so that a power cut leaves the old text
     /// or the new. Use it for a device's state.

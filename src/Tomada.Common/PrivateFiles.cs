@@ -21,7 +21,14 @@ public static class PrivateFiles
     }
 
     /// <summary>Creates a file that must not exist yet.</summary>
-    public static FileStream Create(string path)
+    public static FileStream Create(string path) => new(path, NewFileOptions());
+
+    /// <summary>Creates a new file whose writes fail instead of leaving less space on the disk.
+    /// </summary>
+    public static FileStream CreateLarge(string path, long freeBytesMin) =>
+        new TemporaryFile(path, NewFileOptions(), freeBytesMin);
+
+    private static FileStreamOptions NewFileOptions()
     {
         FileStreamOptions options = new() { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
@@ -29,7 +36,7 @@ public static class PrivateFiles
             options.UnixCreateMode = AtomicFile.OwnerOnly;
         }
 
-        return new FileStream(path, options);
+        return options;
     }
 
     /// <summary>Creates, writes and syncs a file that must not exist yet.</summary>

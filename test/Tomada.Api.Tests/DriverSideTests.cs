@@ -125,5 +125,5 @@ public sealed class DriverSideTests(OneCompany company)
     private Task<PublicApiHost> StartAsync(Action<IEndpointRouteBuilder> mapBroker) =>
         PublicApiHost.StartAsync(
             s_free, company.Desk, company.Store, company.Log, company.Metrics, company.Wall,
-            _log, drivers: new DriverSide(RegionData.BuildRoads(), mapBroker), stop: Stop);
+            _log, drivers: new DriverSide(new(RegionData.BuildRoads()), mapBroker), stop: Stop);
 }

@@ -148,5 +148,6 @@ public sealed class MapTests(OneCompany company)
     private Task<PublicApiHost> StartAsync(MapConfig? map = null) => PublicApiHost.StartAsync(
         new IPEndPoint(IPAddress.Loopback, 0), company.Desk, company.Store, company.Log,
         company.Metrics, company.Wall, NullLogger.Instance,
-        drivers: new DriverSide(RegionData.BuildRoads(), _ => { }, map), stop: Stop);
+        drivers: new DriverSide(new(RegionData.BuildRoads()), _ => { }, () => map ?? new()),
+        stop: Stop);
 }

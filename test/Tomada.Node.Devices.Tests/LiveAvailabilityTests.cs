@@ -169,7 +169,7 @@ public sealed class LiveAvailabilityTests : IDisposable
         PlanHandler desk = new(
             _ledger.Desk with { Self = s_planner },
             () => ImmutableSortedDictionary<EvseId, EvseStatus>.Empty,
-            ShortJourney.Roads(),
+            new(ShortJourney.Roads()),
             owners,
             _log);
         TaskCompletionSource<Reply> reply = new();

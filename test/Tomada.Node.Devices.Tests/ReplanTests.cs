@@ -46,7 +46,7 @@ public sealed class ReplanTests : IAsyncLifetime
                 Store = _store,
                 DataDirectory = _folder,
                 Listen = new IPEndPoint(IPAddress.Loopback, 0),
-                Roads = ShortJourney.Roads(),
+                Roads = new(ShortJourney.Roads()),
             },
             Stop);
         _station = new Station(

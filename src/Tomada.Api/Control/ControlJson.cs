@@ -57,6 +57,8 @@ namespace Tomada.Api.Control;
 [JsonSerializable(typeof(BillSessionRequest))]
 [JsonSerializable(typeof(SetupAnswer))]
 [JsonSerializable(typeof(OwnTariffsAnswer))]
+[JsonSerializable(typeof(MapSetupAnswer))]
+[JsonSerializable(typeof(MapBackgroundRequest))]
 [JsonSerializable(typeof(GatewayAnswer))]
 [JsonSerializable(typeof(GatewayRequest))]
 [JsonSerializable(typeof(ChargerKeyRequest))]

@@ -14,7 +14,8 @@ internal static class ImportCommand
         Build a road graph from an OpenStreetMap extract.
 
         Prints a report of everything that was corrected, skipped or rejected. Pass the graph to
-        'tomada plan --roads', or copy it into a node's data directory and restart the node.
+        'tomada plan --roads', or copy it into a node's data directory and restart the node. The
+        staff app imports an extract without a restart, under Settings > Map.
 
         Example: tomada import osm nordeste.osm.pbf --out roads.graph
         """;

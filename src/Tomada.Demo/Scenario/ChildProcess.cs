@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Threading.Channels;
+using Tomada.Common;
 using Tomada.Node.Configuration;
 
 namespace Tomada.Demo.Scenario;
@@ -13,10 +14,6 @@ public sealed class ChildProcess : IAsyncDisposable
     private const int LinesMax = 10_000;
 
     private static readonly TimeSpan s_graceful = TimeSpan.FromSeconds(5);
-
-    // Not the entry assembly: the benchmarks also start nodes, from a program of their own.
-    private static readonly string s_assembly =
-        Path.Combine(AppContext.BaseDirectory, "tomada.dll");
 
     private readonly Process _process;
     private readonly Task _pumping;
@@ -54,35 +51,20 @@ public sealed class ChildProcess : IAsyncDisposable
         string? program,
         IEnumerable<KeyValuePair<string, string>> variables,
         string logFile,
-        params ReadOnlySpan<string> arguments)
-    {
-        // Under "dotnet tomada.dll" the process is dotnet and the program its first argument. An
-        // installed program is a process of its own.
-        string own = Environment.ProcessPath!;
-        bool isHosted = Path.GetFileNameWithoutExtension(own) == "dotnet";
-        program ??= isHosted ? s_assembly : own;
-        return Path.GetExtension(program) == ".dll"
-            ? Launch(isHosted ? own : "dotnet", variables, logFile, [program, .. arguments])
-            : Launch(program, variables, logFile, arguments);
-    }
+        params ReadOnlySpan<string> arguments) =>
+        Launch(OwnProgram.Command(program, arguments), variables, logFile);
 
     /// <summary>The same for another program.</summary>
     public static ChildProcess StartProgram(
         string program, string logFile, params ReadOnlySpan<string> arguments) =>
-        Launch(program, [], logFile, arguments);
+        Launch(new(program, [.. arguments]), [], logFile);
 
     private static ChildProcess Launch(
-        string program,
-        IEnumerable<KeyValuePair<string, string>> variables,
-        string logFile,
-        ReadOnlySpan<string> arguments)
+        ProcessStartInfo start, IEnumerable<KeyValuePair<string, string>> variables, string logFile)
     {
-        ProcessStartInfo start = new(program)
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            RedirectStandardInput = true,
-        };
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
+        start.RedirectStandardInput = true;
         // The runtime's diagnostic pipes would stay in the temporary folder after a kill.
         start.Environment.TryAdd("DOTNET_EnableDiagnostics", "0");
         // Overrides for the operator's own node would give all demo nodes its ports and network.
@@ -95,11 +77,6 @@ public sealed class ChildProcess : IAsyncDisposable
         foreach ((string name, string value) in variables)
         {
             start.Environment[name] = value;
-        }
-
-        foreach (string argument in arguments)
-        {
-            start.ArgumentList.Add(argument);
         }
 
         return new ChildProcess(Process.Start(start)!, logFile);

@@ -6,6 +6,12 @@ namespace Tomada.Import.Osm;
 /// <summary>Converts an OpenStreetMap extract to a road graph.</summary>
 public static class OsmImport
 {
+    /// <summary>Ends the progress message after the file has been read.</summary>
+    public const string Building = "Building the graph.";
+
+    /// <summary>The error for a map that does not fit in memory.</summary>
+    public const string OutOfMemory = "the map does not fit in memory. Extract a smaller region.";
+
     /// <summary>Reads a map and writes its graph. Nothing is written if reading fails.</summary>
     /// <exception cref="UserException">The map cannot be read, or the write failed.</exception>
     public static ImportReport Run(
@@ -37,6 +43,10 @@ public static class OsmImport
         {
             throw UserException.Failed(unreadable.Message);
         }
+        catch (Exception full) when (full.GetBaseException() is OutOfMemoryException)
+        {
+            throw UserException.Failed(OutOfMemory);
+        }
     }
 
     /// <param name="name">The file's name, whose extension selects the format.</param>
@@ -56,7 +66,7 @@ public static class OsmImport
     {
         OsmData data = new OsmReader(isBrazil, report) { Progress = progress }.Read(name, file);
         progress?.Invoke($"Read {Display.Count(data.NodeCount, "node")} and "
-            + $"{Display.Count(data.Roads.Count, "road")}. Building the graph.");
+            + $"{Display.Count(data.Roads.Count, "road")}. {Building}");
         return RoadNetwork.Build(data, report, tiles);
     }
 }

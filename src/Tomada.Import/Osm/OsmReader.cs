@@ -31,9 +31,10 @@ public sealed class OsmReader(bool isBrazil, ImportReport report)
                 objects++;
                 if (objects % 1_000_000 == 0)
                 {
+                    string share = file.CanSeek ? $" ({100 * file.Position / file.Length}%)" : "";
                     Progress?.Invoke(string.Create(
                         CultureInfo.InvariantCulture,
-                        $"{objects} objects read, {_data.Roads.Count} roads kept"));
+                        $"{objects} objects read, {_data.Roads.Count} roads kept{share}"));
                 }
             }
         }

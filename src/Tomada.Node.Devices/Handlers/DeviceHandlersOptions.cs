@@ -3,12 +3,12 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Configuration;
 using Tomada.Node.Devices;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Node.Handlers;
 
@@ -49,7 +49,7 @@ public sealed record DeviceHandlersOptions
     /// <summary>
     /// The roads that trips are planned on; without them plan requests are UNAVAILABLE.
     /// </summary>
-    public RoadGraph? Roads { get; init; }
+    public CurrentRoads? Roads { get; init; }
 
     /// <summary>
     /// Finds the receipt of a trip, and waits a while for it; null when there is none. Without it

@@ -19,6 +19,7 @@ public static class BackupClasses
         ("node.db.*", BackupClass.Excluded),
         ("backup.tmp/*", BackupClass.Excluded),
         ("restore.tmp/*", BackupClass.Excluded),
+        ("map.tmp/*", BackupClass.Excluded),
         ("shipping.tmp*", BackupClass.Excluded),
 
         // A restored node retires its voting key, so it has no use for the newest votes.
@@ -50,11 +51,15 @@ public static class BackupClasses
         ("lost+found/*", BackupClass.Excluded),
         ("ocpp/chargers/*/messages/*", BackupClass.Excluded),
 
+        // Public data, and often larger than everything else together.
+        ("basemap.pmtiles", BackupClass.Excluded),
+
         .. Databases.All.Select(each => (each.FileName, each.Backup)),
 
         ("tomada.json", BackupClass.Essential),
         ("control.token", BackupClass.Essential),
         ("accounts.json", BackupClass.Essential),
+        ("map.json", BackupClass.Essential),
         ("revoked-tokens", BackupClass.Essential),
         ("invoices/*", BackupClass.Essential),
         ("keys/*", BackupClass.Essential),

@@ -17,20 +17,16 @@ internal static class PagePolicy
     }
 
     /// <summary>Also allows images from the map's tile server, if there is one.</summary>
-    public static void UseTileServer(this WebApplication application, PageOrigin? tiles)
-    {
-        if (tiles is null)
-        {
-            return;
-        }
-
-        string policy = Reading([], tiles);
+    public static void UseTileServer(this WebApplication application, Func<PageOrigin?> tiles) =>
         application.Use((context, next) =>
         {
-            context.Response.Headers.ContentSecurityPolicy = policy;
+            if (tiles() is { } origin)
+            {
+                context.Response.Headers.ContentSecurityPolicy = Reading([], origin);
+            }
+
             return next(context);
         });
-    }
 
     /// <summary>Returns the policy of a page that also reads from other origins.</summary>
     /// <param name="others">The nodes to which it may send requests.</param>

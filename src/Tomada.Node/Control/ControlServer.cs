@@ -2,6 +2,7 @@ using Tomada.Api.Control;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Maps;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Pages;
 
@@ -52,7 +53,8 @@ internal static class ControlServer
         app.Use(node.GetRequiredService<HealthReport>().Probes.PassAsync);
         app.Use(next => context => guard.PassAsync(context, next));
         app.Use(StaffSite.RedirectRootAsync);
-        app.UseTileServer(config.Map?.TileOrigin());
+        MapBackground background = node.GetRequiredService<MapBackground>();
+        app.UseTileServer(() => background.Current.TileOrigin());
         // The staff app shows the public map, and may read only from its own origin.
         app.Use((context, next) =>
             context.Request.Path.StartsWithSegments("/v1/map") && site.Current?.Map is { } map

@@ -158,6 +158,7 @@ public static class NodeHost
         .Add(FinanceFeature.Register)
         .Add(EmspFeature.Register)
         .Add(CpoFeature.Register)
+        .Add(MapFeature.Register)
         .Add(DeviceFeature.Register)
         .Add(OcpiFeature.Register)
         .Add(DriverAppFeature.Register)

@@ -1,6 +1,6 @@
 using Tomada.Node.Configuration;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi;
 
@@ -9,9 +9,9 @@ namespace Tomada.Node.PublicApi;
 /// <param name="MapBroker">Adds the company's MQTT broker to the listener, over WebSockets, so that
 /// one address is enough for a driver. Its routes stay public when the audit is restricted.
 /// </param>
-/// <param name="Map">The background of the map, with an absolute path. Default: none.</param>
+/// <param name="Map">Returns the map's background, with an absolute path. Default: none.</param>
 public sealed record DriverSide(
-    RoadGraph Roads, Action<IEndpointRouteBuilder> MapBroker, MapConfig? Map = null)
+    CurrentRoads Roads, Action<IEndpointRouteBuilder> MapBroker, Func<MapConfig>? Map = null)
 {
     /// <summary>Returns whether a credential is that of a leg's driver.</summary>
     public Func<string, LegId, bool>? IsDriverOf { get; init; }

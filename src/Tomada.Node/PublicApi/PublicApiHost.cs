@@ -92,7 +92,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         application.Use(new ReaderGuard(desk, metrics, revoked, drivers).PassAsync);
         ConsensusPriority way = new(isDeciding ?? (() => false), () => desk.State.Height, wall);
         application.Use(way.PassAsync);
-        UsePagePolicy(application, desk, drivers?.Map?.TileOrigin());
+        UsePagePolicy(application, desk, () => drivers?.Map?.Invoke().TileOrigin());
         application.UsePages("/", "/drive");
         application.UseWhen(IsLongList, lists => lists.UseResponseCompression());
         PublicHistory chronicle = new(desk, store, wall);
@@ -114,8 +114,8 @@ public sealed class PublicApiHost : IAsyncDisposable
             new ConsensusEndpoints(desk, log, heardOf),
             new FollowEndpoints(desk, log, store, reads, follow, wall, stopping),
             new LocationEndpoints(desk, live)).Map(application);
-        RequestDelegate map =
-            new MapEndpoints(desk, drivers?.Roads, drivers?.Map).ServeOn(application, metrics);
+        RequestDelegate map = new MapEndpoints(desk, drivers?.Roads, () => drivers?.Map?.Invoke())
+            .ServeOn(application, metrics);
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application.MapGroup("").WithMetadata(Audience.Everyone));
         await application.ListenAsync(follow.ListenSetting ?? "http.listen", stop);
@@ -134,7 +134,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         || context.Request.Path.StartsWithSegments("/tile/entries");
 
     private static void UsePagePolicy(
-        WebApplication application, LedgerClient ledger, PageOrigin? tiles)
+        WebApplication application, LedgerClient ledger, Func<PageOrigin?> tiles)
     {
         application.UseTileServer(tiles);
         application.Use((context, next) =>
@@ -142,7 +142,7 @@ public sealed class PublicApiHost : IAsyncDisposable
             if (context.Request.Path.Value is "/" or "/index.html")
             {
                 context.Response.Headers.ContentSecurityPolicy = PagePolicy.Reading(
-                    MemberOrigins.Of(ledger.State.Of(Tables.Pages), ledger.Self), tiles);
+                    MemberOrigins.Of(ledger.State.Of(Tables.Pages), ledger.Self), tiles());
             }
 
             return next(context);

@@ -189,6 +189,10 @@ public sealed class ControlRouteTests : IAsyncLifetime
         JsonElement preview = await _node.CallAsync("POST /import/preview", "[1]");
         await _node.CallAsync("POST /import", $$"""{"preview":"{{preview.GetProperty("id")}}"}""");
         await _node.CallAsync("GET /import");
+        await _node.CallAsync("GET /map");
+        await _node.CallAsync("POST /map/background", "{}");
+        await _node.CallAsync("POST /map/file", "text", 400);
+        await _node.CallAsync("POST /map/roads", "text", 400);
     }
 
     private async Task SetUpNotificationsAsync()

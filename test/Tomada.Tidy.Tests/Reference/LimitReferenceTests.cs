@@ -58,6 +58,7 @@ public partial class LimitReferenceTests
         ("Trip planner", "Routing", "RoutingLimits"),
         ("Trip planning in a node", "Node.Devices", "TripPlanLimits"),
         ("Map", "Node", "MapLimits"),
+        ("Map uploads", "Node", "MapUploadLimits"),
         ("Road import", "Import", "OsmLimits"),
         ("Audit", "Audit", "AuditLimits"),
         ("Node startup and database", "Node.Platform", "NodeLimits"),

@@ -1992,6 +1992,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/map": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the map's background, the imported roads and the progress of an upload.
+         * @description Role: `look`.
+         */
+        get: operations["getMapSetup"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/map/background": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Use a tile provider or the default map, and delete an uploaded PMTiles file.
+         * @description Role: `operate`.
+         */
+        post: operations["setMapBackground"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/map/file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Upload a PMTiles file, and use it as the map's background.
+         * @description Role: `operate`.
+         */
+        post: operations["uploadMapFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/map/roads": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Upload an OpenStreetMap extract, and import its roads in the background.
+         * @description Role: `operate`.
+         */
+        post: operations["importRoads"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/devices": {
         parameters: {
             query?: never;
@@ -6486,6 +6566,47 @@ export interface components {
             /** @description The root of the Merkle tree. */
             root: components["schemas"]["Digest"];
         };
+        /** @description A tile provider. Omit both fields for the default map. */
+        MapBackgroundRequest: {
+            /** @description The URL of raster tiles, with {z}, {x} and {y}. */
+            tileUrl?: string;
+            /** @description The credit that the provider requires, as plain text. */
+            attribution?: string;
+        };
+        /** @description The map's background, the imported roads and the latest upload. */
+        MapSetup: {
+            /** @description DEFAULT, TILES (a tile provider) or FILE (a PMTiles file). */
+            background: string;
+            /** @description Whether `map` in tomada.json sets the background, so that this API cannot change it. */
+            isConfigured: boolean;
+            /** @description The tile provider's URL; null if there is none. */
+            tileUrl: null | string;
+            /** @description The credit that the map shows; null for the default. */
+            attribution: null | string;
+            /** @description Why the PMTiles file is not used; null if there is no problem. */
+            fileProblem: null | string;
+            /** @description The imported roads; null if the node uses the built-in ones. */
+            roads: null | components["schemas"]["RoadArea"];
+            /** @description The latest upload since the node started; null if there was none. */
+            upload: null | components["schemas"]["MapUpload"];
+        };
+        /** @description The progress or result of an upload of a PMTiles file or of roads. */
+        MapUpload: {
+            /** @description UPLOADING, READING and BUILDING while it runs, and then DONE, FAILED, TOO_LARGE (for the node's free memory) or INTERRUPTED (the connection ended, or the node stopped). The map changes only with DONE. */
+            state: string;
+            /**
+             * Format: int32
+             * @description The progress of UPLOADING or READING; null if it is unknown.
+             */
+            percent: null | number;
+            /**
+             * Format: int64
+             * @description The kilometers of road that a finished import has read.
+             */
+            roadKm: null | number;
+            /** @description Why it failed, in English; null if it has not. */
+            failure: null | string;
+        };
         /** @description The exchange of card lists with one member. */
         MemberCards: {
             /** @description The member. */
@@ -7597,6 +7718,34 @@ export interface components {
         RetailPlanList: {
             /** @description The plans, by name. */
             plans: components["schemas"]["RetailPlan"][];
+        };
+        /** @description The size and area of a road graph, in millionths of a degree. */
+        RoadArea: {
+            /**
+             * Format: int32
+             * @description The number of junctions and other nodes.
+             */
+            nodes: number;
+            /**
+             * Format: int32
+             * @description The lowest latitude.
+             */
+            south: number;
+            /**
+             * Format: int32
+             * @description The lowest longitude.
+             */
+            west: number;
+            /**
+             * Format: int32
+             * @description The highest latitude.
+             */
+            north: number;
+            /**
+             * Format: int32
+             * @description The highest longitude.
+             */
+            east: number;
         };
         /** @description A key of this company to replace. */
         RotateKeyRequest: {
@@ -11138,6 +11287,109 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SessionDetail"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    getMapSetup: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MapSetup"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    setMapBackground: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MapBackgroundRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MapSetup"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    uploadMapFile: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MapSetup"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    importRoads: {
+        parameters: {
+            query?: {
+                /** @description The speed limits for roads that have none: br (Brazil, the default) or eu (Europe). */
+                country?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MapSetup"];
                 };
             };
             "4XX": components["responses"]["Problem"];

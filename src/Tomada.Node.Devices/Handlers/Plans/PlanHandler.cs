@@ -5,7 +5,6 @@ using Tomada.Node.Chain;
 using Tomada.Node.Chain.Outlooks;
 using Tomada.Node.Common;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Node.Handlers.Plans;
 
@@ -21,17 +20,19 @@ namespace Tomada.Node.Handlers.Plans;
 internal sealed partial class PlanHandler(
     HandlerLedger ledger,
     Func<ImmutableSortedDictionary<EvseId, EvseStatus>> shown,
-    RoadGraph? roads,
+    CurrentRoads? roads,
     LiveAvailability? owners,
     ILogger logger)
 {
-    private readonly RoutePlanning? _planning = roads is null ? null : new RoutePlanning(roads);
+    private readonly RoadCache<RoutePlanning>? _planning =
+        roads is null ? null : new(roads, () => new RoutePlanning(roads.Graph));
+
     private int _running;
 
     /// <summary>Whether no plan is in progress. Thread-safe.</summary>
     public bool IsIdle => Volatile.Read(ref _running) == 0;
 
-    public IEnumerable<HealthFinding> CheckHealth() => _planning?.CheckHealth() ?? [];
+    public IEnumerable<HealthFinding> CheckHealth() => _planning?.Built?.CheckHealth() ?? [];
 
     /// <summary>
     /// Begins to plan, and gives the one reply when it is there. Null when it has begun; otherwise
@@ -103,7 +104,7 @@ internal sealed partial class PlanHandler(
             {
                 try
                 {
-                    await answer(await work(planning, world).ConfigureAwait(false))
+                    await answer(await work(planning.Value, world).ConfigureAwait(false))
                         .ConfigureAwait(false);
                 }
                 catch (Exception defect) when (defect is not OperationCanceledException)

@@ -15,13 +15,12 @@ namespace Tomada.Node.Handlers.Plans;
 /// at most <paramref name="drivesMax"/> drives.
 /// </summary>
 internal sealed class PublicPlanner(
-    LedgerClient ledger, OutlookExchange outlooks, RoadGraph roads, int drivesMax)
+    LedgerClient ledger, OutlookExchange outlooks, CurrentRoads roads, int drivesMax)
 {
-    private readonly Lazy<RoutePlanning> _planning =
-        new(() => new RoutePlanning(new LegCache(roads, legsMax: drivesMax)));
+    private readonly RoadCache<RoutePlanning> _planning =
+        new(roads, () => new RoutePlanning(new LegCache(roads.Graph, legsMax: drivesMax)));
 
-    public IEnumerable<HealthFinding> CheckHealth() =>
-        _planning.IsValueCreated ? _planning.Value.CheckHealth() : [];
+    public IEnumerable<HealthFinding> CheckHealth() => _planning.Built?.CheckHealth() ?? [];
 
     public Reply Plan(PlanRequest request) => _planning.Value.Plan(
         new MessageId(Guid.CreateVersion7()),

@@ -11,12 +11,12 @@ using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.Roaming.Cpo;
 using Tomada.Node.Roaming.Emsp;
 using Tomada.Node.Roaming.SignedValues;
 using Tomada.Node.Storage;
 using Tomada.Node.Telemetry;
-using Tomada.Routing;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -29,7 +29,7 @@ internal sealed class DeviceFeature(
     CpoService cpo,
     SignedValueService signed,
     EmspService emsp,
-    RoadGraph roads,
+    CurrentRoads roads,
     Supervisor tasks,
     ILoggerFactory logs,
     ILogger<DeviceHandlers> logger) : NodeFeature<DeviceHandlers>
@@ -37,7 +37,6 @@ internal sealed class DeviceFeature(
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<DeviceFeature, DeviceHandlers>()
         .AddSingleton(DeviceStore.Extension)
-        .AddSingleton(all => LoadRoads(all.GetRequiredService<NodeSettings>().DataDirectory))
         .AddRoutes<DeviceEndpoints>(DeviceEndpoints.Map)
         .AddRoutes<TripEndpoints>(TripEndpoints.Map)
         .AddRoutes<NoShowEndpoint>(NoShowEndpoint.Map)
@@ -73,20 +72,6 @@ internal sealed class DeviceFeature(
         handlers.AddWorkers(tasks);
         tasks.Add(loop.Outlooks.CreateWorker(handlers.StationsAsync));
         return handlers;
-    }
-
-    /// <summary>Reads the road graph of a folder, or else returns the built-in one.</summary>
-    public static RoadGraph LoadRoads(string folder)
-    {
-        string file = Path.Combine(folder, RoadGraphFile.Name);
-        if (!File.Exists(file))
-        {
-            return RegionData.BuildRoads();
-        }
-
-        return RoadGraphFile.TryRead(File.ReadAllBytes(file), out RoadGraph? graph, out string? why)
-            ? graph
-            : throw new DataDirectoryException($"{file}: {why}");
     }
 
     private static void MapChargers(ControlRoutes routes, IServiceProvider node)

@@ -3,6 +3,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
 using Tomada.Node.Control;
+using Tomada.Node.Control.Maps;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.DriverApp;
 using Tomada.Node.Handlers;
@@ -12,16 +13,14 @@ using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Peers;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Following;
-using Tomada.Node.PublicApi.Map;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.Outages;
-using Tomada.Routing;
 
 namespace Tomada.Node.Hosting.Features;
 
 /// <summary>Serves the public API, the explorer and the driver app.</summary>
-internal sealed partial class PublicApiFeature(
+internal sealed class PublicApiFeature(
     NodeSettings settings,
     NodeConfig config,
     NodeStore store,
@@ -32,7 +31,8 @@ internal sealed partial class PublicApiFeature(
     ReplicationLoop loop,
     DeviceHandlers devices,
     DriverAppService driverApp,
-    RoadGraph roads,
+    CurrentRoads roads,
+    MapBackground background,
     UptimeReport uptime,
     OcpiService ocpi,
     Supervisor tasks,
@@ -56,7 +56,7 @@ internal sealed partial class PublicApiFeature(
             {
                 Uptime = uptime,
             },
-            drivers: new DriverSide(roads, MapBroker, ResolveMap())
+            drivers: new DriverSide(roads, MapBroker, () => background.Current)
             {
                 IsDriverOf = driverApp.IsDriverOf,
             },
@@ -79,24 +79,6 @@ internal sealed partial class PublicApiFeature(
         return api;
     }
 
-    /// <summary>An unusable map file does not stop the node, which has its own map.</summary>
-    private MapConfig? ResolveMap()
-    {
-        if (config.Map?.File is not { } file)
-        {
-            return config.Map;
-        }
-
-        string path = Path.Combine(Path.GetFullPath(settings.DataDirectory), file);
-        if (MapArchive.Read(path, out string? why) is null)
-        {
-            ILogger logger = logs.CreateLogger<PublicApiHost>();
-            LogMapUnusable(logger, path, why);
-        }
-
-        return config.Map with { File = path };
-    }
-
     private void MapBroker(IEndpointRouteBuilder routes)
     {
         driverApp.Map(routes);
@@ -116,9 +98,4 @@ internal sealed partial class PublicApiFeature(
 
     private static PublicSite SiteOf(PublicApiHost api) =>
         new(PageAddress.Of(api.Endpoint), api.Map);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "The map file {Path} is not used, because {Why}. Replace it or correct map.file")]
-    private static partial void LogMapUnusable(ILogger logger, string path, string? why);
 }

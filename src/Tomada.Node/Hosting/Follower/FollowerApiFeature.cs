@@ -10,7 +10,6 @@ using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Following;
 using Tomada.Node.PublicApi.Stations;
 using Tomada.Node.Storage;
-using Tomada.Routing;
 
 namespace Tomada.Node.Hosting.Follower;
 
@@ -34,7 +33,7 @@ internal sealed partial class FollowerApiFeature(
         if (options.Listen is { } listen)
         {
             OutlookExchange outlooks = follow.Chain.Outlooks;
-            RoadGraph roads = DeviceFeature.LoadRoads(options.DataDirectory);
+            CurrentRoads roads = MapFeature.LoadRoads(options.DataDirectory);
             int drivesMax = options.IsCompanyDirectory
                 ? TripPlanLimits.MemberDrivesMax
                 : TripPlanLimits.FollowerDrivesMax;

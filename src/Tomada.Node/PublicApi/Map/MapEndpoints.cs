@@ -3,7 +3,10 @@ using Tomada.Api.Public;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control.Maps;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.PublicApi.Http;
+using Tomada.Node.PublicApi.Stations;
 using Tomada.Routing;
 
 namespace Tomada.Node.PublicApi.Map;
@@ -16,10 +19,9 @@ internal sealed class MapEndpoints
     private static readonly string s_tileCaching = $"public, max-age={MapLimits.TileAgeSeconds}";
 
     private readonly LedgerClient _ledger;
-    private readonly MapConfig _config;
-    private readonly bool _hasOsmRoads;
-    private readonly Lazy<RoadTiles> _tiles;
-    private readonly Lazy<MapPlaces> _places;
+    private readonly CurrentRoads? _roads;
+    private readonly Func<MapConfig?> _background;
+    private readonly RoadCache<Indexes> _indexes;
 
     // One request runs at a time, so the map cannot take more than one core from consensus.
     private readonly TaskScheduler _queue =
@@ -28,14 +30,12 @@ internal sealed class MapEndpoints
     private int _queued;
 
     /// <summary>The indexes are built at the first request.</summary>
-    public MapEndpoints(LedgerClient ledger, RoadGraph? roads, MapConfig? config)
+    public MapEndpoints(LedgerClient ledger, CurrentRoads? roads, Func<MapConfig?> background)
     {
         _ledger = ledger;
-        _config = config ?? new MapConfig();
-        _hasOsmRoads = MapPlaces.IsImported(roads);
-        Lazy<RoadLine[]> lines = new(() => roads is null ? [] : [.. RoadLines.Of(roads)]);
-        _tiles = new(() => new RoadTiles(lines.Value));
-        _places = new(() => new MapPlaces(roads, lines.Value));
+        _roads = roads;
+        _background = background;
+        _indexes = new(roads, () => Indexes.Of(roads?.Graph));
     }
 
     /// <summary>Adds the routes to a listener, and returns them for the control listener.</summary>
@@ -85,13 +85,21 @@ internal sealed class MapEndpoints
         ApiParameter.InPath(name, typeof(long), description) with { Min = 0 };
 
     /// <summary>The header is read each time, so the file can be replaced at any time.</summary>
-    private MapArchiveAnswer? ReadArchive() =>
-        _config.File is { } file ? MapArchive.Read(file, out _) : null;
+    private static MapArchiveAnswer? ReadArchive(string? file) =>
+        file is not null && MapArchive.Read(file, out _) is { } archive
+            ? new(archive.ZoomMax, Corner(archive.SouthWest), Corner(archive.NorthEast))
+            : null;
+
+    private static CoordinatesAnswer Corner(GeoPoint at) =>
+        StationAnswers.Coordinates(at.LatitudeMicrodegrees, at.LongitudeMicrodegrees);
 
     private Answer<MapAnswer> Sources(HttpContext context)
     {
         _ = new ApiQuery(context);
-        return new MapAnswer(_hasOsmRoads, ReadArchive(), _config.TileUrl, _config.Attribution);
+        MapConfig? map = _background();
+        return new MapAnswer(
+            MapPlaces.IsImported(_roads?.Graph), ReadArchive(map?.File), map?.TileUrl,
+            map?.Attribution);
     }
 
     private Task<Answer<MapTileAnswer>> TileAsync(HttpContext context)
@@ -102,10 +110,10 @@ internal sealed class MapEndpoints
             zoom,
             (int)ApiQuery.PathNumber(context, "x", (1 << zoom) - 1, min: 0),
             (int)ApiQuery.PathNumber(context, "y", (1 << zoom) - 1, min: 0));
-        return QueueAsync(context, places => new Answer<MapTileAnswer>(
+        return QueueAsync(context, map => new Answer<MapTileAnswer>(
             new MapTileAnswer(
-                _tiles.Value.Of(tile),
-                [.. places.TownsIn(tile.Area()).Select(
+                map.Tiles.Value.Of(tile),
+                [.. map.Places.TownsIn(tile.Area()).Select(
                     town => new MapTownAnswer(town.Name, town.Population, town.Coordinates))]),
             s_tileCaching));
     }
@@ -116,8 +124,8 @@ internal sealed class MapEndpoints
             ?? throw ApiQuery.Refuse("text", "a name or an address", null);
         return QueueAsync<Answer<PageAnswer<MapPlaceAnswer>>>(
             context,
-            places => new PageAnswer<MapPlaceAnswer>(
-                [.. places.Find(text).Select(place => place.ToAnswer())],
+            map => new PageAnswer<MapPlaceAnswer>(
+                [.. map.Places.Find(text).Select(place => place.ToAnswer())],
                 null,
                 _ledger.State.Size));
     }
@@ -126,13 +134,14 @@ internal sealed class MapEndpoints
     {
         _ = new ApiQuery(context);
         // The check also ensures that a wrong path in the setting cannot publish another file.
-        if (ReadArchive() is null)
+        string? path = _background()?.File;
+        if (ReadArchive(path) is null)
         {
             throw new ApiProblemException(ApiProblem.NotFound(
-                "A PMTiles file", "Its operator can add one with the setting map.file."));
+                "A PMTiles file", "Its operator can add one in the staff app."));
         }
 
-        FileInfo file = new(_config.File!);
+        FileInfo file = new(path!);
         file = file.ResolveLinkTarget(returnFinalTarget: true) as FileInfo ?? file;
         context.Response.Headers.CacheControl = ApiJson.NoCache;
         return TypedResults.PhysicalFile(
@@ -143,7 +152,7 @@ internal sealed class MapEndpoints
             enableRangeProcessing: true).ExecuteAsync(context);
     }
 
-    private async Task<T> QueueAsync<T>(HttpContext context, Func<MapPlaces, T> work)
+    private async Task<T> QueueAsync<T>(HttpContext context, Func<Indexes, T> work)
     {
         try
         {
@@ -156,8 +165,9 @@ internal sealed class MapEndpoints
             return await Task.Factory.StartNew(
                 () =>
                 {
-                    _places.Value.Follow(_ledger.State);
-                    return work(_places.Value);
+                    Indexes indexes = _indexes.Value;
+                    indexes.Places.Follow(_ledger.State);
+                    return work(indexes);
                 },
                 context.RequestAborted,
                 TaskCreationOptions.RunContinuationsAsynchronously,
@@ -166,6 +176,15 @@ internal sealed class MapEndpoints
         finally
         {
             Interlocked.Decrement(ref _queued);
+        }
+    }
+
+    private sealed record Indexes(MapPlaces Places, Lazy<RoadTiles> Tiles)
+    {
+        public static Indexes Of(RoadGraph? roads)
+        {
+            RoadLine[] lines = roads is null ? [] : [.. RoadLines.Of(roads)];
+            return new(new MapPlaces(roads, lines), new(() => new RoadTiles(lines)));
         }
     }
 }

@@ -28,6 +28,11 @@ public static class MapLimits
     public const int SameTownM = 25_000;
 
     /// <summary>
+    /// A location's city is taken for the known town of that name within this distance.
+    /// </summary>
+    public const int CityM = 75_000;
+
+    /// <summary>
     /// Requests for tiles and searches that wait or run at once. Further ones get status 503.
     /// </summary>
     public const int RequestsMax = 256;

@@ -14,6 +14,7 @@ internal sealed class MapPlaces
 
     private readonly TownList _towns = new();
     private readonly MapPlace[] _largestFirst;
+    private readonly ILookup<string, MapPlace> _townsByName;
     private readonly Lazy<MapPlace[]> _streets;
     private Dictionary<PutLocation, Published> _published = [];
     private List<MapPlace> _cities = [];
@@ -40,6 +41,7 @@ internal sealed class MapPlaces
         }
 
         _largestFirst = [.. _towns.All.OrderByDescending(town => town.Population)];
+        _townsByName = _towns.All.ToLookup(town => town.NameWords);
         _streets = new(() => isImported ? StreetsOf(lines) : []);
     }
 
@@ -106,7 +108,8 @@ internal sealed class MapPlaces
         string address = $"{location.Address.Trim()}, {location.City.Trim()}";
         MapPlace city = new(MapPlaceKind.Town, location.City.Trim(), "", at, UnknownPopulation);
         // An import fills a missing city with punctuation.
-        bool isNew = city.Name.Any(char.IsLetter) && _towns.Find(city) is null;
+        bool isNew = city.Name.Any(char.IsLetter)
+            && !_townsByName[city.NameWords].Any(town => town.At.DistanceM(at) <= MapLimits.CityM);
         return new Published(
             new MapPlace(MapPlaceKind.Location, location.Name, address, at, 0),
             isNew ? city : null);

@@ -1,5 +1,6 @@
 using Tomada.Api.Public;
 using Tomada.Node.Chain;
+using Tomada.Node.Handlers.Plans;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Primitives;
 using Tomada.Routing;
@@ -9,12 +10,13 @@ namespace Tomada.Node.PublicApi.Stations;
 /// <summary>The places of the company's road map, for who plans a journey.</summary>
 /// <param name="desk">The ledger.</param>
 /// <param name="roads">The map; null: there are none.</param>
-internal sealed class PlaceEndpoints(LedgerClient desk, RoadGraph? roads)
+internal sealed class PlaceEndpoints(LedgerClient desk, CurrentRoads? roads)
 {
     private static readonly string s_idsAllowed =
         $"1 to {PublicApiLimits.PlaceIdsMax} comma-separated ids";
 
-    private readonly Lazy<PlaceIndex> _index = new(() => new PlaceIndex(roads?.StopPlaces ?? []));
+    private readonly RoadCache<PlaceIndex> _index =
+        new(roads, () => new PlaceIndex(roads?.Graph.StopPlaces ?? []));
 
     public Answer<PageAnswer<PlaceAnswer>> Find(HttpContext context)
     {
@@ -32,7 +34,7 @@ internal sealed class PlaceEndpoints(LedgerClient desk, RoadGraph? roads)
 
     private IEnumerable<Place> Known(string[] ids) =>
         ids.Length <= PublicApiLimits.PlaceIdsMax && ids.All(IdRules.IsName)
-            ? ids.Select(each => roads?.Find(PlaceId.Parse(each))).OfType<Place>()
+            ? ids.Select(each => roads?.Graph.Find(PlaceId.Parse(each))).OfType<Place>()
             : throw ApiQuery.Refuse("id", s_idsAllowed, string.Join(',', ids));
 
     private static PlaceAnswer Answer(Place place) => new(
