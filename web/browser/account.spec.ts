@@ -5,7 +5,7 @@ import { newId } from '../drive/ids';
 import { ask, tomada } from './control';
 import type { Company } from './network';
 import { startPushService } from './pushService';
-import { expect, glance, test } from './test';
+import { expect, glance, test, useLanguage } from './test';
 
 const phone = { viewport: { width: 390, height: 844 }, userAgent: devices['iPhone 13'].userAgent };
 test.use(phone);
@@ -176,7 +176,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
 
   await test.step('a served waiting list and a lost stop, in Portuguese', async () => {
     const subscribed = page.waitForResponse(/subscriptions$/);
-    await button(page, 'PT').click();
+    await useLanguage(page, 'pt-BR');
     await subscribed;
     const [cookie] = await context.cookies();
     const own = await connectCar(company, 'account-2', cookie?.value.slice(-64) ?? '');
@@ -200,7 +200,7 @@ test('a driver gets notifications and a receipt, reports a fault and blocks a ca
     expect(await service.next('Parada reservada indisponível')).toMatchObject({ address: served?.address });
     expect(service.received).toHaveLength(3);
     await Promise.all([own.close(), other.close()]);
-    await button(page, 'EN').click();
+    await useLanguage(page, 'en');
   });
 
   await openAccount(page);

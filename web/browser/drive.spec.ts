@@ -6,7 +6,7 @@ import type { Company } from './network';
 import {
   button, choose, code, dialog, fact, heading, next, review, states, tab, viewport,
 } from './phone';
-import { expect, glance, isLong, test } from './test';
+import { expect, glance, isLong, test, useLanguage } from './test';
 import { untilCaughtUp } from './wait';
 
 test.use({ viewport });
@@ -143,9 +143,9 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
   await fill(page, 'Catu', 'Maceió');
   await page.getByLabel('Battery at departure').fill('1');
   await button(page, 'Find routes').click();
-  await button(page, 'PT').click();
+  await useLanguage(page, 'pt-BR');
   await expect(page.getByRole('alert')).toContainText(/Saia com pelo menos \d+% de bateria/);
-  await button(page, 'EN').click();
+  await useLanguage(page, 'en');
 
   // The first stop is in Salvador, where other chargers are near.
   await choose(page, 'From', 'Salvador');
@@ -248,7 +248,7 @@ test('a changed trip is checked and planned again, and one charger is reserved',
     };
     await open();
     await expect(fact(dialog(page), 'Reserved for')).toContainText(/0?9:00.*10:00/);
-    await expect(fact(dialog(page), 'No-show fee')).toBeVisible();
+    await expect(fact(dialog(page), 'No-show or cancellation')).toHaveText('No fee');
     const estimate = await fact(dialog(page), 'Estimate').innerText();
     await glance(page, 'one charger');
     await button(dialog(page), 'Reserve').click();

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { tomada } from './control';
+import { ask, tomada } from './control';
 import { serveManyLocations } from './manyLocations';
 import { annotate } from './measure';
 import { root } from './network';
@@ -219,6 +219,53 @@ test('an operator adds imported roads, a PMTiles file or a tile server', async (
     await expect(page.getByText('© <b>Tiles</b>')).toBeVisible();
     expect((await fetch(`${control}/company`)).headers.get('content-security-policy'))
       .toContain(`img-src 'self' ${origin};`);
+    await page.goto('about:blank');
+  } finally {
+    tiles.close();
+    await node.kill();
+    await rm(folder, { recursive: true });
+  }
+});
+
+test('staff import roads and choose the street map without a restart', async ({ page }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'tomada-map-'));
+  const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
+  const picture = await readFile(join(root, 'web/public/icon-192.png'));
+  const tiles = createServer((_, response) => response.end(picture)).listen(0, '127.0.0.1');
+  await once(tiles, 'listening');
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  const choose = (label: RegExp, name: string, buffer: Buffer) =>
+    page.getByLabel(label).setInputFiles({ name, buffer, mimeType: 'application/octet-stream' });
+  try {
+    await node.start();
+    const names = await watchNames(page);
+    const { address } = await ask(node.company, '/links', { roles: [] }) as { address: string };
+    await page.goto(address);
+    await page.getByRole('link', { name: 'Add the streets and roads of your region' }).click();
+    await choose(/^OpenStreetMap extract/, 'town.osm', Buffer.from(town.slice(0, -20)));
+    await press('Import roads');
+    await expect(page.getByRole('alert')).toContainText('The import failed.');
+    await choose(/^OpenStreetMap extract/, 'town.osm', Buffer.from(town));
+    await press('Import roads');
+    await expect(page.getByText('Imported 1 km of roads.')).toBeVisible();
+    // The page reloads when the import ends.
+    await expect(page.getByRole('link', { name: '© OpenStreetMap contributors' })).toBeVisible();
+    await expect.poll(names).toContain('Rua Curva');
+
+    await page.getByRole('radio', { name: /^PMTiles file/ }).check();
+    await choose(/^Map file/, 'water.pmtiles', waterArchive());
+    await press('Upload file');
+    await expect(page.getByRole('link', { name: 'Protomaps' })).toBeVisible();
+
+    await page.getByRole('radio', { name: /^Tile provider/ }).check();
+    await expect(page.getByText('The provider learns each visitor’s IP address')).toBeVisible();
+    const { port } = tiles.address() as AddressInfo;
+    await page.getByLabel(/^Tile URL/).fill(`http://127.0.0.1:${port}/{z}/{x}/{y}.png`);
+    await page.getByLabel(/^Attribution/).fill('© Tiles');
+    await glance(page, 'the map settings');
+    await press('Save');
+    await expect(page.locator('img.leaflet-tile-loaded').first())
+      .toHaveJSProperty('naturalWidth', 192);
     await page.goto('about:blank');
   } finally {
     tiles.close();

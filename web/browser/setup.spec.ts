@@ -260,7 +260,10 @@ async function connectBackend(
   page: Page, company: Company, type: (line: string) => void,
 ): Promise<void> {
   const main = page.getByRole('main');
-  await page.getByRole('link', { name: 'OCPI backends' }).click();
+  await expect(page.getByRole('link', { name: 'OCPI backends' })).toHaveCount(0);
+  await page.getByRole('link', { name: /^Settings/ }).click();
+  await follow(page, 'Integrations');
+  await follow(page, 'OCPI backends');
   await expect(page.getByText('No backend is connected')).toBeVisible();
   await follow(page, 'Add connection');
   await page.getByLabel(/^Name/).fill('main');
@@ -424,7 +427,8 @@ test('staff enroll an MQTT station, unless they may only look', async ({ page, c
     const { address } = await ask(companies[1], '/links', { roles: [role] }) as { address: string };
     await page.goto('about:blank');
     await page.goto(address);
-    await page.getByRole('link', { name: 'Drivers', exact: true }).first().click();
+    await page.getByRole('link', { name: /^Settings/ }).click();
+    await follow(page, 'Integrations');
     await follow(page, 'MQTT devices');
   };
   await signIn('operate');

@@ -81,11 +81,20 @@ export async function looksWell(page: Page, address: string, ready: Ready): Prom
   }
 }
 
+/** Changes the language as a choice in another tab does, because not every page offers it. */
+export async function useLanguage(page: Page, language: 'en' | 'pt-BR'): Promise<void> {
+  await page.evaluate((chosen) => {
+    localStorage.setItem('tomada.language', chosen);
+    dispatchEvent(new StorageEvent('storage'));
+  }, language);
+  await expect(page.locator('html')).toHaveAttribute('lang', language);
+}
+
 /** What is shown now, in both looks, without opening the page anew. It is left in English. */
 export async function looksWellNow(page: Page, what: string): Promise<void> {
-  for (const [language, colorScheme] of [['PT', 'dark'], ['EN', 'light']] as const) {
+  for (const [language, colorScheme] of [...looks].reverse()) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await page.getByRole('button', { name: language, exact: true }).click();
+    await useLanguage(page, language);
     await hasNoViolation(page, `${what} in ${language} on ${colorScheme}`);
     await fitsPhone(page, `${what} in ${language}`);
   }

@@ -97,6 +97,7 @@
   {nav}
   layout="bottom"
   {fill}
+  languages={!isSignedIn || page === 'account'}
 >
   {#if !isSignedIn}
     {#key $address}<SignIn />{/key}

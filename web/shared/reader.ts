@@ -19,6 +19,11 @@ const preferred = typeof navigator === 'undefined' ? [] : navigator.languages;
 
 export const language = writable<Language>(savedLanguage() ?? pickLanguage(preferred));
 
+// A choice in one tab applies to the others, whose page may not offer it.
+if (typeof addEventListener === 'function') {
+  addEventListener('storage', () => language.update((current) => savedLanguage() ?? current));
+}
+
 export function chooseLanguage(chosen: Language): void {
   language.set(chosen);
   try {

@@ -24,7 +24,10 @@
   const matters = $derived($facts === null
     ? []
     : mattersOf($facts, Date.parse($facts.status.ledgerNow)).filter(({ tone }) => tone !== 'calm'));
-  const nav = $derived($facts === null || needsSignIn ? [] : sections.map((each) => ({
+  // Most companies have no OCPI backend. They add their first one under Settings.
+  const shown = $derived(sections.filter((each) =>
+    each.name !== 'backends' || each === section || Boolean($facts?.ocpi?.connections.length)));
+  const nav = $derived($facts === null || needsSignIn ? [] : shown.map((each) => ({
     href: `#/${each.paths[0]}`, label: $t(each.name), icon: each.icon, isCurrent: each === section,
     count: matters.filter(({ at }) => at.split('/')[1] === each.paths[0]).length,
   })));

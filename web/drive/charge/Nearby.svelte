@@ -16,7 +16,7 @@
   import { cornersOf, distanceM, parseCoordinates } from '../../shared/map/geo';
   import { areaOf, idsMax, nearOf, viewQuery } from '../../shared/map/locationQuery';
   import { locateErrorText, t as mapT } from '../../shared/map/map.texts';
-  import { findPlaces, placeAt, searchLengthMax, type Place } from '../../shared/map/places';
+  import { findPlaces, placeAt, searchLengthMax, type FoundPlace, type Place } from '../../shared/map/places';
   import { language } from '../../shared/reader';
   import { errorText } from '../../shared/ui/errors';
   import Lazy from '../../shared/ui/Lazy.svelte';
@@ -41,7 +41,7 @@
   let view = $state.raw(lastView);
   let focus = $state.raw<{ center: Position; zoom?: number } | undefined>(lastView);
   let place = $state.raw<Place>();
-  let places = $state.raw<Place[]>([]);
+  let places = $state.raw<FoundPlace[]>([]);
   let selected = $state<string>();
   let rowsMax = $state<number>(ChargeLimits.pageSize);
   let isExpanded = $state(false);
@@ -151,7 +151,7 @@
   $effect(() => {
     const typed = text.trim();
     const at = parseCoordinates(typed);
-    places = at ? [placeAt(at)] : [];
+    places = at ? [{ ...placeAt(at), kind: 'coordinates', detail: '' }] : [];
     if (at || typed.length < 2) {
       return;
     }
@@ -236,7 +236,7 @@
   <div class="sheet" bind:this={sheet}>
     {#each places as each (each.id)}
       <button type="button" class="place" onclick={() => choosePlace(each)}>
-        <Pin aria-hidden="true" />{$t('around', { place: visible(each.name) })}
+        <Pin aria-hidden="true" />{$t('around', { place: visible([each.name, each.detail].filter(Boolean).join(', ')) })}
       </button>
     {/each}
     <ul aria-label={$t('title')}>
@@ -272,7 +272,7 @@
 <style>
   .nearby {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto 34% / minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) auto 22% / minmax(0, 1fr);
     height: calc(100dvh - var(--frame));
     min-height: 26rem;
     background: var(--card);

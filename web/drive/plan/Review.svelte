@@ -39,6 +39,7 @@
   const result = $derived(offered.data?.asked === allowance ? offered.data.result : undefined);
   const terms = $derived(result && 'terms' in result ? result.terms : []);
   const maximum = $derived(sumsOf(terms.map((each) => each.priceCap)));
+  const hasNoFees = $derived(terms.length > 0 && terms.every((each) => each.noShowFee.amount === 0));
 
   function act() {
     const { journey, places } = results;
@@ -69,6 +70,7 @@
     </div>
   </dl>
   <p class="soft small">{$t('review.how')}</p>
+  {#if hasNoFees}<p class="soft small">{$t('review.noFees')}</p>{/if}
   <label class="field">
     <span>{$t('allowance')}</span>
     <select bind:value={allowance}>
@@ -84,7 +86,7 @@
         <h3>{i + 1}. {spotOf(each.leg).name}</h3>
         <Charger evse={each.leg.evse} />
       </div>
-      <Offer terms={each} estimate={plan.stops[i]?.price} />
+      <Offer terms={each} estimate={plan.stops[i]?.price} hidesNoFee={hasNoFees} />
     </section>
   {/each}
   <Cancellations stops={replaced} isReplaced />

@@ -73,9 +73,15 @@ export const t = texts({
   'total.max': ['Maximum total', 'Total máximo'],
   'review.how': [
     'You pay for what you use, and never more than the maximum, which includes all fees and taxes. '
+      + 'It allows for the whole energy limit and the whole reserved time, at the highest prices. '
       + 'If one stop is unavailable, nothing is reserved.',
     'Você paga pelo que usar e nunca mais que o máximo, que inclui todas as taxas e impostos. '
+      + 'Ele considera todo o limite de energia e todo o tempo reservado, pelos preços mais altos. '
       + 'Se uma parada não estiver disponível, nada é reservado.',
+  ],
+  'review.noFees': [
+    'There is no fee if you cancel or do not show up.',
+    'Não há taxa de cancelamento nem de não comparecimento.',
   ],
   allowance: ['Energy limit at each stop', 'Limite de energia em cada parada'],
   'allowance.margin': ['Planned energy plus a margin', 'Energia planejada mais uma margem'],

@@ -15,9 +15,12 @@
     targetPermille?: number | undefined;
     noShowFee?: Money | undefined;
     freeUntil?: string | undefined;
+    /** Set if the page states once, for all stops, that there is no fee. */
+    hidesNoFee?: boolean;
   }
-  const { window, energyWh, priceCap, estimate, targetPermille, noShowFee, freeUntil }: Props =
-    $props();
+  const {
+    window, energyWh, priceCap, estimate, targetPermille, noShowFee, freeUntil, hidesNoFee = false,
+  }: Props = $props();
 </script>
 
 <dl>
@@ -35,11 +38,14 @@
   {/if}
   <dt>{$t('max')}</dt>
   <dd>{money(priceCap, $language)}</dd>
-  {#if noShowFee}
+  {#if noShowFee && noShowFee.amount > 0}
     <dt>{$t('noShow')}</dt>
-    <dd>{noShowFee.amount > 0 ? money(noShowFee, $language) : $t('fee.none')}</dd>
+    <dd>{money(noShowFee, $language)}</dd>
     <dt>{$t('cancellation')}</dt>
     <dd>{$cancellationText(noShowFee, freeUntil, driver.now($wallMs))}</dd>
+  {:else if noShowFee && !hidesNoFee}
+    <dt>{$t('noShowOrCancellation')}</dt>
+    <dd>{$t('fee.none')}</dd>
   {/if}
 </dl>
 

@@ -9,12 +9,13 @@
     terms: Terms;
     estimate: Money | undefined;
     targetPermille?: number | undefined;
+    hidesNoFee?: boolean;
   }
-  const { terms, estimate, targetPermille }: Props = $props();
+  const { terms, estimate, targetPermille, hidesNoFee = false }: Props = $props();
   const { leg: { window, energyWh }, priceCap, noShowFee, freeUntil } = $derived(terms);
 </script>
 
-<Facts {window} {energyWh} {targetPermille} {estimate} {priceCap} {noShowFee} {freeUntil} />
+<Facts {window} {energyWh} {targetPermille} {estimate} {priceCap} {noShowFee} {freeUntil} {hidesNoFee} />
 <div class="prices small"><Prices tariff={terms.prices} /></div>
 
 <style>

@@ -54,6 +54,7 @@ export const t = texts({
   estimate: ['Estimate', 'Estimativa'],
   max: ['Maximum', 'Máximo'],
   noShow: ['No-show fee', 'Taxa de não comparecimento'],
+  noShowOrCancellation: ['No-show or cancellation', 'Não comparecimento ou cancelamento'],
   'fee.none': ['No fee', 'Sem taxa'],
   cancellation: ['Cancellation', 'Cancelamento'],
   'cancellation.free': [

@@ -233,10 +233,10 @@
       <Pin {map} at={me} layer={-1}><span class="me" role="img" aria-label={$t('myLocation')}></span></Pin>
     {/if}
     <div class="tools">
-      <button type="button" title={$t('zoomIn')} aria-label={$t('zoomIn')} onclick={() => on.zoomIn()}>
+      <button type="button" class="zoom" title={$t('zoomIn')} aria-label={$t('zoomIn')} onclick={() => on.zoomIn()}>
         <Plus aria-hidden="true" />
       </button>
-      <button type="button" title={$t('zoomOut')} aria-label={$t('zoomOut')} onclick={() => on.zoomOut()}>
+      <button type="button" class="zoom" title={$t('zoomOut')} aria-label={$t('zoomOut')} onclick={() => on.zoomOut()}>
         <Minus aria-hidden="true" />
       </button>
       {#if extent !== undefined || points.length + lines.length > 0}

@@ -9,12 +9,12 @@
   }
   const { items, label, layout = 'tabs' }: Props = $props();
 
-  // On a phone the tabs scroll sideways, and the current one must be in view.
+  // On a phone the links scroll sideways, and the current one must be in view.
   let nav: HTMLElement;
   const current = $derived(items.findIndex((each) => each.isCurrent));
   $effect(() => {
     const link = nav.children[current];
-    if (layout === 'tabs' && link instanceof HTMLElement) {
+    if (link instanceof HTMLElement) {
       nav.scrollLeft = link.offsetLeft - (nav.clientWidth - link.offsetWidth) / 2;
     }
   });
@@ -81,7 +81,7 @@
     font-weight: 650;
   }
 
-  /* With the icons above their labels, six sections fit on a phone, or two rows of four. */
+  /* With the icons above their labels, six sections fit on a phone. Further ones scroll. */
   @media (max-width: 719px) {
     .top {
       gap: 0;
@@ -89,10 +89,9 @@
     }
 
     .side {
-      display: grid;
-      grid-template-columns: repeat(5, auto);
-      gap: 0;
-      padding: 0 0.3rem;
+      flex-wrap: nowrap;
+      gap: 0 0.9rem;
+      padding: 0 0.8rem;
     }
 
     .side a {

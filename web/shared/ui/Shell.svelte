@@ -21,12 +21,15 @@
     layout: 'top' | 'side' | 'bottom';
     /** Lets the content fill the window, without margins. */
     fill?: boolean;
+    /** Whether the header offers the languages. */
+    languages?: boolean;
     tools?: Snippet;
     footer?: Snippet;
     children: Snippet;
   }
-  const { name, subtitle, title, nav, layout, fill = false, tools, footer, children }: Props =
-    $props();
+  const {
+    name, subtitle, title, nav, layout, fill = false, languages = true, tools, footer, children,
+  }: Props = $props();
 
   let main: HTMLElement;
 
@@ -65,7 +68,7 @@
         {#if subtitle}<small>{subtitle}</small>{/if}
       </span>
     </a>
-    <div class="tools">{@render tools?.()}<Languages /></div>
+    <div class="tools">{@render tools?.()}{#if languages}<Languages />{/if}</div>
   </header>
   {#if nav.length > 0}<Navigation items={nav} {layout} label={$t('navigation')} />{/if}
   <main bind:this={main} tabindex="-1" class="stack">{@render children()}</main>

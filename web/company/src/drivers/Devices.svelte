@@ -10,22 +10,15 @@
   import QrCode from '../../../shared/ui/QrCode.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import Action from '../parts/Action.svelte';
-  import { deviceIdOf, type Schemas } from '../setup/api';
+  import type { Schemas } from '../setup/api';
   import { control } from '../world';
+  import { readMqttStations } from './api';
   import { t } from './drivers.texts';
 
   const { company }: { company: string } = $props();
 
   type Device = Schemas['Device'];
-  const devices = resource(async (signal) => {
-    const [all, chargers] = await Promise.all([
-      control.get('/devices', signal),
-      control.get('/ocpp/chargers', signal),
-    ]);
-    // The gateway manages the credentials of OCPP stations.
-    const managed = new Set(chargers.map((each) => deviceIdOf(each.charger)));
-    return all.filter((each) => each.kind === 'station' && !managed.has(each.id));
-  });
+  const devices = resource(readMqttStations);
 
   const form = $state({ kind: 'station', id: '' });
   let token = $state.raw<Schemas['Enrol'] | null>(null);

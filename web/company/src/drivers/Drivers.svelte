@@ -1,11 +1,13 @@
 <script lang="ts">
   // The section for drivers: #/drivers, #/drivers/new, #/drivers/ID, #/cards, #/plans and #/devices.
   import Plus from '@lucide/svelte/icons/plus';
+  import { resource } from '../../../shared/resource.svelte';
   import { address } from '../../../shared/router';
   import Navigation from '../../../shared/ui/Navigation.svelte';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Facts } from '../answers';
   import { may } from '../world';
+  import { readMqttStations } from './api';
   import Cards from './Cards.svelte';
   import Devices from './Devices.svelte';
   import Driver from './Driver.svelte';
@@ -17,8 +19,12 @@
   const { facts }: { facts: Facts } = $props();
 
   const [tab, id] = $derived($address.parts);
-  const tabs = $derived((['drivers', 'cards', 'plans', 'devices'] as const).map((name) =>
-    ({ href: `#/${name}`, label: $t(`tab.${name}`), isCurrent: name === tab })));
+  // Most companies have no MQTT station. They add their first one under Settings.
+  const stations = resource(readMqttStations);
+  const hasDevices = $derived(tab === 'devices' || Boolean(stations.data?.length));
+  const tabs = $derived((['drivers', 'cards', 'plans', 'devices'] as const)
+    .filter((name) => name !== 'devices' || hasDevices)
+    .map((name) => ({ href: `#/${name}`, label: $t(`tab.${name}`), isCurrent: name === tab })));
 </script>
 
 {#if tab === 'drivers' && id === 'new'}

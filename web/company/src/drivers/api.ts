@@ -1,5 +1,5 @@
 import type { Tone } from '../../../shared/ui/types';
-import type { Schemas } from '../setup/api';
+import { deviceIdOf, type Schemas } from '../setup/api';
 import { control } from '../world';
 
 export type Driver = Schemas['Driver'];
@@ -22,3 +22,14 @@ export const accessTones: Record<ReturnType<typeof accessOf>, Tone> =
 
 /** A card's ID as `CardId.Normalize` accepts it, for an input's `pattern`. */
 export const cardPattern = String.raw`[\s:\-]*([!-,.-9;-~][\s:\-]*){1,36}`;
+
+/** Lists the charging stations that use the MQTT API. */
+export async function readMqttStations(signal: AbortSignal) {
+  const [all, chargers] = await Promise.all([
+    control.get('/devices', signal),
+    control.get('/ocpp/chargers', signal),
+  ]);
+  // The gateway manages the credentials of OCPP stations.
+  const managed = new Set(chargers.map((each) => deviceIdOf(each.charger)));
+  return all.filter((each) => each.kind === 'station' && !managed.has(each.id));
+}

@@ -7,6 +7,7 @@
   import { may } from '../world';
   import AuditLog from './AuditLog.svelte';
   import Health from './Health.svelte';
+  import MapSetup from './MapSetup.svelte';
   import Notifications from './Notifications.svelte';
   import { t } from './settings.texts';
   import Tokens from './Tokens.svelte';
@@ -15,7 +16,8 @@
   const { facts }: { facts: Facts } = $props();
 
   const adminTabs = ['users', 'tokens', 'notifications', 'audit'] as const;
-  const tabs = $derived([...($may('admin') ? adminTabs : []), 'health', 'driver-app'] as const);
+  const tabs = $derived(
+    [...($may('admin') ? adminTabs : []), 'health', 'map', 'driver-app', 'integrations'] as const);
   const tab = $derived(tabs.find((each) => each === $address.parts[1]) ?? tabs[0]);
   const items = $derived(tabs.map((each) => ({
     href: `#/settings/${each}`, label: $t(`tab.${each}`), isCurrent: each === tab,
@@ -30,4 +32,14 @@
 {:else if tab === 'notifications'}<Notifications />
 {:else if tab === 'audit'}<AuditLog />
 {:else if tab === 'driver-app'}<SupportContact />
+{:else if tab === 'map'}<MapSetup />
+{:else if tab === 'integrations'}
+  <ul class="card rows">
+    {#each ['ocpi', 'devices'] as const as each (each)}
+      <li>
+        <a href="#/{each}">{$t(`integration.${each}`)}</a>
+        <p class="soft">{$t(`integration.${each}.how`)}</p>
+      </li>
+    {/each}
+  </ul>
 {:else}<Health {facts} />{/if}

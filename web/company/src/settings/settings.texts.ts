@@ -12,6 +12,18 @@ export const t = texts({
   'tab.notifications': ['Notifications', 'Notificações'],
   'tab.audit': ['Audit log', 'Auditoria'],
   'tab.health': ['Health checks', 'Diagnóstico'],
+  'tab.map': ['Map', 'Mapa'],
+  'tab.integrations': ['Integrations', 'Integrações'],
+  'integration.ocpi': ['OCPI backends', 'Backends OCPI'],
+  'integration.ocpi.how': [
+    'Connect a charging system that you already run.',
+    'Conecte um sistema de recarga que você já utiliza.',
+  ],
+  'integration.devices': ['MQTT devices', 'Dispositivos MQTT'],
+  'integration.devices.how': [
+    'Add charging stations that use Tomada’s MQTT API instead of OCPP.',
+    'Cadastre estações de recarga que usam a API MQTT do Tomada em vez de OCPP.',
+  ],
   'tab.driver-app': ['Driver app', 'App do motorista'],
   close: ['Close', 'Fechar'],
   thisText: ['this text', 'este texto'],

@@ -87,6 +87,7 @@
         </li>
       {/each}
     </ol>
+    <p class="soft small">{$t('checklist.optional')} <a href="#/settings/map">{$t('checklist.map')}</a></p>
   </section>
 {/if}
 

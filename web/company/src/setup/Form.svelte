@@ -10,8 +10,8 @@
     /** The primary button's label. */
     label: string;
     save: () => Promise<unknown>;
-    /** The address that Cancel opens. */
-    back: string;
+    /** The address that Cancel opens. Without it, there is no Cancel. */
+    back?: string;
     ready?: boolean;
     children?: Snippet;
   }
@@ -48,7 +48,7 @@
       <button class="button primary" disabled={!ready || isWorking}>
         {isWorking ? $ui('working') : label}
       </button>
-      <a class="button" href={back}>{$ui('cancel')}</a>
+      {#if back !== undefined}<a class="button" href={back}>{$ui('cancel')}</a>{/if}
     </div>
   {/if}
 </form>

@@ -16,6 +16,8 @@ export const t = texts({
   checklist: ['Get ready for your first charge', 'Prepare sua primeira recarga'],
   'checklist.progress': ['{done} of {total} done', '{done} de {total} concluídas'],
   'checklist.hide': ['Hide checklist', 'Ocultar lista'],
+  'checklist.optional': ['Optional:', 'Opcional:'],
+  'checklist.map': ['Add the streets and roads of your region', 'Adicione as ruas e estradas da sua região'],
   'checklist.done': ['Done', 'Concluída'],
   'step.location': ['Add a location', 'Cadastre um local'],
   'step.location.how': [
