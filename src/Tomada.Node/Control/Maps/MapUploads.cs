@@ -78,7 +78,7 @@ internal sealed partial class MapUploads(
             "O arquivo não é um recorte do OpenStreetMap. Envie um arquivo .osm.pbf, .osm.gz ou "
             + ".osm.");
         string extract = Path.Combine(Path.GetDirectoryName(file)!, name);
-        File.Move(file, extract);
+        AtomicFile.Move(file, extract);
         _latest = new("READING");
         await _imports.Writer.WriteAsync(new(extract, country), CancellationToken.None);
     });
@@ -195,7 +195,8 @@ internal sealed partial class MapUploads(
             result = new("FAILED", Failure: why);
         }
 
-        LogImported(logger, result.State, result.Failure ?? $"{result.RoadKm} km of roads.");
+        string detail = result.Failure ?? $"{result.RoadKm} km of roads.";
+        LogImported(logger, result.State, detail);
         Finish(result);
     }
 

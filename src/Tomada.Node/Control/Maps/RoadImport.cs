@@ -21,7 +21,7 @@ namespace Tomada.Node.Control.Maps;
 internal sealed partial record RoadImport(string Extract, string Country)
 {
     /// <summary>The memory that a graph and its indexes need for each byte of its file.</summary>
-    private const int MemoryPerGraphByte = 16;
+    private const int MemoryPerGraphByte = 32;
 
     /// <summary>The runtime needs this much to start.</summary>
     private const long MemoryBytesMin = 32L << 20;

@@ -34,12 +34,12 @@
 {:else if tab === 'driver-app'}<SupportContact />
 {:else if tab === 'map'}<MapSetup />
 {:else if tab === 'integrations'}
-  <ul class="card rows">
+  <div class="grid">
     {#each ['ocpi', 'devices'] as const as each (each)}
-      <li>
-        <a href="#/{each}">{$t(`integration.${each}`)}</a>
+      <div class="card stack">
         <p class="soft">{$t(`integration.${each}.how`)}</p>
-      </li>
+        <p><a class="button" href="#/{each}">{$t(`integration.${each}`)}</a></p>
+      </div>
     {/each}
-  </ul>
+  </div>
 {:else}<Health {facts} />{/if}
