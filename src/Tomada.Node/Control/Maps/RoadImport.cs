@@ -85,13 +85,13 @@ internal sealed partial record RoadImport(string Extract, string Country)
         return Math.Max(MemoryBytesMin, free / 100 * MapUploadLimits.MemoryPercentMax);
     }
 
-    /// <summary>Makes the process the last to get a processor, and the first to be killed.
+    /// <summary>Lets the node run before the process, and Linux kill the process first.
     /// </summary>
     private static void Demote(Process process)
     {
         try
         {
-            process.PriorityClass = ProcessPriorityClass.Idle;
+            process.PriorityClass = ProcessPriorityClass.BelowNormal;
             if (OperatingSystem.IsLinux())
             {
                 File.WriteAllText($"/proc/{process.Id}/oom_score_adj", "1000");
