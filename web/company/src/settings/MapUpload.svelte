@@ -6,7 +6,7 @@
   import { t } from './map.texts';
 
   const { upload, isBusy }: { upload: Schemas['MapUpload']; isBusy: boolean } = $props();
-  const { state: phase, percent = null, roadKm = null, failure = null } = $derived(upload);
+  const { state: phase, percent, roadKm, failure } = $derived(upload);
   const key = $derived(`state.${phase}`);
   const text = $derived(t.has(key) ? $t(key) : '');
 </script>
