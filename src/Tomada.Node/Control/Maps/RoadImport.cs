@@ -26,6 +26,10 @@ internal sealed partial record RoadImport(string Extract, string Country)
     /// <summary>The runtime needs this much to start.</summary>
     private const long MemoryBytesMin = 32L << 20;
 
+    /// <summary>Such an extract takes seconds, but minutes at a low priority on a busy machine.
+    /// </summary>
+    private const long QuickBytesMax = 4L << 20;
+
     /// <summary>The exit code after SIGKILL, which Linux sends when memory runs out.</summary>
     private const int Killed = 137;
 
@@ -87,11 +91,15 @@ internal sealed partial record RoadImport(string Extract, string Country)
 
     /// <summary>Lets the node run before the process, and Linux kill the process first.
     /// </summary>
-    private static void Demote(Process process)
+    private void Demote(Process process)
     {
         try
         {
-            process.PriorityClass = ProcessPriorityClass.BelowNormal;
+            if (new FileInfo(Extract).Length > QuickBytesMax)
+            {
+                process.PriorityClass = ProcessPriorityClass.BelowNormal;
+            }
+
             if (OperatingSystem.IsLinux())
             {
                 File.WriteAllText($"/proc/{process.Id}/oom_score_adj", "1000");
