@@ -11,16 +11,17 @@
 
   // On a phone the links scroll sideways, and the current one must be in view.
   let nav: HTMLElement;
+  let width = $state(0);
   const current = $derived(items.findIndex((each) => each.isCurrent));
   $effect(() => {
     const link = nav.children[current];
-    if (link instanceof HTMLElement) {
-      nav.scrollLeft = link.offsetLeft - (nav.clientWidth - link.offsetWidth) / 2;
+    if (width > 0 && link instanceof HTMLElement) {
+      nav.scrollLeft = link.offsetLeft - (width - link.offsetWidth) / 2;
     }
   });
 </script>
 
-<nav bind:this={nav} class={layout} aria-label={label}>
+<nav bind:this={nav} bind:clientWidth={width} class={layout} aria-label={label}>
   {#each items as item (item.href)}
     <a href={item.href} aria-current={item.isCurrent ? 'page' : undefined}>
       {#if item.icon}<item.icon aria-hidden="true" />{/if}
