@@ -21,6 +21,7 @@ internal sealed partial class EmspService : IAsyncDisposable
     private readonly IPeerCalls _calls;
     private readonly ICards _cards;
     private readonly EmspStore _store;
+    private readonly DueLegs _dueLegs;
     private readonly VoucherIssuer _issuer;
     private readonly ProgressTracker _tracker;
     private readonly StartRecorder _starts;
@@ -50,8 +51,9 @@ internal sealed partial class EmspService : IAsyncDisposable
         Standing = new StandingSender(ledger, calls, sign, config);
         Tariffs = new TariffHistory(ledger, _store, Standing.Refresh);
         Plans = new RetailPlans(ledger, _store, FindLeg);
+        _dueLegs = new DueLegs(ledger, FindLeg);
         _issuer = new(
-            ledger, cards, sign, FindLeg, Spending, Plans, areCardsHeld, unbilledPerCpoMax);
+            ledger, cards, sign, _dueLegs, Spending, Plans, areCardsHeld, unbilledPerCpoMax);
         _tracker = new ProgressTracker(ledger, cards, FindLeg, Spending, _issuer, Plans);
         (_starts, _cdrs) = (new(ledger, FindLeg, _issuer), new(ledger, FindLeg, Plans));
         Backends = new BackendSessions(ledger, cards, FindLeg, areCardsHeld, _store, _issuer);
@@ -160,7 +162,7 @@ internal sealed partial class EmspService : IAsyncDisposable
 
     /// <summary>Finds the driver's reservation that is due at an EVSE.</summary>
     public LegSecret? FindDueLeg(string driver, EvseId evse) =>
-        _issuer.FindDueLeg(_ledger.State(), driver, [evse], null);
+        _dueLegs.Find(_ledger.State(), driver, [evse], null);
 
     /// <summary>Returns whether the driver allowed a leg to pass its planned energy.</summary>
     public bool IsUntilFull(LegId leg) =>

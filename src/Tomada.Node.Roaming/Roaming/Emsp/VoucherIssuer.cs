@@ -29,7 +29,7 @@ internal sealed record VoucherRequest(
 /// <summary>Decides who may charge, and signs vouchers. It runs inside the store's writes.
 /// </summary>
 internal sealed class VoucherIssuer(
-    HandlerLedger ledger, ICards cards, SignMessage sign, Func<LegId, DriverLeg?> findLeg,
+    HandlerLedger ledger, ICards cards, SignMessage sign, DueLegs dueLegs,
     SpendingGuard guard, RetailPlans plans, Func<bool> areCardsHeld, int unbilledPerCpoMax)
 {
     public const string CardInvalid = "the card is blocked or has expired";
@@ -102,7 +102,7 @@ internal sealed class VoucherIssuer(
             new CardUse(card.Number, call.Alias), call.StartedAt, Backend: backend?.Use,
             Stop: backend?.Why,
             HasHappened: call.IsAdHoc == true || IsOffline(state, call.StartedAt ?? now, now));
-        return (known is null && call.IsAdHoc != true ? OpenReservation(rows, request) : null)
+        return (known is null && call.IsAdHoc != true ? dueLegs.Open(rows, request) : null)
             ?? Issue(rows, request, known);
     }
 
@@ -168,38 +168,6 @@ internal sealed class VoucherIssuer(
         return Rejected(breach.Why) with { IsTemporary = request.HasHappened ? true : null };
     }
 
-    /// <summary>Finds the driver's reservation that is due at one of the EVSEs.</summary>
-    /// <param name="state">The ledger.</param>
-    /// <param name="driver">The driver.</param>
-    /// <param name="evses">The EVSEs.</param>
-    /// <param name="startedAt">The start of the session; default: now.</param>
-    public LegSecret? FindDueLeg(
-        LedgerState state, string driver, ImmutableArray<EvseId> evses, Timestamp? startedAt)
-    {
-        Timestamp at = startedAt ?? ledger.Now();
-
-        // At the reserved EVSE itself, an early driver gets the station's reason, which names the
-        // start. If the EVSE is not known, the driver may want another one.
-        bool isAtEvse = evses.Length == 1;
-
-        // A backend lets an early driver start at once, and uses a reservation only once.
-        return (
-            from evse in evses
-            from booking in state.Calendar.GetValueOrDefault(evse, [])
-            let isAtBackend = state.Evses.GetValueOrDefault(evse)?.Published.IsAtBackend == true
-            let leadMs = isAtBackend || (isAtEvse && startedAt is null) ? state.Rules.LeadMs : 0
-            where booking.Window.From.UnixMs - leadMs <= at.UnixMs && at < booking.Window.Until
-            let trip = state.Trips[booking.Leg.Trip]
-            let leg = trip.Legs[booking.Leg.Number - 1]
-            where trip.Home == Self
-            where leg.GivenUpAt is null || (isAtBackend && startedAt < leg.GivenUpAt)
-            where leg.State == LegState.Confirmed || (leg.State == LegState.Charging && !isAtBackend
-                && (isAtEvse || MayHaveFailed(state, new SessionId(booking.Leg, leg.Attempt))))
-            let own = findLeg(booking.Leg)
-            where own?.Driver == driver
-            select new LegSecret(booking.Leg, evse, own.Secret)).FirstOrDefault();
-    }
-
     /// <summary>Checks that this company can pay a CPO for a session at the EVSEs.</summary>
     public AuthorizeResult? RejectPlace(
         LedgerState state, SessionRows rows, CompanyId owner, AuthorizeCall call) =>
@@ -243,11 +211,6 @@ internal sealed class VoucherIssuer(
     }
 
     private static AuthorizeResult Rejected(string why) => new(null, null, why);
-
-    /// <summary>The block that ends a failed attempt can come after the driver's next try.
-    /// </summary>
-    private static bool MayHaveFailed(LedgerState state, SessionId id) =>
-        state.Sessions.GetValueOrDefault(id)?.EnergyWh < LedgerLimits.FailedAttemptWh;
 
     /// <summary>A station may ask a moment after it began, which is not an offline start.</summary>
     private static bool IsOffline(LedgerState state, Timestamp start, Timestamp now) =>
@@ -346,23 +309,6 @@ internal sealed class VoucherIssuer(
         };
         rows.Put(plans.Reprice(rows, session), now);
         return new AuthorizeResult(signed, null, null);
-    }
-
-    /// <summary>Returns the secret of the card holder's reservation, if one is due.</summary>
-    private AuthorizeResult? OpenReservation(SessionRows rows, VoucherRequest request)
-    {
-        if (request is not { Driver: { } holder, Stop: null } || FindDueLeg(
-            ledger.State(), holder, request.Evses, request.StartedAt) is not { } due)
-        {
-            return null;
-        }
-
-        Timestamp now = ledger.Now();
-        DriverSession reserved = rows.Find(due.Leg)
-            ?? new DriverSession(due.Leg, [due.Evse], 0, now) { Driver = holder };
-        BackendUse? backend = request.Backend?.Opening(findLeg(due.Leg)?.Backend);
-        rows.Put(reserved with { Card = request.Card, Stop = null, Backend = backend }, now);
-        return new AuthorizeResult(null, due, null);
     }
 
     private bool IsWhitelisted(OwnCard card, Timestamp start) =>
