@@ -43,12 +43,30 @@ public sealed class RetailPriceTests
             CdrState.Issued, s_hour.Until, null, null);
 
         RetailPrice price = Pinned(s_fixed).Price(
-            ReverseCharging.Apply(cdr, lines, isReversed), lines,
+            ReverseCharging.Apply(cdr, lines, isReversed), lines, Tariff(),
             remaining is { } left ? Brl(left) : null);
 
         Assert.Equal(
             (Brl(7_722), Brl(total), Brl(margin)), (price.Original, price.Total, price.Margin));
     }
+
+    [Fact]
+    public void A_tariff_without_tax_adds_none_however_little_it_costs() =>
+        Gen.Select(s_rules, Gen.Long[0, 2], Gen.Long[1_000, 90_000]).Sample((rule, cents, wh) =>
+        {
+            TariffContent tariff = Tariff(TaxIncluded.NotApplicable, cents * 1_000);
+            SessionPrice list = ReportPricing.PriceInDetail(tariff, Zone, Session(wh)).Price!;
+            CdrPrice lines =
+                new(default, list.Lines, list.BeforeTaxes, list.AfterTaxes, list.Limit);
+            Cdr cdr = new(
+                default, default, s_evse, default, s_hour, wh, [], list.AfterTaxes,
+                CdrState.Issued, s_hour.Until, null, null);
+
+            RetailPrice billed = Pinned(rule).Price(cdr, lines, tariff);
+
+            Assert.Equal(Brl(0), billed.Owed.Tax);
+            Assert.Equal(billed.Total, new RetailTariff(rule, tariff).Estimate(Zone, s_hour, wh));
+        });
 
     [Fact]
     public void The_shown_unit_prices_add_up_to_the_estimate_and_the_maximum_covers_it() =>

@@ -90,13 +90,17 @@ public sealed class GuestTariff
     }
 
     /// <summary>A session takes its tax rate from a price that applied, so one must always apply.
-    /// A free session takes it even from a tariff that states that no tax applies.</summary>
+    /// </summary>
     private bool HasOneRate()
     {
         int[] rates = [.. Prices.Select(each => each.VatMicros ?? 0).Distinct()];
-        return rates is [0] || (rates.Length == 1 && _list.TaxIncluded != TaxIncluded.NotApplicable
-            && _list.Elements.Any(each => each.Restrictions is null
-                && each.Components.Any(price => price.Type != PriceDimension.ParkingTime)));
+        if (rates is [0] || _list.TaxIncluded == TaxIncluded.NotApplicable)
+        {
+            return true;
+        }
+
+        return rates.Length == 1 && _list.Elements.Any(each => each.Restrictions is null
+            && each.Components.Any(price => price.Type != PriceDimension.ParkingTime));
     }
 
     private OcpiTariff Add(OcpiTariff tariff, PriceDimension type, long micros)

@@ -55,10 +55,17 @@ public sealed record PinnedPlan(
         list with { Maximum = Maximum ?? list.Maximum, Plan = Version };
 
     /// <summary>Prices a CDR, of whose total with tax only a part may remain.</summary>
-    public RetailPrice Price(Cdr cdr, CdrPrice? price, Money? remaining = null) => RetailPrice.Of(
-        RuleAt(cdr.Evse, cdr.Total.Currency),
-        TaxSplit.Of(cdr with { Total = cdr.DriverTotal, ReverseChargedTax = null }, price),
-        Maximum, remaining);
+    public RetailPrice Price(
+        Cdr cdr, CdrPrice? price, TariffContent? tariff, Money? remaining = null)
+    {
+        CdrPrice? lines = price is null
+            ? null
+            : price with { Lines = RetailTariff.ClearUnusedRates(price.Lines, tariff) };
+        return RetailPrice.Of(
+            RuleAt(cdr.Evse, cdr.Total.Currency),
+            TaxSplit.Of(cdr with { Total = cdr.DriverTotal, ReverseChargedTax = null }, lines),
+            Maximum, remaining);
+    }
 
     /// <summary>Prices a session that has no CDR. Returns null without a tariff.</summary>
     /// <param name="evse">The EVSE.</param>

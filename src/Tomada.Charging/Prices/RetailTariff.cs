@@ -75,7 +75,8 @@ public sealed class RetailTariff(PriceRule? rule, TariffContent tariff)
         ImmutableArray<TaxPart> parts = price is null
             ? TaxSplit.Of(total, session.EnergyWh, lines)
             : TaxSplit.Split(
-                total, session.EnergyWh, price.Lines, price.BeforeTaxes, price.AfterTaxes, false);
+                total, session.EnergyWh, ClearUnusedRates(price.Lines, tariff), price.BeforeTaxes,
+                price.AfterTaxes, false);
         return reported is { } other && other != total
             ? OnePart(other, EnergyRate, session.EnergyWh, parts.Sum(x => x.EnergyNet.Amount))
             : parts;
@@ -116,6 +117,16 @@ public sealed class RetailTariff(PriceRule? rule, TariffContent tariff)
             MaxPrice = isCapped ? Scale(_list.MaxPrice, most) : null,
         };
     }
+
+    /// <summary>
+    /// A tariff can name rates and also state that no tax applies. The amounts of a free session do
+    /// not show that, so a plan's fee would be taxed.
+    /// </summary>
+    internal static ImmutableArray<PriceLine> ClearUnusedRates(
+        ImmutableArray<PriceLine> lines, TariffContent? tariff) =>
+        tariff?.Ocpi?.TaxIncluded == TaxIncluded.NotApplicable
+            ? [.. lines.Select(each => each with { VatMicros = null })]
+            : lines;
 
     private static bool IsEnergy(OcpiPrice price) => price.Type == PriceDimension.Energy;
 

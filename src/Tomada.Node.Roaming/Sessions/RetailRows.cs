@@ -83,6 +83,8 @@ internal sealed class RetailRows(SessionSources sources)
             {
                 return plan.Price(
                     report.Cdr, report.Price,
+                    Array.Find(
+                        sources.Emsp!.Plans.TariffsOf(voucher), x => x.Matches(report.Cdr.Tariff)),
                     report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 });
             }
 
@@ -105,7 +107,7 @@ internal sealed class RetailRows(SessionSources sources)
         if (trip.Cdrs.FirstOrDefault(each => each.Session == billed) is { } cdr)
         {
             CdrPrice? price = trip.Prices.FirstOrDefault(each => each.Session == billed);
-            return plan.Maximum is null ? null : plan.Price(cdr, price, remaining);
+            return plan.Maximum is null ? null : plan.Price(cdr, price, tariff, remaining);
         }
 
         if (tariff is null)

@@ -100,7 +100,8 @@ internal sealed class CarNews(
         }
 
         CdrPrice? price = state.Of(Tables.CdrPrices).GetValueOrDefault(cdr.Session);
-        return plan.For(leg, TariffContent.Find(state, cdr.Tariff)).Price(cdr, price).Total;
+        TariffContent? tariff = TariffContent.Find(state, cdr.Tariff);
+        return plan.For(leg, tariff).Price(cdr, price, tariff).Total;
     }
 
     private bool IsOurs(LedgerState state, LegId leg)
