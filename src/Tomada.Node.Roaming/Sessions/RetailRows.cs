@@ -30,7 +30,7 @@ internal sealed class RetailRows(SessionSources sources)
         if ((session?.Plan ?? reserved?.Plan) is not { } plan)
         {
             bool isLost = reserved is null && session?.IsAuthorizedHere != true;
-            return row with { PlanMissing = isLost && MayHaveHadPlan(row, emsp) };
+            return row with { PlanMissing = isLost && MayHaveHadPlan(row, leg, emsp) };
         }
 
         if (Price(row, leg, plan, session) is not { Owed: var owed } price)
@@ -52,7 +52,7 @@ internal sealed class RetailRows(SessionSources sources)
         row.Emsp == self.Value && row is { Kind: not "PENALTY", Amount: not null };
 
     /// <summary>A restore can lose the plans together with the session.</summary>
-    private bool MayHaveHadPlan(SessionRowAnswer row, EmspService emsp)
+    private bool MayHaveHadPlan(SessionRowAnswer row, LegId leg, EmspService emsp)
     {
         if (emsp.Plans.Read(x => x.HadPlans(row.At)))
         {
@@ -60,9 +60,11 @@ internal sealed class RetailRows(SessionSources sources)
         }
 
         LedgerState state = sources.History.State;
-        long aheadMs = row.Kind == "AD_HOC" ? 0 : state.Rules.HorizonMs;
-        Timestamp earliest = new(Math.Max(0, row.StartedAt.UnixMs - aheadMs));
-        return state.Clock.ToWall(earliest).UnixMs < sources.LostBeforeMs;
+        Timestamp pinnedAt = row.Kind == "AD_HOC"
+            ? row.StartedAt
+            : sources.History.Trip(leg.Trip)?.Trip.ProposedAt
+                ?? new(Math.Max(0, row.StartedAt.UnixMs - state.Rules.HorizonMs));
+        return state.Clock.ToWall(pinnedAt).UnixMs < sources.LostBeforeMs;
     }
 
     /// <summary>Returns null if the history lacks what the price depends on.</summary>
