@@ -35,7 +35,7 @@ public sealed class StoreCorruptException : Exception
     public StoreCorruptException(string table, string key)
         : base(
             $"The record {key} in table {table} does not match its checksum, so the database is "
-            + "corrupt. Keep a copy of the data directory, then restore a backup.")
+            + "corrupt. Keep a copy of the data directory, then run 'tomada recover'.")
     {
         Table = table;
         Key = key;
