@@ -233,6 +233,12 @@ internal sealed class ChainWatch(CompanyId self)
             return null;
         }
 
+        if (view.Height == 0 && !view.Members.Contains(self))
+        {
+            return "This node has no block yet. A new company receives the chain once a member has "
+                + "voted for it. If one has, check the network connection.";
+        }
+
         return $"No block has followed block {view.Height} for {_waitedFor.TotalSeconds} s, "
             + (NetworkHeight > view.Height
                 ? $"although other members have block {NetworkHeight}. Check this node's disk and "

@@ -67,6 +67,14 @@ public sealed class ChainWatchTests
     }
 
     [Fact]
+    public void A_candidate_without_blocks_learns_that_it_waits_for_a_vote()
+    {
+        _view = new(0, [s_b, s_c]) { NetworkHeight = 7, Connected = _view.Connected };
+
+        Assert.Contains("once a member has voted", Assert.Single(Run(15)).Message);
+    }
+
+    [Fact]
     public void A_short_start_of_a_member_is_not_reported()
     {
         Report(s_b, VoterState.Starting);
