@@ -43,8 +43,8 @@ public static class Repricing
         return TaxSplit.Reduce(priced, total with { Amount = share });
     }
 
-    /// <summary>Returns the list amounts minus the agreed ones, without energy. The sum is never
-    /// negative.</summary>
+    /// <summary>Returns the list amounts minus the agreed ones. The sum is never negative.
+    /// </summary>
     public static ImmutableArray<TaxPart> Rebate(
         PriceRule? rule, ImmutableArray<TaxPart> list, Money standing)
     {
@@ -55,11 +55,7 @@ public static class Repricing
         [
             .. Scaled(list, total, standing).Zip(
                 Scaled(agreed, total, standing),
-                (listed, owed) => listed.Minus(owed) with
-                {
-                    EnergyWh = 0,
-                    EnergyNet = Money.Zero(total.Currency),
-                }),
+                (listed, owed) => listed.Minus(owed) with { EnergyWh = 0 }),
         ];
     }
 

@@ -73,8 +73,11 @@ internal sealed class InvoiceCharges(InvoiceKey key, Spool? spool)
             _ => InvoiceItem.TimeAndFees,
         };
         int count = line.Count;
-        Add(new(InvoiceItem.Energy, category, corrects, count, signed.EnergyWh, signed.EnergyNet));
-        Add(new(rest, category, corrects, count, 0, signed.Net - signed.EnergyNet));
+
+        // A rebate is one line, because it sells no energy. Only its sales keep the split.
+        Money energy = key.IsRebate ? Money.Zero(key.Currency) : signed.EnergyNet;
+        Add(new(InvoiceItem.Energy, category, corrects, count, signed.EnergyWh, energy));
+        Add(new(rest, category, corrects, count, 0, signed.Net - energy));
         Rows += count;
         Total += signed.Total;
         From = day < From ? day : From;

@@ -268,6 +268,20 @@ public sealed class InvoiceFileTests
         Assert.Equal("380", Values(await UblAsync(company, second[1], 2), "InvoiceTypeCode"));
     }
 
+    [Fact]
+    public async Task A_rebate_on_energy_reduces_the_energy_of_the_nota_fiscal()
+    {
+        using InvoicedCompany company = new("br-aaa", "BRL");
+        company.Sell("br-bbb", 10_000, 17, 1_000, 17);
+        await company.GiveRebateAsync("br-bbb");
+
+        InvoiceAnswer note = (await company.IssueAsync())[1];
+
+        Assert.EndsWith(
+            ",1,0.000,-10.00,0.00,17,-1.70,-11.70,BRL\r\n",
+            await company.TextAsync(note.Files.NotaFiscal));
+    }
+
     private static async Task<XElement> UblAsync(
         InvoicedCompany company, InvoiceAnswer invoice, int period = 1) =>
         XElement.Parse(await company.TextAsync(invoice.Files.Ubl, period));
