@@ -376,7 +376,7 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
   await expect(attention).toContainText('1 imported charge point has no charging station yet');
   await expect(attention).not.toContainText('Out of service');
   expect(await (await page.request.get(`${company.address}/v1/locations`)).json())
-    .toMatchObject({ items: [{ evses: [{ draft: true }] }] });
+    .toMatchObject({ items: [{ evses: [{ hidden: true }] }] });
   await open(page, '#/settings/health');
   await expect(page.getByText('Full copy of the log')).toBeHidden();
   await page.getByText('All checks').click();
@@ -483,6 +483,8 @@ newNetwork('Aratu')('guests get a link to the payment provider, until the locati
   await confirm(page, 'Delete location');
   await expect(page.getByText('1 location, 1 charge point')).toBeVisible();
   expect(await ask(company, '/ocpp/chargers')).toEqual([]);
+  const { items } = await read<{ items: { evses: { hidden?: boolean }[] }[] }>(company, '/v1/locations');
+  expect(items.flatMap((each) => each.evses).filter((each) => !each.hidden)).toEqual([]);
 });
 
 test('staff enroll an MQTT station, unless they may only look', async ({ page, companies }) => {

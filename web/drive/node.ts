@@ -86,7 +86,7 @@ const locationOf = ({ id, name, address, city, coordinates, evses }: Item<'/v1/l
   address: address.toLowerCase().includes(city.toLowerCase()) ? address : `${address}, ${city}`,
   city,
   at: { latitude: Number(coordinates.latitude), longitude: Number(coordinates.longitude) },
-  evses: evses.filter((evse) => !evse.draft).map((evse) => ({
+  evses: evses.filter((evse) => !evse.hidden).map((evse) => ({
     id: evse.id,
     label: evse.label,
     keeps: evse.keeps === 'LOCKED' ? undefined : evse.keeps,

@@ -67,8 +67,8 @@ public sealed record CoordinatesAnswer(string Latitude, string Longitude);
 /// <param name="Label">The number or name printed on the EVSE (OCPI physical_reference).</param>
 /// <param name="MeterKey">The SHA-256 hash of the meter's public key.</param>
 /// <param name="Keeps">How firmly the EVSE holds a reservation.</param>
-/// <param name="Draft">True if it has no charging station and is not in service, as after an
-/// import. The apps do not show it. Otherwise absent.</param>
+/// <param name="Hidden">True if it was withdrawn and has no reservation, or if it was imported and
+/// has no charging station yet. The apps do not show it. Otherwise absent.</param>
 public sealed record EvseAnswer(
     EvseId Id,
     string Status,
@@ -79,7 +79,7 @@ public sealed record EvseAnswer(
     string? Label = null,
     Digest? MeterKey = null,
     ReservationGuarantee Keeps = ReservationGuarantee.Locked,
-    bool? Draft = null);
+    bool? Hidden = null);
 
 /// <summary>The current status of an EVSE.</summary>
 /// <param name="Id">The EVSE id, in the form company/name.</param>

@@ -121,7 +121,7 @@ const connector = part<Contract['Connector']>()({
 const evse = part<Contract['Evse']>()({
   id: text, status: maybe(text), statusSource: or(text, ''), statusValidUntil: maybe(text),
   label: maybe(text), keeps: or(text, 'LOCKED'), connectors: or(list(connector), []),
-  draft: truth,
+  hidden: truth,
 });
 
 const coordinates = part<Contract['Coordinates']>()({ latitude: text, longitude: text });

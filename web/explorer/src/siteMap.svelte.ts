@@ -3,7 +3,7 @@
 import { restOf, viewQuery, type LocationQuery, type View } from '../../shared/map/locationQuery';
 import { Limits } from './limits';
 import { isNetworkLarge, load } from './load.svelte';
-import { withoutDrafts, type Wish } from './sites';
+import { withoutHidden, type Wish } from './sites';
 import { api } from './world';
 
 export function loadSiteMap(key: string, wish: () => Wish) {
@@ -27,7 +27,7 @@ export function loadSiteMap(key: string, wish: () => Wish) {
     const asked = (requested = query);
     const page = await api.locations(JSON.parse(asked) as LocationQuery, signal);
     answered = asked;
-    return { ...page, items: withoutDrafts(page.items) };
+    return { ...page, items: withoutHidden(page.items) };
   }, { follow: true, everyMs: Limits.beatMs, restMs: Limits.sitesEveryMs });
   const rest = $derived(loaded.data ? restOf(loaded.data) : undefined);
 

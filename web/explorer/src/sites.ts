@@ -124,9 +124,9 @@ export function sitesNow(sites: readonly Location[], wish: Wish, ledgerMs: numbe
   });
 }
 
-/** Leaves out charge points that were imported without a station, and locations with only those. */
-export const withoutDrafts = (sites: readonly Location[]): Location[] => sites.flatMap((site) => {
-  const evses = site.evses.filter((evse) => !evse.draft);
+/** Leaves out deleted charge points, imported ones without a station, and locations with only those. */
+export const withoutHidden = (sites: readonly Location[]): Location[] => sites.flatMap((site) => {
+  const evses = site.evses.filter((evse) => !evse.hidden);
   return evses.length > 0 || site.evses.length === 0 ? [{ ...site, evses }] : [];
 });
 

@@ -9,7 +9,7 @@ const all: Wish = { text: '', company: '', plug: '', kw: 0, free: false };
 
 const evse = (status: string, maxPowerW = 120_000, until: string | null = later) => ({
   id: `br-abc/${status}`, status, statusSource: 'STATION', statusValidUntil: until,
-  label: null, keeps: 'LOCKED', draft: false,
+  label: null, keeps: 'LOCKED', hidden: false,
   connectors: [{ standard: maxPowerW > 50_000 ? 'CCS' : 'T2', maxPowerW, tariff: '' }],
 });
 

@@ -87,6 +87,10 @@ internal static class StationAnswers
         status = live?.Over(status, state, published.Evse) ?? status;
         bool isDraft = published.StationKey == StationKeys.None
             && evse.Availability == Availability.Inoperative;
+
+        // The ledger removes a withdrawn EVSE only later, and a reservation outlives a withdrawal.
+        bool isDeleted = evse.IsWithdrawn && state.Calendar.GetValueOrDefault(published.Evse, [])
+            .All(each => each.Window.Until <= state.Time);
         return new(
             published.Evse,
             status.Status,
@@ -102,7 +106,7 @@ internal static class StationAnswers
             published.Label,
             published.MeterKey,
             published.Guarantee,
-            isDraft ? true : null);
+            isDraft || isDeleted ? true : null);
     }
 
     /// <summary>Of millionths of a degree.</summary>
