@@ -98,6 +98,21 @@ internal sealed class ChargerAdmission(
         return new RemovedChargerAnswer(known.Id);
     }
 
+    /// <summary>Lists the EVSEs that the gateway serves, with their station's location.</summary>
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    public (EvseId Evse, LocationId? Location)[] ListEvses()
+    {
+        string path = GatewayFile.PathOf(dataDirectory);
+        return File.Exists(path)
+            ?
+            [
+                .. from charger in GatewayFile.Load(path).Chargers
+                   from evse in charger.Evses
+                   select (evse.Id, charger.Location),
+            ]
+            : [];
+    }
+
     /// <summary>Takes EVSEs from their charging stations. Removes and returns the stations that
     /// have no other EVSE, and removes the power limit of a location that has no station left.
     /// </summary>

@@ -35,6 +35,13 @@ internal static class PublishedRecords
         }
     }
 
+    /// <summary>Lists the withdrawn EVSEs that the ledger still keeps for their reservations.
+    /// Their IDs cannot be used at another location.</summary>
+    public static IEnumerable<Body> WithdrawnOf(LedgerState state, CompanyId company) =>
+        from each in state.Evses.Values
+        where each.Published.Evse.Company == company && each.IsWithdrawn
+        select each.Published;
+
     private static Body PricesOf(LedgerState state, TariffId id, Digest hash) =>
         state.Tariffs.TryGetValue(hash, out Tariff? tariff)
             ? new PutTariff(id, tariff)

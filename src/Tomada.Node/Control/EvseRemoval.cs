@@ -16,7 +16,8 @@ namespace Tomada.Node.Control;
 
 /// <summary>
 /// The route that withdraws EVSEs or a location, and takes them out of the OCPP gateway. A
-/// reservation outlives a withdrawal and needs its station, so an EVSE in use is not deleted.
+/// reservation outlives a withdrawal and needs its station, so an EVSE in use is not deleted. If
+/// only the ledger's step was done, the same request finishes the gateway's.
 /// </summary>
 internal sealed class EvseRemoval(LedgerClient ledger, CpoService cpo, OcpiService ocpi)
 {
@@ -36,7 +37,57 @@ internal sealed class EvseRemoval(LedgerClient ledger, CpoService cpo, OcpiServi
     private async Task<RemovedEvsesAnswer> RemoveAsync(
         RemoveEvsesRequest request, ChargerAdmission chargers)
     {
-        (LocationId location, EvseId[] evses) = Find(ledger.State, request);
+        LedgerState state = ledger.State;
+        (LocationId? found, EvseId[] evses) = Find(state, request);
+        EvseId[] left = FindLeftInGateway(state, request, chargers);
+        if (found is null && left.Length == 0)
+        {
+            string id = ControlProblem.Shorten(request.Evse ?? request.Location!);
+            throw ControlProblem.NotFound(
+                $"Your company has no EVSE or location '{id}'. Check the ID.",
+                $"Sua empresa não tem o ponto de recarga ou local '{id}'. Confira o ID.");
+        }
+
+        TransactionResult[] results =
+            found is { } location ? await WithdrawAsync(location, evses) : [];
+
+        // A driver may have reserved or started meanwhile, and still needs the station.
+        EvseId[] withdrawn = [.. evses.Where((_, at) => results[at].IsApplied), .. left];
+        EvseId[] used = Array.FindAll(withdrawn, IsInUse);
+        string[] removed =
+            await chargers.RemoveEvsesAsync([.. withdrawn.Except(used)], CancellationToken.None);
+        if (Array.Find(results, each => !each.IsApplied) is { } failed)
+        {
+            throw ControlProblem.Unprocessable(
+                $"Not everything was deleted. {failed.Explain()}",
+                $"Nem tudo foi excluído. Detalhes em inglês: {failed.Explain()}");
+        }
+
+        return used.Intersect(chargers.ListEvses().Select(x => x.Evse)).ToArray() is [var kept, ..]
+            ? throw ControlProblem.Unprocessable(
+                $"{kept} was withdrawn, but its charging station stays connected for a reservation "
+                + "or a running session. Delete it again after that has ended.",
+                $"{kept} foi retirado, mas a estação continua conectada por causa de uma reserva "
+                + "ou de uma sessão em andamento. Exclua de novo depois que ela terminar.")
+            : new RemovedEvsesAnswer([.. withdrawn.Select(each => each.ToString())], removed);
+    }
+
+    /// <summary>A withdrawn EVSE soon leaves the ledger's state, and only the gateway then has its
+    /// location.</summary>
+    private static EvseId[] FindLeftInGateway(
+        LedgerState state, RemoveEvsesRequest request, ChargerAdmission chargers) =>
+    [
+        .. from each in chargers.ListEvses()
+           let known = state.Evses.GetValueOrDefault(each.Evse)
+           where known is not { IsWithdrawn: false }
+           where $"{each.Evse}" == request.Evse
+               || ((known?.Published.Location ?? each.Location) is { } at
+                   && $"{at}" == request.Location)
+           select each.Evse,
+    ];
+
+    private Task<TransactionResult[]> WithdrawAsync(LocationId location, EvseId[] evses)
+    {
         if (OcpiViews.SitesOf(ocpi)?.ConnectionOf(location) is { } backend)
         {
             throw ControlProblem.Unprocessable(
@@ -56,24 +107,16 @@ internal sealed class EvseRemoval(LedgerClient ledger, CpoService cpo, OcpiServi
         Body[] bodies = evses.Length == 0
             ? [new WithdrawLocation(location)]
             : [.. evses.Select(each => new WithdrawEvse(each))];
-        TransactionResult[] results = await Task.WhenAll(
+        return Task.WhenAll(
             bodies.Select(each => ledger.SubmitAsync(each, CancellationToken.None)));
-
-        // A driver may have reserved or started meanwhile, and still needs the station.
-        EvseId[] unused = [.. evses.Where((each, at) => results[at].IsApplied && !IsInUse(each))];
-        string[] removed = await chargers.RemoveEvsesAsync(unused, CancellationToken.None);
-        return Array.Find(results, each => !each.IsApplied) is { } failed
-            ? throw ControlProblem.Unprocessable(
-                $"Not everything was deleted. {failed.Explain()}",
-                $"Nem tudo foi excluído. Detalhes em inglês: {failed.Explain()}")
-            : new RemovedEvsesAnswer([.. evses.Select(each => each.ToString())], removed);
     }
 
     private bool IsInUse(EvseId evse) =>
         Reservations.List(ledger.State, [evse], ledger.Now()).Any()
         || cpo.Store.FindLatest(evse) is { State: CpoState.Charging };
 
-    private (LocationId Location, EvseId[] Evses) Find(
+    /// <summary>Finds what is still published. The location is null if nothing is.</summary>
+    private (LocationId? Location, EvseId[] Evses) Find(
         LedgerState state, RemoveEvsesRequest request)
     {
         if (request.Evse is null == request.Location is null)
@@ -92,13 +135,10 @@ internal sealed class EvseRemoval(LedgerClient ledger, CpoService cpo, OcpiServi
             return (evses[0].Location, [.. evses.Select(each => each.Evse)]);
         }
 
-        string id = ControlProblem.Shorten(request.Evse ?? request.Location!);
-        return state.Locations.Values.FirstOrDefault(each =>
-            each.Location.Company == ledger.Self && $"{each.Location}" == request.Location)
-            is { } empty
-            ? (empty.Location, [])
-            : throw ControlProblem.NotFound(
-                $"Your company has no EVSE or location '{id}'. Check the ID.",
-                $"Sua empresa não tem o ponto de recarga ou local '{id}'. Confira o ID.");
+        // A location with only withdrawn EVSEs leaves the ledger with the last of them.
+        PutLocation? empty = state.Locations.Values.FirstOrDefault(each =>
+            each.Location.Company == ledger.Self && $"{each.Location}" == request.Location
+            && !state.Of(Tables.SiteEvses).ContainsKey(each.Location));
+        return (empty?.Location, []);
     }
 }

@@ -15,7 +15,9 @@ namespace Tomada.Node.Control;
 internal static class PublishedEndpoints
 {
     private static readonly ControlParameter s_kind = new(
-        "kind", typeof(string), "Only `tariffs` or only `locations`. Default: everything.");
+        "kind", typeof(string),
+        "Only `tariffs`, only `locations`, or the `withdrawn` EVSEs that the ledger still keeps. "
+            + "Default: everything that is published.");
 
     private static readonly ControlParameter s_location = new(
         "location", typeof(string), "Only this location and its EVSEs, as COMPANY/LOCATION.");
@@ -26,21 +28,24 @@ internal static class PublishedEndpoints
             new("/published", "listPublished", StaffRole.Look,
                 "List this company's tariffs, locations and EVSEs as transactions.", s_kind,
                 s_location),
-            context => Filter(PublishedRecords.BodiesOf(ledger().State, ledger().Self), context));
+            context => List(ledger().State, ledger().Self, context));
         routes.Get(
             new("/prices", "listTariffs", StaffRole.Look,
                 "List every company's tariffs as transactions."),
             _ => PublishedRecords.PricesOf(ledger().State).ToArray());
     }
 
-    private static Body[] Filter(IEnumerable<Body> all, HttpContext context)
+    private static Body[] List(LedgerState state, CompanyId self, HttpContext context)
     {
+        IEnumerable<Body> all = PublishedRecords.BodiesOf(state, self);
         all = s_kind.Text(context) switch
         {
             null => all,
             "tariffs" => all.TakeWhile(each => each is PutTariff or PutOcpiTariff),
             "locations" => all.OfType<PutLocation>(),
-            var kind => throw ControlProblem.Invalid("kind", kind, "'tariffs' or 'locations'"),
+            "withdrawn" => PublishedRecords.WithdrawnOf(state, self),
+            var kind => throw ControlProblem.Invalid(
+                "kind", kind, "'tariffs', 'locations' or 'withdrawn'"),
         };
         if (s_location.Text(context) is not { } location)
         {

@@ -15,6 +15,9 @@ public sealed class EvseRouteTests
 {
     private static readonly EvseId s_evse = EvseId.Parse("br-aaa/a-1");
 
+    private static readonly Tariff s_tariff =
+        new(Currency.Brl, [new([new(TariffDimension.Energy, 1_950_000, 1)])]);
+
     [Fact]
     public async Task Modes_and_renewals_change_the_listed_offer()
     {
@@ -91,6 +94,53 @@ public sealed class EvseRouteTests
 
         async Task<int> CountLocationsAsync() =>
             (await node.CallAsync("GET /evses")).GetProperty("locations").GetArrayLength();
+    }
+
+    [Theory]
+    [InlineData("""{"evse":"br-aaa/a-1"}""")]
+    [InlineData("""{"location":"br-aaa/a"}""")]
+    public async Task Deleting_again_removes_the_station_of_a_withdrawn_EVSE(string request)
+    {
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        await node.CallAsync("POST /ocpp/chargers", """{"charger":"CP","evses":["br-aaa/a-1"]}""");
+        await SubmitAsync(node, new WithdrawEvse(s_evse));
+
+        JsonElement done = await node.CallAsync("POST /evse-removals", request);
+
+        Assert.Equal("""{"evses":["br-aaa/a-1"],"chargers":["CP"]}""", done.GetRawText());
+        Assert.Equal(0, (await node.CallAsync("GET /ocpp/chargers")).GetArrayLength());
+        await node.CallAsync("POST /evse-removals", request, 404);
+    }
+
+    [Fact]
+    public async Task An_open_reservation_keeps_its_EVSE_and_its_station()
+    {
+        const string Location = """{"location":"br-aaa/a"}""";
+        await using ControlNode node = await ControlNode.StartAsync();
+        await PublishAsync(node);
+        await node.CallAsync("POST /ocpp/chargers", """{"charger":"CP","evses":["br-aaa/a-1"]}""");
+        await node.CallAsync("POST /evses/a-1/mode", """{"mode":"RESERVABLE"}""");
+        const long HourMs = 3_600_000;
+        Timestamp now = Timestamp.Parse(Text(await node.CallAsync("GET /status"), "ledgerNow"));
+        Timestamp from = new(((now.UnixMs / HourMs) + 2) * HourMs);
+        LegRequest leg = new(
+            s_evse, new TimeWindow(from, from.Plus(TimeSpan.FromMinutes(30))), 5_000,
+            new TariffContent(s_tariff, null).Hash(), new Money(1_000, Currency.Brl),
+            LegRequest.HashSecret(new byte[32]));
+        await SubmitAsync(
+            node, new ProposeTrip(Digest.Of([7]), PriorityClass.Normal, 60_000, [leg]));
+
+        JsonElement refused = await node.CallAsync("POST /evse-removals", Location, 422);
+        Assert.Contains("nothing was deleted", refused.GetRawText());
+        Assert.Equal(0, (await node.CallAsync("GET /published?kind=withdrawn")).GetArrayLength());
+
+        // This is the state after a driver has reserved during the deletion.
+        await SubmitAsync(node, new WithdrawEvse(s_evse));
+        JsonElement skipped = await node.CallAsync("POST /evse-removals", Location, 422);
+        Assert.Contains("station stays connected", skipped.GetRawText());
+        Assert.Equal(1, (await node.CallAsync("GET /ocpp/chargers")).GetArrayLength());
+        Assert.Equal(1, (await node.CallAsync("GET /published?kind=withdrawn")).GetArrayLength());
     }
 
     [Fact]
@@ -216,8 +266,7 @@ public sealed class EvseRouteTests
     private static async Task PublishAsync(ControlNode node)
     {
         TariffId tariff = TariffId.Parse("br-aaa/dc");
-        await SubmitAsync(node, new PutTariff(
-            tariff, new Tariff(Currency.Brl, [new([new(TariffDimension.Energy, 1_950_000, 1)])])));
+        await SubmitAsync(node, new PutTariff(tariff, s_tariff));
         foreach (string name in (string[])["a", "b"])
         {
             LocationId location = LocationId.Parse($"br-aaa/{name}");

@@ -9609,7 +9609,7 @@ export interface operations {
     listPublished: {
         parameters: {
             query?: {
-                /** @description Only `tariffs` or only `locations`. Default: everything. */
+                /** @description Only `tariffs`, only `locations`, or the `withdrawn` EVSEs that the ledger still keeps. Default: everything that is published. */
                 kind?: string;
                 /** @description Only this location and its EVSEs, as COMPANY/LOCATION. */
                 location?: string;

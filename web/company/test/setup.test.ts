@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PutEvse } from '../src/answers';
 import { deviceIdOf, slug } from '../src/setup/api';
-import { hasDuplicates, nextPoint, toEvses } from '../src/setup/chargePoints';
+import { deletedLocations, hasDuplicates, nextPoint, toEvses } from '../src/setup/chargePoints';
 import { linesOf, readLine, readLines } from '../src/setup/hours';
 import { explain } from '../src/setup/importReasons';
 import {
@@ -134,6 +134,18 @@ describe('the charge points of a new station', () => {
     expect(ids(created)).toEqual(['br-aaa/alp-0012-1', 'br-aaa/alp-0012-2']);
     expect(ids(created.slice(0, 1).map((each) => ({ ...each, stationKey: 'other' }))))
       .toEqual(['br-aaa/alp-0012-2', 'br-aaa/alp-0012-3']);
+  });
+
+  test('take no ID that was withdrawn or is at another location', () => {
+    const old = toEvses(points, { ...station, location: 'br-aaa/old' }, []);
+    expect(toEvses(points, station, old.slice(0, 1), old.slice(1)).map((each) => each.evse))
+      .toEqual(['br-aaa/alp-0012-3', 'br-aaa/alp-0012-4']);
+  });
+
+  test('are not offered a location whose EVSEs were all withdrawn', () => {
+    const all = toEvses(points, station, []);
+    expect(deletedLocations([], all)).toContain(station.location);
+    expect(deletedLocations(all.slice(0, 1), all.slice(1))).toEqual([]);
   });
 
   test('cannot share a connector number', () => {

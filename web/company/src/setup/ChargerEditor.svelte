@@ -21,6 +21,7 @@
   interface Props {
     locations: PutLocation[];
     evses: PutEvse[];
+    withdrawn: PutEvse[];
     tariffs: string[];
     chargers: Schemas['Charger'][];
     gateway: Schemas['Gateway'];
@@ -31,7 +32,7 @@
     evse: string | null;
   }
   const {
-    locations, evses, tariffs, chargers, gateway: loaded, hasLabels, back, evse: wanted,
+    locations, evses, withdrawn, tariffs, chargers, gateway: loaded, hasLabels, back, evse: wanted,
   }: Props = $props();
 
   let gateway = $derived(loaded);
@@ -65,7 +66,7 @@
       await startGateway();
     }
     const { text: key } = await control.post('/ocpp/keys', { charger: identity });
-    const all = toEvses(form.points, { identity, key, location: form.location }, evses);
+    const all = toEvses(form.points, { identity, key, location: form.location }, evses, withdrawn);
     await Promise.all(all.filter((each) => !evses.includes(each))
       .map((each) => control.submit('PutEvse', each)));
     const access = await control.post('/ocpp/chargers', {

@@ -11,7 +11,8 @@
   import { isAtBackend } from '../ocpi/model';
   import { control } from '../world';
   import ChargerEditor from './ChargerEditor.svelte';
-  import { readLocations, readTariffIds } from './published';
+  import { deletedLocations } from './chargePoints';
+  import { readLocations, readTariffIds, readWithdrawn } from './published';
   import { t } from './setup.texts';
 
   const { facts }: { facts: Facts } = $props();
@@ -19,16 +20,22 @@
   const id = $derived($address.query.get('location'));
   const back = $derived(id === null ? '#/locations' : link(['locations', id]));
   const needed = resource(async (signal) => {
-    const [published, tariffs, chargers, gateway] = await Promise.all([
-      readLocations(id, signal),
+    // A new EVSE's ID must also be free at every other location.
+    const wanted = id;
+    const [published, withdrawn, tariffs, chargers, gateway] = await Promise.all([
+      readLocations(null, signal),
+      readWithdrawn(signal),
       readTariffIds(signal),
       control.get('/ocpp/chargers', signal),
       control.get('/ocpp/gateway', signal),
     ]);
-    const atBackends =
-      new Set(published.evses.filter(isAtBackend).map((each) => each.location));
-    const locations = published.locations.filter((each) => !atBackends.has(each.location));
-    return { ...published, locations, tariffs, chargers, gateway };
+    const excluded = new Set([
+      ...published.evses.filter(isAtBackend).map((each) => each.location),
+      ...deletedLocations(published.evses, withdrawn),
+    ]);
+    const locations = published.locations.filter(({ location }) =>
+      !excluded.has(location) && (wanted === null || location === wanted));
+    return { ...published, withdrawn, locations, tariffs, chargers, gateway };
   });
 </script>
 

@@ -57,19 +57,28 @@ export function hasDuplicates(points: readonly PointDraft[]): boolean {
   return new Set(claims).size < claims.length;
 }
 
+/** Returns the IDs of deleted locations, which the ledger keeps for their recent reservations. */
+export const deletedLocations = (published: readonly PutEvse[], withdrawn: readonly PutEvse[]) =>
+  withdrawn.map((each) => each.location)
+    .filter((location) => !published.some((each) => each.location === location));
+
 /**
  * Returns the EVSE of each charge point. A retry gets the same IDs, because an EVSE that already
- * has this station's key is not treated as taken.
+ * has this station's key and location is not treated as taken. The ledger rejects a published or
+ * withdrawn ID at another location.
  */
 export function toEvses(
   points: readonly PointDraft[],
   station: { identity: string; key: string; location: string },
   published: readonly PutEvse[],
+  withdrawn: readonly PutEvse[] = [],
 ): PutEvse[] {
   const { identity, key, location } = station;
   const stem = `${location.split('/')[0] ?? ''}/${slug(identity, 34)}`;
   const taken = new Set([
-    ...published.filter((each) => each.stationKey !== key).map((each) => each.evse),
+    ...published.filter((each) => each.stationKey !== key || each.location !== location)
+      .map((each) => each.evse),
+    ...withdrawn.map((each) => each.evse),
     ...points.map((each) => each.existing),
   ]);
   let n = 0;

@@ -10,6 +10,11 @@ export const readTariffIds = async (signal?: AbortSignal): Promise<string[]> =>
     !backend && (published.kind === 'PutTariff' || published.kind === 'PutOcpiTariff')
       ? [published.body.id] : []);
 
+/** Returns the withdrawn EVSEs that the ledger still keeps. */
+export const readWithdrawn = async (signal?: AbortSignal): Promise<PutEvse[]> =>
+  (await control.get('/published', signal, { kind: 'withdrawn' }))
+    .flatMap((each) => (each.kind === 'PutEvse' ? [each.body] : []));
+
 /** Returns one location with its EVSEs, or without an ID all of them. */
 export async function readLocations(
   id: string | null, signal?: AbortSignal,
