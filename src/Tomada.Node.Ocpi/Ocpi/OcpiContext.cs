@@ -53,6 +53,9 @@ internal sealed class OcpiContext : IDisposable
     /// <summary>Returns a payment provider's present plan; null for the list price.</summary>
     public Func<OcpiConnection, RetailPlan?> PlanOf { get; set; } = _ => null;
 
+    /// <summary>The wall time of the last restore in Unix ms; null if there was none.</summary>
+    public long? RestoredAtMs { get; init; }
+
     public void Dispose()
     {
         Partners.Dispose();

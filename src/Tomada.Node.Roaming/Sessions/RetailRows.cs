@@ -47,9 +47,11 @@ internal sealed class RetailRows(SessionSources sources)
         };
     }
 
-    /// <summary>A penalty is between the companies, so it is never repriced.</summary>
+    /// <summary>A penalty is between the companies, so it is never repriced. Nobody owes
+    /// anything for a held session until staff decide.</summary>
     private static bool IsSold(SessionRowAnswer row, CompanyId self) =>
-        row.Emsp == self.Value && row is { Kind: not "PENALTY", Amount: not null };
+        row.Emsp == self.Value
+        && row is { Kind: not "PENALTY", State: not "HELD", Amount: not null };
 
     /// <summary>A restore can lose the plans together with the session.</summary>
     private bool MayHaveHadPlan(SessionRowAnswer row, EmspService emsp)
@@ -86,6 +88,11 @@ internal sealed class RetailRows(SessionSources sources)
                     Array.Find(
                         sources.Emsp!.Plans.TariffsOf(voucher), x => x.Matches(report.Cdr.Tariff)),
                     report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 });
+            }
+
+            if (session.Owner == sources.Self && session.Cdr is null)
+            {
+                return OwnSale.Of(session, local, sources.Emsp!.Plans.TariffsOf(voucher)).Price;
             }
 
             return session.Cdr is { State: CdrState.Credited }

@@ -109,7 +109,7 @@ public sealed class RestoreTests : IDisposable
         Assert.Null(shipper.Failure);
     }
 
-    private static RestoreReport Restore(WorldNode node, string backup, string? events)
+    internal static RestoreReport Restore(WorldNode node, string backup, string? events)
     {
         using Restoration restoration =
             Restoration.Stage(backup, null, node.DataDirectory, replace: true, Ignore);

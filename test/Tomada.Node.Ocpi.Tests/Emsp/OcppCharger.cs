@@ -54,6 +54,19 @@ internal sealed class OcppCharger : IAsyncDisposable
         return (int)started["transactionId"]!;
     }
 
+    /// <summary>Reports the energy since the start of a transaction.</summary>
+    public Task MeterAsync(int transaction, int energyWh) => CallAsync("MeterValues", new()
+    {
+        ["connectorId"] = 1,
+        ["transactionId"] = transaction,
+        ["meterValue"] = new JsonArray(new JsonObject
+        {
+            ["timestamp"] = Now,
+            ["sampledValue"] =
+                new JsonArray(new JsonObject { ["value"] = $"{_meterWh + energyWh}" }),
+        }),
+    });
+
     public async Task StopAsync(int transaction, int energyWh)
     {
         await CallAsync("StopTransaction", new()

@@ -1,11 +1,17 @@
+using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Text;
 using System.Text.Json.Nodes;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Backup;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
+using Tomada.Node.Ocpi.Tests.Core;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
 using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 using static Tomada.Node.Ocpi.Tests.OcpiWorld;
@@ -30,6 +36,8 @@ public sealed class PaymentProviderTests : IAsyncDisposable
 
     private SimulatedEmsp Emsp => _provider.Emsp;
 
+    private CpoSession Latest => Own.Cpo.Store.FindLatest(EvseId.Parse("br-aaa/dc-1"))!;
+
     public async ValueTask DisposeAsync()
     {
         _http.Dispose();
@@ -41,19 +49,11 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     {
         await ConnectAsync("2.2.1");
         await using OcppCharger charger = new();
-        await Own.Control.AddChargerAsync(new("CP", ["br-aaa/dc-1"], NoPassword: true), Stop);
-        await Eventually.UntilAsync(() =>
-            IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Contains(_gateway));
-        await charger.ConnectAsync(new Uri($"ws://{_gateway}/ocpp/CP"));
-        await Emsp.WaitForEvseAsync((_, evse) => evse.Text("status") == "AVAILABLE");
-        await SellAsync(perKwhMicros: 30_000_000);
-        await ControlAsync("plans/assigned", Assignment);
+        await OpenAsync(charger);
         JsonObject tariff = await Emsp.Tariffs.WaitForAsync(x => Prices(x) == "ENERGY 30, FLAT 1");
         Assert.Equal("AD_HOC_PAYMENT", tariff.Text("type"));
 
-        await Emsp.StartSessionAsync(Guest, Location, Uid, "1");
-        int transaction = await charger.StartAsync(
-            (string)(await charger.TakeAsync("RemoteStartTransaction"))["idTag"]!);
+        int transaction = await StartGuestAsync(charger);
         JsonObject live = await Emsp.Sessions.WaitForAsync(x => x.Text("status") == "ACTIVE");
         Assert.Equal((1m, 1.1m), Cost(live));
         await ControlAsync("evse-removals", """{"location":"br-aaa/site"}""", 422);
@@ -70,12 +70,87 @@ public sealed class PaymentProviderTests : IAsyncDisposable
         await Eventually.UntilAsync(async () => (await ControlAsync("session-history/file"))
             .EndsWith(",Guests,2.20,0.22,2.42,1.62\r\n", StringComparison.Ordinal));
 
-        string id = Own.Cpo.Store.FindLatest(EvseId.Parse("br-aaa/dc-1"))!.Id.ToString();
-        await Own.Control.DecideSessionAsync(id, "write-off", new(), Stop);
+        await DecideAsync(null);
         await _provider.WaitAsync(() => Emsp.Cdrs.Count == 3);
         Assert.Equal(0, Emsp.Cdrs.All().Sum(each => Cost(each).Total));
         Assert.Empty(_provider.Violations);
         Assert.Empty(Own.Context.Problems.List());
+    }
+
+    [Fact]
+    public async Task The_CDRs_add_up_to_the_listed_amount_after_any_two_decisions()
+    {
+        DriverSession session = await HoldAsync();
+        Assert.Empty(Emsp.Cdrs.All());
+        Assert.Equal([null], await ListedAsync());
+
+        // This decision changes nothing in the progress.
+        await DecideAsync(new());
+        await Emsp.Cdrs.WaitForAsync(each => Cost(each).Total == 2.42m);
+
+        // 40 Wh cost 0.64 at the list price, and 20 Wh cost 0.59. Null is a write-off.
+        (BillSessionRequest? Decision, decimal Total)[] all =
+        [
+            (new(40, Amount: Brl(64)), 2.42m), (new(40, Amount: Brl(32)), 1.21m),
+            (new(20, Amount: Brl(59)), 1.76m), (new(40, Amount: Brl(0)), 0), (null, 0),
+        ];
+        foreach ((BillSessionRequest? decision, decimal total) in
+            all.SelectMany(first => all.SelectMany(second => new[] { first, second })))
+        {
+            await DecideAsync(decision);
+            await Eventually.UntilAsync(() => Emsp.Cdrs.All().Sum(x => Cost(x).Total) == total);
+            Assert.Equal([total], await ListedAsync());
+            Assert.Equal(total * 100, Own.Emsp.Find(session.Leg)!.Retail!.Value.Amount);
+        }
+
+        await DecideAsync(new(40, Amount: Brl(32), Payer: "br-aaa"));
+        await Eventually.UntilAsync(() => Emsp.Cdrs.All().Sum(x => Cost(x).Total) == 1.21m);
+        Assert.Equal([1.21m], await ListedAsync());
+        Assert.Empty(_provider.Violations);
+    }
+
+    [Fact]
+    public async Task Another_payer_needs_a_write_off_and_the_guest_then_owes_nothing()
+    {
+        await HoldAsync();
+        await Own.Control.AddCardAsync(new("0A11CE01"), Stop);
+        string bill = $"cpo-sessions/{Latest.Id}/bill";
+        const string Other = """{"energyWh":40,"card":"0A11CE01"}""";
+        Assert.Contains("Write it off first", await ControlAsync(bill, Other, 422));
+        await DecideAsync(new(40));
+        await Emsp.Cdrs.WaitForAsync(each => Cost(each).Total == 2.42m);
+        Assert.Contains("Write it off first", await ControlAsync(bill, Other, 422));
+
+        await DecideAsync(null);
+        await DecideAsync(new(40, Card: "0A11CE01"));
+
+        await Eventually.UntilAsync(() => Emsp.Cdrs.All().Sum(x => Cost(x).Total) == 0);
+        Assert.Equal([0, 0.64m], (await ListedAsync()).Order());
+    }
+
+    [Fact]
+    public async Task After_a_restore_the_provider_gets_the_reverted_plan_with_a_later_time()
+    {
+        using TempDirectory folder = new();
+        await ConnectAsync("2.2.1");
+        await SellAsync(30_000_000);
+        await ControlAsync("plans/assigned", Assignment);
+        await Emsp.Tariffs.WaitForAsync(each => Prices(each) == "ENERGY 30, FLAT 1");
+        await Eventually.UntilAsync(() => Own.Context.Database.Read(
+            db => db.Number("SELECT count(*) FROM outbox")) == 0);
+        string backup = Path.Combine(folder.Path, "early");
+        new BackupMaker(Own.DataDirectory, (_, _, _) => { }, TimeProvider.System).Run(backup, null);
+        await SellAsync(50_000_000);
+        JsonObject lost = await Emsp.Tariffs.WaitForAsync(x => Prices(x) == "ENERGY 50, FLAT 1");
+
+        await Own.StopAsync();
+        RestoreTests.Restore(Own, backup, null);
+        await Own.StartAsync();
+        await Own.Control.ConfirmRestoreAsync(new(Cards: true), Stop);
+
+        await Emsp.Tariffs.WaitForAsync(each => Prices(each) == "ENERGY 30, FLAT 1"
+            && string.CompareOrdinal(each.Text("last_updated"), lost.Text("last_updated")) > 0);
+        Assert.Equal(1, await _provider.PullAsync("tariffs"));
     }
 
     [Fact]
@@ -169,6 +244,8 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     private static (decimal Net, decimal Total) Cost(JsonObject json) =>
         ((decimal)json["total_cost"]!["excl_vat"]!, (decimal)json["total_cost"]!["incl_vat"]!);
 
+    private static Money Brl(long centavos) => new(centavos, Currency.Brl);
+
     private static async Task PublishAsync(WorldNode cpo)
     {
         (LocationId site, TariffId day) = (new(cpo.Company, "site"), new(cpo.Company, "day"));
@@ -200,9 +277,68 @@ public sealed class PaymentProviderTests : IAsyncDisposable
             PaymentProvider = true,
             Settings = [new OcpiSettingValue("guest-url", "https://pay.example/{evse_uid}")],
         });
+
+        // A token that arrives during the first pull would count as missing from the list.
+        await Eventually.UntilAsync(() => Own.Context.Database.Read(
+            db => db.Number("SELECT count(*) FROM pulls WHERE module = 'tokens'")) > 0);
         (await Emsp.PutCardAsync(Guest, "NEVER", type: "AD_HOC_USER")).EnsureSuccess();
         await Emsp.Locations.WaitForAsync(each => each.Text("id") == Location);
     }
+
+    private async Task OpenAsync(OcppCharger charger)
+    {
+        await Own.Control.AddChargerAsync(new("CP", ["br-aaa/dc-1"], NoPassword: true), Stop);
+        await Eventually.UntilAsync(() =>
+            IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Contains(_gateway));
+        await charger.ConnectAsync(new Uri($"ws://{_gateway}/ocpp/CP"));
+        await Emsp.WaitForEvseAsync((_, evse) => evse.Text("status") == "AVAILABLE");
+        await SellAsync(perKwhMicros: 30_000_000);
+        await ControlAsync("plans/assigned", Assignment);
+    }
+
+    private async Task<int> StartGuestAsync(OcppCharger charger)
+    {
+        await Emsp.StartSessionAsync(Guest, Location, Uid, "1");
+        return await charger.StartAsync(
+            (string)(await charger.TakeAsync("RemoteStartTransaction"))["idTag"]!);
+    }
+
+    /// <summary>Lets a guest charge 40 Wh, and ends with an impossible reading.</summary>
+    private async Task<DriverSession> HoldAsync()
+    {
+        await ConnectAsync("2.2.1");
+        await using OcppCharger charger = new();
+        await OpenAsync(charger);
+        int transaction = await StartGuestAsync(charger);
+        await Emsp.Sessions.WaitForAsync(each => each.Text("status") == "ACTIVE");
+        await Eventually.UntilAsync(
+            () => Own.Ledger.Now() > Latest.Start.Plus(TimeSpan.FromSeconds(2)));
+        await charger.MeterAsync(transaction, 40);
+        await charger.StopAsync(transaction, 900_000);
+        JsonObject ended = await Emsp.Sessions.WaitForAsync(x => x.Text("status") == "COMPLETED");
+        await Eventually.UntilAsync(() => Latest is { State: CpoState.Held, IsOpen: false });
+        Assert.Equal(Brl(64), Latest.Cost);
+        Assert.Null(ended["total_cost"]);
+        Assert.Equal(0, await _provider.PullAsync("cdrs"));
+        return Own.Emsp.Find(Latest.Voucher!.Leg)!;
+    }
+
+    /// <summary>Bills the latest session, or without a request writes it off.</summary>
+    private async Task DecideAsync(BillSessionRequest? bill)
+    {
+        await (bill is null
+            ? Own.Control.DecideSessionAsync($"{Latest.Id}", "write-off", new(), Stop)
+            : Own.Control.BillSessionAsync($"{Latest.Id}", bill, Stop));
+        await Eventually.UntilAsync(() => !Latest.IsOpen);
+    }
+
+    /// <summary>Returns the export's column retailTotal.</summary>
+    private async Task<decimal?[]> ListedAsync() =>
+    [
+        .. from line in (await ControlAsync("session-history/file")).Split("\r\n")[1..^1]
+           let total = line.Split(',')[^2]
+           select total == "" ? (decimal?)null : decimal.Parse(total, CultureInfo.InvariantCulture),
+    ];
 
     private Task<string> SellAsync(long perKwhMicros, string more = "", int status = 200) =>
         ControlAsync(

@@ -18,6 +18,21 @@ public sealed class BillingTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _world.DisposeAsync();
 
     [Fact]
+    public async Task A_write_off_after_the_deadline_still_reaches_the_companys_own_driver()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(CpoWorld.OwnCard), 10, 5_000);
+        CpoSession own = await _world.FinishAsync(report);
+        _world.Pass(Vouchers.DeadlineOf(_world.Ledger.State, own.Voucher!).Since(own.Start) * 2);
+        _world.Ledger.Offer(
+            CpoWorld.Evse, new(Digest.Of([9])), _world.Ledger.Now().Plus(TimeSpan.FromDays(1)));
+
+        await _world.Cpo.Review.WriteOffAsync(own.Id, null);
+
+        await _world.UntilAsync(report, x => x is { State: CpoState.WrittenOff, IsOpen: false });
+        Assert.Equal(0, _world.Emsp.Progress.Last().Cost.Amount);
+    }
+
+    [Fact]
     public async Task Repeated_and_reordered_reports_give_one_cdr()
     {
         ReportRequest first = _world.Charge(await _world.BeginAsync(), 10, 4_000);

@@ -78,31 +78,10 @@ internal sealed record OwedCharge(
         };
     }
 
-    /// <summary>
-    /// Turns a charge from progress into a guest's. It uses the CPO's own record, as the staff's
-    /// session list does, because progress shows neither parking nor when the energy flowed.
-    /// </summary>
-    /// <param name="session">The session.</param>
-    /// <param name="local">The CPO's record of it, if the node has one.</param>
-    /// <param name="tariffs">The tariffs of its voucher.</param>
-    public OwedCharge ForGuest(DriverSession session, CpoSession? local, TariffContent[] tariffs)
+    /// <summary>Turns a charge from progress into a guest's.</summary>
+    public OwedCharge ForGuest(PinnedPlan? plan, OwnSale sale)
     {
-        Voucher voucher = session.Voucher!.Voucher;
-        ReportedPeriods periods = local is null
-            ? ReportedPeriods.Of(Cdr.Period.From, [new(Cdr.Period.Until, Cdr.EnergyWh)])
-            : SessionCosts.PeriodsOf(local);
-
-        // The CPO's record gets a higher cap only after this side has signed it.
-        Money list = local?.Cost ?? Cdr.Total;
-        list = list with { Amount = Math.Min(list.Amount, voucher.Cap.Amount) };
-        Money? remaining = local?.State == CpoState.WrittenOff ? Money.Zero(list.Currency) : null;
-        TariffContent tariff = tariffs.FirstOrDefault(
-            each => each.Matches(local?.Offer?.Tariff ?? Cdr.Tariff), tariffs[0]);
-        RetailPrice price =
-            session.Plan?.Price(Cdr.Evse, tariffs, voucher.TimeZone, periods, list, remaining)
-            ?? RetailPrice.Of(
-                null, new RetailTariff(null, tariff).Split(voucher.TimeZone, periods, list),
-                remaining: remaining);
+        (ReportedPeriods periods, TariffContent tariff, RetailPrice price) = sale;
         Cdr cdr = Cdr with
         {
             Tariff = tariff.Hash(),
@@ -114,7 +93,7 @@ internal sealed record OwedCharge(
         {
             Cdr = cdr,
             Periods = PeriodsOf(periods.Periods, cdr),
-            Tariff = new GuestTariff(session.Plan?.RuleAt(cdr.Evse, list.Currency), tariff).Show(),
+            Tariff = new GuestTariff(plan?.RuleAt(cdr.Evse, tariff.Currency), tariff).Show(),
             GuestNet = price.Owed.Net,
         };
     }

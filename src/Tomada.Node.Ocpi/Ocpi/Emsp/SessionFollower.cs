@@ -107,6 +107,16 @@ internal sealed class SessionFollower(
         return mayRun ? "ACTIVE" : "INVALID";
     }
 
+    private static TimeSpan RecheckIn(
+        LedgerState state, DriverSession session, List<OwedCharge> charges)
+    {
+        bool mayChange = session.Voucher is null
+            ? state.Trips.ContainsKey(session.Leg.Trip)
+            : !HasExpired(state, session)
+                || charges.Exists(x => !x.IsOffLedger && state.Cdrs.ContainsKey(x.Cdr.Session));
+        return mayChange ? EmspModuleLimits.RecheckEvery : EmspLimits.UnbilledKept;
+    }
+
     /// <summary>Makes a charge's CDRs add up to an amount; null for none.</summary>
     private static void Bill(
         List<IssuedCdr> cdrs, SessionJson json, string key, Func<int, JsonObject>? wanted)
@@ -171,22 +181,30 @@ internal sealed class SessionFollower(
         SessionJson json = new(
             directory, history.State, connection, session, now, context.PlanOf(connection)?.Hash());
         List<OwedCharge> charges = OwedCharge.OnLedger(history, session);
+        CpoSession? local = session.Owner == context.Ledger.Self && session.Authorization is { } id
+            ? findOwn(id)
+            : null;
         OwedCharge? shown = charges.FindLast(each => !each.IsNoShow)
-            ?? FindLive(history, connection, session, isBilled: cdrs.Count > 0);
+            ?? FindLive(history, connection, session, local, isBilled: cdrs.Count > 0);
         string status = shown is { IsOffLedger: false }
             ? "COMPLETED"
             : StatusOf(history.State, session);
         int known = cdrs.Count;
-        TimeSpan? signedIn = AddCdrs(
-            cdrs, json, session,
-            charges.Count > 0 ? charges : OffLedger(history.State, session, shown, status));
-        (FollowedSession updated, TimeSpan? updateIn) =
-            Update(row, use, shown is null ? null : json.Session(shown, status), now);
-        bool mayChange = session.Voucher is null
-            ? history.State.Trips.ContainsKey(leg.Trip)
-            : !HasExpired(history.State, session)
-                || charges.Exists(each => history.State.Cdrs.ContainsKey(each.Cdr.Session));
-        TimeSpan recheckIn = mayChange ? EmspModuleLimits.RecheckEvery : EmspLimits.UnbilledKept;
+        JsonObject? body = shown is null ? null : json.Session(shown, status);
+        if (local?.State == CpoState.Held)
+        {
+            // Nobody pays for a session that waits for review, even if it was billed before.
+            Bill(cdrs, json, OwedCharge.OffLedgerKey(leg), null);
+            body?.Remove("total_cost");
+        }
+        else if (charges.Count == 0 && local?.State != CpoState.Charging)
+        {
+            charges = OffLedger(history.State, session, shown, status);
+        }
+
+        TimeSpan? signedIn = AddCdrs(cdrs, json, session, charges);
+        (FollowedSession updated, TimeSpan? updateIn) = Update(row, use, body, now);
+        TimeSpan recheckIn = RecheckIn(history.State, session, charges);
         return db =>
         {
             SessionTables.Put(db, session, updated, now + (signedIn ?? updateIn ?? recheckIn));
@@ -198,7 +216,8 @@ internal sealed class SessionFollower(
     }
 
     private OwedCharge? FindLive(
-        HistoryView history, OcpiConnection connection, DriverSession session, bool isBilled)
+        HistoryView history, OcpiConnection connection, DriverSession session, CpoSession? local,
+        bool isBilled)
     {
         OwedCharge? live = session.HasStarted ? OwedCharge.OfProgress(history, session) : null;
         if (!connection.IsPaymentProvider || session.Voucher?.Voucher is not { } voucher)
@@ -207,10 +226,10 @@ internal sealed class SessionFollower(
         }
 
         // Without the CPO's record the price is an estimate, which must not replace a CDR.
-        CpoSession? local = findOwn(voucher.Id);
-        return local is null && isBilled
+        return local is null && isBilled && !session.IsWaived
             ? null
-            : live?.ForGuest(session, local, emsp.Plans.TariffsOf(voucher));
+            : live?.ForGuest(
+                session.Plan, OwnSale.Of(session, local, emsp.Plans.TariffsOf(voucher)));
     }
 
     private void Mark(SqliteConnection db, DriverSession session, bool isChanged, bool isBilled)

@@ -27,6 +27,9 @@ internal sealed class FeedPusher
     private const string LocationKind = "location";
     private const string TariffKind = "tariff";
 
+    // Each change adds at least a second, so a time that a restore has lost may be in the future.
+    private const long LostAheadSeconds = 60;
+
     private readonly OcpiContext _context;
 
     public FeedPusher(OcpiContext context)
@@ -63,7 +66,8 @@ internal sealed class FeedPusher
 
     /// <summary>
     /// Marks everything if the backend is new, has done a new handshake, leaves out other
-    /// members or modules than before, or has another plan.
+    /// members or modules than before, or has another plan. A restore can revert a provider's plan
+    /// together with the record of what was sent, so it counts as a change too.
     /// </summary>
     public async Task StartAsync(OcpiPartner partner, CancellationToken ct)
     {
@@ -72,10 +76,13 @@ internal sealed class FeedPusher
         // The default adds nothing, so that an upgrade does not send everything again.
         string skipped = connection.Get(OcpiSettings.NoPush).Replace(
             OcpiSettings.NoPush.Default, "", StringComparison.Ordinal);
+        string prices = connection.IsPaymentProvider
+            ? FormattableString.Invariant(
+                $"{_context.PlanOf(connection)?.Hash()}{_context.RestoredAtMs}")
+            : "";
         string setup = Digest.Of(Encoding.UTF8.GetBytes(string.Join(
             ' ', connection.Tokens.Outgoing, connection.Version, connection.IsHub, connection.Party,
-            connection.Get(OcpiSettings.LeaveOut) + skipped + _context.PlanOf(connection)?.Hash())))
-            .ToString();
+            connection.Get(OcpiSettings.LeaveOut) + skipped + prices))).ToString();
         string? before = _context.Database.Read(db => db.Select(
             "SELECT setup FROM feed_backends WHERE connection = ?1", row => row.GetString(0),
             partner.Name)).FirstOrDefault();
@@ -116,7 +123,9 @@ internal sealed class FeedPusher
         "UPDATE feed_tariffs SET updated = max(updated + 1, ?2) WHERE company = ?1 "
             + "RETURNING ledger_id",
         row => TariffId.Parse(row.GetString(0)), self.Value,
-        _context.Clock.GetUtcNow().ToUnixTimeSeconds())
+        Math.Max(
+            _context.Clock.GetUtcNow().ToUnixTimeSeconds(),
+            (_context.RestoredAtMs / 1_000) + LostAheadSeconds ?? 0))
         .ForEach(id => GuestPrices.Review(_context, db, provider, id));
 
     private IEnumerable<OcpiPartner> ReceiversOf(string module, CompanyId cpo, bool isPrivate) =>

@@ -12,12 +12,14 @@ internal sealed class RequestWriter(
     VoucherChecks checks)
 {
     /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
+    /// <param name="stored">The session before the decision.</param>
     /// <param name="session">The session with the values of staff.</param>
     /// <param name="cause">Why the node has not billed it.</param>
     /// <param name="changes">They name the payer or the card.</param>
     /// <param name="isEnergyGiven">Whether staff named the energy.</param>
     public (CpoSession? Asking, Objection? Why) Write(
-        CpoSession session, string cause, BillChanges changes, bool isEnergyGiven)
+        CpoSession stored, CpoSession session, string cause, BillChanges changes,
+        bool isEnergyGiven)
     {
         LedgerState state = ledger.StateWith(session.LedgerId);
         ListedCard? card = changes.Card is null ? null : cards.Find(changes.Card);
@@ -32,11 +34,9 @@ internal sealed class RequestWriter(
         // With the same ID, the ledger replaces an earlier CDR and never bills both.
         bool keepsId = own is not null
             && !(BillingPolicy.DeadlineOf(state, session) < state.DecidedTime(ledger.Now()));
-        if (!keepsId && IsBilled(state, session))
+        if (!keepsId && (WhyCdrStays(state, session) ?? WhyOwnPayerStays(stored)) is { } owing)
         {
-            return (null, new(
-                $"{session.Home} has a CDR for it. Write it off first",
-                $"{session.Home} tem um CDR desta sessão. Dê baixa nela primeiro."));
+            return (null, owing);
         }
 
         EvseTerms? evse = pricing.FindEvse(state, session.Report.Evse, session.Start);
@@ -74,9 +74,37 @@ internal sealed class RequestWriter(
         }, null);
     }
 
-    private static bool IsBilled(LedgerState state, CpoSession session) =>
+    private static Objection? WhyCdrStays(LedgerState state, CpoSession session) =>
         BillingPolicy.FindCdr(state, session) is var (cdr, isLive)
-        && (isLive || (cdr is null && session.Cdr is not null));
+        && (isLive || (cdr is null && session.Cdr is not null))
+            ? new(
+                $"{session.Home} has a CDR for it. Write it off first",
+                $"{session.Home} tem um CDR desta sessão. Dê baixa nela primeiro.")
+            : null;
+
+    /// <summary>An own driver or a guest has no CDR on the ledger. They owe what the last progress
+    /// states, and no progress follows once the session has another authorization.</summary>
+    private Objection? WhyOwnPayerStays(CpoSession stored)
+    {
+        if (stored.Voucher is not { } voucher || !stored.IsOffLedger(ledger.Self))
+        {
+            return null;
+        }
+
+        return stored switch
+        {
+            { Request: { } earlier } when earlier.Authorization != voucher.Id => null,
+            { IsEndSent: true } and ({ State: CpoState.WrittenOff } or { IsBillable: false }) =>
+                null,
+            { State: CpoState.WrittenOff } => new(
+                "its write-off is still being recorded. Try again in a moment",
+                "A baixa ainda está sendo registrada. Tente novamente em instantes."),
+            _ => new(
+                "one of your drivers or a guest would pay for it too. Write it off first",
+                "Um motorista seu ou um cliente sem conta também pagaria a sessão. Dê baixa nela "
+                + "primeiro."),
+        };
+    }
 
     private Digest NewId(CpoSession session) => Digest.Tagged(
         "tomada/v1/requested-session", session.Id.ToArray(), Timestamp.Codec.Encode(ledger.Now()));

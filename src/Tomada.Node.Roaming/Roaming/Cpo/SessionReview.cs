@@ -186,7 +186,7 @@ internal sealed class SessionReview(
         if (changes is not { Payer: null, Card: null })
         {
             (CpoSession? asking, Objection? why) =
-                _requests.Write(billed, CauseOf(session), changes, energyWh is not null);
+                _requests.Write(session, billed, CauseOf(session), changes, energyWh is not null);
             return why is null ? new(asking!, null) : Rejected(session, why);
         }
 

@@ -281,7 +281,10 @@ internal sealed class SessionWorker(
         Timestamp until = session.Voucher is { } voucher
             ? Vouchers.DeadlineOf(state, voucher)
             : session.Start.Plus(ChargingLimits.VoucherWait);
-        if (state.DecidedTime(ledger.Now()) <= until)
+
+        // The ledger's deadline does not limit what staff decide about the company's own drivers.
+        bool isOwn = session.Voucher is not null && session.IsOffLedger(ledger.Self);
+        if (isOwn || state.DecidedTime(ledger.Now()) <= until)
         {
             if (session.Grant?.Alias is not null && !await emsp.SendCardAsync(session, ct))
             {
@@ -306,9 +309,11 @@ internal sealed class SessionWorker(
             }
         }
 
+        // Staff may have decided again during the call, even if they changed only the amount.
         _finalRaises = 0;
         await book.UpdateAsync(id, now =>
             now!.State == session.State && now.Total == session.Total
+                && ReferenceEquals(now.Correction, session.Correction)
                 ? now with { IsEndSent = true }
                 : null);
         return true;

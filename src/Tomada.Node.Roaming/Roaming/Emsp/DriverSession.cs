@@ -108,6 +108,11 @@ internal sealed record DriverSession(
 
     public bool HasEnded => Progress is { IsEnded: true } || Cdr is not null;
 
+    /// <summary>Whether its final report left nothing to pay, as after a write-off. This outlasts
+    /// the CPO's record, which staff can give to another payer.</summary>
+    public bool IsWaived =>
+        this is { Progress: { IsEnded: true, Cost.Amount: 0 }, Retail: null or { Amount: 0 } };
+
     /// <summary>Returns why a person should check the CDR of an ad hoc session, or null.</summary>
     /// <param name="evse">The EVSE of the CDR.</param>
     /// <param name="energyWh">The energy of the CDR.</param>

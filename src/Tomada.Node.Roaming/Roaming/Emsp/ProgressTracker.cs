@@ -43,7 +43,8 @@ internal sealed class ProgressTracker(
             (after, waitsFor) = Fund(rows, after, voucher, call, now);
         }
 
-        if (after != before)
+        // At an own EVSE, a decision of staff can change the bill and leave the progress as it was.
+        if (after != before || (call.IsEnded && owner == ledger.Self))
         {
             after = plans.Reprice(rows, after);
             rows.Put(after, now);

@@ -10,6 +10,9 @@ namespace Tomada.Node.Roaming.Emsp;
 internal sealed class RetailPlans(
     HandlerLedger ledger, EmspStore store, Func<LegId, DriverLeg?> findLeg)
 {
+    /// <summary>Finds the CPO's record of an authorization at the company's own EVSEs.</summary>
+    public Func<Digest, CpoSession?> FindOwn { get; set; } = _ => null;
+
     /// <summary>Returns a driver's present plan; null for the list price.</summary>
     public RetailPlan? Of(string driver) => Read(rows => rows.Find(driver));
 
@@ -47,6 +50,9 @@ internal sealed class RetailPlans(
 
         RetailPrice? price = session.Cdr switch
         {
+            null when voucher?.Owner == ledger.Self && session.HasEnded
+                && FindOwn(voucher.Id) is { } local =>
+                OwnSale.Of(session, local, [.. tariffs]).Price,
             null => plan.Price(
                 list.Evse, tariffs, voucher?.TimeZone ?? TimeZoneOf(state, list.Evse),
                 ReportedPeriods.Of(list.StartedAt, [new(list.At, list.EnergyWh)]), list.Cost),

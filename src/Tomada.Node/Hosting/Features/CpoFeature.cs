@@ -44,6 +44,7 @@ internal sealed class CpoFeature(
         {
             UnlockAtGateway = new GatewayUnlock(settings.DataDirectory).UnlockAsync,
         };
+        emsp.Plans.FindOwn = service.Store.FindByGrant;
         service.AddWorkers(
             tasks, store.Holds.Restore is { IsComplete: false } restore ? restore.At : null);
         health.Add(settings.CheckGateway);

@@ -62,7 +62,10 @@ internal sealed class OcpiFeature(
     /// <summary>Constructs the modules. A module may use those before it.</summary>
     private OcpiBridge CreateBridge(Database database)
     {
-        OcpiContext context = new(database, _chain, tasks, logger);
+        OcpiContext context = new(database, _chain, tasks, logger)
+        {
+            RestoredAtMs = store.Holds.Restore?.At.ToUnixTimeMilliseconds(),
+        };
         FeedModule feed = new(context, peers.Calls, devices.StationsAsync, IsFeedPublic);
         SitesModule sites = new(
             context, evses => devices.Statuses.Backends = evses is null ? null : evses.Describe);
