@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Tomada.Charging;
-using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
