@@ -411,12 +411,16 @@ test('a changed bank account must be confirmed, and stays marked', async ({
   await dialog.getByLabel('Account holder').fill('<b>Baobá</b> Ltda');
   await dialog.getByLabel('Only for this currency').fill('chf');
   await dialog.getByLabel('IBAN').fill('DE89370400440532013001');
-  await expect(save).toBeDisabled();
+  await save.click();
+  await expect(dialog.getByRole('checkbox')).toBeFocused();
+  await expect(dialog.getByRole('checkbox')).not.toBeChecked();
   await dialog.getByRole('checkbox').check();
   await save.click();
   await expect(dialog.getByRole('alert')).toContainText('check its digits');
   await dialog.getByLabel('IBAN').fill('de89 3704 0044 0532 0130 00');
-  await expect(save).toBeDisabled();
+  await save.click();
+  await expect(dialog.getByRole('checkbox')).toBeFocused();
+  await expect(dialog.getByRole('checkbox')).not.toBeChecked();
   await dialog.getByRole('checkbox').check();
   await save.click();
   await expect(card).toContainText('<b>Baobá</b> Ltda');

@@ -64,7 +64,8 @@ test('a driver with a plan and the staff see the same retail price', async ({
   await expect(page.getByRole('region', { name: 'Total for the month' })).toContainText('R$6.40');
   await glance(page, 'a retail month');
   await page.getByRole('link', { name: /R\$6\.40/ }).click();
-  await expect(page.getByRole('region', { name: 'Price details' })).toContainText(/Energy\s*R\$4\.40/);
+  await expect(page.getByRole('region', { name: 'Price details' }))
+    .toContainText(/Energy, with any fee per kWh\s*R\$4\.40/);
   await glance(page, 'a retail receipt');
 
   await staff.reload();

@@ -470,6 +470,7 @@ newNetwork('Aratu')('guests get a link to the payment provider, until the locati
     await guest.goto(`${company.address}/drive#/charge/br-aaa%2Fa-1`);
     await expect(guest.getByRole('link', { name: 'Pay without an account' }))
       .toHaveAttribute('href', 'https://pay.example/BRAAA-a-1');
+    await expect(guest.getByRole('heading', { name: 'Charge here' })).toBeVisible();
     await glance(guest, 'the page of a guest');
   } finally {
     await guest.close();

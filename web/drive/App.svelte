@@ -11,6 +11,7 @@
   import Shell from '../shared/ui/Shell.svelte';
   import { company } from './account/company.svelte';
   import SignIn from './account/SignIn.svelte';
+  import { t as signIn } from './account/signIn.texts';
   import { t } from './app.texts';
   import ActiveCharge from './charge/ActiveCharge.svelte';
   import ChargePoint from './charge/ChargePoint.svelte';
@@ -93,7 +94,7 @@
 <Shell
   name={company.name}
   {subtitle}
-  title={$t(isSignedIn ? `tab.${tab}` : 'signIn')}
+  title={isSignedIn ? $t(`tab.${tab}`) : $signIn(view === 'charge' && id ? 'scanned' : 'title')}
   {nav}
   layout="bottom"
   {fill}

@@ -7,7 +7,6 @@ export const t = texts({
   'tab.plan': ['Plan', 'Planejar'],
   'tab.activity': ['Activity', 'Atividade'],
   'tab.account': ['Account', 'Conta'],
-  signIn: ['Sign in', 'Entrar'],
   demo: ['Demo clock {time} ({factor}×)', 'Hora simulada {time} ({factor}×)'],
   connecting: ['Connecting…', 'Conectando…'],
   'link.away': [

@@ -15,7 +15,7 @@ const statuses = texts({
 });
 
 const guarantees = texts({
-  LOCKED: ['Locked for reservations', 'Reserva com bloqueio'],
+  LOCKED: ['Reservations with a lock', 'Reserva com bloqueio'],
   PROMISED: ['Reservations without a lock', 'Reserva sem bloqueio'],
   NONE: ['No reservations', 'Não aceita reservas'],
 });

@@ -21,7 +21,8 @@
   const company = $derived(
     $facts === null ? 'Tomada' : $facts.network.names[$facts.signIn.company] ?? $facts.signIn.company,
   );
-  const matters = $derived($facts === null
+  // A company that waits for admission has nothing to act on.
+  const matters = $derived($facts === null || isCandidate($facts.network)
     ? []
     : mattersOf($facts, Date.parse($facts.status.ledgerNow)).filter(({ tone }) => tone !== 'calm'));
   // Most companies have no OCPI backend. They add their first one under Settings.

@@ -32,7 +32,7 @@
       return [row($t('original'), original.amount)];
     }
     return (['energy', 'fees', 'tax'] as const)
-      .flatMap((part) => (retail?.[part] ? [row($t(part), retail[part])] : []));
+      .flatMap((part) => (retail?.[part] ? [row($t(`part.${part}`), retail[part])] : []));
   });
   const rows = $derived(original ? [...charges, row($t('refund'), total.amount - original.amount)] : charges);
 </script>

@@ -33,7 +33,10 @@
     <h2>{$t('charger', { label: evseLabel(found.evse) })}</h2>
     <p>{visible(found.location.name)} · {network.ownerOf(id)}</p>
     <p class="soft">{describeConnectors([found.evse], $language)}</p>
-    <p class="soft">{describePrices([found.evse], $language)}</p>
+    <p class="soft">
+      {#if guest.data?.url}{$t('contractPrice')}{/if}
+      {describePrices([found.evse], $language)}
+    </p>
   </section>
 {/if}
 {#if guest.data?.url}

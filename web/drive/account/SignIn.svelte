@@ -88,8 +88,8 @@
 <div class="stack page">
   <div class="hero">
     <span class="mark"><Zap aria-hidden="true" /></span>
-    <h1 tabindex="-1">{$t('title')}</h1>
-    <p class="soft">{$t('pitch', names)}</p>
+    <h1 tabindex="-1">{$t(scanned === '' ? 'title' : 'scanned')}</h1>
+    {#if scanned === ''}<p class="soft">{$t('pitch', names)}</p>{/if}
   </div>
   {#if isWorking || (!hasTried && current !== undefined && current === link?.car)}
     <p class="card center" role="status">{$t('working')}</p>

@@ -103,15 +103,13 @@ export interface Bar { day: string; whole: number; part: number }
 /** A number of days, up to the one that starts at `today`. */
 export interface Range { today: number; days: number }
 
-/** Returns one bar per day. The days before the first activity are omitted, except for a week. */
+/** Returns one bar for each day of the range. */
 export function filled(
   days: readonly Day[], pick: (day: Day) => Omit<Bar, 'day'>, range: Range,
 ): Bar[] {
   const known = new Map(days.map((day) => [Date.parse(day.day), day]));
   const bars = [];
-  const first = Math.min(range.today - 6 * dayMs, ...known.keys());
-  for (let at = Math.max(first, range.today - (range.days - 1) * dayMs);
-    at <= range.today; at += dayMs) {
+  for (let at = range.today - (range.days - 1) * dayMs; at <= range.today; at += dayMs) {
     const day = known.get(at);
     const bar = day === undefined ? { whole: 0, part: 0 } : pick(day);
     bars.push({ day: new Date(at).toISOString(), ...bar });

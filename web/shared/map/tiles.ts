@@ -34,6 +34,14 @@ const cachedMax = 120;
 /** The most recently used last. */
 const cache = new Map<string, Promise<Tile>>();
 
+let cacheMode: RequestCache = 'default';
+
+/** Makes this page load all tiles anew. The browser would otherwise keep them for minutes. */
+export function reloadTiles(): void {
+  cache.clear();
+  cacheMode = 'reload';
+}
+
 /** Returns "z/x/y" for each tile that a frame touches. */
 export function tilesOf({ zoom, scale, left, top, width, height }: Frame): string[] {
   // A tile is 512 pixels wide, twice Leaflet's unit.
@@ -50,7 +58,9 @@ export function tilesOf({ zoom, scale, left, top, width, height }: Frame): strin
 }
 
 async function fetchTile(key: string): Promise<Tile> {
-  const { roads, towns } = await request<TileAnswer>(`/v1/map/tiles/${key}`);
+  const { roads, towns } = await request<TileAnswer>(`/v1/map/tiles/${key}`, {
+    fetch: (url, init) => fetch(url, { ...init, cache: cacheMode }),
+  });
   return {
     roads: roads.map(({ path, ...road }) => ({ ...road, spots: decodePath(path).map(spotOf) })),
     towns: towns.map(({ coordinates, ...town }) =>

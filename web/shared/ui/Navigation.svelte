@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { NavItem } from './types';
 
   interface Props {
@@ -10,18 +11,51 @@
   const { items, label, layout = 'tabs' }: Props = $props();
 
   // On a phone the links scroll sideways, and the current one must be in view.
-  let nav: HTMLElement;
+  let nav = $state<HTMLElement>();
   let width = $state(0);
   const current = $derived(items.findIndex((each) => each.isCurrent));
-  $effect(() => {
-    const link = nav.children[current];
-    if (width > 0 && link instanceof HTMLElement) {
+  // A badge or another language moves the links.
+  const content = $derived(items.map((each) => `${each.label} ${each.count ?? 0}`).join());
+  let hasBefore = $state(false);
+  let hasAfter = $state(false);
+
+  function measure() {
+    if (nav) {
+      hasBefore = nav.scrollLeft > 1;
+      hasAfter = nav.scrollLeft + nav.clientWidth < nav.scrollWidth - 1;
+    }
+  }
+
+  function center() {
+    const link = nav?.children[current];
+    if (nav && link instanceof HTMLElement) {
       nav.scrollLeft = link.offsetLeft - (width - link.offsetWidth) / 2;
     }
+    measure();
+  }
+
+  $effect(() => {
+    if (width > 0 && content !== '') {
+      center();
+    }
+  });
+
+  // The web font is wider than its fallback.
+  onMount(() => {
+    document.fonts.addEventListener('loadingdone', center);
+    return () => document.fonts.removeEventListener('loadingdone', center);
   });
 </script>
 
-<nav bind:this={nav} bind:clientWidth={width} class={layout} aria-label={label}>
+<nav
+  bind:this={nav}
+  bind:clientWidth={width}
+  class={layout}
+  class:before={hasBefore}
+  class:after={hasAfter}
+  aria-label={label}
+  onscroll={measure}
+>
   {#each items as item (item.href)}
     <a href={item.href} aria-current={item.isCurrent ? 'page' : undefined}>
       {#if item.icon}<item.icon aria-hidden="true" />{/if}
@@ -33,9 +67,12 @@
 
 <style>
   nav {
+    --gap: 1.3rem;
+    --pad: var(--edge);
+    --behind: var(--card);
     display: flex;
-    gap: 0 1.3rem;
-    padding: 0 var(--edge);
+    gap: 0 var(--gap);
+    padding: 0 var(--pad);
     overflow-x: auto;
     border-bottom: 1px solid var(--line);
     background: var(--card);
@@ -46,9 +83,40 @@
   }
 
   .tabs {
+    --pad: 0px;
+    --behind: var(--paper);
     position: relative;
-    padding: 0;
     background: none;
+  }
+
+  /* An arrow shows on which side there are more links. It takes up no room. */
+  .before::before,
+  .after::after {
+    position: sticky;
+    z-index: 1;
+    display: flex;
+    flex: none;
+    align-items: center;
+    width: 2rem;
+    color: var(--soft);
+    font-size: 1.5rem;
+    pointer-events: none;
+  }
+
+  .before::before {
+    content: '\2039\a0' / '';
+    left: calc(-1 * var(--pad));
+    margin-right: calc(-2rem - var(--gap));
+    text-indent: 0.2rem;
+    background: linear-gradient(to right, var(--behind) 55%, transparent);
+  }
+
+  .after::after {
+    content: '\203a\a0' / '';
+    right: calc(-1 * var(--pad));
+    justify-content: end;
+    margin-left: calc(-2rem - var(--gap));
+    background: linear-gradient(to left, var(--behind) 55%, transparent);
   }
 
   a {
@@ -85,14 +153,14 @@
   /* With the icons above their labels, six sections fit on a phone. Further ones scroll. */
   @media (max-width: 719px) {
     .top {
-      gap: 0;
-      padding: 0 0.3rem;
+      --gap: 0px;
+      --pad: 0.3rem;
     }
 
     .side {
+      --gap: 0.9rem;
+      --pad: 0.8rem;
       flex-wrap: nowrap;
-      gap: 0 0.9rem;
-      padding: 0 0.8rem;
     }
 
     .side a {

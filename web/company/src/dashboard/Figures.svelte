@@ -64,3 +64,4 @@
     href="#/chargers?sort=uptime"
   />
 </div>
+<p class="soft small">{$t('revenue.note')}</p>

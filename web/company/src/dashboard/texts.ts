@@ -6,6 +6,10 @@ export const t = texts({
   days: ['{n} days', '{n} dias'],
   energy: ['Energy', 'Energia'],
   revenue: ['Revenue', 'Receita'],
+  'revenue.note': [
+    'Revenue is at list prices, without the margins of retail plans and the rebates of agreements.',
+    'A receita usa os preços de tabela, sem as margens dos planos e as devoluções dos acordos.',
+  ],
   'revenue.none': ['None', 'Nenhuma'],
   sessions: ['Sessions', 'Sessões'],
   uptime: ['Uptime', 'Disponibilidade'],

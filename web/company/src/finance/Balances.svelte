@@ -6,11 +6,16 @@
   import { cash, named, when } from '../world';
   import ClosePeriod from './ClosePeriod.svelte';
   import { t } from './finance.texts';
+  import { openRebates, type Rebate } from './tasks';
 
-  const { accounts, self }: { accounts: Accounts; self: string } = $props();
+  interface Props { accounts: Accounts; rebates: Rebate[]; self: string }
+  const { accounts, rebates, self }: Props = $props();
 
   const parts = ['positions', 'unaccepted', 'running', 'forecast'] as const;
   const payments = $derived(accounts.open.map((each) => each.payment));
+  const open = $derived(openRebates(rebates, self));
+  const toPay = $derived(payments.filter((each) => each.from === self && !isReported(each)));
+  const toReceive = $derived(payments.filter((each) => each.to === self));
   const total = $derived((amounts: Money[], isSigned = false) =>
     sumsOf(amounts).map((sum) => $cash(sum, isSigned)).join(' · ') || '—');
   const own = (positions: Accounts['positions']) =>
@@ -25,14 +30,14 @@
   />
   <Stat
     label={$t('stat.pay')}
-    value={total(payments.filter((x) => x.from === self && !isReported(x)).map((x) => x.amount))}
-    detail={$t('stat.payHint')}
+    value={total([...toPay.map((each) => each.amount), ...open.pay])}
+    detail={$t(open.pay.length > 0 ? 'stat.payHint.rebates' : 'stat.payHint')}
     href="#/finance/pay"
   />
   <Stat
     label={$t('stat.receive')}
-    value={total(payments.filter((each) => each.to === self).map((each) => each.amount))}
-    detail={$t('stat.receiveHint')}
+    value={total([...toReceive.map((each) => each.amount), ...open.receive])}
+    detail={$t(open.receive.length > 0 ? 'stat.receiveHint.rebates' : 'stat.receiveHint')}
     href="#/finance/payments"
   />
 </div>

@@ -24,9 +24,25 @@
   const isAllowed = $derived($may('money'));
   const agreements = resource(
     async (signal) => (isAllowed ? control.get('/agreements', signal) : null), 15_000);
-  const rebates = $derived(agreements.data?.rebates.filter((each) => each.state !== 'PAID') ?? []);
+  const allRebates = $derived(agreements.data?.rebates ?? []);
+  const rebates = $derived(allRebates.filter((each) => each.state !== 'PAID'));
   const tasks = $derived<Record<string, number>>(openTasks(accounts.open, rebates, self));
 </script>
+
+{#snippet rebateList(shown: typeof rebates)}
+  <Loaded from={agreements}>
+    {#if shown.length > 0}
+      <section class="card stack" aria-labelledby="rebates">
+        <h2 id="rebates">{$t('rebates')}</h2>
+        <ul class="rows">
+          {#each shown as rebate (rebate.reference)}
+            <RebateItem {rebate} {self} changed={agreements.refresh} />
+          {/each}
+        </ul>
+      </section>
+    {/if}
+  </Loaded>
+{/snippet}
 
 <ol aria-label={$t('tab.month')}>
   {#each steps as step, index (step)}
@@ -42,24 +58,18 @@
       {#if step === current}
         <div class="stack content">
           <p class="soft">{$t(`step.${step}.hint`)}</p>
-          {#if step === 'balances'}<Balances {accounts} {self} />
+          {#if step === 'balances'}<Balances {accounts} {rebates} {self} />
           {:else if step === 'invoices'}<Invoices {accounts} />
           {:else if step === 'pay' || step === 'bank'}<Bank {step} />
           {:else if step === 'payments'}
             <Payments {accounts} {self} hasRebates={rebates.length > 0} />
-            <Loaded from={agreements}>
-              {#if rebates.length > 0}
-                <section class="card stack" aria-labelledby="rebates">
-                  <h2 id="rebates">{$t('rebates')}</h2>
-                  <ul class="rows">
-                    {#each rebates as rebate (rebate.reference)}
-                      <RebateItem {rebate} {self} changed={agreements.refresh} />
-                    {/each}
-                  </ul>
-                </section>
-              {/if}
-            </Loaded>
-          {:else if period > 0}{#key period}<PeriodBooks {period} />{/key}
+            {@render rebateList(rebates)}
+          {:else if period > 0}
+            {#key period}
+              <PeriodBooks {period}>
+                {@render rebateList(allRebates.filter((each) => each.period === period))}
+              </PeriodBooks>
+            {/key}
           {:else}<Periods {accounts} {self} />{/if}
           {#if next}<div><a class="button" href="#/finance/{next}">{$t('step.next')}</a></div>{/if}
         </div>

@@ -59,8 +59,14 @@ export const t = texts({
   'stat.balanceHint': ['If period {n} closed now', 'Se o período {n} fechasse agora'],
   'stat.pay': ['To pay', 'A pagar'],
   'stat.payHint': ['Not yet marked as paid', 'Ainda não marcado como pago'],
+  'stat.payHint.rebates': [
+    'Not yet marked as paid, including rebates', 'Ainda não marcado como pago, incluindo devoluções',
+  ],
   'stat.receive': ['To receive', 'A receber'],
   'stat.receiveHint': ['Not yet confirmed', 'Ainda não confirmado'],
+  'stat.receiveHint.rebates': [
+    'Not yet confirmed, including rebates', 'Ainda não confirmado, incluindo devoluções',
+  ],
   'part.positions': ['Accepted', 'Aceito'],
   'part.unaccepted': ['Not yet accepted', 'Ainda não aceito'],
   'part.running': ['Active reserved sessions', 'Sessões ativas com reserva'],
@@ -92,6 +98,10 @@ export const t = texts({
     + 'Other charges move to the next period. You cannot undo this.',
     'O período {n} termina para todos os membros, e as cobranças aceitas são compensadas em '
     + 'pagamentos. As demais passam para o próximo período. Não é possível desfazer.',
+  ],
+  'close.early': [
+    'If you wait, this period closes automatically on {time}.',
+    'Se você esperar, este período fecha automaticamente em {time}.',
   ],
   'close.payments': [
     'With the current balances, these payments become due:',

@@ -1,5 +1,5 @@
 // Which payments and disputes need a step from this company.
-import type { Dispute, OpenPayment } from '../answers';
+import type { Dispute, Money, OpenPayment, Rules } from '../answers';
 import type { components } from '../api-types';
 import { isJudged, isReported } from '../matters';
 
@@ -22,13 +22,37 @@ export function paymentNeeds(open: OpenPayment, self: string): boolean {
   return isJudged(open) && !contest?.votes.some((vote) => vote.company === self);
 }
 
-type Rebate = Pick<components['schemas']['Rebate'], 'cpo' | 'state' | 'total'>;
+/** As in `PeriodRules.RefuseByPace`. The ledger itself rejects closing too often. */
+export function canClose(
+  { periodTimeZone, periodMs }: Pick<Rules, 'periodTimeZone' | 'periodMs'>, from: string, nowMs: number,
+): boolean {
+  if (periodTimeZone !== undefined) {
+    return false;
+  }
+  return periodMs === undefined || nowMs >= Date.parse(from) + periodMs;
+}
+
+export type Rebate = Pick<components['schemas']['Rebate'], 'cpo' | 'state' | 'total'>;
+
+/** The CPO pays a rebate, and the eMSP pays a negative one. */
+export const paysRebate = ({ cpo, total }: Rebate, self: string): boolean =>
+  (cpo === self) === (total.amount >= 0);
+
+/** Returns the amounts of the open rebates on which both nodes agree. */
+export function openRebates(rebates: Rebate[], self: string): { pay: Money[]; receive: Money[] } {
+  const agreed = rebates.filter((each) => ['WAITING', 'DUE', 'OVERDUE', 'REPORTED'].includes(each.state));
+  const amountOf = ({ total }: Rebate) => ({ ...total, amount: Math.abs(total.amount) });
+  return {
+    pay: agreed.filter((each) => paysRebate(each, self) && each.state !== 'REPORTED').map(amountOf),
+    receive: agreed.filter((each) => !paysRebate(each, self)).map(amountOf),
+  };
+}
 
 /** Counts what the company must pay, and what it must confirm, compare or vote on. */
 export function openTasks(open: OpenPayment[], rebates: Rebate[], self: string) {
   const payments = open.filter((each) => paymentNeeds(each, self));
   const owed = payments.filter((each) => each.payment.from === self).length;
-  const pays = ({ cpo, total }: Rebate) => (cpo === self) === (total.amount >= 0);
+  const pays = (rebate: Rebate) => paysRebate(rebate, self);
   return {
     pay: owed + rebates.filter((each) => pays(each) && ['DUE', 'OVERDUE'].includes(each.state)).length,
     payments: payments.length - owed + rebates.filter((each) =>

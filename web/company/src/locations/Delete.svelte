@@ -6,7 +6,7 @@
   import DeleteDialog from './DeleteDialog.svelte';
   import { t } from './service.texts';
 
-  const { evses, scope }: { evses: Evse[]; scope: Scope } = $props();
+  const { name, evses, scope }: { name: string; evses: Evse[]; scope: Scope } = $props();
 
   let isOpen = $state(false);
   const title = $derived($t('location' in scope ? 'delete.location' : 'delete.evse'));
@@ -17,4 +17,4 @@
     <Trash aria-hidden="true" />{title}
   </button>
 {/if}
-{#if isOpen}<DeleteDialog {title} {evses} {scope} close={() => (isOpen = false)} />{/if}
+{#if isOpen}<DeleteDialog {title} {name} {evses} {scope} close={() => (isOpen = false)} />{/if}

@@ -8,8 +8,8 @@
   import { readReservations, refreshMs, type Evse, type Scope } from './api';
   import { t } from './service.texts';
 
-  interface Props { title: string; evses: Evse[]; scope: Scope; close: () => void }
-  const { title, evses, scope, close }: Props = $props();
+  interface Props { title: string; name: string; evses: Evse[]; scope: Scope; close: () => void }
+  const { title, name, evses, scope, close }: Props = $props();
 
   const query = $derived(JSON.stringify(scope));
   const reservations =
@@ -24,6 +24,7 @@
 </script>
 
 <Dialog {title} confirm={title} danger ready={isFree} {act} {close}>
+  <p><strong>{name}</strong></p>
   <p>{$t('location' in scope ? 'delete.location.means' : 'delete.evse.means')}</p>
   {#if evses.some((evse) => evse.hasStation)}<p>{$t('delete.station')}</p>{/if}
   {#if evses.some((evse) => evse.hasStation && evse.status === 'OFFLINE')}

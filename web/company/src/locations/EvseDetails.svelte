@@ -13,7 +13,7 @@
   import type { EvseDetail } from './api';
   import { t } from './charger.texts';
   import Delete from './Delete.svelte';
-  import { backendOf, shortId } from './status';
+  import { backendOf, nameOf, shortId } from './status';
   import { t as common } from './texts';
 
   const { detail, changed }: { detail: EvseDetail; changed: () => void } = $props();
@@ -93,7 +93,10 @@
     <a class="button" href={link(['locations', evse.location, 'labels'], { evse: evse.id })}>
       <QrCode aria-hidden="true" />{$common('label')}
     </a>
-    {#if !backend}<Delete evses={[evse]} scope={{ evse: evse.id }} />{/if}
+    {#if !backend}
+      {@const name = `${nameOf(evse)} · ${visible(detail.location.name)}`}
+      <Delete {name} evses={[evse]} scope={{ evse: evse.id }} />
+    {/if}
   </div>
 </section>
 {#if dialog === 'edit' && body}<EditChargePoint evse={body} {close} />{/if}

@@ -49,7 +49,9 @@
       {#if location.backend}<ManagedNote what="location" backend={location.backend} />{/if}
       {#if data.evses.length === 0}
         <Empty title={$t('noEvses')} text={$t('noEvses.text')} icon={PlugZap} />
-        {#if !location.backend}<div class="actions"><Delete evses={[]} scope={{ location: id }} /></div>{/if}
+        {#if !location.backend}
+          <div class="actions"><Delete name={visible(location.name)} evses={[]} scope={{ location: id }} /></div>
+        {/if}
         <LocationMap rows={[location]} />
       {:else}
         <EvseTable list={data} />
@@ -63,7 +65,9 @@
             isAtBackend={location.backend !== null}
             changed={list.refresh}
           />
-          {#if !location.backend}<Delete evses={data.evses} scope={{ location: id }} />{/if}
+          {#if !location.backend}
+            <Delete name={visible(location.name)} evses={data.evses} scope={{ location: id }} />
+          {/if}
         </div>
         <div class="grid">
           <Reservations {id} evses={data.evses} />

@@ -3,12 +3,14 @@
   import { visible } from '../../../shared/format';
   import Choice from './Choice.svelte';
   import { t } from './forms.texts';
+  import { isGuestUrl } from './model';
 
   let { name, value = $bindable() }: { name: string; value: string } = $props();
 
   const flags = ['publish', 'trips', 'allow-http', 'send-nulls', 'http-errors'] as const;
   const guarantees = ['none', 'locked', 'promised'] as const;
   const uid = '{evse_uid}';
+  const id = '{evse_id}';
   const flag = $derived(flags.find((each) => each === name));
 </script>
 
@@ -53,15 +55,17 @@
     <small>{$t('defaultTariff.hint')}</small>
   </label>
 {:else if name === 'guest-url'}
+  {@const problem = value === 'none' || isGuestUrl(value) ? '' : $t('guestUrl.invalid', { uid, id })}
   <label class="field">
     <span>{$t('guestUrl')}</span>
     <input
       type="url"
       maxlength="256"
       placeholder="https://pay.example/start/{uid}"
+      {@attach (input: HTMLInputElement) => input.setCustomValidity(problem)}
       bind:value={() => (value === 'none' ? '' : value), (text) => (value = text.trim() || 'none')}
     />
-    <small>{$t('guestUrl.hint', { uid, id: '{evse_id}' })}</small>
+    <small>{$t('guestUrl.hint', { uid, id })}</small>
   </label>
 {:else if name === 'no-push'}
   <label class="field">

@@ -51,6 +51,10 @@ export const t = texts({
     'The page behind each QR code links to it. The node replaces {uid} or {id} with the charge point.',
     'A página de cada QR code leva a ela. O nó troca {uid} ou {id} pelo ponto de recarga.',
   ],
+  'guestUrl.invalid': [
+    'Enter an https:// address with {uid} or {id} after the host name, and without spaces or accents.',
+    'Informe um endereço https:// com {uid} ou {id} depois do nome do host, sem espaços nem acentos.',
+  ],
   starter: ['Handshake', 'Registro (handshake)'],
   'starter.backend': ['The backend starts', 'O backend inicia'],
   'starter.backend.hint': [

@@ -27,6 +27,18 @@ export const hasFailed = ({ httpStatus, ocpiStatus }: TraceEntry): boolean =>
 export const connectionIn = (id: string | null): string | null =>
   /^ocpi:(.+)$/.exec(id ?? '')?.[1] ?? null;
 
+/** Whether a driver's ID stands for the guests of a payment provider. */
+export const isGuest = (id: string | null, connections: readonly Connection[] = []): boolean =>
+  connections.some((each) => each.paymentProvider && each.name === connectionIn(id));
+
+/** As in `GuestLinks.IsValid`: HTTPS, printable ASCII, and the charge point after the host. */
+export function isGuestUrl(template: string): boolean {
+  const url = template.replace(/\{(evse_uid|evse_id|location_id)\}/g, 'a');
+  return /^https:\/\/[^/?#@{]+[/?#].*\{evse_u?id\}/.test(template)
+    && /^[!-~]+$/.test(url)
+    && !/[{}\\]/.test(url);
+}
+
 /** Whether an EVSE has no station key. The ledger writes a missing key as zeros. */
 export const isAtBackend = ({ stationKey }: PutEvse): boolean => /^0+$/.test(stationKey);
 

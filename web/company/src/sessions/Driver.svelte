@@ -4,7 +4,7 @@
   import { link } from '../../../shared/router';
   import { connectionLink } from '../ocpi/api';
   import { t as managed } from '../ocpi/managed.texts';
-  import { connectionIn } from '../ocpi/model';
+  import { connectionIn, isGuest } from '../ocpi/model';
   import { facts, named } from '../world';
   import type { Row } from './history';
   import { t } from './sessions.texts';
@@ -12,10 +12,11 @@
   const { row }: { row: Row } = $props();
 
   const backend = $derived(connectionIn(row.driver));
+  const kind = $derived(isGuest(row.driver, $facts?.ocpi?.connections) ? 'guest' : 'driver');
 </script>
 
 {#if backend}
-  <a href={connectionLink(backend)}>{$managed('driver', { name: visible(backend) })}</a>
+  <a href={connectionLink(backend)}>{$managed(kind, { name: visible(backend) })}</a>
 {:else if row.driver}
   <a href={link(['drivers', row.driver])}>{visible(row.driverName ?? row.driver)}</a>
 {:else if row.emsp === null}

@@ -12,6 +12,7 @@
   import Stat from '../../../shared/ui/Stat.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import { shortId } from '../locations/status';
+  import { isGuest } from '../ocpi/model';
   import { cash, control, facts, language, ledgerMs, named, when } from '../world';
   import Driver from './Driver.svelte';
   import {
@@ -57,6 +58,7 @@
     (direction === '' || directionOf(row, self) === direction)
     && (status === '' || row.state === status)));
   const states = $derived([...new Set([...all.map((row) => row.state), status])].filter(Boolean));
+  const hasGuests = $derived(all.some((row) => isGuest(row.driver, $facts?.ocpi?.connections)));
   const owed = $derived(all.map(asOwed));
   const total = $derived((isIncluded: (row: Row) => boolean, from = all) =>
     totalOf(from.filter(isIncluded)).map((sum) => $cash(sum)).join(' + ') || '—');
@@ -127,7 +129,7 @@
           <Stat label={$t('title')} value={integer(count, $language)} />
           <Stat label={$t('energy')} value={energy(wh, $language)} />
           <Stat
-            label={$t(driver ? 'total.driver' : 'total.own')}
+            label={$t(driver ? 'total.driver' : hasGuests ? 'total.guests' : 'total.own')}
             value={total((row) => row.emsp === self, all.map(asSold))}
             {detail}
           />

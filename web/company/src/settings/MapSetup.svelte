@@ -2,6 +2,7 @@
   // The page that chooses the street map and imports roads.
   import { onDestroy } from 'svelte';
   import { integer } from '../../../shared/format';
+  import { reloadTiles } from '../../../shared/map/tiles';
   import { resource } from '../../../shared/resource.svelte';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Lazy from '../../../shared/ui/Lazy.svelte';
@@ -17,6 +18,9 @@
   const periodMs = 1_000;
   const kinds = ['DEFAULT', 'FILE', 'TILES'] as const;
   const script = () => import('../../../shared/map/Map.svelte');
+
+  // The preview must show the roads of the latest import.
+  reloadTiles();
 
   const setup = resource((signal) => control.get('/map', signal), periodMs);
   const edits = $state<{ kind?: string; tileUrl?: string; attribution?: string }>({});

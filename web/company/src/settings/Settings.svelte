@@ -36,10 +36,18 @@
 {:else if tab === 'integrations'}
   <div class="grid">
     {#each ['ocpi', 'devices'] as const as each (each)}
-      <div class="card stack">
+      <section class="card stack">
+        <h2>{$t(`integration.${each}.title`)}</h2>
         <p class="soft">{$t(`integration.${each}.how`)}</p>
-        <p><a class="button" href="#/{each}">{$t(`integration.${each}`)}</a></p>
-      </div>
+        <div><a class="button" href="#/{each}">{$t(`integration.${each}`)}</a></div>
+      </section>
     {/each}
   </div>
 {:else}<Health {facts} />{/if}
+
+<style>
+  /* The buttons line up, however long the texts are. */
+  section {
+    grid-template-rows: auto 1fr auto;
+  }
+</style>

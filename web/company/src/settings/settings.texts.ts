@@ -15,11 +15,13 @@ export const t = texts({
   'tab.map': ['Map', 'Mapa'],
   'tab.integrations': ['Integrations', 'Integrações'],
   'integration.ocpi': ['OCPI backends', 'Backends OCPI'],
+  'integration.ocpi.title': ['Backends and payment providers', 'Backends e provedores de pagamento'],
   'integration.ocpi.how': [
-    'Connect a charging system that you already run.',
-    'Conecte um sistema de recarga que você já utiliza.',
+    'Connect a charging system that you already run, or a payment provider for guests without an account.',
+    'Conecte um sistema de recarga que você já utiliza ou um provedor de pagamento para clientes sem conta.',
   ],
   'integration.devices': ['MQTT devices', 'Dispositivos MQTT'],
+  'integration.devices.title': ['Stations without OCPP', 'Estações sem OCPP'],
   'integration.devices.how': [
     'Add charging stations that use Tomada’s MQTT API instead of OCPP.',
     'Cadastre estações de recarga que usam a API MQTT do Tomada em vez de OCPP.',

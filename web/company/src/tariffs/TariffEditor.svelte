@@ -7,6 +7,7 @@
   import { resource } from '../../../shared/resource.svelte';
   import { go } from '../../../shared/router';
   import Loaded from '../../../shared/ui/Loaded.svelte';
+  import { shortId } from '../locations/status';
   import Action from '../parts/Action.svelte';
   import { slug } from '../setup/api';
   import Form from '../setup/Form.svelte';
@@ -196,7 +197,7 @@
   <div>
     <Action
       label={$t('delete')}
-      meaning={$t('delete.means')}
+      meaning={$t('delete.means', { name: shortId(id) })}
       needs="operate"
       act={withdraw}
       danger

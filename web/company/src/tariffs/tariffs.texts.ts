@@ -127,7 +127,7 @@ export const t = texts({
   publish: ['Publish tariff', 'Publicar tarifa'],
   delete: ['Delete tariff', 'Excluir tarifa'],
   'delete.means': [
-    'No charge point uses this tariff. Existing reservations keep its prices.',
-    'Nenhum ponto de recarga usa esta tarifa. As reservas existentes mantêm os preços dela.',
+    'No charge point uses the tariff {name}. Existing reservations keep its prices.',
+    'Nenhum ponto de recarga usa a tarifa {name}. As reservas existentes mantêm os preços dela.',
   ],
 });

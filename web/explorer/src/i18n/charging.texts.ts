@@ -157,8 +157,8 @@ export const t = texts({
       + 'própria empresa do motorista não são públicas.',
   ],
   'numbers.nettingNone': [
-    'No debts offset each other, so the full {owed} is payable.',
-    'Não houve dívidas a compensar entre si, por isso o total de {owed} é devido.',
+    'No debts offset each other, so the payments add up to the full {owed}.',
+    'Não houve dívidas a compensar entre si, por isso os pagamentos somam o total de {owed}.',
   ],
   'numbers.energy': ['Energy delivered', 'Energia fornecida'],
   'numbers.sessions': ['{n|# session|# sessions}', '{n|# sessão|# sessões}'],

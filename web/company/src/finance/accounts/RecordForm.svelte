@@ -60,7 +60,7 @@
 <Dialog
   title={$t('formTitle', { company })}
   confirm={$t('save')}
-  ready={draft.name.trim() !== '' && (changed.length === 0 || confirmed === account)}
+  ready={draft.name.trim() !== ''}
   act={() =>
     control.post('/company-details', { version, index, record: recordOf(record.company, draft) })}
   {close}
@@ -87,9 +87,11 @@
           </dd>
         {/each}
       </dl>
+      <!-- Save stays enabled, so that the browser scrolls here and asks for the confirmation. -->
       <label>
         <input
           type="checkbox"
+          required
           checked={confirmed === account}
           onchange={(event) => (confirmed = event.currentTarget.checked ? account : null)}
         />

@@ -4,6 +4,7 @@
   import type { components } from '../../api-types';
   import Action from '../../parts/Action.svelte';
   import { cash, control, named, when } from '../../world';
+  import { paysRebate } from '../tasks';
   import { t } from './agreements.texts';
   import Differences from './Differences.svelte';
 
@@ -14,7 +15,8 @@
   const { reference, period, cpo, emsp, total, partnersTotal, state: stage, due } = $derived(rebate);
   const key = $derived(`rebate.${stage}`);
   const company = $derived($named(cpo === self ? emsp : cpo));
-  const pays = $derived((cpo === self) === (total.amount >= 0));
+  const pays = $derived(paysRebate(rebate, self));
+  const amount = $derived($cash({ ...total, amount: Math.abs(total.amount) }));
   const isDue = $derived(stage === 'DUE' || stage === 'OVERDUE');
   const step = $derived(pays ? 'report' : 'confirm');
 
@@ -29,7 +31,7 @@
 <li class="stack" aria-label={reference}>
   <div>
     <p class="row spread">
-      <strong>{$t(pays ? 'to' : 'by', { amount: $cash({ ...total, amount: Math.abs(total.amount) }), company })}</strong>
+      <strong>{$t(pays ? 'to' : 'by', { amount, company })}</strong>
       <Badge text={t.has(key) ? $t(key) : stage} tone={tones[stage] ?? 'wait'} />
     </p>
     <p class="soft small">
@@ -44,6 +46,7 @@
     </p>
     {#if isComparing}<Differences {reference} {company} />{/if}
   {:else if isDue || (!pays && stage === 'REPORTED')}
-    <Action label={$t(step)} meaning={$t(`means.${step}`)} needs="money" quiet act={markPaid} />
+    {@const meaning = $t(`means.${step}`, { amount, company, reference })}
+    <Action label={$t(step)} {meaning} needs="money" quiet act={markPaid} />
   {/if}
 </li>

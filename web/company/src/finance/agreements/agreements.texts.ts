@@ -61,8 +61,8 @@ export const t = texts({
   ],
   rebates: ['Rebates', 'Devoluções'],
   'rebates.hint': [
-    'Both nodes compute each rebate when a period closes. You issue its credit note and pay it under Month end.',
-    'Os dois nós calculam cada devolução no fechamento do período. A nota de crédito e o pagamento ficam no fechamento do mês.',
+    'Both nodes compute each rebate when a period closes. The operator that gives the discount issues the credit note and pays, and its partner confirms the payment. These steps are under Month end.',
+    'Os dois nós calculam cada devolução no fechamento do período. A operadora que dá o desconto emite a nota de crédito e paga, e o parceiro confirma o pagamento. Essas etapas ficam em Fechamento.',
   ],
   to: ['{amount} to {company}', '{amount} para {company}'],
   by: ['{amount} from {company}', '{amount} de {company}'],
@@ -78,13 +78,13 @@ export const t = texts({
   partners: ['{company} computes {amount}.', '{company} calcula {amount}.'],
   report: ['Mark as paid', 'Marcar como paga'],
   'means.report': [
-    'Do this only after your bank has made the transfer. The partner is asked to confirm it.',
-    'Faça isso só depois de o banco concluir a transferência. O parceiro deverá confirmá-la.',
+    'Do this only after your bank has sent the rebate of {amount} to {company} with the reference {reference}. The partner is asked to confirm it.',
+    'Faça isso só depois de o banco enviar a devolução de {amount} a {company} com a referência {reference}. O parceiro deverá confirmá-la.',
   ],
   confirm: ['Confirm payment', 'Confirmar pagamento'],
   'means.confirm': [
-    'Do this only after the money has reached your account. You cannot take it back.',
-    'Faça isso só depois de o dinheiro entrar na sua conta. Não é possível desfazer.',
+    'Do this only after the rebate of {amount} from {company} has reached your account. You cannot take it back.',
+    'Faça isso só depois de a devolução de {amount} de {company} entrar na sua conta. Não é possível desfazer.',
   ],
   compare: ['Show the differences', 'Ver as diferenças'],
   session: ['Session', 'Sessão'],

@@ -13,5 +13,7 @@
       amount: $cash(amount ?? match.payment.amount), company: $named(partnerOf(match)),
     })}
   </strong><br />
-  <span class="soft small">{$t('period', { n: match.period })} · <code>{match.reference}</code></span>
+  <span class="soft small">
+    {$t(match.rebate ? 'rebate' : 'period', { n: match.period })} · <code>{match.reference}</code>
+  </span>
 </span>

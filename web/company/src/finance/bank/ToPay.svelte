@@ -48,6 +48,8 @@
         <Title {match} amount={match.toPay} />
         {#if match.hold}
           <p>{$nameOf(`hold.${match.hold}`, { file: match.file ?? '' })}</p>
+        {:else if match.shortReference === match.reference}
+          <Copy value={match.reference} what={$t('pay.reference')} labeled />
         {:else}
           <p class="soft small">
             {$t('pay.short')} <code>{match.shortReference}</code>

@@ -2,6 +2,7 @@ import { texts } from '../../../../shared/texts';
 import { labelsOf } from '../../parts/labels';
 
 export const t = texts({
+  rebate: ['Rebate for period {n}', 'Devolução do período {n}'],
   from: ['{amount} from {company}', '{amount} de {company}'],
   to: ['{amount} to {company}', '{amount} para {company}'],
   period: ['Period {n}', 'Período {n}'],
@@ -219,6 +220,7 @@ export const t = texts({
 
   pay: ['To pay', 'A pagar'],
   'pay.short': ['Short reference', 'Referência curta'],
+  'pay.reference': ['Payment reference', 'Referência do pagamento'],
   'pay.none': ['You have nothing to pay.', 'Não há nada a pagar.'],
   'hold.REPORTED': ['It is marked as paid.', 'Está marcado como pago.'],
   'hold.PAID': [

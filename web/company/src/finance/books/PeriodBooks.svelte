@@ -1,5 +1,6 @@
 <script lang="ts">
   // One period for the company's books: totals, remittance advice, files and reconciliation.
+  import type { Snippet } from 'svelte';
   import { exactEnergy } from '../../../../shared/format';
   import { resource } from '../../../../shared/resource.svelte';
   import Badge from '../../../../shared/ui/Badge.svelte';
@@ -9,7 +10,12 @@
   import Reconciliation from './Reconciliation.svelte';
   import StatementDownload from './StatementDownload.svelte';
 
-  const { period }: { period: number } = $props();
+  interface Props {
+    period: number;
+    /** The period's rebates, which its statement does not include. */
+    children: Snippet;
+  }
+  const { period, children: rebates }: Props = $props();
 
   // The node reads every line of the period.
   const summary = resource((signal) =>
@@ -108,5 +114,7 @@
     {/if}
   {/snippet}
 </Loaded>
+
+{@render rebates()}
 
 {#if $may('money')}<Reconciliation {period} />{/if}
