@@ -484,7 +484,9 @@ newNetwork('Aratu')('guests get a link to the payment provider, until the locati
   await confirm(page, 'Delete location');
   await expect(page.getByText('1 location, 1 charge point')).toBeVisible();
   expect(await ask(company, '/ocpp/chargers')).toEqual([]);
-  const { items } = await read<{ items: { evses: { hidden?: boolean }[] }[] }>(company, '/v1/locations');
+  const { items } = await (await page.request.get(`${company.address}/v1/locations`)).json() as {
+    items: { evses: { hidden?: boolean }[] }[];
+  };
   expect(items.flatMap((each) => each.evses).filter((each) => !each.hidden)).toEqual([]);
 });
 

@@ -168,6 +168,7 @@ internal sealed class NetworkActions(
             Names = new(
                 (state?.Members.Values.Select(each => (each.Company, each.Name)) ?? [])
                     .Concat(peers.Connected.Select(each => (each.Member.Company, each.Member.Name)))
+                    .Append((config.Company, config.Name))
                     .DistinctBy(each => each.Company)
                     .ToDictionary(each => each.Company.Value, each => each.Name),
                 StringComparer.Ordinal),

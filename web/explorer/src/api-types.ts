@@ -1818,8 +1818,8 @@ export interface components {
             meterKey?: components["schemas"]["Digest"];
             /** @description How firmly the EVSE holds a reservation. One of LOCKED, PROMISED, NONE, or what later rules add. */
             keeps: string;
-            /** @description True if it has no charging station and is not in service, as after an import. The apps do not show it. Otherwise absent. */
-            draft?: boolean;
+            /** @description True if it was withdrawn and has no reservation, or if it was imported and has no charging station yet. The apps do not show it. Otherwise absent. */
+            hidden?: boolean;
         };
         /** @description The current status of an EVSE. */
         EvseStatus: {
