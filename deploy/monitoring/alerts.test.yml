@@ -15,7 +15,7 @@ tests:
           - exp_labels: { job: tomada, instance: a, severity: critical }
             exp_annotations:
               summary: The node at a does not respond. Check its log.
-              runbook: docs/how-to/troubleshoot.md
+              runbook: docs/how-to/runbook.md
 
   - name: Each critical problem raises exactly one alert at once, until it ends
     interval: 1m
@@ -72,7 +72,7 @@ tests:
           - exp_labels: { instance: a, severity: warning }
             exp_annotations:
               summary: The node at a keeps restarting. Check its log.
-              runbook: docs/how-to/troubleshoot.md
+              runbook: docs/how-to/runbook.md
 
   - name: A disk that fills up raises an alert, and one that is steadily 70 % full does not
     interval: 1m
@@ -124,7 +124,7 @@ tests:
           - exp_labels: { instance: a, severity: warning }
             exp_annotations:
               summary: Over a quarter of the reservations at a expire unconfirmed.
-              runbook: docs/how-to/metrics.md#trace-a-reservation
+              runbook: docs/how-to/monitor.md#trace-a-reservation
 
   - name: Sessions that wait for a review raise an alert
     interval: 1m

@@ -9,7 +9,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The node at {{ $labels.instance }} does not respond. Check its log.
-          runbook: docs/how-to/troubleshoot.md
+          runbook: docs/how-to/runbook.md
 
       # The node waits before it reports a problem, so the critical rules need no further delay.
       - alert: TomadaNoQuorum
@@ -40,7 +40,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The node at {{ $labels.instance }} keeps restarting. Check its log.
-          runbook: docs/how-to/troubleshoot.md
+          runbook: docs/how-to/runbook.md
 
       - alert: TomadaDiskFillingUp
         expr: |
@@ -69,7 +69,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Over a quarter of the reservations at {{ $labels.instance }} expire unconfirmed.
-          runbook: docs/how-to/metrics.md#trace-a-reservation
+          runbook: docs/how-to/monitor.md#trace-a-reservation
 
       - alert: TomadaSessionsNeedReview
         expr: tomada_sessions_review > 0

@@ -6,7 +6,7 @@ namespace Tomada.Scenario.Tests;
 
 /// <summary>
 /// br-bbb keeps its id and its business after its keys are stolen or lost, by the steps in
-/// docs/how-to/replace-keys.md.
+/// docs/how-to/keys.md.
 /// </summary>
 [FullCheck]
 public sealed class KeyLossTests : IAsyncLifetime

@@ -17,7 +17,7 @@ internal static class Admission
     public const string RejectedText =
         "The active node has admitted another standby since the backup from which this one was "
         + "created. If that was not you, someone has a copy of your keys; see "
-        + "docs/how-to/replace-keys.md. Otherwise, make a new backup and run 'tomada standby "
+        + "docs/how-to/keys.md. Otherwise, make a new backup and run 'tomada standby "
         + "create' with --replace.";
 
     /// <summary>Reads the stored hash; null if no standby has been admitted.</summary>

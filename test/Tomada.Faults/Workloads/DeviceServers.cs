@@ -10,7 +10,7 @@ namespace Tomada.Faults.Workloads;
 
 /// <summary>
 /// A company's Mosquitto and its separate OCPP gateway, set up as in
-/// docs/how-to/standby-devices.md. Their files are in a folder that both of its machines share.
+/// docs/how-to/standby.md. Their files are in a folder that both of its machines share.
 /// </summary>
 public sealed class DeviceServers : IDisposable
 {
