@@ -22,7 +22,7 @@ internal sealed record MeterResult(
 
 /// <summary>
 /// Counts the energy that flowed through one connector in one transaction. It is immutable, does no
-/// IO and is stored with the transaction as JSON. See docs/concepts/metering.md.
+/// IO and is stored with the transaction as JSON. See docs/concepts/sessions.md.
 /// </summary>
 /// <param name="Settings">The EVSE's limits when the transaction started.</param>
 /// <param name="StartedAt">By the gateway's clock.</param>
