@@ -115,6 +115,20 @@ public sealed class RecoveryTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_request_to_pay_names_a_CDR_that_a_restore_has_forgotten()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 10, 5_000);
+        CpoSession billed = await _world.FinishAsync(report);
+        await _world.RestoreAsync();
+        CpoSession held = await _world.FinishAsync(report with { Authorization = null });
+
+        ReviewResult asked = await _world.Cpo.Review.BillAsync(
+            held.Id, null, null, null, new(Payer: CpoWorld.Home));
+
+        Assert.EndsWith($"may be billed already, with CDR {billed.Cdr}", asked.Session.Review);
+    }
+
+    [Fact]
     public async Task A_session_that_is_authorized_again_after_a_restore_is_billed_once()
     {
         // The station's restored journal has the card, but not the authorization.

@@ -11,6 +11,8 @@ internal sealed class RequestWriter(
     HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
     VoucherChecks checks)
 {
+    private readonly EarlierReports _earlier = new(ledger);
+
     /// <summary>Returns the session as it waits for the eMSP, or why it cannot be asked.</summary>
     /// <param name="stored">The session before the decision.</param>
     /// <param name="session">The session with the values of staff.</param>
@@ -58,6 +60,11 @@ internal sealed class RequestWriter(
 
         string? overlap = EndPolicy.WhyOverlaps(
             priced, book.ListAt(offer.Evse, priced.Period.Until), state.Clock.Factor);
+
+        // A restore can lose an earlier request for this session, which had another ID.
+        overlap ??= _earlier.Find(state, priced) is { } cdr
+            ? $"it may be billed already, with CDR {cdr}"
+            : null;
         PaymentRequest request = new(
             keepsId ? own!.Id : NewId(session), home, offer, location, zone,
             pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh,
