@@ -124,12 +124,48 @@ public sealed class AgreementBookTests
         Assert.Equal(s_emsp, RebateDebt.List(new(s_cpo, s_emsp, steps)).Last().Payer);
     }
 
+    [Theory]
+    [InlineData(-400, PaymentState.Confirmed, RebateState.Due)]
+    [InlineData(-600, PaymentState.Confirmed, RebateState.Waiting)]
+    [InlineData(-400, PaymentState.Overdue, RebateState.Waiting)]
+    [InlineData(-400, PaymentState.WrittenOff, RebateState.Waiting)]
+    public void A_negative_rebate_needs_its_refund_and_enough_of_the_earlier_rebates(
+        long amount, PaymentState refund, RebateState expected)
+    {
+        Agreement terms = Terms(1, from: 5);
+        List<AgreementStep> steps =
+        [
+            Propose(terms), Accept(terms, 1),
+            .. new[] { 900, 500, amount }.SelectMany((each, at) => (AgreementStep[])
+                [Compute(s_cpo, terms, each, at + 1), Compute(s_emsp, terms, each, at + 1)]),
+            new(s_emsp, s_cpo, Day(103), Paid: new(s_cpo, 2, Currency.Brl)),
+        ];
+
+        Assert.Equal(expected, StateOf(steps, refund, isRefund: true));
+    }
+
+    [Fact]
+    public void A_backdated_notice_does_not_reach_into_a_period_with_an_agreed_rebate()
+    {
+        Agreement terms = Terms(1, from: 5);
+        AgreementStep[] steps =
+            [Propose(terms), Accept(terms, 1), Compute(s_cpo, terms, 900), End(terms, 1)];
+
+        Assert.Equal([(5, 11)], Spans(steps));
+        Assert.Equal([(5, 100)], Spans([.. steps, Compute(s_emsp, terms, 900)]));
+    }
+
     private static RebateState StateOf(
-        List<AgreementStep> steps, PaymentState paid = PaymentState.Confirmed, int day = 101) =>
+        List<AgreementStep> steps, PaymentState paid = PaymentState.Confirmed, int day = 101,
+        bool isRefund = false) =>
         RebateDebt.List(new(s_cpo, s_emsp, steps)).Last().StateAt(
             number => new Period(
                 number, PeriodState.Closed, Day(0), Day(100), [],
-                [new(1, s_emsp, s_cpo, new Money(7_020, Currency.Brl), paid, null)]),
+                [
+                    new(
+                        1, isRefund ? s_cpo : s_emsp, isRefund ? s_emsp : s_cpo,
+                        new Money(7_020, Currency.Brl), paid, null),
+                ]),
             Day(day));
 
     private static Timestamp Day(int day) => new(day * 86_400_000L);

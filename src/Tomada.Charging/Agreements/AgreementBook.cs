@@ -43,7 +43,6 @@ public sealed class AgreementBook
     public AgreementBook(CompanyId self, CompanyId partner, IReadOnlyList<AgreementStep> steps)
     {
         (Self, Partner) = (self, partner);
-        Agreements = ListAgreements(steps);
         Rebates =
         [
             .. steps.Where(each => each.Computes is not null)
@@ -51,6 +50,7 @@ public sealed class AgreementBook
                 .OrderBy(each => each.Key)
                 .Select(each => StatusOf(each.Key.Cpo, each.Key.Period, [.. each])),
         ];
+        Agreements = ListAgreements(steps);
         _paid = [.. steps.Where(x => x.Paid is not null).Select(x => KeyOf(x.Signer, x.Paid!))];
     }
 
@@ -106,16 +106,20 @@ public sealed class AgreementBook
     private static (CompanyId, CompanyId, int, Currency) KeyOf(
         CompanyId signer, RebatePayment paid) => (signer, paid.Cpo, paid.Period, paid.Currency);
 
-    private static ImmutableArray<AgreementStatus> ListAgreements(
-        IReadOnlyList<AgreementStep> steps)
+    private ImmutableArray<AgreementStatus> ListAgreements(IReadOnlyList<AgreementStep> steps)
     {
+        ILookup<Digest, Timestamp> agreedUntil = Rebates.Where(each => each.AgreedAt is not null)
+            .SelectMany(each => each.Own!.Spans)
+            .ToLookup(each => each.Agreement, each => new Timestamp(each.Until.UnixMs - DayMs));
+
         // Only a signer's first step of a kind counts, so that it cannot move a date afterwards.
         List<AgreementStatus> all =
         [
             .. steps.GroupBy(each => each.Agrees?.Hash() ?? each.Ends ?? each.Confirms)
                 .Where(each => each.Any(step => step.Signer == step.Agrees?.ProposedBy))
                 .Select(each => StatusOf(
-                    each.Key!.Value, [.. each.DistinctBy(x => (x.Signer, x.Ends, x.Confirms))]))
+                    each.Key!.Value, [.. each.DistinctBy(x => (x.Signer, x.Ends, x.Confirms))],
+                    agreedUntil[each.Key.Value]))
                 .OrderBy(x => (x.AcceptedAt is null, x.AcceptedAt, x.Terms.ProposedAt, x.Id)),
         ];
         return
@@ -131,8 +135,11 @@ public sealed class AgreementBook
         ];
     }
 
-    /// <summary>An end that crosses the confirmation counts as a notice.</summary>
-    private static AgreementStatus StatusOf(Digest id, AgreementStep[] steps)
+    /// <summary>An end that crosses the confirmation counts as a notice. No notice ends it within a
+    /// period whose rebate both have signed, because later credits must reverse that rebate.
+    /// </summary>
+    private static AgreementStatus StatusOf(
+        Digest id, AgreementStep[] steps, IEnumerable<Timestamp> agreedUntil)
     {
         Agreement terms = steps.First(each => each.Agrees is not null).Agrees!;
         Timestamp? signed =
@@ -145,7 +152,8 @@ public sealed class AgreementBook
             steps.Where(each => each.Ends is not null).MinBy(each => (each.At, each.Signer));
         Timestamp? noticeEnd = ending is null
             ? null
-            : new[] { ending.At, accepted }.Max()!.Value.Plus(TimeSpan.FromDays(terms.NoticeDays));
+            : agreedUntil.Append(new[] { ending.At, accepted }.Max()!.Value
+                .Plus(TimeSpan.FromDays(terms.NoticeDays))).Max();
         return new AgreementStatus(id, terms, signed is not null, accepted, ending)
         {
             End = new[] { terms.Until, noticeEnd }.Min(),

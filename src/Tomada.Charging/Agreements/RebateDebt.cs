@@ -87,17 +87,27 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
     /// <summary>Nobody returns money that they did not get.</summary>
     private bool HasReceived(Func<int, Period?> findPeriod)
     {
-        if (Total.Amount < 0)
+        if (Total.Amount < 0 && !AreEarlierRebatesEnough())
         {
-            return List(Book).All(earlier => earlier.Status.Cpo != Status.Cpo
-                || earlier.Status.Period >= Status.Period
-                || earlier.Total.Currency != Total.Currency
-                || earlier.Total.Amount <= 0
-                || earlier.IsPaid());
+            return false;
         }
 
+        // The eMSP pays for the charges of a rebate, and the CPO for the credits that reverse one.
         return findPeriod(Status.Period) is { } period
-            && !period.Payments.Any(each => each.From == Rebate.Emsp
+            && !period.Payments.Any(each => each.From == Payee
                 && (each.IsOpen || each.State == PaymentState.WrittenOff));
+    }
+
+    /// <summary>One rebate that stays unpaid must not block the return of all later ones.</summary>
+    private bool AreEarlierRebatesEnough()
+    {
+        RebateDebt[] earlier =
+        [
+            .. List(Book).Where(each => each.Status.Cpo == Status.Cpo
+                && each.Status.Period < Status.Period && each.Total.Currency == Total.Currency),
+        ];
+        RebateDebt[] counted = Array.FindAll(earlier, x => x.Total.Amount < 0 || x.IsPaid());
+        return counted.Length == earlier.Length
+            || counted.Sum(each => each.Total.Amount) >= -Total.Amount;
     }
 }

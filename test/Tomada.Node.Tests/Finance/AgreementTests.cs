@@ -86,6 +86,8 @@ public sealed class AgreementTests : IAsyncDisposable
         // Half of the charge is credited after netting, which leaves a rebate of 5.26.
         await SubmitAsync(_network, _cpo, new CreditCdr(session, new Money(3_510, Currency.Brl)));
         await SubmitAsync(_network, _cpo, new ClosePeriod(2));
+        await RebateAsync(_emsp, 2, "WAITING");
+        await SubmitAsync(_network, _emsp, new ConfirmPayment(2, 1, Digest.Zero));
         Assert.Equal(526 - 1_053, AmountOf((await RebateAsync(_emsp, 2, "DUE"))["total"]));
 
         await Task.WhenAll(_cpo.StopAsync(), _other.StopAsync());
