@@ -66,7 +66,8 @@ public static class StandingPolicy
         LedgerState state, Grant grant, SessionCosts costs, long unreported, Timestamp now)
     {
         (SignedStanding signed, _, Money limit) = grant.Standing!;
-        return StandingVouchers.Left(state, signed.Voucher).Amount - unreported < limit.Amount
+        long left = StandingVouchers.Left(state, signed.Voucher).Amount - unreported;
+        return left < StandingVouchers.UseOf(signed.Voucher, limit)
             ? $"{grant.Home} is unreachable, and its offline budget of {signed.Voucher.Total} is "
                 + "used up"
             : AdHocPolicy.WhyCapTooLow(grant, signed.Voucher.SessionCap, costs, now);
@@ -82,9 +83,8 @@ public static class StandingPolicy
             return 0;
         }
 
-        return session.Report.Reason is null
-            ? Math.Max(cost.Amount, cover.Limit.Amount)
-            : cost.Amount;
+        long use = StandingVouchers.UseOf(cover.Signed.Voucher, cost);
+        return session.Report.Reason is null ? Math.Max(use, cover.Limit.Amount) : use;
     }
 
     /// <summary>
@@ -151,8 +151,10 @@ public static class StandingPolicy
         Money billed = next.CappedCost!.Value;
         bool gains = session.Voucher is null || grant.StartOffer is not null
             || billed.Amount > session.CappedCost?.Amount;
+        StandingVoucher standing = cover.Signed.Voucher;
         return gains && next.Cost!.Value.Currency == cover.Limit.Currency
-            && billed.Amount <= StandingVouchers.Left(state, cover.Signed.Voucher).Amount
+            && StandingVouchers.UseOf(standing, billed)
+                <= StandingVouchers.Left(state, standing).Amount
                 ? next
                 : null;
     }

@@ -104,5 +104,11 @@ public static class VoucherLimits
     /// </summary>
     public const int ReportsPerMemberMax = 2_000_000;
 
+    /// <summary>
+    /// The most reports that fit into a standing voucher's total. Each uses at least the total
+    /// divided by this number, even if the session is free.
+    /// </summary>
+    public const int StandingReportsMax = 10_000;
+
     private const long DayMs = 24L * 60 * 60 * 1_000;
 }

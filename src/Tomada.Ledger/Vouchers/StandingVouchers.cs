@@ -60,6 +60,10 @@ public static class StandingVouchers
     public static Money Left(LedgerState state, StandingVoucher standing) =>
         Left(new Working(state, state.Time), standing);
 
+    /// <summary>Returns how much of the total the first report of a session uses.</summary>
+    public static long UseOf(StandingVoucher standing, Money cost) =>
+        Math.Max(cost.Amount, MinimumOf(standing));
+
     /// <summary>Rejects a voucher that promises more than its standing voucher does.</summary>
     internal static Outcome? RefuseTerms(Voucher voucher)
     {
@@ -82,54 +86,70 @@ public static class StandingVouchers
     /// Rejects a CDR above what is left of the total. It is not cut, so that the CPO can still ask
     /// the eMSP for a voucher.
     /// </summary>
-    internal static Outcome? RefuseTotal(Working state, Voucher voucher, Cdr cdr) =>
-        voucher.Standing is { } standing
-        && Left(state, standing) is var left && Increase(state, cdr) > left.Amount
-            ? Outcome.Refused(ReasonCode.StandingVoucherUsedUp, cdr.DriverTotal, left)
+    internal static Outcome? RefuseTotal(Working state, Voucher voucher, Cdr cdr)
+    {
+        if (voucher.Standing is not { } standing)
+        {
+            return null;
+        }
+
+        Money left = Left(state, standing);
+        Money needed = left with { Amount = Increase(state, standing, cdr) };
+        return needed.Amount > left.Amount
+            ? Outcome.Refused(ReasonCode.StandingVoucherUsedUp, needed, left)
             : null;
+    }
 
     /// <summary>Counts a CDR that is about to be stored.</summary>
     internal static void Add(Working state, Voucher voucher, Cdr cdr)
     {
-        if (voucher.Standing is not null)
+        if (voucher.Standing is { } standing)
         {
-            Sums.Add(state.Of(Tables.StandingUse), DebtOf(cdr), Increase(state, cdr));
+            Sums.Add(state.Of(Tables.StandingUse), DebtOf(cdr), Increase(state, standing, cdr));
         }
     }
 
     /// <summary>Stops counting a session that is about to leave the state.</summary>
     internal static void Remove(Working state, TripId id)
     {
-        foreach ((DebtId debt, long amount) in Highest(CdrsOf(state, id)))
+        foreach ((DebtId debt, long amount) in Counted(AttemptsOf(state, id)))
         {
             Sums.Add(state.Of(Tables.StandingUse), debt, -amount);
         }
     }
 
     internal static IEnumerable<KeyValuePair<DebtId, long>> Derive(StateRows rows) => Sums.Of(
-        Highest(rows.Of(Tables.Reports)
-            .Where(row => IsStanding(row.Value)).Select(row => rows.Of(Tables.Cdrs)[row.Key])));
+        Counted(
+            from row in rows.Of(Tables.Reports)
+            let standing = row.Value.Report.Voucher.Voucher.Standing
+            where standing is not null
+            select (standing, rows.Of(Tables.Cdrs)[row.Key])));
 
     /// <summary>
     /// A session counts with its highest report. If a revocation freed the total, a CPO could
-    /// collect it again and again before it pays any refund.
+    /// collect it again and again before it pays any refund. It counts at least the minimum for
+    /// each report, because each stays in the state and can bring a tariff.
     /// </summary>
-    private static IEnumerable<(DebtId Debt, long Amount)> Highest(IEnumerable<Cdr> cdrs) =>
-        from cdr in cdrs
-        group cdr.DriverTotal.Amount by (cdr.Session.Leg, Debt: DebtOf(cdr)) into attempts
-        select (attempts.Key.Debt, attempts.Max());
+    private static IEnumerable<(DebtId Debt, long Amount)> Counted(
+        IEnumerable<(StandingVoucher Standing, Cdr Cdr)> reports) =>
+        from report in reports
+        group report by (report.Cdr.Session.Leg, Debt: DebtOf(report.Cdr)) into attempts
+        let highest = attempts.Max(each => each.Cdr.DriverTotal.Amount)
+        let least = attempts.Sum(each => MinimumOf(each.Standing))
+        select (attempts.Key.Debt, Math.Max(highest, least));
 
-    private static long Increase(Working state, Cdr cdr)
+    private static long Increase(Working state, StandingVoucher standing, Cdr cdr)
     {
-        long counted = Highest(CdrsOf(state, cdr.Session.Leg.Trip))
-            .Where(each => each.Debt == DebtOf(cdr)).Sum(each => each.Amount);
-        return Math.Max(0, cdr.DriverTotal.Amount - counted);
+        (StandingVoucher, Cdr)[] before = [.. AttemptsOf(state, cdr.Session.Leg.Trip)];
+        return Counted([.. before, (standing, cdr)]).Sum(each => each.Amount)
+            - Counted(before).Sum(each => each.Amount);
     }
 
-    private static IEnumerable<Cdr> CdrsOf(Working state, TripId id) =>
-        Vouchers.Attempts(state.Of(Tables.Reports).Contains, id)
-            .Where(session => IsStanding(state.Of(Tables.Reports).Get(session)))
-            .Select(state.Cdrs.Get);
+    private static IEnumerable<(StandingVoucher, Cdr)> AttemptsOf(Working state, TripId id) =>
+        from session in Vouchers.Attempts(state.Of(Tables.Reports).Contains, id)
+        let standing = state.Of(Tables.Reports).Get(session).Report.Voucher.Voucher.Standing
+        where standing is not null
+        select (standing, state.Cdrs.Get(session));
 
     private static Money Left(Working state, StandingVoucher standing)
     {
@@ -138,8 +158,9 @@ public static class StandingVouchers
         return standing.Total with { Amount = Math.Max(0, standing.Total.Amount - used) };
     }
 
-    private static bool IsStanding(ReportedSession reported) =>
-        reported.Report.Voucher.Voucher.Standing is not null;
+    // Rounding up keeps the number of reports within the limit.
+    private static long MinimumOf(StandingVoucher standing) =>
+        1 + (Math.Max(0, standing.Total.Amount - 1) / VoucherLimits.StandingReportsMax);
 
     private static DebtId DebtOf(Cdr cdr) => Debts.IdOf(PeriodRules.ClaimOf(cdr));
 }

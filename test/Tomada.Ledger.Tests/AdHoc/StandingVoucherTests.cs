@@ -11,7 +11,7 @@ public class StandingVoucherTests
 {
     private readonly LedgerWorld _world = WithStations();
     private readonly AdHocSession _session;
-    private readonly StandingVoucher _standing;
+    private StandingVoucher _standing;
 
     public StandingVoucherTests()
     {
@@ -43,6 +43,43 @@ public class StandingVoucherTests
         Assert.Equal(ReasonCode.StandingVoucherUsedUp, _world.ReasonOf(B, Report(3)));
         _world.Apply(B, Report(1) with { Attempt = 2 });
         Assert.Equal(Brl(1_000), StandingVouchers.Left(_world.State, _standing));
+    }
+
+    [Theory]
+    [InlineData(7_000, 0, 1)]
+    [InlineData(10_001, 0, 2)]
+    [InlineData(10_000_000, 0, 1_000)]
+    [InlineData(10_000_000, 1, 1_000)]
+    [InlineData(10_000_000, 1_001, 1_001)]
+    public void A_cheap_session_uses_a_share_of_the_total_until_it_leaves_the_state(
+        long total, long price, long used)
+    {
+        _standing = _standing with { Total = Brl(total) };
+
+        _world.Apply(B, Report(1) with { Most = Brl(price) });
+
+        Assert.Equal(Brl(price), _world.State.Cdrs[Report(1).Session].Total);
+        Assert.Equal(Brl(total - used), StandingVouchers.Left(_world.State, _standing));
+        _world.PassDays(3);
+        _world.CloseOpen();
+        _world.PassDays(40);
+        Assert.Equal(Brl(total), StandingVouchers.Left(_world.State, _standing));
+    }
+
+    [Fact]
+    public void Free_sessions_and_their_corrections_use_up_the_total()
+    {
+        _standing = _standing with { Total = Brl(3) };
+        ReportCharge first = Report(1) with { Most = Brl(0) };
+        _world.Apply(B, first);
+        _world.Apply(B, first with { Attempt = 2, Replaces = true });
+        _world.Apply(B, Report(2) with { Most = Brl(0) });
+
+        Assert.Equal(
+            ReasonCode.StandingVoucherUsedUp, _world.ReasonOf(B, Report(3) with { Most = Brl(0) }));
+        Assert.Equal(
+            ReasonCode.StandingVoucherUsedUp,
+            _world.ReasonOf(B, first with { Attempt = 3, Replaces = true }));
     }
 
     [Fact]
