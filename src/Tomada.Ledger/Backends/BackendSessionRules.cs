@@ -45,6 +45,7 @@ internal static class BackendSessionRules
 
     public static Outcome Apply(Working state, TransactionContext context, ReportLeg body)
     {
+        Money? owed = Replacements.FindOwed(state, body.Session, body.Replaces);
         if ((Replacements.RevokePrevious(state, context, body.Session, body.Replaces)
             ?? Refuse(state, context.Sender, body)) is { } refusal)
         {
@@ -63,7 +64,7 @@ internal static class BackendSessionRules
         // The leg's hold is gone, so this is a new debt, like that of a voucher.
         SessionRules.CountPricing(state, session);
         (Cdr cdr, CdrPrice? price) = CdrRules.Price(state, session);
-        if (Replacements.RefuseIncrease(state, cdr, body.Replaces) is { } unpaid)
+        if (Replacements.RefuseIncrease(state, cdr, owed) is { } unpaid)
         {
             return unpaid;
         }

@@ -45,9 +45,12 @@ internal static class DueCredits
             return true;
         }
 
-        if (dispute.Replaced is not null)
+        // Netted earlier, the refund could stay unpaid while the CPO collects the new CDR. Netted
+        // later, the debtor would be billed for both.
+        if (dispute is { Revoked: true, Session.Session: { } revoked }
+            && Replacements.IsReportedAgain(state, revoked))
         {
-            return Replacements.IsNettedBy(state, dispute.Session.Session!.Value, period);
+            return Replacements.IsNettedBy(state, revoked, period);
         }
 
         if (dispute.Session.Session is { } session && Replacements.IsHeld(state, session))
@@ -56,7 +59,7 @@ internal static class DueCredits
         }
 
         bool isCredit = dispute is { State: DisputeState.Credited } or { Lowered: not null };
-        return !isCredit || WasReportedAgain(state, dispute) || !AwaitsPayment(state, dispute);
+        return !isCredit || !AwaitsPayment(state, dispute);
     }
 
     /// <summary>
@@ -105,9 +108,4 @@ internal static class DueCredits
 
         bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
     }
-
-    // If its refund waited, the debtor would be billed for both reports.
-    private static bool WasReportedAgain(Working state, Dispute dispute) =>
-        dispute is { Revoked: true, Session.Session: { Attempt: < SessionId.AttemptMax } id }
-        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
 }

@@ -73,7 +73,7 @@ internal static class VoucherReasons
         new(ReasonCode.RefundUnpaid, OutcomeCode.WrongState,
             "session: its refund in period {period} is not paid",
             "session: o reembolso dela no período {period} não foi pago",
-            "Period {period} netted the refund of this session's revoked CDR, and your payments "
+            "Period {period} netted a refund for this session, and your payments "
             + "in it are not confirmed. Pay them, then bill the session again."),
         new(ReasonCode.NothingToCredit, OutcomeCode.NotFound,
             "session: nothing is owed for it",
@@ -102,7 +102,7 @@ internal static class VoucherReasons
         new(ReasonCode.StandingVoucherUsedUp, OutcomeCode.LimitExceeded,
             "voucher: {total} is more than the {left} that its standing voucher has left",
             "voucher: {total} é mais do que os {left} que restam no voucher permanente",
-            "The session costs {total}, but the eMSP's standing voucher has only {left} left. Ask "
+            "The session needs {total}, but the eMSP's standing voucher has only {left} left. Ask "
                 + "the eMSP for a voucher for this session."),
         new(ReasonCode.RecordArchived, OutcomeCode.WrongState,
             "record: it is archived at position {position} of batch {batch}",

@@ -71,8 +71,7 @@ internal static class Corrections
         {
             SessionId earlier = id with { Attempt = attempt };
             if (state.Of(Tables.Disputes).TryGet(earlier, out Dispute? credit)
-                && credit.SettledIn is { } period
-                && HasUnpaid(state, credit.Creditor, period))
+                && FindUnpaidRefund(state, credit) is { } period)
             {
                 return Outcome.Refused(ReasonCode.RefundUnpaid, period);
             }
@@ -98,12 +97,31 @@ internal static class Corrections
             : ReverseCharging.Scale(dispute.Admitted, cdr.Total, cdr.DriverTotal);
     }
 
-    private static bool HasUnpaid(Working state, CompanyId company, int number)
+    /// <summary>Returns the first unpaid period that netted a refund of a revoked CDR.</summary>
+    private static int? FindUnpaidRefund(Working state, Dispute credit) => (credit.Earlier ?? [])
+        .Where(each => each.To < each.From)
+        .Select(each => (int?)each.Period)
+        .Append(credit.SettledIn)
+        .FirstOrDefault(each => each is { } period && HasUnpaid(state, credit, period));
+
+    private static bool HasUnpaid(Working state, Dispute credit, int number)
     {
-        Period period = state.Periods.Get(number);
+        // A period leaves the state when no payment is open, but a written-off debt is kept.
+        if (!state.Periods.TryGet(number, out Period? period))
+        {
+            Claim refund = new(credit.Creditor, credit.Debtor, credit.Total);
+            return state.Of(Tables.WrittenOffDebts).Contains(Debts.IdOf(refund));
+        }
+
+        // A later netting step can still make the CPO a debtor.
+        if (state.Edition.CorrectsCharges && period.State == PeriodState.CutOff)
+        {
+            return true;
+        }
+
         state.Work.Add(period.Payments.Length / PaymentsPerStep);
         return period.Payments.Any(each =>
-            each.From == company && (each.IsOpen || each.State == PaymentState.WrittenOff));
+            each.From == credit.Creditor && (each.IsOpen || each.State == PaymentState.WrittenOff));
     }
 
     private static DisputeCdr? DisputeBefore(Working state, SessionId id)

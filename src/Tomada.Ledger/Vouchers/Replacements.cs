@@ -8,6 +8,22 @@ namespace Tomada.Ledger;
 /// </summary>
 internal static class Replacements
 {
+    /// <summary>
+    /// Returns what is still owed for the CDR that a report replaces, or null if it replaces none.
+    /// Call it before <see cref="RevokePrevious"/>, which credits that amount.
+    /// </summary>
+    public static Money? FindOwed(Working state, SessionId id, bool? replaces)
+    {
+        if (replaces != true || id.Attempt == 1
+            || !state.Cdrs.TryGet(id with { Attempt = id.Attempt - 1 }, out Cdr? old))
+        {
+            return null;
+        }
+
+        state.Of(Tables.Disputes).TryGet(old.Session, out Dispute? dispute);
+        return dispute?.Remaining ?? old.Total;
+    }
+
     /// <summary>Revokes the attempt before a report that replaces it.</summary>
     public static Outcome? RevokePrevious(
         Working state, TransactionContext context, SessionId id, bool? replaces)
@@ -25,17 +41,16 @@ internal static class Replacements
     }
 
     /// <summary>
-    /// Rejects a higher replacement while the CPO has not paid an earlier refund. It could
-    /// otherwise lower and raise the CDR in turns, and collect each increase.
+    /// Rejects a replacement above what was owed while the CPO has not paid an earlier refund. It
+    /// could otherwise lower and raise the CDR in turns, and collect each increase.
     /// </summary>
-    public static Outcome? RefuseIncrease(Working state, Cdr cdr, bool? replaces)
+    public static Outcome? RefuseIncrease(Working state, Cdr cdr, Money? owed)
     {
-        if (replaces != true)
+        if (owed is not { } before)
         {
             return null;
         }
 
-        Money before = state.Cdrs.Get(cdr.Session with { Attempt = cdr.Session.Attempt - 1 }).Total;
         return cdr.Total.Currency == before.Currency && cdr.Total.Amount <= before.Amount
             ? null
             : Corrections.RefuseUnpaidRefund(state, cdr.Session, replaces: null);
@@ -68,7 +83,9 @@ internal static class Replacements
             : Inherited(state, id) ?? cdr.Total with { Amount = 0 };
     }
 
-    /// <summary>Returns whether the CDR that replaced this one is in a period or an earlier one.
+    /// <summary>
+    /// Returns whether the CDR that follows a revoked one is in a period or an earlier one. It
+    /// skips CDRs that were revoked in turn before anything of them was netted.
     /// </summary>
     public static bool IsNettedBy(Working state, SessionId replaced, Period period)
     {
@@ -76,14 +93,16 @@ internal static class Replacements
         state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
         Cdr cdr = state.Cdrs.Get(id);
         (int number, Timestamp until) = (period.Number, period.Until!.Value);
-        if (cdr.NettedBy <= number || dispute?.Parts().Any(x => x.SettledIn <= number) == true)
-        {
-            return true;
-        }
-
-        if (dispute?.Replaced is not null)
+        bool isNetted =
+            cdr.NettedBy <= number || dispute?.Parts().Any(x => x.SettledIn <= number) == true;
+        if (IsReportedAgain(state, id) && !(isNetted && Books.Moves(cdr)))
         {
             return IsNettedBy(state, id, period);
+        }
+
+        if (isNetted)
+        {
+            return true;
         }
 
         return !IsHeld(state, id) && cdr.State switch
@@ -113,8 +132,7 @@ internal static class Replacements
         }
 
         // A later report does not wait, so the debtor would be billed for both.
-        if (!isUnpaid || (id.Attempt < SessionId.AttemptMax
-            && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 })))
+        if (!isUnpaid || IsReportedAgain(state, id))
         {
             return false;
         }
@@ -123,6 +141,11 @@ internal static class Replacements
         bool isReduced = dispute is { IsOpen: true } or { State: DisputeState.Credited };
         return (isReduced ? dispute!.Level : state.Cdrs.Get(id).Total.Amount) < refund;
     }
+
+    /// <summary>Returns whether the next attempt of a session has a CDR.</summary>
+    public static bool IsReportedAgain(Working state, SessionId id) =>
+        id.Attempt < SessionId.AttemptMax
+        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
 
     /// <summary>Returns the part of a CDR that was accepted of the one that it replaced.</summary>
     private static Money? Inherited(Working state, SessionId id)

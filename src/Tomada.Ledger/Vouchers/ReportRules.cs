@@ -12,6 +12,7 @@ internal static class ReportRules
     public static Outcome Apply(Working state, TransactionContext context, ReportCharge body)
     {
         TariffContent? tariff = null;
+        Money? owed = Replacements.FindOwed(state, body.Session, body.Replaces);
         if ((Replacements.RevokePrevious(state, context, body.Session, body.Replaces)
             ?? Refuse(state, context, body, out tariff)) is { } refusal)
         {
@@ -25,7 +26,7 @@ internal static class ReportRules
             cdr, price, ReverseCharging.Applies(state.Rules, cdr.Home, cdr.Owner));
         Claim claim = PeriodRules.ClaimOf(cdr);
         if ((StandingVouchers.RefuseTotal(state, body.Voucher.Voucher, cdr)
-            ?? Replacements.RefuseIncrease(state, cdr, body.Replaces)
+            ?? Replacements.RefuseIncrease(state, cdr, owed)
             ?? DebtBounds.Refuse(state, [(Debts.IdOf(claim), cdr.Total.Amount)])) is { } tooMuch)
         {
             return tooMuch;

@@ -11,8 +11,8 @@ public class CorrectionTests
 {
     private static readonly Digest s_evidence = Digest.Of([7]);
 
-    private readonly LedgerWorld _world = OfFive();
-    private readonly AdHocSession _session;
+    private LedgerWorld _world = OfFive();
+    private AdHocSession _session;
 
     public CorrectionTests() => _session = new AdHocSession(_world);
 
@@ -68,8 +68,10 @@ public class CorrectionTests
     }
 
     [Fact]
-    public void A_netted_CDR_is_corrected_at_once_but_not_again_while_its_refund_is_unpaid()
+    public void Edition_3_nets_a_refund_first_and_allows_no_further_report_while_it_is_unpaid()
     {
+        _world = OfFive(Rules.Default with { Edition = 3 });
+        _session = new AdHocSession(_world);
         _session.ReportAndAccept();
         _world.Apply(C, new ClosePeriod(1));
         SessionId second = Correct(attempt: 2, energyWh: 20_000);

@@ -139,6 +139,7 @@ internal sealed class DebtModel
     private void Issue(Cdr cdr, Body? cause, LedgerState after)
     {
         ModelCharge? old = null;
+        ModelCharge? revoked = null;
         SessionId before = cdr.Session with { Attempt = Math.Max(1, cdr.Session.Attempt - 1) };
 
         // A free CDR has given up the whole charge, like a revocation.
@@ -149,9 +150,9 @@ internal sealed class DebtModel
             _byId.Remove(before, out old);
             (old!.IsAccepted, old.IsRevoked, old.IsReplacement) = (false, false, true);
         }
-        else if (before != cdr.Session && Find(before) is { } revoked)
+        else if (before != cdr.Session)
         {
-            revoked.IsBilledAgain = true;
+            revoked = Find(before);
         }
 
         if (old?.Currency == cdr.Total.Currency)
@@ -164,6 +165,7 @@ internal sealed class DebtModel
         }
 
         _byId[cdr.Session].Asked = cdr.Total.Amount;
+        revoked?.Next = _byId[cdr.Session];
     }
 
     private void Issue(BrokenLeg broken)
@@ -211,7 +213,9 @@ internal sealed class DebtModel
         {
             charge.HasUnguardedRefund |=
                 charge.Asked < charge.NettedMost && unguarded.Contains(charge.Debtor);
-            charge.Net(period, unpaid.Contains(charge.Debtor) && !charge.IsBilledAgain);
+            charge.Net(period, charge.Next is { } next
+                ? next.AwaitsDebtor && Edition.Of(rules).CorrectsCharges
+                : unpaid.Contains(charge.Debtor));
         }
     }
 }

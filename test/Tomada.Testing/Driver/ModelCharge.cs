@@ -34,8 +34,12 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
 
     public bool IsRevoked { get; set; }
 
-    /// <summary>Whether its session has a new CDR. Its refund must then not wait.</summary>
-    public bool IsBilledAgain { get; set; }
+    /// <summary>Its session's new CDR. Its refund then waits for nothing else.</summary>
+    public ModelCharge? Next { get; set; }
+
+    /// <summary>Whether the debtor has yet to respond to it or to a later CDR of its session.
+    /// </summary>
+    public bool AwaitsDebtor => (!IsAccepted && Admitted is null) || Next?.AwaitsDebtor == true;
 
     /// <summary>Whether it replaced a CDR, of which the debtor may have accepted as much.</summary>
     public bool IsReplacement { get; set; }
@@ -62,7 +66,7 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
 
     /// <summary>Notes what the period that closes now has to net.</summary>
     /// <param name="period">Its number.</param>
-    /// <param name="mayHoldRefund">Whether the debtor has not paid what would be refunded.</param>
+    /// <param name="mayHoldRefund">Whether a refund may wait for a later period.</param>
     public void Net(int period, bool mayHoldRefund)
     {
         (long least, long most) = this switch

@@ -138,7 +138,9 @@ internal static class SaleMoves
             };
 
             // A CPO cannot raise a CDR again until its earlier refund is confirmed.
-            if (most <= cdr.Total.Amount
+            Money owed = turn.State.Of(Tables.Disputes).GetValueOrDefault(cdr.Session)?.Remaining
+                ?? cdr.Total;
+            if (most <= owed.Amount
                 || Vouchers.Check(turn.State, report, turn.Now, LedgerWorld.Verify)?.Reason?.Code
                     != ReasonCode.RefundUnpaid)
             {

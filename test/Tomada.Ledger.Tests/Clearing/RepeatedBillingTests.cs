@@ -1,0 +1,274 @@
+using Tomada.Ledger.Tests.AdHoc;
+using Tomada.Ledger.Tests.Backends;
+using Tomada.Primitives;
+using Xunit;
+using static Tomada.Ledger.Tests.AdHoc.AdHocSession;
+using static Tomada.Testing.LedgerWorld;
+
+namespace Tomada.Ledger.Tests.Clearing;
+
+/// <summary>A CPO that pays no refund collects a session only once.</summary>
+public class RepeatedBillingTests
+{
+    private const long FullPrice = 4_000;
+    private const long DayMs = 24 * 60 * 60 * 1_000;
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_replacement_above_the_credited_amount_needs_the_refund_paid(bool isLeg)
+    {
+        Billing billing = Paid(isLeg);
+        LedgerWorld world = billing.World;
+        world.Apply(B, new CreditCdr(billing.Newest, Brl(1_000)));
+        int refund = world.CloseOpen();
+
+        Assert.Equal(ReasonCode.RefundUnpaid, billing.Report(1_001, replaces: true));
+        Assert.Null(billing.Report(1_000, replaces: true));
+        Assert.Equal(ReasonCode.RefundUnpaid, billing.Report(FullPrice, replaces: true));
+
+        world.Apply(A, new ConfirmPayment(refund, 1, Digest.Zero));
+        Assert.Null(billing.Report(FullPrice, replaces: true));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_revocation_does_not_hide_an_unpaid_credit(bool isLeg)
+    {
+        Billing billing = Paid(isLeg);
+        int refund = billing.CreditAndRevoke();
+
+        Assert.Equal(ReasonCode.RefundUnpaid, billing.Report(FullPrice));
+
+        billing.World.Apply(A, new ConfirmPayment(refund, 1, Digest.Zero));
+        Assert.Null(billing.Report(FullPrice));
+    }
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, ReasonCode.RefundUnpaid)]
+    public void A_period_that_left_the_state_counts_as_paid_unless_it_was_written_off(
+        bool isWrittenOff, ReasonCode? expected)
+    {
+        Billing billing = Paid(isLeg: false, Rules.Default with { PaymentMs = DayMs });
+        LedgerWorld world = billing.World;
+        int refund = billing.CreditAndRevoke();
+        world.PassDays(1);
+        if (isWrittenOff)
+        {
+            world.Apply(A, new VoteWriteOff(refund, 1, Approves: true));
+            world.Apply(C, new VoteWriteOff(refund, 1, Approves: true));
+        }
+        else
+        {
+            world.Apply(A, new ConfirmPayment(refund, 1, Digest.Zero));
+        }
+
+        world.PassDays(8);
+
+        Assert.False(world.State.Periods.ContainsKey(refund));
+        Assert.Equal(expected, billing.Report(FullPrice));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_refund_waits_for_the_next_CDR_that_has_an_amount(bool isFreeBetween)
+    {
+        Billing billing = Paid(isLeg: false);
+        LedgerWorld world = billing.World;
+        if (isFreeBetween)
+        {
+            Assert.Null(billing.Report(0, replaces: true));
+        }
+
+        world.Apply(B, new RevokeCharge(billing.Newest));
+        Assert.Null(billing.Report(3_000));
+
+        Assert.Empty(world.Due(world.CloseOpen()));
+        world.PassDays(3);
+        Assert.Equal(["bbb>aaa 1000"], world.Due(world.CloseOpen()));
+    }
+
+    [Fact]
+    public void A_refund_is_not_paid_while_its_period_is_still_being_netted()
+    {
+        const int Count = 4 * ClearingLimits.NettingStepMax;
+        LedgerWorld world = WithStations();
+        AdHocSession session = new(world);
+        ReportCharge[] reports =
+        [
+            .. Enumerable.Range(1, Count).Select(number => session.With(
+                session.Voucher with { Id = Digest.Of(Secret(number)), Cap = Brl(1) })),
+        ];
+        world.SubmitAll(B, reports);
+        world.PassDays(3);
+        world.Drain();
+        world.CloseOpen();
+        world.Drain();
+
+        // Only the last refund makes the CPO a debtor.
+        world.Owes(A, B, Count - 1);
+        world.SubmitAll(B, reports.Select(each => new RevokeCharge(each.Session)));
+        int refund = world.CloseOpen();
+        world.Append();
+        ReportCharge netted = reports.First(each =>
+            world.State.Of(Tables.Disputes)[each.Session].SettledIn == refund);
+
+        Assert.Equal(ReasonCode.RefundUnpaid, world.ReasonOf(B, netted with { Attempt = 2 }));
+        Assert.Equal(PeriodState.CutOff, world.State.Periods[refund].State);
+        world.Drain();
+        Assert.Equal(["bbb>aaa 1"], world.Due(refund));
+    }
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, null)]
+    [InlineData(false, 2 * DayMs)]
+    [InlineData(true, 2 * DayMs)]
+    public void No_sequence_of_corrections_collects_more_than_the_price(bool isLeg, long? paymentMs)
+    {
+        int billedAgain = 0;
+        for (int seed = 0; seed < 100; seed++)
+        {
+            Random random = new(seed);
+            Billing billing = new(isLeg, Rules.Default with { PaymentMs = paymentMs });
+            List<string> steps = [];
+            for (int i = 0; i < 40; i++)
+            {
+                steps.Add(Step(billing, random));
+                long collected = billing.Collected();
+                Assert.True(
+                    collected <= FullPrice,
+                    $"seed {seed} collects {collected}: {string.Join(", ", steps)}");
+            }
+
+            billedAgain += billing.Newest.Attempt > 2 ? 1 : 0;
+        }
+
+        Assert.InRange(billedAgain, 30, 100);
+    }
+
+    private static string Step(Billing billing, Random random)
+    {
+        LedgerWorld world = billing.World;
+        long[] amounts = [0, 1, 2_000, FullPrice, FullPrice];
+        long amount = amounts[random.Next(amounts.Length)];
+        switch (random.Next(10))
+        {
+            case 0:
+                return $"report {amount} {billing.Report(amount)}";
+            case 1:
+                return $"replace {amount} {billing.Report(amount, replaces: true)}";
+            case 2:
+                CreditCdr credit = new(billing.Newest, Brl(amount / 2));
+                return $"credit {amount / 2} {world.ReasonOf(B, credit)}";
+            case 3:
+                return $"revoke {world.ReasonOf(B, new RevokeCharge(billing.Newest))}";
+            case 4:
+                billing.Pay();
+                return "pay";
+            case 5:
+                world.PassDays(1);
+                return "wait";
+            case 6 or 7:
+                billing.Accept();
+                return "accept";
+            default:
+                return $"close {world.ReasonOf(B, new ClosePeriod(world.State.OpenPeriodNumber))}";
+        }
+    }
+
+    private static Billing Paid(bool isLeg, Rules? rules = null)
+    {
+        Billing billing = new(isLeg, rules);
+        billing.Accept();
+        Assert.Equal(["aaa>bbb 4000"], billing.World.Due(billing.World.CloseOpen()));
+        billing.Pay();
+        return billing;
+    }
+
+    /// <summary>The only session of a network, which B has reported at its full price.</summary>
+    private sealed class Billing
+    {
+        private readonly Func<SessionId, Money, bool?, Body> _report;
+        private readonly Dictionary<int, long> _instructed = [];
+
+        public Billing(bool isLeg, Rules? rules)
+        {
+            World = WithStations(rules);
+            if (isLeg)
+            {
+                ReportLeg first = new BackendLeg(World).UseAt(25).Report();
+                Newest = first.Session;
+                _report = (id, most, replaces) =>
+                    first with { Session = id, Most = most, Replaces = replaces };
+            }
+            else
+            {
+                ReportCharge first = new AdHocSession(World).Report;
+                Newest = first.Session;
+                _report = (id, most, replaces) =>
+                    first with { Attempt = id.Attempt, Most = most, Replaces = replaces };
+            }
+
+            World.Apply(B, _report(Newest, Brl(FullPrice), null));
+        }
+
+        public LedgerWorld World { get; }
+
+        public SessionId Newest { get; private set; }
+
+        /// <summary>Reports the next attempt, and returns why it was rejected, or null.</summary>
+        public ReasonCode? Report(long amount, bool? replaces = null)
+        {
+            int attempt = Math.Min(Newest.Attempt + 1, SessionId.AttemptMax);
+            SessionId next = Newest with { Attempt = attempt };
+            ReasonCode? reason = World.ReasonOf(B, _report(next, Brl(amount), replaces));
+            Newest = reason is null ? next : Newest;
+            return reason;
+        }
+
+        /// <summary>Returns the period that nets all but 0.01 of the refund.</summary>
+        public int CreditAndRevoke()
+        {
+            World.Apply(B, new CreditCdr(Newest, Brl(1)));
+            int refund = World.CloseOpen();
+            World.Apply(B, new RevokeCharge(Newest));
+            return refund;
+        }
+
+        public void Accept()
+        {
+            World.Submit(A, new AcknowledgeCdr(Newest));
+            World.Submit(A, new AcceptCdr(Newest));
+        }
+
+        /// <summary>Confirms the eMSP's open payments.</summary>
+        public void Pay()
+        {
+            foreach (Period period in World.State.Periods.Values)
+            {
+                foreach (Payment each in period.Payments.Where(x => x.IsOpen && x.From == A))
+                {
+                    World.Apply(B, new ConfirmPayment(period.Number, each.Number, Digest.Zero));
+                }
+            }
+        }
+
+        /// <summary>Returns what the eMSP was instructed to pay, without what was set off.
+        /// </summary>
+        public long Collected()
+        {
+            foreach (Period period in World.State.Periods.Values)
+            {
+                _instructed[period.Number] = period.Payments
+                    .Where(each => each.From == A && each.State != PaymentState.SetOff)
+                    .Sum(each => each.Amount.Amount);
+            }
+
+            return _instructed.Values.Sum();
+        }
+    }
+}
