@@ -58,13 +58,7 @@ internal sealed class RequestWriter(
             return (null, wrong);
         }
 
-        string? overlap = EndPolicy.WhyOverlaps(
-            priced, book.ListAt(offer.Evse, priced.Period.Until), state.Clock.Factor);
-
-        // A restore can lose an earlier request for this session, which had another ID.
-        overlap ??= _earlier.Find(state, priced) is { } cdr
-            ? $"it may be billed already, with CDR {cdr}"
-            : null;
+        string? overlap = WhyOverlaps(state, priced, offer.Evse);
         PaymentRequest request = new(
             keepsId ? own!.Id : NewId(session), home, offer, location, zone,
             pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh,
@@ -112,6 +106,14 @@ internal sealed class RequestWriter(
                 + "primeiro."),
         };
     }
+
+    /// <summary>A restore can lose an earlier request for this session, which had another ID. So
+    /// the ledger's CDRs count too.</summary>
+    private string? WhyOverlaps(LedgerState state, CpoSession session, EvseId evse) =>
+        EndPolicy.WhyOverlaps(session, book.ListAt(evse, session.Period.Until), state.Clock.Factor)
+        ?? (_earlier.Find(state, session) is { } cdr
+            ? $"it may be billed already, with CDR {cdr}"
+            : null);
 
     private Digest NewId(CpoSession session) => Digest.Tagged(
         "tomada/v1/requested-session", session.Id.ToArray(), Timestamp.Codec.Encode(ledger.Now()));
