@@ -55,7 +55,7 @@ test('a signed-out driver who scans a code sees the charger and how to go on', a
   page, companies: [company],
 }) => {
   await page.goto(`${company.address}/drive#/charge/br-ccc%2Fmaragogi-al-101-2`);
-  await expect(page.getByRole('heading', { name: 'Charger maragogi-al-101-2' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Charger Maragogi 2' })).toBeVisible();
   await expect(page.getByText(/R\$1\.49/)).toBeVisible();
   const providers = page.getByRole('link', { name: /^Continue with/ });
   await expect(providers).toHaveCount(2);
@@ -72,7 +72,7 @@ test('a driver scans a code, starts, follows and stops a charge at another compa
   await holdUpQrCode(page, `https://caju.example/drive#/charge/${encodeURIComponent(evse)}`);
   await signIn(page, company, 'scanner');
   await page.getByRole('link', { name: 'Scan to charge' }).click();
-  await expect(page.getByRole('heading', { name: 'Charger maragogi-al-101-2' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Charger Maragogi 2' })).toBeVisible();
   await page.getByLabel('Charge up to').fill('30');
   await expect(figure(page, 'Estimate')).toHaveText('R$44.70');
   await expect(figure(page, 'Maximum')).toHaveText('R$45.79');
