@@ -1,5 +1,3 @@
-using Tomada.Primitives;
-
 namespace Tomada.Ledger;
 
 /// <summary>Decides whether a period that was cut off nets a change of a disputed charge.</summary>
