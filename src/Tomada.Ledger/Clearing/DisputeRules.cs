@@ -305,7 +305,10 @@ internal static class DisputeRules
         }
     }
 
-    /// <summary>Between two netting steps, a debtor could take its undisputed part out.</summary>
+    /// <summary>
+    /// A change between two netting steps could take the undisputed part out of the period, or
+    /// separate it from the refund of an earlier attempt.
+    /// </summary>
     private static Outcome? RefuseWhileNetted(Working state, Dispute? dispute) =>
         state.Edition.NetsUndisputedPart && dispute is not null
             ? PeriodClosing.RefuseWhileNetted(state, DueCdrs.OpenNumber(state) - 1)
@@ -330,7 +333,8 @@ internal static class DisputeRules
     private static Outcome AdmitMore(Working state, Dispute known, DisputeCdr body)
     {
         Outcome? refusal = Find(state, known.Session, out _)
-            ?? RefuseState(known, DisputeState.AwaitsOwner);
+            ?? RefuseState(known, DisputeState.AwaitsOwner)
+            ?? RefuseWhileNetted(state, known);
         if (refusal is not null)
         {
             return refusal;

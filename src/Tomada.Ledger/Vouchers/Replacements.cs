@@ -112,11 +112,25 @@ internal static class Replacements
         };
     }
 
-    /// <summary>
-    /// Returns whether a CDR waits with the refund of those that it replaced, because together they
-    /// would pay out money that the eMSP has not paid.
-    /// </summary>
+    /// <summary>Returns whether a CDR waits with the refunds of the attempts before it.</summary>
     public static bool IsHeld(Working state, SessionId id)
+    {
+        // A later report does not wait, so the debtor would be billed for both.
+        return id.Attempt > 1
+            && !IsReportedAgain(state, id)
+            && (RefundsUnpaidMoney(state, id) || RefundsDisputedMoney(state, id));
+    }
+
+    /// <summary>Returns whether the next attempt of a session has a CDR.</summary>
+    public static bool IsReportedAgain(Working state, SessionId id) =>
+        id.Attempt < SessionId.AttemptMax
+        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
+
+    /// <summary>
+    /// Returns whether a CDR and the refunds of those that it replaced would together pay out money
+    /// that the eMSP has not paid.
+    /// </summary>
+    private static bool RefundsUnpaidMoney(Working state, SessionId id)
     {
         (long refund, bool isUnpaid) = (0, false);
         for (int attempt = id.Attempt - 1; attempt > 0; attempt--)
@@ -131,8 +145,7 @@ internal static class Replacements
             isUnpaid |= old.AwaitsNetting && DueCredits.AwaitsPayment(state, old);
         }
 
-        // A later report does not wait, so the debtor would be billed for both.
-        if (!isUnpaid || IsReportedAgain(state, id))
+        if (!isUnpaid)
         {
             return false;
         }
@@ -142,10 +155,29 @@ internal static class Replacements
         return (isReduced ? dispute!.Level : state.Cdrs.Get(id).Total.Amount) < refund;
     }
 
-    /// <summary>Returns whether the next attempt of a session has a CDR.</summary>
-    public static bool IsReportedAgain(Working state, SessionId id) =>
-        id.Attempt < SessionId.AttemptMax
-        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
+    /// <summary>
+    /// Returns whether the refunds before a disputed CDR would pay out money that is owed again if
+    /// the dispute fails. The CPO could then keep the refund, and collect the session twice.
+    /// </summary>
+    private static bool RefundsDisputedMoney(Working state, SessionId id)
+    {
+        WorkingTable<ChargeId, Dispute> disputes = state.Of(Tables.Disputes);
+        if (!state.Edition.CorrectsCharges
+            || !disputes.TryGet(id, out Dispute? open)
+            || !open.Suspends)
+        {
+            return false;
+        }
+
+        long refund = 0;
+        for (int attempt = 1; attempt < id.Attempt; attempt++)
+        {
+            disputes.TryGet(id with { Attempt = attempt }, out Dispute? old);
+            refund += old is { Revoked: true, AwaitsNetting: true } ? old.NettedBefore : 0;
+        }
+
+        return open.Level < Math.Min(refund, open.Total.Amount);
+    }
 
     /// <summary>Returns the part of a CDR that was accepted of the one that it replaced.</summary>
     private static Money? Inherited(Working state, SessionId id)

@@ -91,6 +91,55 @@ public class RepeatedBillingTests
         Assert.Equal(["bbb>aaa 1000"], world.Due(world.CloseOpen()));
     }
 
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(false, 1_000)]
+    [InlineData(true, 1_000)]
+    public void A_refund_waits_for_a_dispute_that_could_take_it_back(bool isLeg, long admitted)
+    {
+        Billing billing = Paid(isLeg);
+        LedgerWorld world = billing.World;
+        world.Apply(B, new RevokeCharge(billing.Newest));
+        Assert.Null(billing.Report(3_000));
+        Assert.Null(billing.Dispute(admitted));
+
+        Assert.Empty(world.Due(world.CloseOpen()));
+        world.Apply(A, new WithdrawDispute(billing.Newest));
+        Assert.Equal(["bbb>aaa 1000"], world.Due(world.CloseOpen()));
+    }
+
+    [Fact]
+    public void A_refund_is_netted_with_the_result_of_a_dispute_that_succeeds()
+    {
+        Billing billing = Paid(isLeg: false);
+        LedgerWorld world = billing.World;
+        world.Apply(B, new RevokeCharge(billing.Newest));
+        Assert.Null(billing.Report(3_000));
+        Assert.Null(billing.Dispute(500));
+
+        Assert.Empty(world.Due(world.CloseOpen()));
+        world.PassDays(3);
+        Assert.Equal(["bbb>aaa 3500"], world.Due(world.CloseOpen()));
+    }
+
+    [Fact]
+    public void A_dispute_that_admits_more_than_the_refund_delays_nothing_else()
+    {
+        Billing billing = new(isLeg: false, null);
+        LedgerWorld world = billing.World;
+        Assert.Null(billing.Report(1_000, replaces: true));
+        billing.Accept();
+        Assert.Equal(["aaa>bbb 1000"], world.Due(world.CloseOpen()));
+        billing.Pay();
+        world.Apply(B, new RevokeCharge(billing.Newest));
+        Assert.Null(billing.Report(FullPrice));
+        Assert.Null(billing.Dispute(1_500));
+
+        Assert.Equal(["aaa>bbb 500"], world.Due(world.CloseOpen()));
+        world.Apply(A, new WithdrawDispute(billing.Newest));
+        Assert.Equal(["aaa>bbb 2500"], world.Due(world.CloseOpen()));
+    }
+
     [Fact]
     public void A_refund_is_not_paid_while_its_period_is_still_being_netted()
     {
@@ -135,7 +184,7 @@ public class RepeatedBillingTests
             Random random = new(seed);
             Billing billing = new(isLeg, Rules.Default with { PaymentMs = paymentMs });
             List<string> steps = [];
-            for (int i = 0; i < 40; i++)
+            for (int i = 0; i < 60; i++)
             {
                 steps.Add(Step(billing, random));
                 long collected = billing.Collected();
@@ -155,7 +204,7 @@ public class RepeatedBillingTests
         LedgerWorld world = billing.World;
         long[] amounts = [0, 1, 2_000, FullPrice, FullPrice];
         long amount = amounts[random.Next(amounts.Length)];
-        switch (random.Next(10))
+        switch (random.Next(13))
         {
             case 0:
                 return $"report {amount} {billing.Report(amount)}";
@@ -175,6 +224,12 @@ public class RepeatedBillingTests
             case 6 or 7:
                 billing.Accept();
                 return "accept";
+            case 8:
+                return $"dispute {amount / 2} {billing.Dispute(amount / 2)}";
+            case 9:
+                return $"withdraw {world.ReasonOf(A, new WithdrawDispute(billing.Newest))}";
+            case 10:
+                return $"uphold {world.ReasonOf(B, new UpholdCdr(billing.Newest, Digest.Zero))}";
             default:
                 return $"close {world.ReasonOf(B, new ClosePeriod(world.State.OpenPeriodNumber))}";
         }
@@ -238,6 +293,9 @@ public class RepeatedBillingTests
             World.Apply(B, new RevokeCharge(Newest));
             return refund;
         }
+
+        public ReasonCode? Dispute(long admitted) => World.ReasonOf(
+            A, new DisputeCdr(Newest, DisputeReason.LessEnergy, Digest.Zero, Brl(admitted)));
 
         public void Accept()
         {

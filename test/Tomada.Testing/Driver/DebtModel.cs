@@ -165,6 +165,7 @@ internal sealed class DebtModel
         }
 
         _byId[cdr.Session].Asked = cdr.Total.Amount;
+        _byId[cdr.Session].Previous ??= revoked;
         revoked?.Next = _byId[cdr.Session];
     }
 

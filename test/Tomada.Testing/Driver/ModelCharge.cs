@@ -37,9 +37,16 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
     /// <summary>Its session's new CDR. Its refund then waits for nothing else.</summary>
     public ModelCharge? Next { get; set; }
 
-    /// <summary>Whether the debtor has yet to respond to it or to a later CDR of its session.
-    /// </summary>
-    public bool AwaitsDebtor => (!IsAccepted && Admitted is null) || Next?.AwaitsDebtor == true;
+    /// <summary>Its session's revoked CDR.</summary>
+    public ModelCharge? Previous { get; set; }
+
+    /// <summary>Whether the debtor may still have to pay again what the session's refunds return,
+    /// for this CDR or for a later one.</summary>
+    public bool AwaitsDebtor =>
+        (!IsAccepted && (Admitted is null || Admitted < EarlierRefunds + NettedMost))
+        || Next?.AwaitsDebtor == true;
+
+    private long EarlierRefunds => (Previous?.NettedMost + Previous?.EarlierRefunds) ?? 0;
 
     /// <summary>Whether it replaced a CDR, of which the debtor may have accepted as much.</summary>
     public bool IsReplacement { get; set; }
@@ -72,8 +79,9 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
         (long least, long most) = this switch
         {
             { HasOldDispute: true } => (0, Math.Max(Asked, NettedMost)),
-            { Admitted: { } admitted } =>
-                (admitted, Math.Max(IsAccepted || IsReplacement ? Asked : admitted, NettedMost)),
+            { Admitted: { } admitted } => (
+                AwaitsDebtor && EarlierRefunds > 0 ? Math.Min(admitted, NettedLeast) : admitted,
+                Math.Max(IsAccepted || IsReplacement ? Asked : admitted, NettedMost)),
             { IsAccepted: true } => (Asked, mayHoldRefund ? Math.Max(Asked, NettedMost) : Asked),
             _ => (Math.Min(Asked, NettedLeast), NettedMost),
         };
