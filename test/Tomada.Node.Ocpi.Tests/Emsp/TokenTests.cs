@@ -123,6 +123,23 @@ public sealed class TokenTests
     }
 
     [Fact]
+    public async Task A_token_that_is_pushed_during_a_pull_is_not_missing()
+    {
+        await using EmspNode node = await StartAsync();
+        node.Respond = async (_, _) =>
+        {
+            await node.PutAsync(Token());
+            return (200, 1000, new JsonArray());
+        };
+
+        Assert.Null(await node.Context.Pulls.PullAsync(node.Partner, "tokens", true, Stop));
+        Assert.Equal((1, 0), (node.Cards.Own.Count, node.Context.Problems.List().Count));
+
+        await PullAsync(node, 0, Numbered);
+        Assert.Equal(TokenPulls.MissingProblem, Assert.Single(node.Context.Problems.List()).Kind);
+    }
+
+    [Fact]
     public async Task Tokens_that_vanish_are_removed_after_two_pulls_or_by_staff()
     {
         await using EmspNode node = await StartAsync();

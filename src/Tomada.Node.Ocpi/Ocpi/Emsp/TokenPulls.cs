@@ -23,7 +23,8 @@ internal sealed class TokenPulls
         (_context, _tokens) = (context, tokens);
         context.Pulls.Add(new OcpiPull(ModuleIds.Tokens, ObjectKind.Token, TakeAsync)
         {
-            BeginAsync = (run, _) => Task.FromResult(_passes[run.Partner.Name] = new Pass()),
+            BeginAsync = (run, _) =>
+                Task.FromResult(_passes[run.Partner.Name] = new Pass(Cards.FindLastNumber())),
             CompleteAsync = CompleteAsync,
         });
         context.Problems.Handle(MissingProblem, RemoveDoubtfulAsync);
@@ -117,7 +118,7 @@ internal sealed class TokenPulls
         long after = 0;
         while (Cards.List(connection, after) is [.., var last] page)
         {
-            foreach ((long number, int misses) in page.Where(each => !pass.Has(each.Number)))
+            foreach ((long number, int misses) in page.Where(each => pass.Lacks(each.Number)))
             {
                 (misses < CardLimits.TokenMissesMax ? missing : gone).Add(number);
             }
@@ -149,7 +150,8 @@ internal sealed class TokenPulls
     }
 
     /// <summary>The state of one pull.</summary>
-    private sealed class Pass
+    /// <param name="lastNumber">The newest token at its start.</param>
+    private sealed class Pass(long lastNumber)
     {
         // One bit for each token keeps a list of a million small.
         private readonly Dictionary<long, long> _seen = [];
@@ -166,7 +168,9 @@ internal sealed class TokenPulls
             Stored++;
         }
 
-        public bool Has(long number) => (_seen.GetValueOrDefault(number / 64) & Bit(number)) != 0;
+        /// <summary>A token that was pushed during the pull need not be in its pages.</summary>
+        public bool Lacks(long number) =>
+            number <= lastNumber && (_seen.GetValueOrDefault(number / 64) & Bit(number)) == 0;
 
         private static long Bit(long number) => 1L << (int)(number % 64);
     }

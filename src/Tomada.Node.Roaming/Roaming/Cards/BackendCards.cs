@@ -84,6 +84,10 @@ internal sealed class BackendCards(
         return results;
     }
 
+    /// <summary>Returns the highest number in use. Every later token gets a higher one.</summary>
+    public long FindLastNumber() => database.Read(
+        db => db.Select("SELECT ifnull(max(number), 0) FROM tokens", row => row.GetInt64(0)))[0];
+
     /// <summary>Returns the next tokens of a connection, each with the number of complete pulls in
     /// a row that did not contain it.</summary>
     public List<(long Number, int Misses)> List(string connection, long after) =>
