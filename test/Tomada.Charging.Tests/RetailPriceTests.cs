@@ -36,33 +36,57 @@ public sealed class RetailPriceTests
     public void A_CDR_is_repriced_with_tax_also_under_reverse_charge(
         bool isReversed, long? remaining, long total, long margin)
     {
-        SessionPrice list = ReportPricing.PriceInDetail(Tariff(), Zone, Session(30_000)).Price!;
-        CdrPrice lines = new(default, list.Lines, list.BeforeTaxes, list.AfterTaxes, list.Limit);
-        Cdr cdr = new(
-            default, default, s_evse, default, s_hour, 30_000, [], list.AfterTaxes,
-            CdrState.Issued, s_hour.Until, null, null);
+        (Cdr cdr, CdrPrice lines) = Billed(Tariff(), 30_000);
 
         RetailPrice price = Pinned(s_fixed).Price(
-            ReverseCharging.Apply(cdr, lines, isReversed), lines, Tariff(),
+            ReverseCharging.Apply(cdr, lines, isReversed), lines, Tariff(), most: null,
             remaining is { } left ? Brl(left) : null);
 
         Assert.Equal(
             (Brl(7_722), Brl(total), Brl(margin)), (price.Original, price.Total, price.Margin));
     }
 
+    [Theory]
+    [InlineData(3_510, 3_510L, null, 3_861, 300)]
+    [InlineData(3_510, 3_510L, 3_800L, 3_800, 248)]
+    [InlineData(0, 0L, null, 0, 0)]
+    [InlineData(3_510, null, null, 7_722, 3_600)]
+    [InlineData(3_510, 5_000L, null, 7_722, 3_600)]
+    [InlineData(7_020, 9_000L, null, 7_722, 600)]
+    public void An_amount_that_the_CPO_lowers_reduces_a_fixed_price_but_a_cap_does_not(
+        long billed, long? most, long? maximum, long total, long margin)
+    {
+        (Cdr cdr, CdrPrice lines) = Billed(Tariff(), 30_000);
+        PinnedPlan plan = Pinned(s_fixed) with { Maximum = maximum is { } cap ? Brl(cap) : null };
+
+        RetailPrice price = plan.Price(
+            cdr with { Total = Brl(billed) }, lines, Tariff(),
+            most is { } asked ? Brl(asked) : null);
+
+        Assert.Equal((Brl(total), Brl(margin)), (price.Total, price.Margin));
+    }
+
+    [Fact]
+    public void A_driver_pays_the_same_whether_the_CPO_lowers_its_report_or_credits_it_later() =>
+        Gen.Select(s_rules, s_tariffs, Gen.Long[1_000, 90_000], Gen.Int[0, 99]).Sample(
+            (rule, tariff, wh, percent) =>
+            {
+                (Cdr cdr, CdrPrice lines) = Billed(tariff, wh);
+                Money less = Brl(cdr.Total.Amount * percent / 100);
+
+                Assert.Equal(
+                    Pinned(rule).Price(cdr, lines, tariff, most: null, remaining: less).Total,
+                    Pinned(rule).Price(cdr with { Total = less }, lines, tariff, less).Total);
+            });
+
     [Fact]
     public void A_tariff_without_tax_adds_none_however_little_it_costs() =>
         Gen.Select(s_rules, Gen.Long[0, 2], Gen.Long[1_000, 90_000]).Sample((rule, cents, wh) =>
         {
             TariffContent tariff = Tariff(TaxIncluded.NotApplicable, cents * 1_000);
-            SessionPrice list = ReportPricing.PriceInDetail(tariff, Zone, Session(wh)).Price!;
-            CdrPrice lines =
-                new(default, list.Lines, list.BeforeTaxes, list.AfterTaxes, list.Limit);
-            Cdr cdr = new(
-                default, default, s_evse, default, s_hour, wh, [], list.AfterTaxes,
-                CdrState.Issued, s_hour.Until, null, null);
+            (Cdr cdr, CdrPrice lines) = Billed(tariff, wh);
 
-            RetailPrice billed = Pinned(rule).Price(cdr, lines, tariff);
+            RetailPrice billed = Pinned(rule).Price(cdr, lines, tariff, most: null);
 
             Assert.Equal(Brl(0), billed.Owed.Tax);
             Assert.Equal(billed.Total, new RetailTariff(rule, tariff).Estimate(Zone, s_hour, wh));
@@ -118,6 +142,15 @@ public sealed class RetailPriceTests
         Assert.Equal(isAllowed, new RetailTariff(s_fixed, Tariff(tax, price)).IsAllowed);
 
     private static Money Brl(long amount) => new(amount, Currency.Brl);
+
+    private static (Cdr Cdr, CdrPrice Lines) Billed(TariffContent tariff, long wh)
+    {
+        SessionPrice list = ReportPricing.PriceInDetail(tariff, Zone, Session(wh)).Price!;
+        Cdr cdr = new(
+            default, default, s_evse, default, s_hour, wh, [], list.AfterTaxes, CdrState.Issued,
+            s_hour.Until, null, null);
+        return (cdr, new(default, list.Lines, list.BeforeTaxes, list.AfterTaxes, list.Limit));
+    }
 
     private static PinnedPlan Pinned(PriceRule rule) =>
         new("Basic", default, [new(s_evse, Currency.Brl, rule)]);

@@ -54,17 +54,40 @@ public sealed record PinnedPlan(
     public Quote Show(Quote list) =>
         list with { Maximum = Maximum ?? list.Maximum, Plan = Version };
 
-    /// <summary>Prices a CDR, of whose total with tax only a part may remain.</summary>
+    /// <summary>Prices a CDR.</summary>
+    /// <param name="cdr">The CDR.</param>
+    /// <param name="price">Its breakdown under an OCPI tariff.</param>
+    /// <param name="tariff">Its tariff.</param>
+    /// <param name="most">The most that the CPO asked in its report.</param>
+    /// <param name="remaining">What remains of its total with tax, if it was credited.</param>
     public RetailPrice Price(
-        Cdr cdr, CdrPrice? price, TariffContent? tariff, Money? remaining = null)
+        Cdr cdr, CdrPrice? price, TariffContent? tariff, Money? most, Money? remaining = null)
     {
         CdrPrice? lines = price is null
             ? null
             : price with { Lines = RetailTariff.ClearUnusedRates(price.Lines, tariff) };
+
+        // A cap is not a discount, so only an amount that the CPO chose lowers a fixed price.
+        Money full = price?.AfterTaxes ?? TaxSplit.Sum(cdr.Lines, cdr.Total.Currency);
+        bool isLowered = most == cdr.DriverTotal && cdr.DriverTotal.Amount < full.Amount;
+        Cdr listed = cdr with
+        {
+            Total = isLowered ? full : cdr.DriverTotal,
+            ReverseChargedTax = null,
+        };
         return RetailPrice.Of(
-            RuleAt(cdr.Evse, cdr.Total.Currency),
-            TaxSplit.Of(cdr with { Total = cdr.DriverTotal, ReverseChargedTax = null }, lines),
-            Maximum, remaining);
+            RuleAt(cdr.Evse, cdr.Total.Currency), TaxSplit.Of(listed, lines), Maximum, remaining,
+            isLowered ? most : null);
+    }
+
+    /// <summary>Prices a CDR with its report and its breakdown in a state.</summary>
+    public RetailPrice Price(
+        LedgerState state, Cdr cdr, TariffContent? tariff, Money? remaining = null)
+    {
+        Money? most = state.Of(Tables.Reports).GetValueOrDefault(cdr.Session)?.Report.Most
+            ?? state.Sessions.GetValueOrDefault(cdr.Session)?.Backend?.Most;
+        CdrPrice? price = state.Of(Tables.CdrPrices).GetValueOrDefault(cdr.Session);
+        return Price(cdr, price, tariff, most, remaining);
     }
 
     /// <summary>Prices a session that has no CDR. Returns null without a tariff.</summary>

@@ -18,9 +18,11 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
     /// <param name="list">The list amounts with tax, also under reverse charge.</param>
     /// <param name="maximum">The retail maximum that the driver was shown, if any.</param>
     /// <param name="remaining">What remains of the list total, if it was credited.</param>
+    /// <param name="asked">What the CPO bills instead of a higher list total. It lowers the retail
+    /// price by the same share, as a credit would.</param>
     public static RetailPrice Of(
         PriceRule? rule, ImmutableArray<TaxPart> list, Money? maximum = null,
-        Money? remaining = null)
+        Money? remaining = null, Money? asked = null)
     {
         Money listTotal = Repricing.TotalOf(list);
 
@@ -29,6 +31,12 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
             && list.Sum(each => each.EnergyWh) < LedgerLimits.FailedAttemptWh;
         ImmutableArray<TaxPart> retail =
             isFailed || rule?.Currency != listTotal.Currency ? list : Repricing.Apply(rule, list);
+        if (asked is { } lower && lower.Amount < listTotal.Amount)
+        {
+            retail = Repricing.Scaled(retail, listTotal, lower);
+            (list, listTotal) = (TaxSplit.Reduce(list, lower), lower);
+        }
+
         if (maximum is { } most && most.Amount < Repricing.TotalOf(retail).Amount)
         {
             retail = TaxSplit.Reduce(retail, most);

@@ -57,6 +57,11 @@ public static class TaxSplit
         return [Part(null, energyWh, energy, total.Amount, 0, total.Currency)];
     }
 
+    /// <summary>Returns what the lines of a simple tariff cost before any cap.</summary>
+    internal static Money Sum(ImmutableArray<CdrLine> lines, Currency currency) => new(
+        Share(1, Sum(lines, each => each.CostMicros), BigInteger.Pow(10, 6 - currency.Exponent)),
+        currency);
+
     /// <summary>Splits a penalty or a fee that has no tariff lines.</summary>
     public static ImmutableArray<TaxPart> Of(Money untaxed) =>
         [Part(null, 0, 0, untaxed.Amount, 0, untaxed.Currency)];

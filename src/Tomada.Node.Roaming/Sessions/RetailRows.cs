@@ -89,6 +89,7 @@ internal sealed class RetailRows(SessionSources sources)
                     report.Cdr, report.Price,
                     Array.Find(
                         sources.Emsp!.Plans.TariffsOf(voucher), x => x.Matches(report.Cdr.Tariff)),
+                    report.Reported.Report.Most,
                     report.Reported.RevokedAt is null ? remaining : total with { Amount = 0 });
             }
 
@@ -116,7 +117,8 @@ internal sealed class RetailRows(SessionSources sources)
         if (trip.Cdrs.FirstOrDefault(each => each.Session == billed) is { } cdr)
         {
             CdrPrice? price = trip.Prices.FirstOrDefault(each => each.Session == billed);
-            return plan.Maximum is null ? null : plan.Price(cdr, price, tariff, remaining);
+            Money? most = trip.Sessions.FirstOrDefault(each => each.Id == billed)?.Backend?.Most;
+            return plan.Maximum is null ? null : plan.Price(cdr, price, tariff, most, remaining);
         }
 
         if (tariff is null)

@@ -95,13 +95,14 @@ internal sealed class EmspWorld : IAsyncDisposable
 
     /// <summary>Puts a session that ends now on the ledger.</summary>
     public SessionId Report(
-        SignedVoucher voucher, Timestamp start, long energyWh, EvseId? evse = null)
+        SignedVoucher voucher, Timestamp start, long energyWh, EvseId? evse = null,
+        Money? most = null)
     {
         ReportCharge report = Vouchers.Report(
             Ledger.State, voucher, evse ?? Evse,
             TariffContent.Find(Ledger.State, voucher.Voucher.Tariffs[0])!,
             ReportedPeriods.Of(start, [new TimedReading(Now, energyWh)]), ChargeWitness.Station);
-        Assert.Equal(Outcome.Applied, Ledger.Submit(Owner, report).Outcome);
+        Assert.Equal(Outcome.Applied, Ledger.Submit(Owner, report with { Most = most }).Outcome);
         return report.Session;
     }
 

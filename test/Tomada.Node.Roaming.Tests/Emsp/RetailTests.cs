@@ -89,6 +89,22 @@ public sealed class RetailTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_CDR_that_its_CPO_lowered_costs_the_driver_less_in_the_app_and_the_list()
+    {
+        await SellAsync(3_000_000);
+        SignedVoucher first = await _world.VoucherAsync();
+        SignedVoucher last = (await ChargeAsync(first, 10_000, isEnded: true)).Voucher ?? first;
+
+        SessionId id = _world.Report(last, first.Voucher.IssuedAt, 10_000, most: Brl(500));
+        await _world.Service.NoteCdrsAsync([id], Stop);
+
+        using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
+        SessionRowAnswer row =
+            Assert.Single(List(new(_world.Ledger.State, index), new(Driver: "ana")));
+        Assert.Equal((Brl(750), Brl(750)), (CostOf(first), RetailRows.DriverTotal(row, Home)));
+    }
+
+    [Fact]
     public async Task Above_the_highest_list_price_only_energy_that_has_flowed_is_paid()
     {
         await SellAsync(3_000_000, listMax: 1_990_000);

@@ -99,9 +99,8 @@ internal sealed class CarNews(
             return cdr.DriverTotal;
         }
 
-        CdrPrice? price = state.Of(Tables.CdrPrices).GetValueOrDefault(cdr.Session);
         TariffContent? tariff = TariffContent.Find(state, cdr.Tariff);
-        return plan.For(leg, tariff).Price(cdr, price, tariff).Total;
+        return plan.For(leg, tariff).Price(state, cdr, tariff).Total;
     }
 
     private bool IsOurs(LedgerState state, LegId leg)

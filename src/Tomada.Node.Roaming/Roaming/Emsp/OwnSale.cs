@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -30,22 +31,14 @@ internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, Re
             Array.Find(tariffs, each => local?.Offer is { } offer && each.Matches(offer.Tariff))
             ?? tariffs.MinBy(each => Math.Abs(TotalOf(each).Amount - list.Amount))!;
 
-        // An amount that staff have lowered counts as a credit, so it also lowers a fixed price.
-        Money? remaining = null;
-        if (local?.Corrected?.Amount is { } lowered && lowered.Amount < TotalOf(tariff).Amount)
-        {
-            (list, remaining) = (TotalOf(tariff), list);
-        }
-
-        if (local is null ? session.IsWaived : local.State == CpoState.WrittenOff)
-        {
-            remaining = Money.Zero(list.Currency);
-        }
-
+        Money? asked = local?.Most == list && list.Amount < TotalOf(tariff).Amount ? list : null;
+        bool isWaived = local is null ? session.IsWaived : local.State == CpoState.WrittenOff;
         PriceRule? rule = session.Plan?.RuleAt(local?.Report.Evse ?? last!.Evse, list.Currency);
+        ImmutableArray<TaxPart> parts = new RetailTariff(rule, tariff)
+            .Split(voucher.TimeZone, periods, asked is null ? list : null);
         return new(periods, tariff, RetailPrice.Of(
-            rule, new RetailTariff(rule, tariff).Split(voucher.TimeZone, periods, list),
-            session.Plan?.Maximum, remaining));
+            rule, parts, session.Plan?.Maximum, isWaived ? Money.Zero(list.Currency) : null,
+            asked));
 
         Money TotalOf(TariffContent each) => ReportPricing.Price(each, voucher.TimeZone, periods);
     }

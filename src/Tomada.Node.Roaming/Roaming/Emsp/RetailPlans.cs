@@ -57,8 +57,7 @@ internal sealed class RetailPlans(
                 list.Evse, tariffs, voucher?.TimeZone ?? TimeZoneOf(state, list.Evse),
                 ReportedPeriods.Of(list.StartedAt, [new(list.At, list.EnergyWh)]), list.Cost),
             { Session: var id } billed when state.Cdrs.TryGetValue(id, out Cdr? cdr) => plan.Price(
-                cdr, state.Of(Tables.CdrPrices).GetValueOrDefault(id),
-                tariffs.FirstOrDefault(each => each.Matches(cdr.Tariff)),
+                state, cdr, tariffs.FirstOrDefault(each => each.Matches(cdr.Tariff)),
                 billed.State == CdrState.Credited ? billed.Owed : null),
             _ => null,
         };
