@@ -161,7 +161,8 @@ public static class DeviceLimits
     public const int MissedHeartbeatsMax = 3;
 
     /// <summary>
-    /// How long a reply is kept. A repeated request within this time gets the same reply.
+    /// How long the reply to a car's request that changes something is kept. Repeating the request
+    /// within this time gets the same reply.
     /// </summary>
     public static TimeSpan ReplyKept { get; } = TimeSpan.FromHours(24);
 

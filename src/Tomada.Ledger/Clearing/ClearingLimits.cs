@@ -53,6 +53,12 @@ public static class ClearingLimits
     /// </summary>
     public const int ManualClosingsMax = 10;
 
+    /// <summary>
+    /// Unpaid periods of one member at which no other can close a period by hand. It applies when
+    /// periods close only with the month.
+    /// </summary>
+    public const int ManualUnpaidPeriodsMax = UnpaidPeriodsMax - 2;
+
     /// <summary>The interval in which manual closings of periods are counted.</summary>
     public const long ManualClosingsMs = 24L * 60 * 60 * 1_000;
 

@@ -71,23 +71,10 @@ internal static class DueCredits
             return false;
         }
 
-        // A replacement at the same price is netted against its refund, so the payment for it is
-        // that of an earlier attempt.
-        ChargeId id = dispute.Session;
-        while (!IsPaymentOpen(state, dispute))
-        {
-            id = id with { Attempt = id.Attempt - 1 };
-            if (id.Attempt < 1
-                || !state.Of(Tables.Disputes).TryGet(id, out Dispute? earlier)
-                || earlier.Replaced is null)
-            {
-                return false;
-            }
-
-            dispute = earlier;
-        }
-
-        return true;
+        // A new CDR at the same price is netted against its refund, so the payment for it is that
+        // of an earlier attempt.
+        return Replacements.RevokedBefore(state, dispute.Session).Prepend(dispute)
+            .Any(each => IsPaymentOpen(state, each));
     }
 
     private static bool IsPaymentOpen(Working state, Dispute dispute)

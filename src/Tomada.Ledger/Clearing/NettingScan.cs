@@ -41,8 +41,9 @@ internal sealed class NettingScan
                 continue;
             }
 
+            bool isSameLeg = _last?.Leg == id.Leg;
             _last = id;
-            if (read++ == ClearingLimits.NettingScanMax)
+            if (read++ >= ClearingLimits.NettingScanMax && !isSameLeg)
             {
                 HasMore = true;
                 yield break;

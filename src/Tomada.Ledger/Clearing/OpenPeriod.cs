@@ -61,14 +61,14 @@ public sealed record OpenPeriod(
     }
 
     /// <summary>
-    /// Closes the period on a copy of the state, if an unpaid period can change the result. Returns
-    /// null otherwise, and if that takes more than one block.
+    /// Closes the period on a copy of the state, if a debt or a refund can change the result.
+    /// Returns null otherwise, and if that takes more than one block.
     /// </summary>
     private static ImmutableArray<Payment>? PaymentsOfClosing(LedgerState state)
     {
         Working copy = new(state, state.Time);
         int number = state.OpenPeriodNumber;
-        bool isPlain = state.Parties.IsEmpty
+        bool isPlain = state.Parties.IsEmpty && state.Of(Tables.OpenCredits).IsEmpty
             && state.Of(Tables.UnpaidPeriods).IsEmpty && state.Of(Tables.WrittenOffDebts).IsEmpty;
         if (isPlain || !state.Edition.SettlesDefaultsDirectly || number == LedgerLimits.PeriodMax
             || PeriodClosing.RefuseWhileNetted(copy, number - 1) is not null)

@@ -121,7 +121,8 @@ internal static class PeriodClosing
     }
 
     /// <summary>
-    /// Nets credits only after all CDRs, so that no refund is netted without its replacement.
+    /// Nets credits only after all CDRs, so that no refund is netted without its replacement. For
+    /// the same reason, a step never ends between two credits of one leg.
     /// </summary>
     private static (Period Netted, bool Continues) NetInOrder(Working state, Period period)
     {
@@ -142,7 +143,7 @@ internal static class PeriodClosing
         }
 
         (period, room) = NetWaiting(state, period, room, [], [], credits.Keys());
-        bool hasMoreCredits = room == 0 || credits.HasMore;
+        bool hasMoreCredits = room <= 0 || credits.HasMore;
         credits.Save(hasMoreCredits);
         return (period, hasMoreCredits);
     }

@@ -22,5 +22,5 @@ internal sealed record PeriodContent(
         IEnumerable<Dispute> credits) => new(
         room.Take(accepted, PeriodRules.ClaimOf),
         room.Take(penalties, PeriodRules.ClaimOf),
-        room.Take(credits, PeriodRules.ClaimOf));
+        room.Take(credits, PeriodRules.ClaimOf, each => each.Session.Leg));
 }

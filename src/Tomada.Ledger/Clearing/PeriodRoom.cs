@@ -38,12 +38,19 @@ internal sealed class PeriodRoom
     }
 
     /// <summary>Those of them, in their order, that fit.</summary>
-    public ImmutableArray<T> Take<T>(IEnumerable<T> all, Func<T, Claim> claimOf)
+    /// <param name="all">The claims that are due.</param>
+    /// <param name="claimOf">Returns the amount and the parties of one.</param>
+    /// <param name="legOf">If given, the claims of one leg are taken together, also past the limit.
+    /// </param>
+    public ImmutableArray<T> Take<T>(
+        IEnumerable<T> all, Func<T, Claim> claimOf, Func<T, LegId>? legOf = null)
     {
         ImmutableArray<T>.Builder taken = ImmutableArray.CreateBuilder<T>();
         foreach (T each in all)
         {
-            if (_taken == _most)
+            bool isSameLeg = legOf is not null && _edition.CorrectsCharges
+                && taken.Count > 0 && legOf(taken[^1]) == legOf(each);
+            if (_taken >= _most && !isSameLeg)
             {
                 break;
             }

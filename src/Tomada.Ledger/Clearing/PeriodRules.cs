@@ -42,7 +42,7 @@ internal static class PeriodRules
             return Outcome.Refused(ReasonCode.PeriodTooSoon, body.Period, from);
         }
 
-        if (RefuseByPace(state, open) is { } early)
+        if (RefuseByPace(state, context.Sender, open) is { } early)
         {
             return early;
         }
@@ -55,7 +55,7 @@ internal static class PeriodRules
     /// Each period costs its debtors a bank transfer, and a late one bars them. So one member must
     /// not be able to close a period after every CDR.
     /// </summary>
-    private static Outcome? RefuseByPace(Working state, Period open)
+    private static Outcome? RefuseByPace(Working state, CompanyId sender, Period open)
     {
         if (!state.Edition.PacesManualClosing)
         {
@@ -72,8 +72,13 @@ internal static class PeriodRules
             return RefuseBefore(open.From.UnixMs + length, ReasonCode.PeriodTooShort);
         }
 
-        // A new network has a payment time that its members never voted for.
-        if (state.Rules.PaymentMs is not { } paymentMs || state.Rules.MonthEnd == true)
+        // A new network has these rules without a vote, so programs must still close at any pace.
+        if (state.Rules.MonthEnd == true)
+        {
+            return RefuseWhileUnpaid(state, sender);
+        }
+
+        if (state.Rules.PaymentMs is not { } paymentMs)
         {
             return null;
         }
@@ -86,6 +91,22 @@ internal static class PeriodRules
         Outcome? RefuseBefore(long unixMs, ReasonCode reason) => state.Time.UnixMs < unixMs
             ? Outcome.Refused(reason, open.Number, new Timestamp(unixMs))
             : null;
+    }
+
+    /// <summary>A member must not push a rival past the periods that a credit check reads.
+    /// </summary>
+    private static Outcome? RefuseWhileUnpaid(Working state, CompanyId sender)
+    {
+        foreach (CompanyId member in state.Members.Rows.Keys.Where(each => each != sender))
+        {
+            int unpaid = UnpaidPeriods.CountOf(state, member);
+            if (unpaid >= ClearingLimits.ManualUnpaidPeriodsMax)
+            {
+                return Outcome.Refused(ReasonCode.PeriodsUnpaid, member, unpaid);
+            }
+        }
+
+        return null;
     }
 
     /// <summary>

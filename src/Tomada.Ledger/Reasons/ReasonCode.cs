@@ -390,6 +390,8 @@ public enum ReasonCode
     MostOutOfRange = 254,
     /// <summary>A standing voucher covers no more than its total.</summary>
     StandingVoucherUsedUp = 255,
+    /// <summary>One member cannot give another any number of payments to make.</summary>
+    PeriodsUnpaid = 256,
 
     // Archive.
     /// <summary>An archived record must be restored before a transaction can name it.</summary>

@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace Tomada.Ledger;
 
 /// <summary>
-/// Rejections of vouchers, reports and restores. Each has a sentence for exports, which never
-/// changes, its Portuguese translation, and a message for people.
+/// Rejections of vouchers, reports, restores and closings. Each has a sentence for exports, which
+/// never changes, its Portuguese translation, and a message for people.
 /// </summary>
 internal static class VoucherReasons
 {
@@ -99,6 +99,11 @@ internal static class VoucherReasons
             "most: {most} não é um valor de zero ou mais em {currency}",
             "The session cannot be limited to {most}. Use an amount of zero or more in "
                 + "{currency}."),
+        new(ReasonCode.PeriodsUnpaid, OutcomeCode.LimitExceeded,
+            "period: {company} has open payments in {count} periods",
+            "period: {company} tem pagamentos em aberto em {count} períodos",
+            "You cannot close this period by hand, because {company} has open payments in {count} "
+            + "periods. Wait until one of them is paid, or until the month ends."),
         new(ReasonCode.StandingVoucherUsedUp, OutcomeCode.LimitExceeded,
             "voucher: {total} is more than the {left} that its standing voucher has left",
             "voucher: {total} é mais do que os {left} que restam no voucher permanente",

@@ -112,72 +112,50 @@ internal static class Replacements
         };
     }
 
-    /// <summary>Returns whether a CDR waits with the refunds of the attempts before it.</summary>
+    /// <summary>
+    /// Returns whether a CDR waits with the refunds of the attempts before it. Together they must
+    /// not pay out money that the eMSP has not paid, or that it owes again if its dispute fails.
+    /// </summary>
     public static bool IsHeld(Working state, SessionId id)
     {
         // A later report does not wait, so the debtor would be billed for both.
-        return id.Attempt > 1
-            && !IsReportedAgain(state, id)
-            && (RefundsUnpaidMoney(state, id) || RefundsDisputedMoney(state, id));
+        if (id.Attempt == 1 || !state.Edition.CorrectsCharges || IsReportedAgain(state, id))
+        {
+            return false;
+        }
+
+        Dispute[] refunds = [.. RevokedBefore(state, id).Where(each => each.AwaitsNetting)];
+        state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
+        long total = state.Cdrs.Get(id).Total.Amount;
+        long level = dispute is { IsOpen: true } or { State: DisputeState.Credited }
+            ? dispute.Level
+            : total;
+        if (level >= refunds.Sum(each => each.NettedBefore))
+        {
+            return false;
+        }
+
+        return (dispute?.Suspends == true && level < total)
+            || refunds.Any(each => DueCredits.AwaitsPayment(state, each));
+    }
+
+    /// <summary>Lists the revocations of a session's earlier attempts, newest first.</summary>
+    public static IEnumerable<Dispute> RevokedBefore(Working state, ChargeId id)
+    {
+        for (int attempt = id.Attempt - 1; attempt > 0; attempt--)
+        {
+            if (state.Of(Tables.Disputes).TryGet(id with { Attempt = attempt }, out Dispute? old)
+                && old.Revoked == true)
+            {
+                yield return old;
+            }
+        }
     }
 
     /// <summary>Returns whether the next attempt of a session has a CDR.</summary>
     public static bool IsReportedAgain(Working state, SessionId id) =>
         id.Attempt < SessionId.AttemptMax
         && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
-
-    /// <summary>
-    /// Returns whether a CDR and the refunds of those that it replaced would together pay out money
-    /// that the eMSP has not paid.
-    /// </summary>
-    private static bool RefundsUnpaidMoney(Working state, SessionId id)
-    {
-        (long refund, bool isUnpaid) = (0, false);
-        for (int attempt = id.Attempt - 1; attempt > 0; attempt--)
-        {
-            if (!state.Of(Tables.Disputes).TryGet(id with { Attempt = attempt }, out Dispute? old)
-                || old.Replaced is null)
-            {
-                break;
-            }
-
-            refund += old.AwaitsNetting ? old.NettedBefore : 0;
-            isUnpaid |= old.AwaitsNetting && DueCredits.AwaitsPayment(state, old);
-        }
-
-        if (!isUnpaid)
-        {
-            return false;
-        }
-
-        state.Of(Tables.Disputes).TryGet(id, out Dispute? dispute);
-        bool isReduced = dispute is { IsOpen: true } or { State: DisputeState.Credited };
-        return (isReduced ? dispute!.Level : state.Cdrs.Get(id).Total.Amount) < refund;
-    }
-
-    /// <summary>
-    /// Returns whether the refunds before a disputed CDR would pay out money that is owed again if
-    /// the dispute fails. The CPO could then keep the refund, and collect the session twice.
-    /// </summary>
-    private static bool RefundsDisputedMoney(Working state, SessionId id)
-    {
-        WorkingTable<ChargeId, Dispute> disputes = state.Of(Tables.Disputes);
-        if (!state.Edition.CorrectsCharges
-            || !disputes.TryGet(id, out Dispute? open)
-            || !open.Suspends)
-        {
-            return false;
-        }
-
-        long refund = 0;
-        for (int attempt = 1; attempt < id.Attempt; attempt++)
-        {
-            disputes.TryGet(id with { Attempt = attempt }, out Dispute? old);
-            refund += old is { Revoked: true, AwaitsNetting: true } ? old.NettedBefore : 0;
-        }
-
-        return open.Level < Math.Min(refund, open.Total.Amount);
-    }
 
     /// <summary>Returns the part of a CDR that was accepted of the one that it replaced.</summary>
     private static Money? Inherited(Working state, SessionId id)

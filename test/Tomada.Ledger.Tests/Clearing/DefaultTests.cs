@@ -173,10 +173,12 @@ public class DefaultTests
         for (int i = 0; i < ClearingLimits.UnpaidPeriodsMax; i++)
         {
             _world.Owes(A, C, 1);
-            _world.CloseOpen();
+            _world.Apply(A, new ClosePeriod(_world.State.OpenPeriodNumber));
         }
 
-        CloseChain();
+        _world.Owes(A, B, 500);
+        _world.Owes(B, C, 500);
+        _world.Apply(A, new ClosePeriod(_world.State.OpenPeriodNumber));
 
         Assert.NotNull(Vouchers.CheckCredit(_world.State, A, B, Brl(101)));
         Assert.Null(Vouchers.CheckCredit(_world.State, A, B, Brl(50)));
@@ -214,6 +216,24 @@ public class DefaultTests
         _world.AppendAt(Timestamp.Parse("2026-12-01T00:00:00Z"));
 
         Assert.Equal(["aaa>bbb 500"], _world.Due(open));
+    }
+
+    [Fact]
+    public void A_rival_cannot_close_so_many_periods_that_an_eMSP_is_locked_out()
+    {
+        _world = WithStations(Rules.ForNewNetwork(isSimulated: false));
+        _world.Apply(B, new SetCreditLimit(A, Currency.Brl, 10));
+        ReasonCode? reason = null;
+        for (int i = 0; i <= ClearingLimits.UnpaidPeriodsMax; i++)
+        {
+            _world.Owes(A, C, 100);
+            reason = _world.ReasonOf(C, new ClosePeriod(_world.State.OpenPeriodNumber));
+        }
+
+        Assert.Equal(ReasonCode.PeriodsUnpaid, reason);
+        Assert.Null(Vouchers.CheckCredit(_world.State, A, B, Brl(10)));
+        _world.Apply(C, new ConfirmPayment(1, 1, Digest.Zero));
+        _world.Apply(C, new ClosePeriod(_world.State.OpenPeriodNumber));
     }
 
     /// <summary>A owes B 500 and B owes C 500, so netting tells A to pay C.</summary>

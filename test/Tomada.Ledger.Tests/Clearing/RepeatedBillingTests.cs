@@ -103,6 +103,7 @@ public class RepeatedBillingTests
         Assert.Null(billing.Report(3_000));
         Assert.Null(billing.Dispute(admitted));
 
+        Assert.Empty(OpenPeriod.Of(world.State).Payments);
         Assert.Empty(world.Due(world.CloseOpen()));
         world.Apply(A, new WithdrawDispute(billing.Newest));
         Assert.Equal(["bbb>aaa 1000"], world.Due(world.CloseOpen()));
@@ -140,10 +141,72 @@ public class RepeatedBillingTests
         Assert.Equal(["aaa>bbb 2500"], world.Due(world.CloseOpen()));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_lower_new_CDR_returns_no_money_that_was_never_paid(bool isFreeBetween)
+    {
+        Billing billing = new(isLeg: false, Rules.Default with { PaymentMs = 14 * DayMs });
+        LedgerWorld world = billing.World;
+        billing.Accept();
+        world.CloseOpen();
+        if (isFreeBetween)
+        {
+            Assert.Null(billing.Report(0, replaces: true));
+        }
+
+        world.Apply(B, new RevokeCharge(billing.Newest));
+        Assert.Null(billing.Report(1_000));
+        billing.Accept();
+
+        Assert.Empty(world.Due(world.CloseOpen()));
+        billing.Pay();
+        Assert.Equal(["bbb>aaa 3000"], world.Due(world.CloseOpen()));
+    }
+
+    [Fact]
+    public void No_step_of_netting_ends_between_a_refund_and_the_next_attempt()
+    {
+        LedgerWorld world = WithStations();
+        AdHocSession session = new(world);
+        ReportCharge[] reports =
+        [
+            .. Enumerable.Range(1, 2 * ClearingLimits.NettingStepMax)
+                .Select(number => session.With(
+                    session.Voucher with { Id = Digest.Of(Secret(number)), Cap = Brl(10) }))
+                .OrderBy(each => each.Session),
+        ];
+        world.SubmitAll(B, reports);
+        world.PassDays(3);
+        world.Drain();
+        world.CloseOpen();
+        world.Drain();
+
+        // The single credit comes first, so that each limit falls between the two of one session.
+        world.Apply(B, new CreditCdr(reports[0].Session, Brl(9)));
+        ReportCharge[] again =
+            [.. reports[1..].Select(x => x with { Attempt = 2, Replaces = true })];
+        world.SubmitAll(B, again);
+        world.SubmitAll(B, again.Select(each => new CreditCdr(each.Session, Brl(9))));
+        int period = world.CloseOpen();
+        int steps = 0;
+        for (; world.State.Periods[period].State == PeriodState.CutOff; steps++)
+        {
+            Assert.Equal(reports[1..].Select(IsNetted), again.Select(IsNetted));
+            world.Append();
+        }
+
+        Assert.InRange(steps, 2, 10);
+        Assert.Equal([$"bbb>aaa {reports.Length}"], world.Due(period));
+
+        bool IsNetted(ReportCharge report) =>
+            world.State.Of(Tables.Disputes)[report.Session].SettledIn == period;
+    }
+
     [Fact]
     public void A_refund_is_not_paid_while_its_period_is_still_being_netted()
     {
-        const int Count = 4 * ClearingLimits.NettingStepMax;
+        const int Count = 5 * ClearingLimits.NettingStepMax;
         LedgerWorld world = WithStations();
         AdHocSession session = new(world);
         ReportCharge[] reports =
@@ -159,6 +222,9 @@ public class RepeatedBillingTests
 
         // Only the last refund makes the CPO a debtor.
         world.Owes(A, B, Count - 1);
+        DisputeCdr dispute = new(
+            world.Owes(C, B, 10, accepts: false), DisputeReason.LessEnergy, Digest.Zero, Brl(0));
+        world.Apply(C, dispute);
         world.SubmitAll(B, reports.Select(each => new RevokeCharge(each.Session)));
         int refund = world.CloseOpen();
         world.Append();
@@ -166,6 +232,8 @@ public class RepeatedBillingTests
             world.State.Of(Tables.Disputes)[each.Session].SettledIn == refund);
 
         Assert.Equal(ReasonCode.RefundUnpaid, world.ReasonOf(B, netted with { Attempt = 2 }));
+        Assert.Equal(
+            ReasonCode.PeriodStillNetted, world.ReasonOf(C, dispute with { Admitted = Brl(5) }));
         Assert.Equal(PeriodState.CutOff, world.State.Periods[refund].State);
         world.Drain();
         Assert.Equal(["bbb>aaa 1"], world.Due(refund));

@@ -214,9 +214,10 @@ internal sealed class DebtModel
         {
             charge.HasUnguardedRefund |=
                 charge.Asked < charge.NettedMost && unguarded.Contains(charge.Debtor);
+            bool isUnpaid = unpaid.Contains(charge.Debtor);
             charge.Net(period, charge.Next is { } next
-                ? next.AwaitsDebtor && Edition.Of(rules).CorrectsCharges
-                : unpaid.Contains(charge.Debtor));
+                ? (next.AwaitsDebtor || isUnpaid) && Edition.Of(rules).CorrectsCharges
+                : isUnpaid);
         }
     }
 }

@@ -34,7 +34,7 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
 
     public bool IsRevoked { get; set; }
 
-    /// <summary>Its session's new CDR. Its refund then waits for nothing else.</summary>
+    /// <summary>Its session's new CDR.</summary>
     public ModelCharge? Next { get; set; }
 
     /// <summary>Its session's revoked CDR.</summary>
@@ -79,12 +79,18 @@ internal sealed class ModelCharge(CompanyId debtor, CompanyId creditor, Currency
         (long least, long most) = this switch
         {
             { HasOldDispute: true } => (0, Math.Max(Asked, NettedMost)),
-            { Admitted: { } admitted } => (
-                AwaitsDebtor && EarlierRefunds > 0 ? Math.Min(admitted, NettedLeast) : admitted,
-                Math.Max(IsAccepted || IsReplacement ? Asked : admitted, NettedMost)),
+            { Admitted: { } admitted } =>
+                (admitted, Math.Max(IsAccepted || IsReplacement ? Asked : admitted, NettedMost)),
             { IsAccepted: true } => (Asked, mayHoldRefund ? Math.Max(Asked, NettedMost) : Asked),
             _ => (Math.Min(Asked, NettedLeast), NettedMost),
         };
+
+        // It waits with the refunds that have waited in this period.
+        if (EarlierRefunds > 0 && least < EarlierRefunds + NettedMost)
+        {
+            least = Math.Min(least, NettedLeast);
+        }
+
         if (most > NettedLeast)
         {
             Netted.Add((period, Math.Max(0, least - NettedMost), most - NettedLeast));
