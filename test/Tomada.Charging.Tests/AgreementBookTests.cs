@@ -95,7 +95,7 @@ public sealed class AgreementBookTests
         Assert.Equal(RebateState.Differs, StateOf(steps));
         steps.Add(Compute(s_emsp, terms, 900));
         Assert.Equal(RebateState.Waiting, StateOf(steps, PaymentState.Reported));
-        Assert.Equal(RebateState.Waiting, StateOf(steps, PaymentState.WrittenOff));
+        Assert.Equal(RebateState.Lapsed, StateOf(steps, PaymentState.WrittenOff));
         Assert.Equal(RebateState.Overdue, StateOf(steps, day: 131));
 
         // A later result does not undo the one that both have signed.
@@ -128,7 +128,7 @@ public sealed class AgreementBookTests
     [InlineData(-400, PaymentState.Confirmed, RebateState.Due)]
     [InlineData(-600, PaymentState.Confirmed, RebateState.Waiting)]
     [InlineData(-400, PaymentState.Overdue, RebateState.Waiting)]
-    [InlineData(-400, PaymentState.WrittenOff, RebateState.Waiting)]
+    [InlineData(-400, PaymentState.WrittenOff, RebateState.Lapsed)]
     public void A_negative_rebate_needs_its_refund_and_enough_of_the_earlier_rebates(
         long amount, PaymentState refund, RebateState expected)
     {

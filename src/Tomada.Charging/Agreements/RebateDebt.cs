@@ -11,6 +11,9 @@ public enum RebateState
 
     Differs,
 
+    /// <summary>The money that it returns was written off, so nobody owes it.</summary>
+    Lapsed,
+
     /// <summary>The money that it returns has not been paid yet.</summary>
     Waiting,
 
@@ -74,7 +77,17 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             return RebateState.Reported;
         }
 
-        if (!HasReceived(findPeriod))
+        // The eMSP pays for the charges of a rebate, and the CPO for the credits that reverse one.
+        Payment[]? payments = findPeriod(Status.Period)?.Payments
+            .Where(each => each.From == Payee).ToArray();
+        if (payments?.Any(each => each.State == PaymentState.WrittenOff) == true)
+        {
+            return RebateState.Lapsed;
+        }
+
+        // Nobody returns money that they did not get.
+        if (payments?.Any(each => each.IsOpen) != false
+            || (Total.Amount < 0 && !AreEarlierRebatesEnough()))
         {
             return RebateState.Waiting;
         }
@@ -83,20 +96,6 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
     }
 
     private bool IsPaid() => Total.Amount == 0 || Book.SaysPaid(Payee, Payment);
-
-    /// <summary>Nobody returns money that they did not get.</summary>
-    private bool HasReceived(Func<int, Period?> findPeriod)
-    {
-        if (Total.Amount < 0 && !AreEarlierRebatesEnough())
-        {
-            return false;
-        }
-
-        // The eMSP pays for the charges of a rebate, and the CPO for the credits that reverse one.
-        return findPeriod(Status.Period) is { } period
-            && !period.Payments.Any(each => each.From == Payee
-                && (each.IsOpen || each.State == PaymentState.WrittenOff));
-    }
 
     /// <summary>One rebate that stays unpaid must not block the return of all later ones.</summary>
     private bool AreEarlierRebatesEnough()

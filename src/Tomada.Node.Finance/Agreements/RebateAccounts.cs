@@ -76,7 +76,8 @@ internal sealed class RebateAccounts(
             book.SaysPaid(book.Self, debt.Payment) ? null : step with { Paid = debt.Payment });
     }
 
-    /// <summary>Finds what waits for staff. It reads only memory.</summary>
+    /// <summary>Finds what waits for staff. It reads the disk only for an overdue rebate.
+    /// </summary>
     public IEnumerable<HealthFinding> Check()
     {
         Timestamp now = ledger.Now();
@@ -112,7 +113,13 @@ internal sealed class RebateAccounts(
                         + $"{each.Book.Partner}, because its history lacks charges of that period."
                     : $"{each.Book.Partner} has not sent its result for the rebate of period "
                         + $"{each.Period.Number}. Ask that company to check its node.");
-        return [.. proposals, .. notices, .. missing, .. List(FindInState).SelectMany(Describe)];
+
+        // Only the history shows whether a period that left the state was paid or written off.
+        IEnumerable<OwnRebate> rebates = List(FindInState).Select(
+            each => each.State == RebateState.Overdue
+                ? each with { State = each.Debt.StateAt(histories.Current.Period, now) }
+                : each);
+        return [.. proposals, .. notices, .. missing, .. rebates.SelectMany(Describe)];
     }
 
     private static IEnumerable<HealthFinding> Describe(OwnRebate rebate)

@@ -7450,7 +7450,7 @@ export interface components {
             total: components["schemas"]["Money"];
             /** @description The partner's result; null until it has sent one. */
             partnersTotal: null | components["schemas"]["Money"];
-            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, or `PAID`. */
+            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, or `LAPSED` because the period's payment was written off. */
             state: string;
             /** @description The end of the time to pay; null until the results are equal. */
             due: null | components["schemas"]["Time"];

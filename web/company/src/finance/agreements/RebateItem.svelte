@@ -11,7 +11,7 @@
   interface Props { rebate: components['schemas']['Rebate']; self: string; changed: () => void }
   const { rebate, self, changed }: Props = $props();
 
-  const tones: Record<string, Tone> = { PAID: 'good', DIFFERS: 'bad', OVERDUE: 'bad' };
+  const tones: Record<string, Tone> = { PAID: 'good', LAPSED: 'calm', DIFFERS: 'bad', OVERDUE: 'bad' };
   const { reference, period, cpo, emsp, total, partnersTotal, state: stage, due } = $derived(rebate);
   const key = $derived(`rebate.${stage}`);
   const company = $derived($named(cpo === self ? emsp : cpo));
