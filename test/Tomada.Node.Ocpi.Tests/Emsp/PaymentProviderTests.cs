@@ -7,6 +7,7 @@ using Tomada.Api.Control;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Backup;
+using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Emsp;
 using Tomada.Node.Ocpi.Feed;
 using Tomada.Node.Ocpi.Tests.Core;
@@ -154,6 +155,29 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Staff_are_asked_to_compare_a_CDR_that_may_repeat_one_that_a_restore_lost()
+    {
+        using TempDirectory folder = new();
+        await HoldAsync();
+        string backup = Path.Combine(folder.Path, "held");
+        new BackupMaker(Own.DataDirectory, (_, _, _) => { }, TimeProvider.System).Run(backup, null);
+        await DecideAsync(new());
+        await Emsp.Cdrs.WaitForAsync(each => Cost(each).Total == 2.42m);
+        Assert.Empty(Doubts());
+
+        await Own.StopAsync();
+        RestoreTests.Restore(Own, backup, null);
+        await Own.StartAsync();
+        await DecideAsync(new(40, Amount: Brl(32)));
+
+        await Eventually.UntilAsync(() => Doubts().Count > 0);
+        Assert.Contains("1.21 BRL", Assert.Single(Doubts()).Text, StringComparison.Ordinal);
+
+        List<OcpiProblem> Doubts() =>
+            [.. Own.Context.Problems.List(Connection, SessionFollower.RestoredProblem)];
+    }
+
+    [Fact]
     public async Task A_provider_reaches_no_other_CPO_and_has_no_cards_or_reservations()
     {
         await ConnectAsync("2.3.0");
@@ -278,7 +302,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
             Settings = [new OcpiSettingValue("guest-url", "https://pay.example/{evse_uid}")],
         });
 
-        // A token that arrives during the first pull would count as missing from the list.
+        // The simulator's list lacks this token, so it must not be stored before the first pull.
         await Eventually.UntilAsync(() => Own.Context.Database.Read(
             db => db.Number("SELECT count(*) FROM pulls WHERE module = 'tokens'")) > 0);
         (await Emsp.PutCardAsync(Guest, "NEVER", type: "AD_HOC_USER")).EnsureSuccess();

@@ -27,6 +27,9 @@ internal sealed class SessionFollower(
     /// <summary>The problem of a CDR for which the node cannot write an OCPI object.</summary>
     public const string UnmatchedProblem = "cdr-unmatched";
 
+    /// <summary>The problem of a CDR whose ID a lost one may have had.</summary>
+    public const string RestoredProblem = "cdr-after-restore";
+
     private volatile Task _stored = Task.CompletedTask;
 
     /// <summary>Completes when every object with a past <c>last_updated</c> can be read.</summary>
@@ -232,6 +235,24 @@ internal sealed class SessionFollower(
                 session.Plan, OwnSale.Of(session, local, emsp.Plans.TariffsOf(voucher)));
     }
 
+    /// <summary>The ledger has no CDR of an own session, so a restore can lose one that was sent.
+    /// The backend then ignores the next one, which has the same ID.</summary>
+    private void WarnIfRestored(SqliteConnection db, DriverSession session)
+    {
+        bool isOffLedger = session.Voucher is not null && session.Owner == context.Ledger.Self;
+        Timestamp began = context.Ledger.State().Clock.ToWall(session.CreatedAt);
+        if (!isOffLedger || !(began.UnixMs < context.RestoredAtMs))
+        {
+            return;
+        }
+
+        OcpiProblem problem = new(
+            session.Backend!.Connection, RestoredProblem, session.Leg.ToString(),
+            $"Session {SessionJson.IdOf(session)} began before the node was restored, and has a "
+                + $"new CDR. Its CDRs should add up to {session.DescribeForDriver().Cost}.");
+        context.Problems.Raise(db, problem with { IsAboutMoney = true });
+    }
+
     private void Mark(SqliteConnection db, DriverSession session, bool isChanged, bool isBilled)
     {
         (string connection, string id) = (session.Backend!.Connection, SessionJson.IdOf(session));
@@ -243,6 +264,7 @@ internal sealed class SessionFollower(
         if (isBilled)
         {
             context.Outbox.Mark(db, connection, SessionSender.CdrKind, id, OutboxPriority.Money);
+            WarnIfRestored(db, session);
         }
     }
 

@@ -64,6 +64,11 @@ export const t = texts({
     'Ask the charge point’s operator for the card, and bill the driver by hand.',
     'Pergunte à operadora do ponto qual foi o cartão e cobre o motorista manualmente.',
   ],
+  'kind.cdr-after-restore': ['CDRs sent after a restore', 'CDRs enviados após uma restauração'],
+  'advice.cdr-after-restore': [
+    'The backend may have kept an earlier CDR with another amount. Compare the two, and correct it there.',
+    'O backend pode ter mantido um CDR anterior com outro valor. Compare os dois e corrija no backend.',
+  ],
   'kind.location': ['Locations that are not fully offered', 'Locais que não estão totalmente ofertados'],
   'advice.location': [
     'Drivers cannot use some of their charge points or connectors. Correct the cause in the backend.',
