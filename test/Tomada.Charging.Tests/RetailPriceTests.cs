@@ -51,7 +51,7 @@ public sealed class RetailPriceTests
     [InlineData(3_510, 3_510L, 3_800L, 3_800, 248)]
     [InlineData(0, 0L, null, 0, 0)]
     [InlineData(3_510, null, null, 7_722, 3_600)]
-    [InlineData(3_510, 5_000L, null, 7_722, 3_600)]
+    [InlineData(3_510, 5_000L, null, 5_500, 1_701)]
     [InlineData(7_020, 9_000L, null, 7_722, 600)]
     public void An_amount_that_the_CPO_lowers_reduces_a_fixed_price_but_a_cap_does_not(
         long billed, long? most, long? maximum, long total, long margin)

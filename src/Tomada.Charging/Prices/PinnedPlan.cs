@@ -66,18 +66,13 @@ public sealed record PinnedPlan(
         CdrPrice? lines = price is null
             ? null
             : price with { Lines = RetailTariff.ClearUnusedRates(price.Lines, tariff) };
-
-        // A cap is not a discount, so only an amount that the CPO chose lowers a fixed price.
         Money full = price?.AfterTaxes ?? TaxSplit.Sum(cdr.Lines, cdr.Total.Currency);
-        bool isLowered = most == cdr.DriverTotal && cdr.DriverTotal.Amount < full.Amount;
-        Cdr listed = cdr with
-        {
-            Total = isLowered ? full : cdr.DriverTotal,
-            ReverseChargedTax = null,
-        };
         return RetailPrice.Of(
-            RuleAt(cdr.Evse, cdr.Total.Currency), TaxSplit.Of(listed, lines), Maximum, remaining,
-            isLowered ? most : null);
+            RuleAt(cdr.Evse, cdr.Total.Currency), Split(cdr.DriverTotal), Maximum, remaining,
+            most is { } asked ? (Split(full), asked) : null);
+
+        ImmutableArray<TaxPart> Split(Money total) =>
+            TaxSplit.Of(cdr with { Total = total, ReverseChargedTax = null }, lines);
     }
 
     /// <summary>Prices a CDR with its report and its breakdown in a state.</summary>
@@ -104,9 +99,16 @@ public sealed record PinnedPlan(
         PriceRule? rule = RuleAt(evse, total.Currency);
         TariffContent? tariff = tariffs.Where(each => each.Currency == total.Currency).MinBy(
             each => Math.Abs(ReportPricing.Price(each, timeZone, periods).Amount - total.Amount));
-        return tariff is null ? null : RetailPrice.Of(
-            rule, new RetailTariff(rule, tariff).Split(timeZone, periods, total), Maximum,
-            remaining);
+        if (tariff is null)
+        {
+            return null;
+        }
+
+        // A CPO that writes a session off reports a total of zero.
+        RetailTariff retail = new(rule, tariff);
+        return RetailPrice.Of(
+            rule, retail.Split(timeZone, periods, total), Maximum, remaining,
+            total.Amount == 0 ? (retail.Split(timeZone, periods), total) : null);
     }
 
     private PinnedRule FindAt(EvseId evse, Currency currency) =>

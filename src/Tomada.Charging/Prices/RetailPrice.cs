@@ -18,23 +18,27 @@ public sealed record RetailPrice(Money Original, TaxPart Owed, Money Margin)
     /// <param name="list">The list amounts with tax, also under reverse charge.</param>
     /// <param name="maximum">The retail maximum that the driver was shown, if any.</param>
     /// <param name="remaining">What remains of the list total, if it was credited.</param>
-    /// <param name="asked">What the CPO bills instead of a higher list total. It lowers the retail
-    /// price by the same share, as a credit would.</param>
+    /// <param name="lowered">If the CPO asked for less than its tariff gives: both amounts. The
+    /// retail price falls by the same share, as after a credit.</param>
     public static RetailPrice Of(
         PriceRule? rule, ImmutableArray<TaxPart> list, Money? maximum = null,
-        Money? remaining = null, Money? asked = null)
+        Money? remaining = null, (ImmutableArray<TaxPart> Full, Money Asked)? lowered = null)
     {
         Money listTotal = Repricing.TotalOf(list);
 
         // A failed attempt is free, so it must not cost the plan's fee either.
         bool isFailed = listTotal.Amount == 0
             && list.Sum(each => each.EnergyWh) < LedgerLimits.FailedAttemptWh;
-        ImmutableArray<TaxPart> retail =
-            isFailed || rule?.Currency != listTotal.Currency ? list : Repricing.Apply(rule, list);
-        if (asked is { } lower && lower.Amount < listTotal.Amount)
+        rule = isFailed || rule?.Currency != listTotal.Currency ? null : rule;
+        ImmutableArray<TaxPart> retail = Repricing.Apply(rule, list);
+        if (lowered is var (full, asked) && asked.Amount < Repricing.TotalOf(full).Amount)
         {
-            retail = Repricing.Scaled(retail, listTotal, lower);
-            (list, listTotal) = (TaxSplit.Reduce(list, lower), lower);
+            ImmutableArray<TaxPart> share =
+                Repricing.Scaled(Repricing.Apply(rule, full), Repricing.TotalOf(full), asked);
+
+            // A cap can have lowered the list total further.
+            bool isLower = Repricing.TotalOf(share).Amount < Repricing.TotalOf(retail).Amount;
+            retail = asked == listTotal || isLower ? share : retail;
         }
 
         if (maximum is { } most && most.Amount < Repricing.TotalOf(retail).Amount)

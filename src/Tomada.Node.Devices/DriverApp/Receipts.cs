@@ -83,7 +83,7 @@ internal sealed class Receipts(
             items,
             [
                 .. from each in items
-                   where each is { State: not Charging, Cost: not null }
+                   where each is { State: not (Charging or "PENDING"), Cost: not null }
                    group each.Cost!.Amount by each.Cost!.Currency into costs
                    select new AppAmount(costs.Sum(), costs.Key),
             ],
@@ -139,7 +139,7 @@ internal sealed class Receipts(
         return new AppReceipt(
             leg.ToString(), Place.Of(ledger.State(), EvseId.Parse(row.Evse)),
             row.StartedAt.ToString(), row.At.ToString(), row.EnergyWh,
-            AppAmount.Of(RetailRows.DriverTotal(row, ledger.Self)), StateOf(row),
+            AppAmount.Of(RetailRows.DriverEstimate(row, ledger.Self)), StateOf(row),
             IsReserved: row.Kind != "AD_HOC", CardOf(session), hasCdr ? row.Id : null)
         {
             IsFee = isFee ? true : null,

@@ -9,8 +9,15 @@ namespace Tomada.Node.Sessions;
 /// <summary>Adds what the company's own drivers pay to the rows of the session list.</summary>
 internal sealed class RetailRows(SessionSources sources)
 {
-    /// <summary>Returns what an own driver pays for a row, with or without a plan.</summary>
+    /// <summary>
+    /// Returns what an own driver pays for a row, with or without a plan. That is nothing while the
+    /// amount is an estimate, because the CPO may never bill it, or may bill another payer.
+    /// </summary>
     public static Money? DriverTotal(SessionRowAnswer row, CompanyId self) =>
+        row.State is "CHARGING" or "ENDED" ? null : DriverEstimate(row, self);
+
+    /// <summary>Does the same, but also for a session that is not billed yet.</summary>
+    public static Money? DriverEstimate(SessionRowAnswer row, CompanyId self) =>
         IsSold(row, self) && !row.PlanMissing ? row.Retail?.Total ?? row.Amount : null;
 
     /// <summary>Returns the reservation or the voucher's leg of a row, if it has one.</summary>
@@ -98,11 +105,7 @@ internal sealed class RetailRows(SessionSources sources)
                 return OwnSale.Of(session, local, sources.Emsp!.Plans.TariffsOf(voucher)).Price;
             }
 
-            return session.Cdr is { State: CdrState.Credited }
-                ? PriceCredited(session, plan, periods)
-                : plan.Price(
-                    evse, sources.Emsp!.Plans.TariffsOf(voucher), voucher.TimeZone, periods, total,
-                    remaining);
+            return PriceWithoutReport(session, plan, evse, periods, total);
         }
 
         if (sources.History.Trip(id.Trip) is not { } trip)
@@ -133,24 +136,30 @@ internal sealed class RetailRows(SessionSources sources)
     }
 
     /// <summary>
-    /// Prices a credited session whose report is missing. Its row has only the amount after the
-    /// credit, so the list total comes from the CPO's last progress. Returns null unless the result
-    /// equals the total that was stored with the credit.
+    /// Prices an ad hoc session that has no report in the history. If it has a CDR, the result must
+    /// equal the total that was stored with it. Otherwise this returns null.
     /// </summary>
-    private RetailPrice? PriceCredited(
-        DriverSession session, PinnedPlan plan, ReportedPeriods periods)
+    private RetailPrice? PriceWithoutReport(
+        DriverSession session, PinnedPlan plan, EvseId evse, ReportedPeriods periods, Money total)
     {
-        (BilledSession cdr, Voucher voucher) = (session.Cdr!, session.Voucher!.Voucher);
-        if (session.Progress is not { IsEnded: true }
-            || (session with { Cdr = null }).Describe() is not { Cost: var total }
-            || total.Amount < cdr.Owed.Amount)
+        // A credited row has only the amount after the credit, so the CPO's last progress is used.
+        Money? remaining = null;
+        if (session.Cdr is { State: CdrState.Credited, Owed: var owed })
         {
-            return null;
+            if (session.Progress is not { IsEnded: true }
+                || (session with { Cdr = null }).Describe() is not { Cost: var list }
+                || list.Amount < owed.Amount)
+            {
+                return null;
+            }
+
+            (total, remaining) = (list, owed);
         }
 
+        Voucher voucher = session.Voucher!.Voucher;
         RetailPrice? price = plan.Price(
-            cdr.Evse, sources.Emsp!.Plans.TariffsOf(voucher), voucher.TimeZone, periods, total,
-            cdr.Owed);
-        return price?.Total == session.Retail ? price : null;
+            evse, sources.Emsp!.Plans.TariffsOf(voucher), voucher.TimeZone, periods, total,
+            remaining);
+        return session.Cdr is null || price?.Total == session.Retail ? price : null;
     }
 }

@@ -13,13 +13,17 @@ internal static class SessionCsv
         + "amount,originalAmount,currency,period,plan,retailNet,retailTax,retailTotal,margin"
         + Csv.LineEnd;
 
-    public static string Format(SessionRowAnswer row, CompanyId self) => Csv.GuardedRow(
-        row.Kind, row.Id, row.State, row.Emsp, row.Cpo, row.Driver, row.DriverName, row.Card,
-        row.Location, row.Evse, row.StartedAt, row.State == "CHARGING" ? null : row.At,
-        row.EnergyWh, Decimal(row.Amount), Decimal(row.OriginalAmount), row.Amount?.Currency,
-        row.Period, row.PlanMissing ? "?" : row.Retail?.Plan, Decimal(row.Retail?.Net),
-        Decimal(row.Retail?.Tax), Decimal(RetailRows.DriverTotal(row, self)),
-        Decimal(row.Retail?.Margin));
+    public static string Format(SessionRowAnswer row, CompanyId self)
+    {
+        Money? total = RetailRows.DriverTotal(row, self);
+        RetailAnswer? retail = total is null ? null : row.Retail;
+        return Csv.GuardedRow(
+            row.Kind, row.Id, row.State, row.Emsp, row.Cpo, row.Driver, row.DriverName, row.Card,
+            row.Location, row.Evse, row.StartedAt, row.State == "CHARGING" ? null : row.At,
+            row.EnergyWh, Decimal(row.Amount), Decimal(row.OriginalAmount), row.Amount?.Currency,
+            row.Period, row.PlanMissing ? "?" : row.Retail?.Plan, Decimal(retail?.Net),
+            Decimal(retail?.Tax), Decimal(total), Decimal(retail?.Margin));
+    }
 
     private static string? Decimal(Money? amount) =>
         amount is { } known ? StatementCsv.Plain(known) : null;

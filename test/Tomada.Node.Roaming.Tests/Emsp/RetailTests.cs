@@ -94,6 +94,7 @@ public sealed class RetailTests : IAsyncDisposable
         await SellAsync(3_000_000);
         SignedVoucher first = await _world.VoucherAsync();
         SignedVoucher last = (await ChargeAsync(first, 10_000, isEnded: true)).Voucher ?? first;
+        LedgerState withoutReport = _world.Ledger.State;
 
         SessionId id = _world.Report(last, first.Voucher.IssuedAt, 10_000, most: Brl(500));
         await _world.Service.NoteCdrsAsync([id], Stop);
@@ -102,6 +103,26 @@ public sealed class RetailTests : IAsyncDisposable
         SessionRowAnswer row =
             Assert.Single(List(new(_world.Ledger.State, index), new(Driver: "ana")));
         Assert.Equal((Brl(750), Brl(750)), (CostOf(first), RetailRows.DriverTotal(row, Home)));
+        Assert.True(List(new(withoutReport, index), new(Driver: "ana")).Single().PlanMissing);
+    }
+
+    [Theory]
+    [InlineData(2_000, 3_000)]
+    [InlineData(0, 0)]
+    public async Task A_session_without_a_CDR_is_only_an_estimate_and_a_write_off_makes_it_free(
+        long lastCost, long estimate)
+    {
+        await SellAsync(3_000_000);
+        SignedVoucher first = await _world.VoucherAsync();
+        await ChargeAsync(first, 10_000);
+
+        await _world.ProgressAsync(first, 10_000, isEnded: true, lastCost);
+
+        using HistoryIndex index = HistoryIndex.Open(_folder.FullName);
+        SessionRowAnswer row =
+            Assert.Single(List(new(_world.Ledger.State, index), new(Driver: "ana")));
+        Assert.Equal((Brl(estimate), Brl(estimate)), (CostOf(first), row.Retail!.Total));
+        Assert.EndsWith(",Basic,,,,\r\n", SessionCsv.Format(row, Home), StringComparison.Ordinal);
     }
 
     [Fact]

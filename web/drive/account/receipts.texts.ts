@@ -7,8 +7,8 @@ export const t = texts({
   month: ['Total for the month', 'Total do mês'],
   charges: ['{n|# charge|# charges}', '{n|# recarga|# recargas}'],
   provisional: [
-    'This total includes amounts that are not final yet.',
-    'Este total inclui valores que ainda não são definitivos.',
+    'This total may change. A charge counts once its operator has billed it.',
+    'Este total pode mudar. Uma recarga só conta depois que a operadora a cobra.',
   ],
   cut: [
     'This month has more charges than the app can show, so the total is incomplete. Ask {company} for a statement.',

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -31,14 +30,13 @@ internal sealed record OwnSale(ReportedPeriods Periods, TariffContent Tariff, Re
             Array.Find(tariffs, each => local?.Offer is { } offer && each.Matches(offer.Tariff))
             ?? tariffs.MinBy(each => Math.Abs(TotalOf(each).Amount - list.Amount))!;
 
-        Money? asked = local?.Most == list && list.Amount < TotalOf(tariff).Amount ? list : null;
         bool isWaived = local is null ? session.IsWaived : local.State == CpoState.WrittenOff;
         PriceRule? rule = session.Plan?.RuleAt(local?.Report.Evse ?? last!.Evse, list.Currency);
-        ImmutableArray<TaxPart> parts = new RetailTariff(rule, tariff)
-            .Split(voucher.TimeZone, periods, asked is null ? list : null);
+        RetailTariff retail = new(rule, tariff);
         return new(periods, tariff, RetailPrice.Of(
-            rule, parts, session.Plan?.Maximum, isWaived ? Money.Zero(list.Currency) : null,
-            asked));
+            rule, retail.Split(voucher.TimeZone, periods, list), session.Plan?.Maximum,
+            isWaived ? Money.Zero(list.Currency) : null,
+            local?.Most is { } asked ? (retail.Split(voucher.TimeZone, periods), asked) : null));
 
         Money TotalOf(TariffContent each) => ReportPricing.Price(each, voucher.TimeZone, periods);
     }
