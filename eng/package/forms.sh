@@ -68,7 +68,7 @@ compile() { # arch
   local folder=$work/program-$1
   [ -d "$folder" ] && return 0
   if [ -z "$compiled" ]; then
-    step "native code, $1 (about ten minutes on two cores)" build_program publish -r "linux-$1" \
+    step "native code, $1 (10 to 20 minutes on two cores)" build_program publish -r "linux-$1" \
       -p:TomadaNative=true -o "$work/published-$1"
   fi
   install -D -m 755 "${compiled:-$work/published-$1/tomada}" "$folder/tomada" || exit 3
