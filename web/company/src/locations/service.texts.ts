@@ -41,10 +41,10 @@ export const t = texts({
       + 'sessão até que você {n|o|os} coloque em serviço novamente.',
   ],
   'meaning.offRoaming': [
-    'Other members’ drivers cannot use {n|the charge point|these # charge points} for 29 days, or '
-      + 'until you put {n|it|them} back into service. Nothing is switched off in your backend.',
-    'Os motoristas dos outros membros não poderão usar {n|o ponto|os # pontos} de recarga por 29 '
-      + 'dias, ou até que você {n|o|os} coloque em serviço novamente. Nada é desligado no seu backend.',
+    'Other members’ drivers cannot use {n|the charge point|these # charge points} until you put '
+      + '{n|it|them} back into service. Nothing is switched off in your backend.',
+    'Os motoristas dos outros membros não poderão usar {n|o ponto|os # pontos} de recarga até que '
+      + 'você {n|o|os} coloque em serviço novamente. Nada é desligado no seu backend.',
   ],
   'off.risk': [
     '{n|# reservation is|# reservations are} at risk.',
