@@ -10,6 +10,9 @@ namespace Tomada.Common;
 /// </summary>
 public static class DiskSync
 {
+    // Native code resolves each name once for all classes, so this one must not be "libc".
+    private const string Process = "this-process";
+
     private const int ReadOnly = 0;
 
     // EINTR
@@ -21,7 +24,7 @@ public static class DiskSync
     // A lookup in libc itself would bypass LD_PRELOAD, which tools use to watch or delay syncs.
     static DiskSync() => NativeLibrary.SetDllImportResolver(
         typeof(DiskSync).Assembly,
-        (name, _, _) => name == "libc" ? NativeLibrary.GetMainProgramHandle() : 0);
+        (name, _, _) => name == Process ? NativeLibrary.GetMainProgramHandle() : 0);
 
     /// <summary>Writes a stream's buffer, and syncs its file.</summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
@@ -96,15 +99,15 @@ public static class DiskSync
     private static IOException Failure(string path, int error) =>
         new($"Cannot sync {path} to disk: {Marshal.GetPInvokeErrorMessage(error)}.", error);
 
-    [DllImport("libc", EntryPoint = "open", SetLastError = true)]
+    [DllImport(Process, EntryPoint = "open", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
 
-    [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
+    [DllImport(Process, EntryPoint = "fsync", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int SyncAll(SafeFileHandle file);
 
-    [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
+    [DllImport(Process, EntryPoint = "fdatasync", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int SyncData(SafeFileHandle file);
 }
