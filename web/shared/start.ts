@@ -2,6 +2,9 @@ import { mount, type Component } from 'svelte';
 import './app.css';
 import './forms.css';
 
+/** The worker downloads every file of its app, which would delay the first page's own requests. */
+const workerDelayMs = 2_000;
+
 /** Renders an app, and registers the service worker that caches its files (see shell.ts). */
 export function start(app: Component, page: 'index' | 'drive' | 'company'): void {
   const target = document.getElementById('app');
@@ -15,7 +18,7 @@ export function start(app: Component, page: 'index' | 'drive' | 'company'): void
     return;
   }
   const scope = page === 'index' ? '/' : `/${page}`;
-  addEventListener('load', () => {
+  setTimeout(() => {
     void navigator.serviceWorker.register(`/${page}-worker.js`, { scope }).catch(() => {});
-  });
+  }, workerDelayMs);
 }
