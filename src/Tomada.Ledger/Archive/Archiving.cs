@@ -179,10 +179,7 @@ internal static class Archiving
         }
 
         // A refund can wait for the payment of the period that it corrects.
-        bool mayWait = record.Disputes.SelectMany(each => each.Parts())
-            .Any(part => part.Corrects is { } number
-                && state.Periods.TryGet(number, out Period? corrected)
-                && corrected.State != PeriodState.Final);
+        bool mayWait = record.Disputes.Any(each => DueCredits.UnfinishedPeriods(state, each).Any());
         Period cut = state.Periods.Get(record.OpenPeriod) with { Until = state.Time };
         return !mayWait && credits.All(each => DueCredits.IsDue(state, each, cut));
     }

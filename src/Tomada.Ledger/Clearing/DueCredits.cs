@@ -61,8 +61,8 @@ internal static class DueCredits
     }
 
     /// <summary>
-    /// A refund waits until its receiver has paid the corrected period, or until that debt can be
-    /// set off. Each reason to wait ends by itself, so that the refund cannot wait forever.
+    /// A refund waits until its receiver has paid for the charge, or until that debt can be set
+    /// off. Each reason to wait ends by itself, so that the refund cannot wait forever.
     /// </summary>
     public static bool AwaitsPayment(Working state, Dispute dispute)
     {
@@ -74,17 +74,34 @@ internal static class DueCredits
         // A new CDR at the same price is netted against its refund, so the payment for it is that
         // of an earlier attempt.
         return Replacements.RevokedBefore(state, dispute.Session).Prepend(dispute)
-            .Any(each => IsPaymentOpen(state, each));
+            .SelectMany(each => UnfinishedPeriods(state, each))
+            .DistinctBy(each => each.Number)
+            .Any(each => IsPaymentOpen(state, dispute, each));
     }
 
-    private static bool IsPaymentOpen(Working state, Dispute dispute)
+    /// <summary>Lists the periods that netted any part of a charge, and are not final.</summary>
+    public static IEnumerable<Period> UnfinishedPeriods(Working state, Dispute dispute)
     {
-        if (dispute.Parts().LastOrDefault()?.Corrects is not { } number
-            || !state.Periods.TryGet(number, out Period? corrected))
+        foreach (Dispute part in dispute.Parts())
         {
-            return false;
+            if ((part.Corrects ?? part.SettledIn) is { } number
+                && state.Periods.TryGet(number, out Period? period)
+                && period.State != PeriodState.Final)
+            {
+                yield return period;
+            }
+        }
+    }
+
+    private static bool IsPaymentOpen(Working state, Dispute dispute, Period corrected)
+    {
+        // Its payments have no deadlines yet.
+        if (corrected.State == PeriodState.CutOff)
+        {
+            return true;
         }
 
+        int number = corrected.Number;
         bool isRunning = Runs(DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number));
         return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
             .Any(each => (isRunning && PaymentWindow.MayChange(each))

@@ -7,11 +7,15 @@ using static Tomada.Testing.LedgerWorld;
 
 namespace Tomada.Ledger.Tests.Clearing;
 
-/// <summary>A CPO that pays no refund collects a session only once.</summary>
+/// <summary>
+/// A CPO that pays no refund collects a session only once, and no CPO returns more than it got.
+/// </summary>
 public class RepeatedBillingTests
 {
     private const long FullPrice = 4_000;
     private const long DayMs = 24 * 60 * 60 * 1_000;
+
+    private static readonly int s_seeds = CheckLevel.IsLong ? 1_000 : 60;
 
     [Theory]
     [InlineData(false)]
@@ -168,17 +172,7 @@ public class RepeatedBillingTests
     public void No_step_of_netting_ends_between_a_refund_and_the_next_attempt()
     {
         LedgerWorld world = WithStations();
-        AdHocSession session = new(world);
-        ReportCharge[] reports =
-        [
-            .. Enumerable.Range(1, 2 * ClearingLimits.NettingStepMax)
-                .Select(number => session.With(
-                    session.Voucher with { Id = Digest.Of(Secret(number)), Cap = Brl(10) }))
-                .OrderBy(each => each.Session),
-        ];
-        world.SubmitAll(B, reports);
-        world.PassDays(3);
-        world.Drain();
+        ReportCharge[] reports = Accepted(world, 2 * ClearingLimits.NettingStepMax, Brl(10));
         world.CloseOpen();
         world.Drain();
 
@@ -208,15 +202,7 @@ public class RepeatedBillingTests
     {
         const int Count = 5 * ClearingLimits.NettingStepMax;
         LedgerWorld world = WithStations();
-        AdHocSession session = new(world);
-        ReportCharge[] reports =
-        [
-            .. Enumerable.Range(1, Count).Select(number => session.With(
-                session.Voucher with { Id = Digest.Of(Secret(number)), Cap = Brl(1) })),
-        ];
-        world.SubmitAll(B, reports);
-        world.PassDays(3);
-        world.Drain();
+        ReportCharge[] reports = Accepted(world, Count, Brl(1));
         world.CloseOpen();
         world.Drain();
 
@@ -247,7 +233,7 @@ public class RepeatedBillingTests
     public void No_sequence_of_corrections_collects_more_than_the_price(bool isLeg, long? paymentMs)
     {
         int billedAgain = 0;
-        for (int seed = 0; seed < 100; seed++)
+        for (int seed = 0; seed < s_seeds; seed++)
         {
             Random random = new(seed);
             Billing billing = new(isLeg, Rules.Default with { PaymentMs = paymentMs });
@@ -264,7 +250,84 @@ public class RepeatedBillingTests
             billedAgain += billing.Newest.Attempt > 2 ? 1 : 0;
         }
 
-        Assert.InRange(billedAgain, 30, 100);
+        Assert.InRange(billedAgain, s_seeds * 3 / 10, s_seeds);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void No_sequence_of_corrections_returns_more_than_the_CPO_has_received(bool isLeg)
+    {
+        int refunded = 0;
+        for (int seed = 0; seed < s_seeds; seed++)
+        {
+            Random random = new(seed);
+            Billing billing = new(isLeg, Rules.Default with { PaymentMs = 30 * DayMs });
+            List<string> steps = [];
+            for (int i = 0; i < 30; i++)
+            {
+                steps.Add(Step(billing, random));
+                long received = billing.Sum(x => x.To == B && x.State == PaymentState.Confirmed);
+                Assert.True(
+                    billing.Sum(each => each.From == B) <= received,
+                    $"seed {seed}: {string.Join(", ", steps)}");
+            }
+
+            refunded += billing.Sum(each => each.From == B) > 0 ? 1 : 0;
+        }
+
+        Assert.InRange(refunded, s_seeds / 20, s_seeds);
+    }
+
+    [Fact]
+    public void A_refund_waits_for_every_period_that_netted_a_part_of_the_charge()
+    {
+        Billing billing = new(isLeg: false, Rules.Default with { PaymentMs = 14 * DayMs });
+        LedgerWorld world = billing.World;
+        billing.Accept();
+        Assert.Null(billing.Dispute(0));
+        Assert.Equal(["aaa>bbb 4000"], world.Due(world.CloseOpen()));
+        world.Apply(A, new WithdrawDispute(billing.Newest));
+        Assert.Empty(world.Due(world.CloseOpen()));
+
+        world.Apply(B, new RevokeCharge(billing.Newest));
+
+        Assert.Empty(world.Due(world.CloseOpen()));
+        billing.Pay();
+        Assert.Equal(["bbb>aaa 4000"], world.Due(world.CloseOpen()));
+    }
+
+    [Fact]
+    public void A_CDR_that_is_replaced_while_its_period_is_netted_waits_for_that_payment()
+    {
+        LedgerWorld world = WithStations(Rules.Default with { PaymentMs = 14 * DayMs });
+        ReportCharge[] reports = Accepted(world, 3 * ClearingLimits.NettingStepMax, Brl(10));
+        world.SubmitAll(B, reports[1..].Select(each => new CreditCdr(each.Session, Brl(9))));
+        int period = world.CloseOpen();
+
+        world.Apply(B, reports[0] with { Attempt = 2, Replaces = true, Most = Brl(1) });
+
+        Assert.Equal(PeriodState.CutOff, world.State.Periods[period].State);
+        world.Drain();
+        Assert.Empty(world.Due(world.CloseOpen()));
+    }
+
+    /// <summary>Reports sessions in the order of their IDs, and lets their deadline accept them.
+    /// </summary>
+    private static ReportCharge[] Accepted(LedgerWorld world, int count, Money price)
+    {
+        AdHocSession session = new(world);
+        ReportCharge[] reports =
+        [
+            .. Enumerable.Range(1, count)
+                .Select(number => session.With(
+                    session.Voucher with { Id = Digest.Of(Secret(number)), Cap = price }))
+                .OrderBy(each => each.Session),
+        ];
+        world.SubmitAll(B, reports);
+        world.PassDays(3);
+        world.Drain();
+        return reports;
     }
 
     private static string Step(Billing billing, Random random)
@@ -382,6 +445,10 @@ public class RepeatedBillingTests
                 }
             }
         }
+
+        /// <summary>Adds up payments of the periods in the state.</summary>
+        public long Sum(Func<Payment, bool> counts) => World.State.Periods.Values
+            .SelectMany(each => each.Payments).Where(counts).Sum(each => each.Amount.Amount);
 
         /// <summary>Returns what the eMSP was instructed to pay, without what was set off.
         /// </summary>
