@@ -33,6 +33,11 @@ test.afterAll(() => trio.end());
 const allShowOne = (page: Page) =>
   expect(page.getByText('It matches the copies of Bandeirante and Caju.')).toBeVisible();
 
+/** Waits until the service worker has every file of the app, and serves them to this page. */
+const isKept = (page: Page, app = 'index') =>
+  expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL ?? ''))
+    .toContain(`/${app}-worker.js`);
+
 test('a company that shows another log is found out at the page of any other', async ({ page }) => {
   const { nodes, liar } = trio;
   await page.goto(nodes[0].company.address);
@@ -59,6 +64,7 @@ test('a page whose node is killed goes on with another company, and comes back',
   const { nodes: [own, , other] } = trio;
   await page.goto(`${own.company.address}/#/transactions`);
   await allShowOne(page);
+  await isKept(page);
   await own.kill();
   const elsewhere = page.getByText(
     'Aratu is not responding. The data now comes from Bandeirante, and is still verified');
@@ -95,8 +101,6 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   page, context, complaints,
 }) => {
   const { nodes: [own] } = trio;
-  const isKept = (opened: Page) =>
-    opened.evaluate(async () => (await navigator.serviceWorker.ready).active?.state);
   await page.goto(`${own.company.address}/#/blocks`);
   await allShowOne(page);
   await isKept(page);
@@ -104,7 +108,7 @@ test('pages that are reloaded while their node is gone open, and go on', async (
   const { address } = await ask(own.company, '/links', { roles: ['look'] }) as { address: string };
   await staff.goto(address);
   await expect(staff.getByRole('navigation')).toBeVisible();
-  await isKept(staff);
+  await isKept(staff, 'company');
 
   await own.kill();
   await Promise.all([page.reload(), staff.reload()]);
