@@ -10,17 +10,19 @@
     href?: string;
   }
   const { label, value, detail, icon: Glyph, href }: Props = $props();
+  const longest = $derived(Math.max(1, ...value.split(' ').map((word) => word.length)));
 </script>
 
 <svelte:element this={href ? 'a' : 'div'} {href} class="card stat">
   <span class="soft small">{#if Glyph}<Glyph aria-hidden="true" />{/if} {label}</span>
-  <strong>{value}</strong>
+  <strong style:--longest={longest}>{value}</strong>
   {#if detail}<span class="soft small">{detail}</span>{/if}
 </svelte:element>
 
 <style>
   .stat,
   .stat:hover {
+    container-type: inline-size;
     display: grid;
     align-content: start;
     color: inherit;
@@ -32,7 +34,8 @@
   }
 
   strong {
-    font-size: clamp(1.15rem, 4.5vw, 1.55rem);
+    /* A long amount gets smaller, because it is misread when it breaks between two digits. */
+    font-size: min(clamp(1.15rem, 4.5vw, 1.55rem), 165cqi / var(--longest));
     font-weight: 650;
     letter-spacing: -0.015em;
     overflow-wrap: anywhere;
