@@ -78,6 +78,16 @@ public sealed class StandingTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_unreported_session_claims_the_minimum_that_the_ledger_will_count()
+    {
+        await Emsp.SendStandingAsync(1_500, 2_000 * VoucherLimits.StandingReportsMax);
+
+        CpoSession ended = await _world.UntilAsync(await ChargeOfflineAsync(), _ => true);
+
+        Assert.Equal((1_000, 2_000), (ended.Cost!.Value.Amount, StandingPolicy.ClaimOf(ended)));
+    }
+
+    [Fact]
     public async Task A_forged_or_backdated_one_changes_nothing()
     {
         Timestamp first = _world.Ledger.Now();
