@@ -80,7 +80,10 @@ public sealed class FailingRuleTests : IAsyncDisposable
         await AuditAsync(stop);
 
         // With the old program again, it cannot repeat its own stored blocks.
-        await C.UpdateAsync(_faulty, stop);
+        await C.StopAsync();
+        C.Program = _faulty;
+        C.Launch();
+        await C.RunningAsync(stop);
         await StandsStillAsync(stop);
     }
 
@@ -148,9 +151,7 @@ public sealed class FailingRuleTests : IAsyncDisposable
         await Eventually.UntilAsync(
             () => C.Node.Output.Contains("This node stopped at block", StringComparison.Ordinal),
             "the standstill to be logged");
-
-        // Waits until every station is connected to its broker.
-        await _network.UpAsync();
+        await _network.StationsOnlineAsync(stop);
     }
 
     /// <summary>The program without the bugs replays the whole log.</summary>

@@ -98,6 +98,19 @@ public sealed class OutsideNetwork : IAsyncLifetime
         await WholeAsync(patience.Token);
     }
 
+    /// <summary>Waits until every station is connected, even to a node that does not vote.
+    /// </summary>
+    internal async Task StationsOnlineAsync(CancellationToken stop)
+    {
+        foreach (Company company in All)
+        {
+            await Eventually.UntilAsync(
+                async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
+                seen => seen.AsArray() is [{ } station] && station["online"]!.GetValue<bool>(),
+                $"the station of {company.Id} to be online");
+        }
+    }
+
     /// <summary>All three at the same block: their statuses.</summary>
     internal Task<JsonNode[]> SettledAsync(CancellationToken stop) => Eventually.UntilAsync(
         () => Task.WhenAll(All.Select(each => each.StatusAsync(stop))),
@@ -152,12 +165,6 @@ public sealed class OutsideNetwork : IAsyncLifetime
     private async Task WholeAsync(CancellationToken stop)
     {
         await TestNetwork.ReadyAsync(All, stop);
-        foreach (Company company in All)
-        {
-            await Eventually.UntilAsync(
-                async () => (await company.ControlAsync("/control/v1/stations", null, stop)).Json,
-                seen => seen.AsArray() is [{ } station] && station["online"]!.GetValue<bool>(),
-                $"the station of {company.Id} to be online");
-        }
+        await StationsOnlineAsync(stop);
     }
 }
