@@ -196,7 +196,9 @@ internal sealed class HistoryRun
 
     private void Repeat(Move[] script, Func<bool> isNeeded)
     {
-        for (int round = 0; round < SettlingRoundsMax && isNeeded(); round++)
+        // Outages keep finished records in the state, and each block forgets only one of them.
+        int rounds = SettlingRoundsMax + State.Of(Tables.Outages).Values.Sum(each => each.Length);
+        for (int round = 0; round < rounds && isNeeded(); round++)
         {
             Array.ForEach(script, move => Take(move, round));
             StaySilent();
