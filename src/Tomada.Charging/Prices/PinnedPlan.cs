@@ -79,9 +79,10 @@ public sealed record PinnedPlan(
     public RetailPrice Price(
         LedgerState state, Cdr cdr, TariffContent? tariff, Money? remaining = null)
     {
-        Money? most = state.Of(Tables.Reports).GetValueOrDefault(cdr.Session)?.Report.Most
-            ?? state.Sessions.GetValueOrDefault(cdr.Session)?.Backend?.Most;
-        CdrPrice? price = state.Of(Tables.CdrPrices).GetValueOrDefault(cdr.Session);
+        state.Of(Tables.Reports).TryGetValue(cdr.Session, out ReportedSession? reported);
+        state.Sessions.TryGetValue(cdr.Session, out Session? session);
+        state.Of(Tables.CdrPrices).TryGetValue(cdr.Session, out CdrPrice? price);
+        Money? most = reported?.Report.Most ?? session?.Backend?.Most;
         return Price(cdr, price, tariff, most, remaining);
     }
 
