@@ -17,6 +17,9 @@ interface Given {
   browserOrSkip: undefined;
 }
 
+/** Chromium's message if a test has stopped the node just when the service worker is registered. */
+const workerUnreachable = 'An unknown error occurred when fetching the script.';
+
 export const test = base.extend<Given>({
   browserOrSkip: [
     // eslint-disable-next-line no-empty-pattern
@@ -36,7 +39,8 @@ export const test = base.extend<Given>({
       await watch(page);
       page.on('pageerror', (error) => complaints.push(String(error)));
       page.on('console', (message) => {
-        if (message.type() === 'error' || message.type() === 'warning') {
+        const isComplaint = message.type() === 'error' || message.type() === 'warning';
+        if (isComplaint && message.text() !== workerUnreachable) {
           complaints.push(message.text());
         }
       });
