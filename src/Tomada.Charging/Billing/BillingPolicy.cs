@@ -139,7 +139,7 @@ public static class BillingPolicy
 
     public static bool IsTemporary(Outcome outcome) => outcome.Reason?.Code
         is ReasonCode.TimeAhead or ReasonCode.TariffContentMissing or ReasonCode.QuotaExceeded
-        or ReasonCode.RecordArchived;
+        or ReasonCode.RecordArchived or ReasonCode.PeriodStillNetted;
 
     /// <summary>Returns how much longer a backend's session must wait, in wall time.</summary>
     public static TimeSpan WaitOf(LedgerState state, CpoSession session, Timestamp now)

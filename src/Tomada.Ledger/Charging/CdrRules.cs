@@ -232,7 +232,7 @@ internal static class CdrRules
             $"CDR {id} is accepted once");
         state.Work.Add(AcceptSteps);
         ClearDeadline(state, cdr);
-        int? dueIn = state.Edition.NamesPeriodAtAcceptance && !Replacements.IsHeld(state, id)
+        int? dueIn = state.Edition.NamesPeriodAtAcceptance && !Replacements.MayBeHeld(state, id)
             ? DueCdrs.Add(state, PeriodRules.ClaimOf(cdr))
             : null;
         state.Cdrs.Put(id, cdr with

@@ -38,6 +38,7 @@ internal static class ChargeCredits
         Money owed = body.Owed ?? now with { Amount = 0 };
         Outcome? refusal = RefuseAmount(owed, now with { Amount = now.Amount - 1 })
             ?? RefuseUnaccepted(state, body.Session, owed)
+            ?? PeriodClosing.RefuseBetweenSteps(state)
             ?? RefuseChange(state, known, charge);
         if (refusal is not null)
         {

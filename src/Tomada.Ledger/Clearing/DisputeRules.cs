@@ -310,9 +310,7 @@ internal static class DisputeRules
     /// separate it from the refund of an earlier attempt.
     /// </summary>
     private static Outcome? RefuseWhileNetted(Working state, Dispute? dispute) =>
-        state.Edition.NetsUndisputedPart && dispute is not null
-            ? PeriodClosing.RefuseWhileNetted(state, DueCdrs.OpenNumber(state) - 1)
-            : null;
+        dispute is null ? null : PeriodClosing.RefuseBetweenSteps(state);
 
     /// <summary>A netted charge can be disputed for some days after its period ended.</summary>
     private static Outcome? RefuseLate(Working state, int? settledIn)

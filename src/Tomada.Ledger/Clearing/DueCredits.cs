@@ -62,22 +62,15 @@ internal static class DueCredits
 
     /// <summary>
     /// A refund waits until its receiver has paid for the charge, or until that debt can be set
-    /// off. Each reason to wait ends by itself, so that the refund cannot wait forever.
+    /// off. Its creditor cannot prolong that by silence, because the judges can confirm a payment.
     /// </summary>
-    public static bool AwaitsPayment(Working state, Dispute dispute)
-    {
-        if (state.Rules.PaymentMs is null || dispute.Parts().LastOrDefault()?.Corrects is null)
-        {
-            return false;
-        }
+    public static bool AwaitsPayment(Working state, Dispute dispute) =>
+        PeriodsToPay(state, dispute).Any(each => IsPaymentOpen(state, dispute, each));
 
-        // A new CDR at the same price is netted against its refund, so the payment for it is that
-        // of an earlier attempt.
-        return Replacements.RevokedBefore(state, dispute.Session).Prepend(dispute)
-            .SelectMany(each => UnfinishedPeriods(state, each))
-            .DistinctBy(each => each.Number)
-            .Any(each => IsPaymentOpen(state, dispute, each));
-    }
+    /// <summary>A payment that can be set off now is in doubt again once it is reported.</summary>
+    public static bool MayAwaitPayment(Working state, Dispute dispute) =>
+        PeriodsToPay(state, dispute).Any(each => each.State == PeriodState.CutOff
+            || UnpaidPeriods.PaymentsOf(state, each, dispute.Debtor, dispute.Total.Currency).Any());
 
     /// <summary>Lists the periods that netted any part of a charge, and are not final.</summary>
     public static IEnumerable<Period> UnfinishedPeriods(Working state, Dispute dispute)
@@ -93,6 +86,20 @@ internal static class DueCredits
         }
     }
 
+    private static IEnumerable<Period> PeriodsToPay(Working state, Dispute dispute)
+    {
+        if (state.Rules.PaymentMs is null || dispute.Parts().LastOrDefault()?.Corrects is null)
+        {
+            return [];
+        }
+
+        // A new CDR at the same price is netted against its refund, so the payment for it is that
+        // of an earlier attempt.
+        return Replacements.RevokedBefore(state, dispute.Session).Prepend(dispute)
+            .SelectMany(each => UnfinishedPeriods(state, each))
+            .DistinctBy(each => each.Number);
+    }
+
     private static bool IsPaymentOpen(Working state, Dispute dispute, Period corrected)
     {
         // Its payments have no deadlines yet.
@@ -101,13 +108,11 @@ internal static class DueCredits
             return true;
         }
 
-        int number = corrected.Number;
-        bool isRunning = Runs(DeadlineKind.PeriodPayments, PeriodClosing.IdOf(number));
+        string id = PeriodClosing.IdOf(corrected.Number);
+        bool isRunning = Deadlines.Find(state, DeadlineKind.PeriodPayments, id) is not null;
         return UnpaidPeriods.PaymentsOf(state, corrected, dispute.Debtor, dispute.Total.Currency)
-            .Any(each => (isRunning && PaymentWindow.MayChange(each))
-                || ContestRules.MayBeOverturned(state, corrected, each)
-                || Runs(DeadlineKind.PaymentContest, $"{new PaymentId(number, each.Number)}"));
-
-        bool Runs(DeadlineKind kind, string id) => Deadlines.Find(state, kind, id) is not null;
+            .Any(each => each.State == PaymentState.Contested
+                || (isRunning && PaymentWindow.MayChange(each))
+                || ContestRules.MayBeOverturned(state, corrected, each));
     }
 }

@@ -63,7 +63,8 @@ internal sealed class NettingScan
         }
         else if (_last is { } last)
         {
-            _state.Of(Tables.NettingCursor).Put(_row, last);
+            // The next step reads the whole leg again, because its charges are netted together.
+            _state.Of(Tables.NettingCursor).Put(_row, last.Leg);
         }
     }
 }

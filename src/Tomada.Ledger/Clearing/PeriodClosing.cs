@@ -66,6 +66,14 @@ internal static class PeriodClosing
             ? Outcome.Refused(ReasonCode.PeriodStillNetted, number)
             : null;
 
+    /// <summary>
+    /// Rejects a change that the remaining steps of a netting would see, but the earlier ones did
+    /// not. The period could otherwise net a CDR without its refund, or a refund without its debt.
+    /// </summary>
+    public static Outcome? RefuseBetweenSteps(Working state) => state.Edition.CorrectsCharges
+        ? RefuseWhileNetted(state, DueCdrs.OpenNumber(state) - 1)
+        : null;
+
     public static string IdOf(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Nets as much as one block may; whether that was all.</summary>

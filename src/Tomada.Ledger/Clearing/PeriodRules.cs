@@ -131,11 +131,18 @@ internal static class PeriodRules
             return refusal;
         }
 
+        // The period may have netted a refund that it will set off against this payment.
+        if (payment!.State == PaymentState.Overdue
+            && PeriodClosing.RefuseBetweenSteps(state) is { } busy)
+        {
+            return busy;
+        }
+
         PaymentId id = new(body.Period, body.Number);
 
         // A suspended creditor cannot confirm, so the judges may do that at once.
         PaymentState next =
-            payment!.State == PaymentState.Overdue || FormerMembers.IsFrozen(state, payment.To)
+            payment.State == PaymentState.Overdue || FormerMembers.IsFrozen(state, payment.To)
                 ? PaymentState.Contested
                 : PaymentState.Reported;
         if (ContestRules.HasEnded(state, id))

@@ -13,6 +13,11 @@ internal static class Corrections
     /// <summary>Records a revocation, and credits the whole CDR if it moves money.</summary>
     public static Outcome Credit(Working state, SessionId id, bool isReplaced)
     {
+        if (PeriodClosing.RefuseBetweenSteps(state) is { } busy)
+        {
+            return busy;
+        }
+
         state.Emit(new ChargeRevoked(id));
         return Books.Moves(state.Cdrs.Get(id))
             ? ChargeCredits.Revoke(state, id, isReplaced)

@@ -116,7 +116,32 @@ internal static class Replacements
     /// Returns whether a CDR waits with the refunds of the attempts before it. Together they must
     /// not pay out money that the eMSP has not paid, or that it owes again if its dispute fails.
     /// </summary>
-    public static bool IsHeld(Working state, SessionId id)
+    public static bool IsHeld(Working state, SessionId id) =>
+        IsHeld(state, id, DueCredits.AwaitsPayment);
+
+    /// <summary>Such a CDR must not name its period before the cut-off.</summary>
+    public static bool MayBeHeld(Working state, SessionId id) =>
+        IsHeld(state, id, DueCredits.MayAwaitPayment);
+
+    /// <summary>Lists the revocations of a session's earlier attempts, newest first.</summary>
+    public static IEnumerable<Dispute> RevokedBefore(Working state, ChargeId id)
+    {
+        for (int attempt = id.Attempt - 1; attempt > 0; attempt--)
+        {
+            if (state.Of(Tables.Disputes).TryGet(id with { Attempt = attempt }, out Dispute? old)
+                && old.Revoked == true)
+            {
+                yield return old;
+            }
+        }
+    }
+
+    /// <summary>Returns whether the next attempt of a session has a CDR.</summary>
+    public static bool IsReportedAgain(Working state, SessionId id) =>
+        id.Attempt < SessionId.AttemptMax
+        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
+
+    private static bool IsHeld(Working state, SessionId id, Func<Working, Dispute, bool> awaits)
     {
         // A later report does not wait, so the debtor would be billed for both.
         if (id.Attempt == 1 || !state.Edition.CorrectsCharges || IsReportedAgain(state, id))
@@ -136,26 +161,8 @@ internal static class Replacements
         }
 
         return (dispute?.Suspends == true && level < total)
-            || refunds.Any(each => DueCredits.AwaitsPayment(state, each));
+            || refunds.Any(each => awaits(state, each));
     }
-
-    /// <summary>Lists the revocations of a session's earlier attempts, newest first.</summary>
-    public static IEnumerable<Dispute> RevokedBefore(Working state, ChargeId id)
-    {
-        for (int attempt = id.Attempt - 1; attempt > 0; attempt--)
-        {
-            if (state.Of(Tables.Disputes).TryGet(id with { Attempt = attempt }, out Dispute? old)
-                && old.Revoked == true)
-            {
-                yield return old;
-            }
-        }
-    }
-
-    /// <summary>Returns whether the next attempt of a session has a CDR.</summary>
-    public static bool IsReportedAgain(Working state, SessionId id) =>
-        id.Attempt < SessionId.AttemptMax
-        && state.Cdrs.Contains(id with { Attempt = id.Attempt + 1 });
 
     /// <summary>Returns the part of a CDR that was accepted of the one that it replaced.</summary>
     private static Money? Inherited(Working state, SessionId id)

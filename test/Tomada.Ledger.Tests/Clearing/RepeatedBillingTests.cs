@@ -297,19 +297,67 @@ public class RepeatedBillingTests
         Assert.Equal(["bbb>aaa 4000"], world.Due(world.CloseOpen()));
     }
 
-    [Fact]
-    public void A_CDR_that_is_replaced_while_its_period_is_netted_waits_for_that_payment()
+    [Theory]
+    [InlineData("raise")]
+    [InlineData("lower")]
+    [InlineData("revoke")]
+    [InlineData("credit")]
+    public void No_charge_is_corrected_between_two_steps_of_netting(string kind)
     {
-        LedgerWorld world = WithStations(Rules.Default with { PaymentMs = 14 * DayMs });
+        LedgerWorld world = WithStations();
         ReportCharge[] reports = Accepted(world, 3 * ClearingLimits.NettingStepMax, Brl(10));
-        world.SubmitAll(B, reports[1..].Select(each => new CreditCdr(each.Session, Brl(9))));
+        int first = world.CloseOpen();
+        world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
+        world.SubmitAll(
+            B, reports.Select(each => each with { Attempt = 2, Replaces = true, Most = Brl(2) }));
         int period = world.CloseOpen();
+        ReportCharge third = reports[^1] with { Attempt = 3, Replaces = true };
+        SessionId second = third.Session with { Attempt = 2 };
+        Body correction = kind switch
+        {
+            "raise" => third,
+            "lower" => third with { Most = Brl(1) },
+            "revoke" => new RevokeCharge(second),
+            _ => new CreditCdr(second, Brl(1)),
+        };
 
-        world.Apply(B, reports[0] with { Attempt = 2, Replaces = true, Most = Brl(1) });
+        Assert.Equal(ReasonCode.PeriodStillNetted, world.ReasonOf(B, correction));
 
-        Assert.Equal(PeriodState.CutOff, world.State.Periods[period].State);
         world.Drain();
-        Assert.Empty(world.Due(world.CloseOpen()));
+        Assert.Equal([$"bbb>aaa {8 * reports.Length}"], world.Due(period));
+        Assert.Equal(
+            kind == "raise" ? ReasonCode.RefundUnpaid : null, world.ReasonOf(B, correction));
+    }
+
+    [Fact]
+    public void A_step_that_is_full_at_the_last_credit_resumes_at_the_start_of_its_leg()
+    {
+        LedgerWorld world = WithStations();
+        ReportCharge[] reports = Accepted(world, ClearingLimits.NettingStepMax, Brl(10));
+        world.SubmitAll(B, reports.Select(each => new CreditCdr(each.Session, Brl(9))));
+
+        world.CloseOpen();
+
+        Assert.Equal([reports[^1].Session.Leg], world.State.Of(Tables.NettingCursor).Values);
+    }
+
+    [Fact]
+    public void A_late_report_between_two_steps_of_netting_does_not_prevent_a_set_off()
+    {
+        LedgerWorld world = WithStations(Rules.Default with { PaymentMs = DayMs });
+        ReportCharge[] reports = Accepted(world, 3 * ClearingLimits.NettingStepMax, Brl(10));
+        int first = world.CloseOpen();
+        world.SubmitAll(B, reports.Select(each => new CreditCdr(each.Session)));
+        world.PassDays(1);
+        world.PassDays(1);
+        int refund = world.CloseOpen();
+
+        Assert.Equal(
+            ReasonCode.PeriodStillNetted,
+            world.ReasonOf(A, new ReportPayment(first, 1, Digest.Zero)));
+
+        world.Drain();
+        Assert.Empty(world.Due(first).Concat(world.Due(refund)));
     }
 
     /// <summary>Reports sessions in the order of their IDs, and lets their deadline accept them.

@@ -33,6 +33,35 @@ public class UnpaidRefundTests
         Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
     }
 
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, false)]
+    [InlineData(2, false)]
+    [InlineData(2, true)]
+    public void A_contested_payment_holds_a_refund_until_the_judges_confirm_it(
+        int deadlinesBeforeReport, bool isReplaced)
+    {
+        AdHocSession session = new(_world);
+        session.ReportAndAccept();
+        int first = _world.CloseOpen();
+        for (int i = 0; i < deadlinesBeforeReport; i++)
+        {
+            _world.PassDays(5);
+        }
+
+        _world.Apply(B, isReplaced
+            ? session.Report with { Attempt = 2, Replaces = true, Most = Brl(3_000) }
+            : new CreditCdr(session.Id, Brl(3_000)));
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        _world.PassDays(5);
+        Assert.Equal(PaymentState.Contested, _world.State.Periods[first].Payments[0].State);
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        _world.Apply(C, new VotePayment(first, 1, IsPaid: true));
+        _world.PassDays(3);
+        Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
+    }
+
     [Fact]
     public void A_refund_waits_until_a_payment_that_was_found_unpaid_can_be_set_off()
     {

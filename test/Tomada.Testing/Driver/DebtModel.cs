@@ -11,7 +11,6 @@ internal sealed class DebtModel
 {
     private readonly Dictionary<ChargeId, ModelCharge> _byId = [];
     private readonly SortedDictionary<int, Period> _periods = [];
-    private readonly HashSet<(int Period, int Number)> _denied = [];
     private int _lastClosed;
 
     public List<ModelCharge> Charges { get; } = [];
@@ -121,9 +120,6 @@ internal sealed class DebtModel
                 (charge.Admitted, charge.HasOldDispute) = (null, false);
                 charge.WasDecidedBySilence = cause is null;
                 break;
-            case PaymentDenied denied:
-                _denied.Add((denied.Period, denied.Number));
-                break;
             case PeriodCutOff cut:
                 Close(cut.Period, after.Rules);
                 break;
@@ -199,22 +195,12 @@ internal sealed class DebtModel
         HashSet<CompanyId> unpaid =
             [.. Payments.Where(each => each.Payment.IsOpen).Select(each => each.Payment.From)];
 
-        // A refund cannot wait for a payment that has no deadline: there is no payment time, or
-        // that time is over and nobody has denied the debtor's report yet.
-        HashSet<CompanyId> unguarded =
-        [
-            .. from each in Payments
-               where rules.PaymentMs is null
-                   ? each.Payment.IsOpen
-                   : each.Payment.State == PaymentState.Contested
-                       && !_denied.Contains((each.Period, each.Payment.Number))
-               select each.Payment.From,
-        ];
         foreach (ModelCharge charge in Charges)
         {
-            charge.HasUnguardedRefund |=
-                charge.Asked < charge.NettedMost && unguarded.Contains(charge.Debtor);
+            // A refund cannot wait for a payment that has no deadline.
             bool isUnpaid = unpaid.Contains(charge.Debtor);
+            charge.HasUnguardedRefund |=
+                charge.Asked < charge.NettedMost && isUnpaid && rules.PaymentMs is null;
             charge.Net(period, charge.Next is { } next
                 ? (next.AwaitsDebtor || isUnpaid) && Edition.Of(rules).CorrectsCharges
                 : isUnpaid);

@@ -60,7 +60,8 @@ internal static class NoShowFees
                 ? await context.Submitter.SubmitAsync(key, new CreditCdr(fee.Leg), ct)
                 : null;
             context.Submitter.Forget(key);
-            if (result is { Outcome: null, End.HasFailed: false })
+            if (result is { Outcome: null, End.HasFailed: false }
+                or { Outcome.Reason.Code: ReasonCode.PeriodStillNetted })
             {
                 mustRetry = true;
             }
