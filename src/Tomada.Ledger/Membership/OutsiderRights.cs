@@ -38,8 +38,7 @@ internal sealed class OutsiderRights(Working state)
             return (null, $"company: {company} is suspended, so it cannot give up a claim");
         }
 
-        return Obligations.Has(state, company)
-            || (body is ReportCharge or RestoreRecord && MayHaveVouchers(party))
+        return Obligations.Has(state, company) || (MayComeLater(body) && HasLeftLately(party))
             ? (party.Member, null)
             : (null, $"company: {company} is a member no more and has nothing open");
     }
@@ -49,17 +48,24 @@ internal sealed class OutsiderRights(Working state)
 
     public static OutsiderRights Of(Working state) => new(state);
 
-    // The ledger does not know a voucher until it is reported.
-    private bool MayHaveVouchers(Party party)
+    // A session that is not reported yet is no open matter, and neither is a charge that was paid.
+    private static bool MayComeLater(Body body) =>
+        body is ReportCharge or ReportLeg or DisputeCdr or RestoreRecord;
+
+    private bool HasLeftLately(Party party)
     {
         Timestamp last = new(party.Since.UnixMs + VoucherLimits.ExtraReportMs + Rules.ReportMostMs);
         return state.Edition.LimitsFormerMembers
             && state.Time <= Outages.Extend(state, party.Since, last);
     }
 
-    private static bool GivesAway(Body body) => body
+    private bool GivesAway(Body body) => AdmitsMore(body) || body
         is ConfirmPayment or WithdrawPaymentReport or WithdrawDispute or CreditCdr or RevokeCharge
         or ReportCharge { Replaces: true } or ReportLeg { Replaces: true };
+
+    private bool AdmitsMore(Body body) => body is DisputeCdr again
+        && state.Of(Tables.Disputes).TryGet(again.Session, out Dispute? known)
+        && known.IsOpen;
 
     private static bool EndsSomething(Body body) => body
         is AnswerLeg or AcceptLegs or BreakLeg or StartSession or ReportMeter or EndSession

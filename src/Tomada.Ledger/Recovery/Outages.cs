@@ -46,13 +46,13 @@ public static class Outages
         Codecs.List(TimeWindow.Codec, 1, LedgerLimits.OutagesMax);
 
     /// <summary>Returns the longest time without a block. Null if there is no heartbeat.</summary>
-    public static long? IntervalMs(Rules rules) => rules.HeartbeatMs is { } ms
-        ? Math.Max(ms, RealHeartbeatMs * rules.ClockFactor)
+    public static long? IntervalMs(LedgerState state) => HeartbeatOf(state) is { } ms
+        ? Math.Max(ms, RealHeartbeatMs * state.Rules.ClockFactor)
         : null;
 
     /// <summary>Returns the longest gap between two blocks that is not an outage.</summary>
-    public static long? GapMaxMs(Rules rules) =>
-        IntervalMs(rules) + Math.Max(DelayMs, RealDelayMs * rules.ClockFactor);
+    public static long? GapMaxMs(LedgerState state) =>
+        IntervalMs(state) + Math.Max(DelayMs, RealDelayMs * state.Rules.ClockFactor);
 
     /// <summary>
     /// Extends a deadline by the outages since its start. An outage that began after the deadline
@@ -88,7 +88,7 @@ public static class Outages
     internal static void Record(Working state)
     {
         ImmutableArray<TimeWindow> outages = Of(state);
-        if (state.Time.UnixMs - state.ParentTime.UnixMs > GapMaxMs(state.Parent.Rules))
+        if (state.Time.UnixMs - state.ParentTime.UnixMs > GapMaxMs(state.Parent))
         {
             TimeWindow gap = new(state.ParentTime, state.Time);
             state.Emit(new OutageRecorded(gap));
@@ -99,6 +99,14 @@ public static class Outages
         {
             Put(state, outages.RemoveAt(0));
         }
+    }
+
+    // An upgrade writes the rule only in the block after its vote, and an outage can come first.
+    private static long? HeartbeatOf(LedgerState state)
+    {
+        bool isUpgraded =
+            state.Edition.Number >= 4 && Edition.Of(state.Genesis.Draft.Rules).Number < 4;
+        return state.Rules.HeartbeatMs ?? (isUpgraded ? HeartbeatMs : null);
     }
 
     private static ImmutableArray<TimeWindow> Of(Working state) =>

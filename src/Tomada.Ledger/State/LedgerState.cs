@@ -144,7 +144,7 @@ public sealed class LedgerState
 
     /// <summary>When a block is due even if nothing happens; null without a heartbeat.</summary>
     public Timestamp? NextHeartbeat =>
-        Outages.IntervalMs(Rules) is { } ms ? new Timestamp(Time.UnixMs + ms) : null;
+        Outages.IntervalMs(this) is { } ms ? new Timestamp(Time.UnixMs + ms) : null;
 
     /// <summary>The earlier of the next deadline and the next heartbeat.</summary>
     public Timestamp? NextBlockDue =>

@@ -170,8 +170,12 @@ internal static class ReportRules
     /// </summary>
     private static Timestamp KeepUntil(Working state, Voucher voucher)
     {
-        long byRulesMs =
-            voucher.Start.From.UnixMs + VoucherLimits.ExtraReportMs + ReportTimes.LongestMs(state);
+        // The eMSP can also sign a voucher for a session that began under its standing voucher.
+        (long fromMs, long untilMs) = (voucher.Start.From.UnixMs, voucher.Start.Until.UnixMs);
+        long startMs = voucher.Standing is null
+            ? fromMs
+            : Math.Min(untilMs, fromMs + VoucherLimits.ExtraReportMs);
+        long byRulesMs = startMs + VoucherLimits.ExtraReportMs + ReportTimes.LongestMs(state);
         Timestamp own = Vouchers.DeadlineOf(voucher, Rules.ReportMostMs);
         return new Timestamp(Math.Max(byRulesMs, own.UnixMs));
     }

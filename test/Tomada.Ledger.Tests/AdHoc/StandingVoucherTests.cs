@@ -83,6 +83,27 @@ public class StandingVoucherTests
     }
 
     [Fact]
+    public void A_session_is_not_billed_again_under_a_voucher_that_the_eMSP_signed_for_it()
+    {
+        _standing = _standing with { Until = _session.At(3 * 24 * 60) };
+        _world.PassDays(2);
+        AdHocSession offline = new(_world);
+        _world.Apply(B, offline.Report with { Voucher = Report(1).Voucher });
+        _world.PassDays(3);
+        _world.Apply(B, new ConfirmPayment(_world.CloseOpen(), 1, Digest.Zero));
+        _world.PassDays(5);
+        Voucher own = offline.Voucher with
+        {
+            IssuedAt = _world.State.Time,
+            ReportBy = Vouchers.ReportBy(_world.State.Rules, _world.State.Time),
+        };
+
+        _world.AppendAt(Vouchers.DeadlineOf(_world.State, own).Plus(TimeSpan.FromMinutes(-1)));
+
+        Assert.Equal(ReasonCode.VoucherUsed, _world.ReasonOf(B, offline.With(own)));
+    }
+
+    [Fact]
     public void The_CPO_cannot_change_what_was_signed()
     {
         Voucher voucher = Report(1).Voucher.Voucher;

@@ -221,13 +221,17 @@ public class ReportLegTests
         Assert.Equal(9, RetiredTrip.Codec.Decode(RetiredTrip.Codec.Encode(retired)).Cdrs.Length);
     }
 
-    [Fact]
-    public void A_CPO_that_has_left_can_still_report()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(48)]
+    public void A_CPO_that_has_left_can_still_report(int hoursLater)
     {
         BackendLeg leg = new(_world);
         _world.Leave(B);
+        ReportLeg report = leg.UseAt(25).Report();
+        _world.AppendAt(_world.State.Time.Plus(new TimeSpan(hoursLater, 0, 1)));
 
-        _world.Apply(B, leg.UseAt(25).Report());
+        _world.Apply(B, report);
 
         Assert.Equal(Brl(4_000), leg.Cdr!.Total);
     }

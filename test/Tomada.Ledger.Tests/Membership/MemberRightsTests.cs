@@ -39,6 +39,35 @@ public class MemberRightsTests
     }
 
     [Fact]
+    public void A_suspended_eMSP_can_dispute_but_not_admit_more()
+    {
+        SessionId id = _world.Owes(B, A, 4_000);
+        Conclude(new MemberChange.Suspend(B, "stolen key"));
+        DisputeCdr dispute = new(id, DisputeReason.LessTime, Digest.Zero, Brl(1_000));
+        _world.Apply(B, dispute);
+
+        SignedTransaction more = _world.Transaction(B, dispute with { Admitted = Brl(3_999) });
+
+        Assert.Contains(
+            "is suspended",
+            Admission.Refuse(_world.State, more, _world.State.Time, Verify),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_former_eMSP_can_dispute_a_charge_that_it_has_paid()
+    {
+        SessionId id = _world.Owes(B, A, 4_000);
+        Conclude(new MemberChange.Remove(B, "sold"));
+        _world.Apply(A, new ConfirmPayment(_world.CloseOpen(), 1, Digest.Zero));
+
+        _world.Apply(B, new DisputeCdr(id, DisputeReason.LessTime, Digest.Zero, Brl(1_000)));
+        _world.Apply(A, new CreditCdr(id));
+
+        Assert.Equal(["aaa>bbb 3000"], _world.Due(_world.CloseOpen()));
+    }
+
+    [Fact]
     public void A_former_member_gets_a_small_share_of_a_block()
     {
         AdHocSession session = new(_world);

@@ -123,6 +123,18 @@ public class OutageTests
     }
 
     [Fact]
+    public void An_outage_directly_after_the_vote_for_an_upgrade_is_recorded()
+    {
+        LedgerWorld world = WithStations(Rules.Default with { Edition = 3 });
+        world.Vote(rules => rules with { Edition = 4 });
+        Assert.Equal(world.State.Time.Plus(TimeSpan.FromHours(1)), world.State.NextHeartbeat);
+
+        world.PassDays(4);
+
+        Assert.Single(EffectsOf(world.Blocks[^1]).OfType<OutageRecorded>());
+    }
+
+    [Fact]
     public void A_shorter_report_time_leaves_a_signed_voucher_valid()
     {
         AdHocSession session = new(_world);

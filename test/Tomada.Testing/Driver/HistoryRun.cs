@@ -105,7 +105,7 @@ internal sealed class HistoryRun
     private void Stall(Turn turn)
     {
         // The ledger can tell an outage only by a missing heartbeat.
-        bool isSeen = turn.Now.UnixMs - _nodes.Now.UnixMs > Outages.GapMaxMs(State.Rules);
+        bool isSeen = turn.Now.UnixMs - _nodes.Now.UnixMs > Outages.GapMaxMs(State);
         if (isSeen || (_guarantees.Cover(State) && !State.Edition.SurvivesOutages))
         {
             _market.AddOutage(new TimeWindow(_nodes.Now, turn.Now));
