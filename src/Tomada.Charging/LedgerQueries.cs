@@ -22,7 +22,7 @@ public static class LedgerQueries
     /// record a present outage, so with a heartbeat the time of the newest block counts.
     /// </summary>
     public static Timestamp DecidedTime(this LedgerState state, Timestamp now) =>
-        state.Rules.HeartbeatMs is null ? now : state.Time;
+        state.NextHeartbeat is null ? now : state.Time;
 
     /// <summary>Returns the same less all outages, for a deadline that was not extended.</summary>
     public static Timestamp TimeLessOutages(this LedgerState state, Timestamp now) => new(

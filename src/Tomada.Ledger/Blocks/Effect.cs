@@ -225,8 +225,8 @@ public sealed record CdrPriced(CdrPrice Price) : Effect
 
 /// <summary>A CDR was accepted, either by the eMSP or automatically at its deadline.</summary>
 /// <param name="Session">The session of the CDR.</param>
-/// <param name="DueIn">The settlement period that nets the CDR. Absent in edition 1, and if the
-/// open period is full.</param>
+/// <param name="DueIn">The settlement period that nets the CDR. Absent in edition 1, if the
+/// open period is full, and if the CDR may have to wait with a refund.</param>
 public sealed record CdrAccepted(SessionId Session, int? DueIn = null) : Effect
 {
     public static new Codec<CdrAccepted> Codec { get; } = RecordCodec<CdrAccepted>.Part()

@@ -113,7 +113,7 @@ public sealed record CdrLine(TariffDimension Type, long Volume, long PriceMicros
 /// then, and in edition 1.</param>
 /// <param name="DueIn">The period that nets the CDR, which was open when it was accepted. Once that
 /// period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent
-/// in edition 1, and if that period was full.</param>
+/// in edition 1, if that period was full, and if the CDR may have to wait with a refund.</param>
 /// <param name="SignedData">A salted hash of the values that the meter signed. The CPO sends the
 /// values to the eMSP outside the ledger.</param>
 /// <param name="Voucher">The id of the voucher that pays for an ad hoc session. Such a CDR has no

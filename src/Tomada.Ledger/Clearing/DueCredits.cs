@@ -62,7 +62,7 @@ internal static class DueCredits
 
     /// <summary>
     /// A refund waits until its receiver has paid for the charge, or until that debt can be set
-    /// off. Its creditor cannot prolong that by silence, because the judges can confirm a payment.
+    /// off. A contested payment has no deadline, so the judges decide if its creditor is silent.
     /// </summary>
     public static bool AwaitsPayment(Working state, Dispute dispute) =>
         PeriodsToPay(state, dispute).Any(each => IsPaymentOpen(state, dispute, each));

@@ -76,7 +76,7 @@ internal sealed class HistoryRun
         _answered = step.Move == HonestMoves.Respond ? _answered : null;
         _nodes.Restarts |= turn.Restarts;
         _nodes.Parks |= turn.Parks;
-        long beats = (turn.Now.UnixMs - _nodes.Now.UnixMs) / State.Rules.HeartbeatMs ?? 0;
+        long beats = (turn.Now.UnixMs - _nodes.Now.UnixMs) / Outages.IntervalMs(State) ?? 0;
         if (turn.IsOutage || (beats > HeartbeatsMax && _market.Selfish is null))
         {
             Stall(turn);

@@ -8,6 +8,7 @@ namespace Tomada.Testing.Driver;
 /// <list type="bullet">
 /// <item>Payments that nobody has confirmed, because the ledger cannot see a bank transfer.</item>
 /// <item>Accepted CDRs, penalties and credits, if the rules leave closing to the members.</item>
+/// <item>From edition 4 on, refunds that wait for a contested payment.</item>
 /// <item>Votes for new rules or for a write-off, which bind nobody.</item>
 /// </list>
 /// </summary>
@@ -29,7 +30,9 @@ internal static class SilenceChecks
         None("netting", state.Periods.Values.Where(each => each.State == PeriodState.CutOff));
         None("suspense account", state.Accounts.Where(each =>
             each.Key.Kind == AccountKind.Suspense && each.Value.Debits != each.Value.Credits));
-        if (state.Rules.PeriodMs is not null)
+        bool isContested = state.Periods.Values
+            .Any(period => period.Payments.Any(each => each.State == PaymentState.Contested));
+        if (state.Rules.PeriodMs is not null && !(isContested && state.Edition.CorrectsCharges))
         {
             None("clearing account", state.Accounts.Where(each =>
                 each.Key.Kind == AccountKind.Clearing && each.Value.Debits != each.Value.Credits));
