@@ -144,6 +144,34 @@ public sealed class AgreementBookTests
         Assert.Equal(expected, StateOf(steps, refund, isRefund: true));
     }
 
+    [Theory]
+    [InlineData(PaymentState.WrittenOff, -150, "Paid Lapsed Lapsed Due")]
+    [InlineData(PaymentState.WrittenOff, -200, "Paid Lapsed Waiting Due")]
+    [InlineData(PaymentState.SetOff, -150, "Paid Lapsed Lapsed Due")]
+    [InlineData(PaymentState.SetOff, -50, "Paid Due Due Due")]
+    [InlineData(PaymentState.Confirmed, -150, "Paid Due Due Due")]
+    public void No_rebate_is_paid_or_returned_for_charges_that_were_never_paid(
+        PaymentState second, long reversal, string expected)
+    {
+        Agreement terms = Terms(1, from: 5);
+        List<AgreementStep> steps =
+        [
+            Propose(terms), Accept(terms, 1),
+            .. new[] { 500, 150, reversal, -10 }.SelectMany((each, at) => (AgreementStep[])
+                [Compute(s_cpo, terms, each, at + 1), Compute(s_emsp, terms, each, at + 1)]),
+            new(s_emsp, s_cpo, Day(103), Paid: new(s_cpo, 1, Currency.Brl)),
+        ];
+        Payment payment = new(1, s_emsp, s_cpo, new Money(1_000, Currency.Brl), second, null);
+
+        IEnumerable<RebateState> states = RebateDebt.List(new(s_cpo, s_emsp, steps))
+            .Select(each => each.StateAt(Find, Day(101)));
+
+        Assert.Equal(expected, string.Join(' ', states));
+
+        Period Find(int number) =>
+            new(number, PeriodState.Closed, Day(0), Day(100), [], number == 2 ? [payment] : []);
+    }
+
     [Fact]
     public void A_backdated_notice_does_not_reach_into_a_period_with_an_agreed_rebate()
     {

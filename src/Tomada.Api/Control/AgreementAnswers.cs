@@ -45,7 +45,7 @@ public sealed record AgreementAnswer(
 /// <param name="PartnersTotal">The partner's result; null until it has sent one.</param>
 /// <param name="State">`COMPARING` until both have a result, `DIFFERS`, `WAITING` for other
 /// payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, or `LAPSED` because the
-/// period's payment was written off.</param>
+/// charges that it is about were never paid.</param>
 /// <param name="Due">The end of the time to pay; null until the results are equal.</param>
 public sealed record RebateAnswer(
     string Reference,

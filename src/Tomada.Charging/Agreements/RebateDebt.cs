@@ -11,7 +11,7 @@ public enum RebateState
 
     Differs,
 
-    /// <summary>The money that it returns was written off, so nobody owes it.</summary>
+    /// <summary>The money that it returns was written off or never paid, so nobody owes it.</summary>
     Lapsed,
 
     /// <summary>The money that it returns has not been paid yet.</summary>
@@ -77,16 +77,15 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             return RebateState.Reported;
         }
 
-        // The eMSP pays for the charges of a rebate, and the CPO for the credits that reverse one.
-        Payment[]? payments = findPeriod(Status.Period)?.Payments
-            .Where(each => each.From == Payee).ToArray();
-        if (payments?.Any(each => each.State == PaymentState.WrittenOff) == true)
+        long unearned = Total.Amount < 0 ? LapsedBefore(findPeriod) : 0;
+        if (HasLapsed(findPeriod) || (Total.Amount < 0 && unearned >= -Total.Amount))
         {
             return RebateState.Lapsed;
         }
 
         // Nobody returns money that they did not get.
-        if (payments?.Any(each => each.IsOpen) != false
+        if (PaymentsOf(findPeriod)?.Any(each => each.IsOpen) != false
+            || unearned > 0
             || (Total.Amount < 0 && !AreEarlierRebatesEnough()))
         {
             return RebateState.Waiting;
@@ -97,14 +96,47 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
 
     private bool IsPaid() => Total.Amount == 0 || Book.SaysPaid(Payee, Payment);
 
+    /// <summary>The eMSP pays for a rebate's charges, and the CPO for the credits that reverse one.
+    /// </summary>
+    private IEnumerable<Payment>? PaymentsOf(Func<int, Period?> findPeriod) =>
+        findPeriod(Status.Period)?.Payments.Where(each => each.From == Payee);
+
+    /// <summary>Its charges were written off, or they were never paid and are credited again.
+    /// </summary>
+    private bool HasLapsed(Func<int, Period?> findPeriod)
+    {
+        if (IsPaid() || Book.SaysPaid(Payer, Payment))
+        {
+            return false;
+        }
+
+        PaymentState[] states = [.. PaymentsOf(findPeriod)?.Select(each => each.State) ?? []];
+        if (states.Contains(PaymentState.WrittenOff))
+        {
+            return true;
+        }
+
+        return Total.Amount > 0
+            && states.Contains(PaymentState.SetOff)
+            && Series().Any(each =>
+                each.Status.Period > Status.Period && each.Total == -Total && !each.IsPaid());
+    }
+
+    /// <summary>Adds up the lapsed rebates that no negative rebate has taken back yet.</summary>
+    private long LapsedBefore(Func<int, Period?> findPeriod) => Earlier()
+        .Where(each => each.Total.Amount < 0 || each.HasLapsed(findPeriod))
+        .Aggregate(0L, (sum, each) => Math.Max(0, sum + each.Total.Amount));
+
+    private IEnumerable<RebateDebt> Series() => List(Book)
+        .Where(each => each.Status.Cpo == Status.Cpo && each.Total.Currency == Total.Currency);
+
+    private IEnumerable<RebateDebt> Earlier() =>
+        Series().Where(each => each.Status.Period < Status.Period);
+
     /// <summary>One rebate that stays unpaid must not block the return of all later ones.</summary>
     private bool AreEarlierRebatesEnough()
     {
-        RebateDebt[] earlier =
-        [
-            .. List(Book).Where(each => each.Status.Cpo == Status.Cpo
-                && each.Status.Period < Status.Period && each.Total.Currency == Total.Currency),
-        ];
+        RebateDebt[] earlier = [.. Earlier()];
         RebateDebt[] counted = Array.FindAll(earlier, x => x.Total.Amount < 0 || x.IsPaid());
         return counted.Length == earlier.Length
             || counted.Sum(each => each.Total.Amount) >= -Total.Amount;

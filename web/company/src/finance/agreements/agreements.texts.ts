@@ -71,7 +71,7 @@ export const t = texts({
   'rebate.COMPARING': ['Being compared', 'Em conferência'],
   'rebate.DIFFERS': ['The nodes differ', 'Os nós divergem'],
   'rebate.WAITING': ['Waits for other payments', 'Aguarda outros pagamentos'],
-  'rebate.LAPSED': ['Not owed after a write-off', 'Não é devida após baixa'],
+  'rebate.LAPSED': ['Not owed after a default', 'Não é devida após inadimplência'],
   'rebate.DUE': ['To be paid', 'A pagar'],
   'rebate.OVERDUE': ['Overdue', 'Em atraso'],
   'rebate.REPORTED': ['Reported as paid', 'Informada como paga'],
