@@ -178,6 +178,12 @@ internal static class Archiving
             return true;
         }
 
+        // Credit checks read it.
+        if (credits.Any(each => each.AwaitsReversal))
+        {
+            return false;
+        }
+
         // A refund can wait for the payment of the period that it corrects.
         bool mayWait = record.Disputes.Any(each => DueCredits.UnfinishedPeriods(state, each).Any());
         Period cut = state.Periods.Get(record.OpenPeriod) with { Until = state.Time };

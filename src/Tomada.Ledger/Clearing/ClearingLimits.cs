@@ -75,8 +75,8 @@ public static class ClearingLimits
     public const int NettedChangesMax = 6;
 
     /// <summary>
-    /// Maximum number of unpaid debts that one period sets off. The largest go first, and the rest
-    /// wait for the next period.
+    /// Maximum number of unpaid debts that one period sets off. The largest go first. Half as many
+    /// more are set off at its payment deadline.
     /// </summary>
     public const int SetOffsMax = 8;
 
@@ -85,7 +85,7 @@ public static class ClearingLimits
     public const int SetOffSearchStepsMax = 8_000;
 
     /// <summary>
-    /// Unpaid periods of one debtor that a rule reads, oldest first. With more, all that it owes
+    /// Unpaid periods of one debtor that a credit check reads. With more, all that it owes
     /// counts against each creditor's limit.
     /// </summary>
     public const int UnpaidPeriodsMax = 32;

@@ -136,12 +136,12 @@ internal static class ContestRules
     public static bool HasEnded(Working state, PaymentId id) => Of(state, id).EndedAt is not null;
 
     /// <summary>
-    /// Returns whether a denied payment was found unpaid less than a payment time ago. Sharing its
-    /// loss is final, so the debtor gets that long to convince the judges.
+    /// Returns whether a payment that was denied or reported again was found unpaid less than a
+    /// payment time ago. Sharing its loss is final, so the debtor gets that long for the judges.
     /// </summary>
     public static bool MayBeOverturned(Working state, Period period, Payment payment) =>
         Of(state, new PaymentId(period.Number, payment.Number))
-            is { Denial: not null, EndedAt: { } at }
+            is { EndedAt: { } at } and not { Denial: null, ReportedAgainAt: null }
         && state.Rules.PaymentMs is { } length
         && state.Time < Outages.Extend(state, at, new Timestamp(at.UnixMs + length));
 

@@ -19,10 +19,10 @@ internal static class CreditUse
 
         if (HasTooManyPeriods(state, debtor))
         {
-            return DebtsOf(state, debtor, debt.Currency).Sum(each => Debts.SumOf(state, each));
+            return DebtsOf(state, debtor, debt.Currency).Sum(each => OwedOf(state, each));
         }
 
-        return Debts.SumOf(state, debt)
+        return OwedOf(state, debt)
             + Corrections(state, debtor, debt.Currency, creditor).Sum(each => each.Amount);
     }
 
@@ -48,11 +48,24 @@ internal static class CreditUse
         {
             CompanyId creditor = debt.Between.Creditor;
             state.Of(Tables.Disputed).TryGet(debt, out long disputed);
-            long owed = Debts.SumOf(state, debt) + corrections[creditor].Sum();
+            long owed = OwedOf(state, debt) + corrections[creditor].Sum();
             used += Math.Max(0, owed - (asked.Contains(creditor) ? 0 : disputed));
         }
 
         return used;
+    }
+
+    /// <summary>
+    /// After a failed dispute, the debts hold the part that was netted a second time, and its
+    /// reversal in the other direction. Neither uses credit.
+    /// </summary>
+    private static long OwedOf(Working state, DebtId debt)
+    {
+        (CompanyId creditor, CompanyId debtor) = debt.Between;
+        WorkingTable<DebtId, long> reversals = state.Of(Tables.Reversals);
+        reversals.TryGet(debt, out long again);
+        reversals.TryGet(debt with { Between = new DebtorId(debtor, creditor) }, out long back);
+        return Math.Max(0, Debts.SumOf(state, debt) - again - back);
     }
 
     private static bool HasTooManyPeriods(Working state, CompanyId debtor) =>

@@ -216,6 +216,13 @@ public sealed record Dispute(
     /// <summary>The first period that netted a part of the charge in place of the whole.</summary>
     public int? ChargedIn => Parts().FirstOrDefault(each => each.Corrects is null)?.SettledIn;
 
+    /// <summary>
+    /// Whether it failed after a period netted its undisputed part. The next period nets the whole
+    /// charge, and takes that part back.
+    /// </summary>
+    internal bool AwaitsReversal =>
+        State is DisputeState.Withdrawn or DisputeState.Upheld && AwaitsNetting;
+
     /// <summary>Whether it keeps its charge in suspense.</summary>
     internal bool Suspends => IsOpen && Corrects is null && Lowered is null;
 

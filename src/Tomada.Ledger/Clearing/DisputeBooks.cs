@@ -97,6 +97,29 @@ internal static class DisputeBooks
         where dispute.IsOpen
         select (DebtIdOf(dispute), DisputedPart(dispute)));
 
+    public static IEnumerable<KeyValuePair<DebtId, long>> DeriveReversals(StateRows rows) =>
+        Sums.Of(
+            from dispute in rows.Of(Tables.Disputes).Values
+            where dispute.AwaitsReversal
+            select (DebtIdOf(dispute), dispute.Claim.Amount.Amount));
+
+    /// <summary>Marks the newest change of a dispute as netted.</summary>
+    public static void Settle(Working state, Dispute dispute, int period)
+    {
+        CountReversal(state, dispute, -1);
+        state.Of(Tables.Disputes).Put(dispute.Session, dispute with { SettledIn = period });
+        state.Of(Tables.OpenCredits).Remove(dispute.Session);
+    }
+
+    private static void CountReversal(Working state, Dispute dispute, int sign)
+    {
+        if (dispute.AwaitsReversal)
+        {
+            Sums.Add(
+                state.Of(Tables.Reversals), DebtIdOf(dispute), sign * dispute.Claim.Amount.Amount);
+        }
+    }
+
     private static Dispute Continue(Dispute before, Dispute now)
     {
         if (before.SettledIn is not { } period || before.Contribution == now.Contribution)
@@ -113,6 +136,7 @@ internal static class DisputeBooks
     {
         Claim debt = DebtOf(dispute);
         Debts.Add(state, sign > 0 ? debt : debt with { Amount = -debt.Amount });
+        CountReversal(state, dispute, sign);
         if (dispute.IsOpen)
         {
             Obligations.Count(state, PartiesOf(dispute), sign);

@@ -43,6 +43,14 @@ internal static class DueCredits
             return true;
         }
 
+        // A dispute can fail in the block of the cut-off, too late for its charge.
+        if (dispute.AwaitsReversal
+            && period.State == PeriodState.CutOff
+            && Charge.Of(state, dispute.Session)!.SettledIn is null)
+        {
+            return false;
+        }
+
         // Netted earlier, the refund could stay unpaid while the CPO collects the new CDR. Netted
         // later, the debtor would be billed for both.
         if (dispute is { Revoked: true, Session.Session: { } revoked }

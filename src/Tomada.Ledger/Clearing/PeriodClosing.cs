@@ -235,8 +235,7 @@ internal static class PeriodClosing
 
         foreach (Dispute credited in content.Credits)
         {
-            state.Of(Tables.Disputes).Put(credited.Session, credited with { SettledIn = period });
-            state.Of(Tables.OpenCredits).Remove(credited.Session);
+            DisputeBooks.Settle(state, credited, period);
         }
     }
 

@@ -167,7 +167,7 @@ internal sealed class SetOffs
     {
         long end = state.Work.Steps + ClearingLimits.SetOffSearchStepsMax;
         foreach (Period period in state.Of(Tables.LatePayments).Rows.Keys
-            .SelectMany(each => UnpaidPeriods.Of(state, each).Take(ClearingLimits.UnpaidPeriodsMax))
+            .SelectMany(each => UnpaidPeriods.Of(state, each))
             .DistinctBy(each => each.Number)
             .Where(each => each.Number != except && HasRoom(each))
             .TakeWhile(_ => state.Work.Steps < end))

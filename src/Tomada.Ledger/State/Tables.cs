@@ -379,6 +379,11 @@ public static class Tables
     public static Table<DebtId, long> Disputed { get; } = Index(
         "disputed", DebtId.Codec, Codecs.Long(1, long.MaxValue), DisputeBooks.DeriveDisputed);
 
+    /// <summary>What failed disputes take back of each debt, in minor units; none is zero.
+    /// </summary>
+    public static Table<DebtId, long> Reversals { get; } = Index(
+        "reversals", DebtId.Codec, Codecs.Long(1, long.MaxValue), DisputeBooks.DeriveReversals);
+
     /// <summary>The periods in which a company has an open payment to make; no row is empty.
     /// </summary>
     public static Table<CompanyId, ImmutableArray<int>> UnpaidPeriods { get; } = Index(

@@ -153,6 +153,45 @@ public class DefaultTests
     }
 
     [Fact]
+    public void A_repeated_transfer_is_not_set_off_while_the_judges_can_confirm_it()
+    {
+        _world.Owes(A, B, 1_000);
+        int first = _world.CloseOpen();
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        _world.PassDays(5);
+        _world.Apply(A, new WithdrawPaymentReport(first, 1));
+        _world.Apply(A, new ReportPayment(first, 1, Digest.Zero));
+        _world.Owes(B, A, 1_000);
+
+        Assert.Equal(["bbb>aaa 1000"], _world.Due(_world.CloseOpen()));
+        _world.Apply(C, new VotePayment(first, 1, IsPaid: true));
+        Assert.Equal(PeriodState.Final, _world.State.Periods[first].State);
+    }
+
+    [Fact]
+    public void Many_small_unpaid_periods_do_not_prevent_a_set_off()
+    {
+        _world.Vote(rules => rules with { MonthEnd = true });
+        for (int i = 0; i < ClearingLimits.UnpaidPeriodsMax; i++)
+        {
+            _world.Owes(A, C, 1);
+            _world.Apply(A, new ClosePeriod(_world.State.OpenPeriodNumber));
+        }
+
+        SessionId id = _world.Owes(A, B, 1_100);
+        int first = _world.CloseOpen();
+        _world.Apply(B, new CreditCdr(id));
+        for (int i = 0; i < 2; i++)
+        {
+            _world.PassDays(5);
+            _world.Drain();
+        }
+
+        Assert.Empty(_world.Due(_world.CloseOpen()));
+        Assert.Empty(_world.Due(first));
+    }
+
+    [Fact]
     public void Netting_does_not_free_the_credit_that_a_creditor_gave()
     {
         _world.Apply(B, new SetCreditLimit(A, Currency.Brl, 500));

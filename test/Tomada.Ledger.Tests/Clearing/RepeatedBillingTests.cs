@@ -342,6 +342,31 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    public void A_dispute_that_fails_in_the_block_of_a_cut_off_returns_nothing()
+    {
+        LedgerWorld world = WithStations();
+        ReportCharge[] reports = Accepted(world, 2 * ClearingLimits.NettingStepMax, Brl(10));
+        SessionId id = reports[^1].Session;
+        world.Apply(A, new DisputeCdr(id, DisputeReason.LessEnergy, Digest.Zero, Brl(0)));
+        world.Apply(B, new UpholdCdr(id, Digest.Zero));
+        world.CloseOpen();
+        world.SubmitAll(B, reports[..^1].Select(x => x with { Attempt = 2, Replaces = true }));
+        int period = world.State.OpenPeriodNumber;
+        SignedTransaction close = world.Transaction(C, new ClosePeriod(period), 1, 1);
+        SignedTransaction vote = Enumerable.Range(1, LedgerLimits.LaneWindow)
+            .Select(number => world.Transaction(C, new VoteDispute(id, Upholds: true), 2, number))
+            .First(each => BlockOrder.RunsBefore(close, each));
+
+        world.Append(close, vote);
+        world.Drain();
+
+        Assert.Equal(
+            world.State.Periods[period].Until, world.State.Of(Tables.Disputes)[id].EndedAt);
+        Assert.Empty(world.Due(period));
+        Assert.Empty(world.Due(world.CloseOpen()));
+    }
+
+    [Fact]
     public void A_late_report_between_two_steps_of_netting_does_not_prevent_a_set_off()
     {
         LedgerWorld world = WithStations(Rules.Default with { PaymentMs = DayMs });

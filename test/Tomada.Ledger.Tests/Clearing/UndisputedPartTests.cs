@@ -28,6 +28,29 @@ public class UndisputedPartTests
         Assert.Equal(isCredited ? null : 1, ConductRules.Of(_world.State, A).FailedDisputes);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_failed_dispute_uses_credit_once(bool wasAccepted)
+    {
+        SessionId id = _world.Owes(A, B, 1_000, wasAccepted);
+        _world.Apply(A, Dispute(id, 900));
+        int first = _world.CloseOpen();
+
+        _world.Apply(A, new WithdrawDispute(id));
+
+        Assert.Equal((1_000, 0), Used());
+        _world.Apply(B, new ConfirmPayment(first, 1, Digest.Zero));
+        Assert.Equal((wasAccepted ? 0 : 100, 0), Used());
+        _world.CloseOpen();
+        Assert.Equal((wasAccepted ? 0 : 100, 0), Used());
+
+        (long, long) Used() => (Owed(A, B), Owed(B, A));
+
+        long Owed(CompanyId debtor, CompanyId creditor) =>
+            CreditRules.OwedIn(_world.State, new DebtId(new(creditor, debtor), Currency.Brl));
+    }
+
     [Fact]
     public void Admitting_more_after_the_cut_off_nets_the_increase()
     {
