@@ -11,7 +11,7 @@ public enum RebateState
 
     Differs,
 
-    /// <summary>The money that it returns was written off or never paid, so nobody owes it.</summary>
+    /// <summary>The money that it returns was never paid, so nobody owes it.</summary>
     Lapsed,
 
     /// <summary>The money that it returns has not been paid yet.</summary>

@@ -5456,7 +5456,7 @@ export interface components {
             idlePermille?: number;
             /** @description The block time at which the CDR was accepted for netting. Absent until then, and in edition 1. */
             acceptedAt?: components["schemas"]["Time"];
-            /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, and if that period was full. An integer from 1 to 1000000. */
+            /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, if that period was full, and if the CDR may have to wait with a refund. An integer from 1 to 1000000. */
             dueIn?: number;
             /** @description A salted hash of the values that the meter signed. The CPO sends the values to the eMSP outside the ledger. */
             signedData?: components["schemas"]["Digest"];
@@ -7450,7 +7450,7 @@ export interface components {
             total: components["schemas"]["Money"];
             /** @description The partner's result; null until it has sent one. */
             partnersTotal: null | components["schemas"]["Money"];
-            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, or `LAPSED` because the period's payment was written off. */
+            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, or `LAPSED` because the charges that it is about were never paid. */
             state: string;
             /** @description The end of the time to pay; null until the results are equal. */
             due: null | components["schemas"]["Time"];

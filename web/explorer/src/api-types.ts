@@ -2033,7 +2033,7 @@ export interface components {
             idlePermille?: number;
             /** @description The block time at which the CDR was accepted for netting. Absent until then, and in edition 1. */
             acceptedAt?: components["schemas"]["Time"];
-            /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, and if that period was full. An integer from 1 to 1000000. */
+            /** @description The period that nets the CDR, which was open when it was accepted. Once that period is no longer open, the CDR is settled, although its stored state remains ACCEPTED. Absent in edition 1, if that period was full, and if the CDR may have to wait with a refund. An integer from 1 to 1000000. */
             dueIn?: number;
             /** @description A salted hash of the values that the meter signed. The CPO sends the values to the eMSP outside the ledger. */
             signedData?: components["schemas"]["Digest"];
@@ -2048,7 +2048,7 @@ export interface components {
         LedgerCdrAccepted: {
             /** @description The session of the CDR. Trip/number/attempt. */
             session: string;
-            /** @description The settlement period that nets the CDR. Absent in edition 1, and if the open period is full. An integer from 1 to 1000000. */
+            /** @description The settlement period that nets the CDR. Absent in edition 1, if the open period is full, and if the CDR may have to wait with a refund. An integer from 1 to 1000000. */
             dueIn?: number;
         };
         /** @description A session ended, and the ledger issued its charge detail record (CDR). */
