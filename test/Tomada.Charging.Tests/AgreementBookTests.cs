@@ -145,23 +145,26 @@ public sealed class AgreementBookTests
     }
 
     [Theory]
-    [InlineData(PaymentState.WrittenOff, -150, "Paid Lapsed Lapsed Due")]
-    [InlineData(PaymentState.WrittenOff, -200, "Paid Lapsed Waiting Due")]
-    [InlineData(PaymentState.SetOff, -150, "Paid Lapsed Lapsed Due")]
-    [InlineData(PaymentState.SetOff, -50, "Paid Due Due Due")]
-    [InlineData(PaymentState.Confirmed, -150, "Paid Due Due Due")]
+    [InlineData(PaymentState.WrittenOff, -150, -10, "Paid Lapsed Lapsed Due")]
+    [InlineData(PaymentState.WrittenOff, -20, -10, "Paid Lapsed Waiting Waiting")]
+    [InlineData(PaymentState.WrittenOff, -10, -150, "Paid Lapsed Due Lapsed")]
+    [InlineData(PaymentState.SetOff, -150, -10, "Paid Lapsed Lapsed Due")]
+    [InlineData(PaymentState.SetOff, -10, -150, "Paid Lapsed Due Lapsed")]
+    [InlineData(PaymentState.SetOff, 150, -150, "Paid Lapsed Due Lapsed")]
+    [InlineData(PaymentState.SetOff, -50, -10, "Paid Due Due Due")]
+    [InlineData(PaymentState.Confirmed, -150, -10, "Paid Due Waiting Waiting")]
     public void No_rebate_is_paid_or_returned_for_charges_that_were_never_paid(
-        PaymentState second, long reversal, string expected)
+        PaymentState unpaid, long third, long fourth, string expected)
     {
         Agreement terms = Terms(1, from: 5);
         List<AgreementStep> steps =
         [
             Propose(terms), Accept(terms, 1),
-            .. new[] { 500, 150, reversal, -10 }.SelectMany((each, at) => (AgreementStep[])
+            .. new[] { 100, 150, third, fourth }.SelectMany((each, at) => (AgreementStep[])
                 [Compute(s_cpo, terms, each, at + 1), Compute(s_emsp, terms, each, at + 1)]),
             new(s_emsp, s_cpo, Day(103), Paid: new(s_cpo, 1, Currency.Brl)),
         ];
-        Payment payment = new(1, s_emsp, s_cpo, new Money(1_000, Currency.Brl), second, null);
+        Payment payment = new(1, s_emsp, s_cpo, new Money(1_000, Currency.Brl), unpaid, null);
 
         IEnumerable<RebateState> states = RebateDebt.List(new(s_cpo, s_emsp, steps))
             .Select(each => each.StateAt(Find, Day(101)));
@@ -169,7 +172,7 @@ public sealed class AgreementBookTests
         Assert.Equal(expected, string.Join(' ', states));
 
         Period Find(int number) =>
-            new(number, PeriodState.Closed, Day(0), Day(100), [], number == 2 ? [payment] : []);
+            new(number, PeriodState.Closed, Day(0), Day(100), [], number > 1 ? [payment] : []);
     }
 
     [Fact]

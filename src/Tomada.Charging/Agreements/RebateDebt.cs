@@ -77,16 +77,20 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             return RebateState.Reported;
         }
 
-        long unearned = Total.Amount < 0 ? LapsedBefore(findPeriod) : 0;
-        if (HasLapsed(findPeriod) || (Total.Amount < 0 && unearned >= -Total.Amount))
+        HashSet<int> canceled = FindCanceled(findPeriod);
+        if (canceled.Contains(Status.Period) || HasUnpaid(findPeriod, PaymentState.WrittenOff))
         {
             return RebateState.Lapsed;
         }
 
         // Nobody returns money that they did not get.
+        RebateDebt[] earlier =
+        [
+            .. Series().Where(each =>
+                each.Status.Period < Status.Period && !canceled.Contains(each.Status.Period)),
+        ];
         if (PaymentsOf(findPeriod)?.Any(each => each.IsOpen) != false
-            || unearned > 0
-            || (Total.Amount < 0 && !AreEarlierRebatesEnough()))
+            || (Total.Amount < 0 && (!AreEnough(earlier) || HasLapsedRest(earlier, findPeriod))))
         {
             return RebateState.Waiting;
         }
@@ -96,47 +100,55 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
 
     private bool IsPaid() => Total.Amount == 0 || Book.SaysPaid(Payee, Payment);
 
+    private bool IsUnpaid() => !IsPaid() && !Book.SaysPaid(Payer, Payment);
+
     /// <summary>The eMSP pays for a rebate's charges, and the CPO for the credits that reverse one.
     /// </summary>
     private IEnumerable<Payment>? PaymentsOf(Func<int, Period?> findPeriod) =>
         findPeriod(Status.Period)?.Payments.Where(each => each.From == Payee);
 
-    /// <summary>Its charges were written off, or they were never paid and are credited again.
+    /// <summary>Returns whether nobody has paid this rebate, and its charges ended so.</summary>
+    private bool HasUnpaid(Func<int, Period?> findPeriod, params PaymentState[] ends) =>
+        IsUnpaid() && PaymentsOf(findPeriod)?.Any(each => ends.Contains(each.State)) == true;
+
+    /// <summary>
+    /// Pairs each rebate on charges that were never paid with a later one that reverses it exactly,
+    /// and returns the periods of both.
     /// </summary>
-    private bool HasLapsed(Func<int, Period?> findPeriod)
+    private HashSet<int> FindCanceled(Func<int, Period?> findPeriod)
     {
-        if (IsPaid() || Book.SaysPaid(Payer, Payment))
+        HashSet<int> periods = [];
+        RebateDebt[] unpaid =
+            [.. Series().Where(x => x.Status.AgreedAt is not null && x.IsUnpaid())];
+        foreach (RebateDebt reversal in unpaid.Where(each => each.Total.Amount < 0))
         {
-            return false;
+            RebateDebt? reversed = unpaid.FirstOrDefault(each => each.Total == -reversal.Total
+                && each.Status.Period < reversal.Status.Period
+                && !periods.Contains(each.Status.Period)
+                && each.HasUnpaid(findPeriod, PaymentState.WrittenOff, PaymentState.SetOff));
+            if (reversed is not null)
+            {
+                periods.UnionWith([reversed.Status.Period, reversal.Status.Period]);
+            }
         }
 
-        PaymentState[] states = [.. PaymentsOf(findPeriod)?.Select(each => each.State) ?? []];
-        if (states.Contains(PaymentState.WrittenOff))
-        {
-            return true;
-        }
-
-        return Total.Amount > 0
-            && states.Contains(PaymentState.SetOff)
-            && Series().Any(each =>
-                each.Status.Period > Status.Period && each.Total == -Total && !each.IsPaid());
+        return periods;
     }
 
-    /// <summary>Adds up the lapsed rebates that no negative rebate has taken back yet.</summary>
-    private long LapsedBefore(Func<int, Period?> findPeriod) => Earlier()
-        .Where(each => each.Total.Amount < 0 || each.HasLapsed(findPeriod))
-        .Aggregate(0L, (sum, each) => Math.Max(0, sum + each.Total.Amount));
+    /// <summary>
+    /// The next negative rebate may take back one that was written off. The totals do not show
+    /// that, so the staff decide.
+    /// </summary>
+    private static bool HasLapsedRest(RebateDebt[] earlier, Func<int, Period?> findPeriod) =>
+        earlier.Where(x => x.Total.Amount < 0 || x.HasUnpaid(findPeriod, PaymentState.WrittenOff))
+            .Aggregate(0L, (sum, each) => Math.Max(0, sum + each.Total.Amount)) > 0;
 
     private IEnumerable<RebateDebt> Series() => List(Book)
         .Where(each => each.Status.Cpo == Status.Cpo && each.Total.Currency == Total.Currency);
 
-    private IEnumerable<RebateDebt> Earlier() =>
-        Series().Where(each => each.Status.Period < Status.Period);
-
     /// <summary>One rebate that stays unpaid must not block the return of all later ones.</summary>
-    private bool AreEarlierRebatesEnough()
+    private bool AreEnough(RebateDebt[] earlier)
     {
-        RebateDebt[] earlier = [.. Earlier()];
         RebateDebt[] counted = Array.FindAll(earlier, x => x.Total.Amount < 0 || x.IsPaid());
         return counted.Length == earlier.Length
             || counted.Sum(each => each.Total.Amount) >= -Total.Amount;
