@@ -65,7 +65,10 @@ internal static class CreditUse
         WorkingTable<DebtId, long> reversals = state.Of(Tables.Reversals);
         reversals.TryGet(debt, out long again);
         reversals.TryGet(debt with { Between = new DebtorId(debtor, creditor) }, out long back);
-        return Math.Max(0, Debts.SumOf(state, debt) - again - back);
+
+        // A cut-off takes the charge out of the debts some steps before its reversal.
+        bool isNetting = PeriodClosing.RefuseBetweenSteps(state) is not null;
+        return Math.Max(0, Debts.SumOf(state, debt) - (isNetting ? 0 : again) - back);
     }
 
     private static bool HasTooManyPeriods(Working state, CompanyId debtor) =>

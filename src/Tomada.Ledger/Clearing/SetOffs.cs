@@ -166,8 +166,12 @@ internal sealed class SetOffs
     private static IEnumerable<SetOff> Overdue(Working state, int except)
     {
         long end = state.Work.Steps + ClearingLimits.SetOffSearchStepsMax;
-        foreach (Period period in state.Of(Tables.LatePayments).Rows.Keys
-            .SelectMany(each => UnpaidPeriods.Of(state, each))
+
+        // One debtor's many periods must not use up the search before it reaches the others.
+        IEnumerable<Period>[] unpaid =
+            [.. state.Of(Tables.LatePayments).Rows.Keys.Select(x => UnpaidPeriods.Of(state, x))];
+        foreach (Period period in unpaid.SelectMany(x => x.Take(ClearingLimits.UnpaidPeriodsMax))
+            .Concat(unpaid.SelectMany(x => x.Skip(ClearingLimits.UnpaidPeriodsMax)))
             .DistinctBy(each => each.Number)
             .Where(each => each.Number != except && HasRoom(each))
             .TakeWhile(_ => state.Work.Steps < end))

@@ -367,6 +367,25 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    public void A_failed_dispute_frees_no_credit_between_two_steps_of_netting()
+    {
+        LedgerWorld world = WithStations();
+        ReportCharge[] reports = Accepted(world, 2 * ClearingLimits.NettingStepMax, Brl(10));
+        SessionId id = reports[^1].Session;
+        world.Apply(A, new DisputeCdr(id, DisputeReason.LessEnergy, Digest.Zero, Brl(0)));
+        world.Apply(B, new ConfirmPayment(world.CloseOpen(), 1, Digest.Zero));
+        world.Apply(A, new WithdrawDispute(id));
+        world.SubmitAll(B, reports[..^1].Select(x => x with { Attempt = 2, Replaces = true }));
+        world.Owes(A, B, 900, accepts: false);
+        world.Owes(C, A, 100_000);
+
+        int period = world.CloseOpen();
+
+        Assert.Equal(PeriodState.CutOff, world.State.Periods[period].State);
+        Assert.Equal(900, CreditRules.OwedIn(world.State, new DebtId(new(B, A), Currency.Brl)));
+    }
+
+    [Fact]
     public void A_late_report_between_two_steps_of_netting_does_not_prevent_a_set_off()
     {
         LedgerWorld world = WithStations(Rules.Default with { PaymentMs = DayMs });
