@@ -55,6 +55,14 @@ public class DriverTests(ITestOutputHelper output)
             $"Part {part}: {transactions} transactions, seeds {first} to {seed - 1}\n{coverage}");
     }
 
+    [Theory]
+    [FullCheck]
+    [InlineData(464927752960)]
+    [InlineData(353910325586)]
+    [InlineData(378966482542)]
+    public void A_history_that_once_failed_passes(long seed) =>
+        Assert.True(Run(History.Of(seed)) > 0);
+
     [Fact]
     public void One_history_replays_from_its_seed()
     {

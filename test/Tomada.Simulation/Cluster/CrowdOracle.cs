@@ -36,6 +36,7 @@ internal static class CrowdOracle
             "what one company is owed another one owes");
         ViolationException.Unless(
             !state.Of(Tables.FreeForWaiting).IsEmpty
+                || !state.Of(Tables.PendingOffers).IsEmpty
                 || !state.Trips.Values.Any(trip => Starves(state.Time, trip, windows)),
             "nobody waits for what is free");
     }

@@ -81,15 +81,18 @@ internal sealed class MoneyOracle(FaultTable faults, Func<bool> isSomebodyDown)
                 Met(ClusterFaults.NettedCorrected);
             }
 
-            if (known.SettledIn is not null
-                && (known.SettledIn, known.State, known.Admitted)
-                    != (dispute.SettledIn, dispute.State, dispute.Admitted))
+            // An open dispute can end after a period has netted its undisputed part.
+            if (NettedParts(known).Except(NettedParts(dispute)).Any())
             {
                 throw new ViolationException(
                     $"the credit of {dispute.Session} changed after it was netted");
             }
         }
     }
+
+    private static IEnumerable<(int? Period, Claim Claim)> NettedParts(Dispute dispute) =>
+        dispute.Parts().Where(each => each.SettledIn is not null)
+            .Select(each => (each.SettledIn, each.Claim));
 
     private void Met(string? kind)
     {

@@ -239,8 +239,19 @@ internal sealed class RecoveryWorld
             operators.AcceptBreaks(recovered);
         }
 
+        // A node that was behind the recovery block hears of it again with the next announcement.
         Pass(3 * TickMs);
+        long announcedMs = NowMs + ReplicationLimits.RecoveryAnnounceMs;
+        while (NowMs < announcedMs && Nodes.Any(IsUnaware))
+        {
+            Pass(TickMs);
+        }
+
         Oracles.CheckEnd(recovered);
+
+        bool IsUnaware(RecoveryNode node) => !IsLiar(node)
+            && node.Replicator!.Recovery.Conflict is null
+            && !RecoveryOracles.AreOneChain(node, recovered);
 
         bool IsSettled(RecoveryNode node) => IsLiar(node) || node.Disk.Blocks.Count >= height
             || !RecoveryOracles.AreOneChain(node, recovered);

@@ -85,12 +85,14 @@ internal static class CreditChecks
             long gross = owed.Sum(each => Math.Min(each.Asked, each.LeastIn(open.Key)));
             long back = model.Between(creditor, debtor, currency).Sum(x => x.MostIn(open.Key))
                 + owed.Sum(each => each.Refunded.GetValueOrDefault(open.Key));
-            long setOff = model.Payments.Where(each => each.Period == open.Key)
+
+            // A share of a loss and a set-off both take a part of the debt out of the netting.
+            long takenOut = model.Payments.Where(each => each.Period == open.Key)
                 .Select(each => each.Payment)
-                .Where(x => x.State == PaymentState.SetOff && x.Amount.Currency == currency)
-                .Where(each => each.From == debtor && each.To == creditor)
+                .Where(each => each is { State: PaymentState.SetOff } or { Kind: PaymentKind.Loss })
+                .Where(x => x.From == debtor && x.To == creditor && x.Amount.Currency == currency)
                 .Sum(each => each.Amount.Amount);
-            atRisk += Math.Max(0, Math.Min(gross - back - setOff, open.Sum() - toOthers));
+            atRisk += Math.Max(0, Math.Min(gross - back - takenOut, open.Sum() - toOthers));
         }
 
         return atRisk;

@@ -31,7 +31,7 @@ internal sealed class EconomicChecks
         {
             Require(
                 outage.Gap == new TimeWindow(before.Time, block.Seal.Time)
-                    && outage.Gap.Length.TotalMilliseconds > before.Rules.HeartbeatMs,
+                    && outage.Gap.Length.TotalMilliseconds > Outages.IntervalMs(before),
                 "only a missing heartbeat extends a deadline",
                 outage);
             _outages.Add(outage.Gap);
