@@ -60,6 +60,8 @@ public class DriverTests(ITestOutputHelper output)
     [InlineData(464927752960)]
     [InlineData(353910325586)]
     [InlineData(378966482542)]
+    [InlineData(711266898285)]
+    [InlineData(466283041100)]
     public void A_history_that_once_failed_passes(long seed) =>
         Assert.True(Run(History.Of(seed)) > 0);
 

@@ -22,6 +22,7 @@ internal sealed class ClusterStory(
     public bool IsLongAfter { get; private set; }
 
     public bool IsOver() => world.Oracles.Heads.HasQuorum && IsTold()
+        && nodes.All(node => node.Disk.Pending.Count == 0)
         && (!world.Plan.HasTrips || (IsLongAfter && nodes.All(node =>
             StationDuties.AreRenewed(node.State, PausedMs) && !Duties.HasRowsLeft(node.State))));
 
@@ -43,8 +44,8 @@ internal sealed class ClusterStory(
 
     /// <summary>Whether all that anybody wants has come to its end, on every node.</summary>
     private bool IsTold() => world.IsHealed && nodes.All(node =>
-        node.IsUp && node.State.Height == world.Oracles.Highest && node.Disk.Pending.Count == 0
-        && node.IsDone
+        node.IsUp && node.State.Height == world.Oracles.Highest && node.IsDone
+        && HasOnlyExpired(node)
         && (wanted.IsEmpty || MembershipDuties.IsOver(node.State, wanted))
         && (world.Plan.Crowd == 0
             || (node.HasCrowdAsked && node.Booked.Count == 0
@@ -54,6 +55,10 @@ internal sealed class ClusterStory(
             world.Plan.Money?.IsBankrupt == true
                 ? ClusterCompanies.Company(world.Plan.Home)
                 : null)));
+
+    /// <summary>An expired transaction waits for the next block, but causes none.</summary>
+    private static bool HasOnlyExpired(ClusterNode node) =>
+        node.Disk.Pending.All(each => each.Content.ValidUntil < node.LedgerNow);
 
     private void Pause()
     {

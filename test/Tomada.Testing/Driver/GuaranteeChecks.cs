@@ -202,8 +202,9 @@ internal sealed class GuaranteeChecks(History history, Market market)
             if (entry is TransactionEntry { Outcome.IsApplied: true } applied
                 && sent!.Content.Body is not UpholdCdr
                 && !before.Members.ContainsKey(sent.Content.Company)
-                && before.Parties.GetValueOrDefault(sent.Content.Company)?.Status
-                    == PartyStatus.Suspended)
+                && before.Parties.GetValueOrDefault(sent.Content.Company)
+                    is { Status: PartyStatus.Suspended } party
+                && !HasNewKeys(sent.Content.Company, party.Since))
             {
                 Guarantee.Vouchers.Require(
                     !applied.Effects.Any(each => each is ChargeRevoked or PaymentConfirmed
@@ -212,6 +213,10 @@ internal sealed class GuaranteeChecks(History history, Market market)
                     sent.Content.Body);
             }
         }
+
+        bool HasNewKeys(CompanyId company, Timestamp since) => before.MemberHistory.Values
+            .Where(each => each.At > since)
+            .Any(each => each.Change is MemberChange.ReplaceKeys keys && keys.Company == company);
     }
 
     private static void CheckFormerMembers(LedgerState before, AppliedBlock block)

@@ -43,7 +43,12 @@ internal static class OutageMoves
             where sent.Body is StartSession { Start: var start }
                 && turn.Market.WasDown(start.At)
                 && turn.State.Members.ContainsKey(sent.Sender)
+                && !IsInUse(start.Evse)
             select (Guarantee.Outages, sent.Body));
+
+        // A charging station reports the end of one session before the start of the next.
+        bool IsInUse(EvseId evse) => turn.State.Sessions.Values
+            .Any(each => each.Evse == evse && each.State == SessionState.Active);
     }
 
     /// <summary>Lets all members vote for another heartbeat, if the network has one.</summary>
