@@ -369,6 +369,23 @@ public sealed class BillingTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_write_off_is_sent_again_after_a_period_has_been_netted()
+    {
+        ReportRequest report = _world.Charge(await _world.BeginAsync(), 10, 5_000);
+        CpoSession billed = await _world.FinishAsync(report);
+        int sent = 0;
+        _world.Fail = _ => ++sent == 1
+            ? new Submission(default, Outcome.Refused(ReasonCode.PeriodStillNetted, 1), null)
+            : null;
+
+        await _world.Cpo.Review.WriteOffAsync(billed.Id, null);
+
+        CpoSession done = await _world.UntilAsync(report, each => !each.IsOpen);
+        Assert.Equal((CpoState.WrittenOff, 2), (done.State, sent));
+        Assert.Equal(CdrState.Credited, CdrOf(billed).State);
+    }
+
+    [Fact]
     public async Task A_silent_session_is_listed_and_a_late_report_does_not_bill_it_again()
     {
         ReportRequest report = _world.Charge(await _world.BeginAsync(), 10, 5_000);
