@@ -178,7 +178,7 @@ internal static class Archiving
             return true;
         }
 
-        // Credit checks read it.
+        // Credit checks need a reversal until it is netted.
         if (credits.Any(each => each.AwaitsReversal))
         {
             return false;
