@@ -107,6 +107,26 @@ public sealed class AgreementBookTests
         Assert.Equal(RebateState.Paid, StateOf(steps));
     }
 
+    [Theory]
+    [InlineData(PeriodState.Open, RebateState.Waiting)]
+    [InlineData(PeriodState.CutOff, RebateState.Waiting)]
+    [InlineData(PeriodState.Closed, RebateState.Due)]
+    [InlineData(PeriodState.Final, RebateState.Due)]
+    public void A_rebate_waits_until_this_node_knows_the_payments_of_its_period(
+        PeriodState period, RebateState expected)
+    {
+        Agreement terms = Terms(1, from: 5);
+        AgreementBook book = new(s_cpo, s_emsp, [
+            Propose(terms), Accept(terms, 1),
+            Compute(s_cpo, terms, 900), Compute(s_emsp, terms, 900),
+        ]);
+
+        RebateState state = RebateDebt.List(book).Single()
+            .StateAt(number => new Period(number, period, Day(0), null, [], []), Day(101));
+
+        Assert.Equal(expected, state);
+    }
+
     [Fact]
     public void The_emsp_returns_a_negative_rebate_only_after_it_got_the_earlier_one()
     {

@@ -104,8 +104,11 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
 
     /// <summary>The eMSP pays for a rebate's charges, and the CPO for the credits that reverse one.
     /// </summary>
+    /// <returns>Null on a node that is catching up, and has not netted the period yet.</returns>
     private IEnumerable<Payment>? PaymentsOf(Func<int, Period?> findPeriod) =>
-        findPeriod(Status.Period)?.Payments.Where(each => each.From == Payee);
+        findPeriod(Status.Period) is { State: PeriodState.Closed or PeriodState.Final } period
+            ? period.Payments.Where(each => each.From == Payee)
+            : null;
 
     /// <summary>Returns whether nobody has paid this rebate, and its charges ended so.</summary>
     private bool HasUnpaid(Func<int, Period?> findPeriod, params PaymentState[] ends) =>
