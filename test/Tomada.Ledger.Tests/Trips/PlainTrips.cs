@@ -13,6 +13,8 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
     // Every leg is proposed for 20 kWh at 2.00, and extensions do not raise the penalty.
     private const long PriceCents = 4_000;
 
+    private const long NoShowMs = 15 * 60_000;
+
     private readonly HashSet<string> _emergencies = [];
     private int _places;
 
@@ -132,12 +134,20 @@ internal sealed class PlainTrips(long leadMs, long graceMs, long gridMs, long ca
         return (TakeBack(trip, leg, LegState.Canceled) || isLate) && Done();
     }
 
-    /// <summary>The owner lets nobody in for a leg that was given up.</summary>
+    /// <summary>The owner lets nobody in for a leg that was given up, or whose driver is late.
+    /// </summary>
     public bool Free(PlainTrip trip, int number, string sender)
     {
         PlainLeg leg = trip.Legs[number - 1];
-        return leg.Owner == sender && leg.IsGivenUp
-            && End(trip, leg, LegState.Confirmed, LegState.Unused) && Done();
+        bool isLate = Now >= Math.Max(leg.From, trip.DecideBy) + NoShowMs;
+        if (leg.Owner != sender || !(leg.IsGivenUp || isLate)
+            || !End(trip, leg, LegState.Confirmed, LegState.Unused))
+        {
+            return false;
+        }
+
+        leg.IsGivenUp = true;
+        return Done();
     }
 
     public bool Extend(PlainTrip trip, int number, string sender, long until)
