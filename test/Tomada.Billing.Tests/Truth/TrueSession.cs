@@ -124,7 +124,8 @@ internal sealed record TrueSession(
     /// </summary>
     public bool MayBeHeld(IEnumerable<TrueSession> all) =>
         HidesTime || HidesStart
-        || all.Any(other => other != this && (MayOverlap(other) || MayUseAuthorizationOf(other)));
+        || all.Any(other => other != this && (MayOverlap(other) || MayUseAuthorizationOf(other)
+            || MaySendStopOf(other) || MayRepeat(other)));
 
     public override string ToString() =>
         $"session {Number} (driver {Visit.Driver}, EVSE {Visit.Evse}, {Start:dd HH:mm:ss} to "
@@ -140,6 +141,21 @@ internal sealed record TrueSession(
     private bool MayUseAuthorizationOf(TrueSession other) =>
         Episode.Has(LosesCdr) && (Episode.IsDelayed || Episode.Has(CachedCard))
         && other.Visit.Driver == Visit.Driver && other.ClockError < TimeSpan.Zero;
+
+    /// <summary>A stop without an ID also fits the card's transaction that never got its own.
+    /// </summary>
+    private bool MaySendStopOf(TrueSession other) =>
+        Story.Protocol == Protocol.Ocpp16 && Episode.Has(LacksIds) && Episode.IsDelayed
+        && other.Episode.Has(PowerCut) && other.Episode.Has(LosesStop) && other.Episode.IsDelayed
+        && other.Visit.Driver == Visit.Driver && other.Visit.Evse != Visit.Evse
+        && other.Start < Start;
+
+    /// <summary>The same ID, card, EVSE and energy look like one session that is sent again.
+    /// </summary>
+    private bool MayRepeat(TrueSession other) =>
+        !Story.IsOcpp && Episode.Has(ReusesIds) && other.Episode.Has(ReusesIds)
+        && (other.Visit.Driver, other.Visit.Evse, other.Visit.Wh)
+            == (Visit.Driver, Visit.Evse, Visit.Wh);
 
     private long ProvenAt(Prices prices)
     {
