@@ -74,12 +74,46 @@ public class TotalTests
             dated.Priced(Reporting(new(null, ClockDoubtMs: hours * 3_600_000L))), dated);
     }
 
+    [Theory]
+    [InlineData(1_998, 1_998, 1, true)]
+    [InlineData(1_998, 1_999, 1, true)]
+    [InlineData(1_999, null, 1, true)]
+    [InlineData(1_998, 2_000, 1, false)]
+    [InlineData(1_000, 1_998, 1, false)]
+    [InlineData(2_002, 2_002, 1, false)]
+    [InlineData(2_000, null, 1, false)]
+    [InlineData(1_998, 1_998, 0, true)]
+    [InlineData(1_998, 2_000, 0, false)]
+    [InlineData(1_000, 1_998, 0, false)]
+    [InlineData(1_000, null, 0, false)]
+    public void A_total_confirms_a_tariff_only_if_it_is_nearer_to_its_price_than_to_another(
+        int otherPrice, int? total, int doubtHours, bool isHeld)
+    {
+        PricedByConnector costs = new();
+        CpoSession session = Reporting(
+            new(total is { } amount ? Brl(amount) : null, ClockDoubtMs: doubtHours * 3_600_000L));
+        session = costs.Priced(session with { Offer = session.Offer! with { Connector = 2_000 } });
+
+        string? why = TotalPolicy.WhyHeld(
+            session, costs, _ => session.Offer! with { Connector = otherPrice });
+
+        Assert.Equal((Brl(2_000), isHeld), (session.Cost, why is not null));
+    }
+
     private CpoSession Reporting(CdrTerms terms, long cap = 10_000) =>
         _site.Charge(10_000, cap) with
         {
             State = CpoState.Reporting,
             Backend = new(BackendStage.Final, Terms: terms),
         };
+
+    /// <summary>The connector's number is the price of 10 kWh, in cents.</summary>
+    private sealed class PricedByConnector : SessionCosts
+    {
+        public override TariffContent TariffOf(Offer offer) => new Fixed(
+            new OcpiElement([new(PriceDimension.Energy, offer.Connector * 1_000L, null, 1)]))
+            .TariffOf(offer);
+    }
 
     private sealed class Fixed(params OcpiElement[] elements) : SessionCosts
     {

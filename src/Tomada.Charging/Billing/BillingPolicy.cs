@@ -204,7 +204,7 @@ public static class BillingPolicy
 
     /// <inheritdoc cref="TotalPolicy.WhyHeld"/>
     public static string? WhyHeld(
-        CpoSession session, SessionCosts costs, Func<Timestamp, Offer?>? findOffer = null)
+        CpoSession session, SessionCosts costs, Func<Timestamp?, Offer?>? findOffer = null)
     {
         if (session.State == CpoState.Reporting
             && TotalPolicy.WhyHeld(session, costs, findOffer) is { } why)

@@ -10,9 +10,10 @@ public static class TotalPolicy
     /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
     /// <param name="session">The session.</param>
     /// <param name="costs">Its prices.</param>
-    /// <param name="findOffer">Returns the offer that applied at another start.</param>
+    /// <param name="findOffer">Returns the offer of another start, or for null the present one.
+    /// </param>
     public static string? WhyHeld(
-        CpoSession session, SessionCosts costs, Func<Timestamp, Offer?>? findOffer = null)
+        CpoSession session, SessionCosts costs, Func<Timestamp?, Offer?>? findOffer = null)
     {
         if (session is not { Backend.Terms: { } terms, Decided: null, CappedCost: { } billed })
         {
@@ -24,7 +25,9 @@ public static class TotalPolicy
             return terms.Doubt;
         }
 
-        if (FindAsked(session, costs) is { } asked && Exceeds(billed, asked))
+        Money? asked = FindAsked(session, costs);
+        if (asked is { } limit
+            && (Exceeds(billed, limit) || FitsPresentTariff(session, costs, limit, findOffer)))
         {
             return $"the ledger would bill {billed}, but the backend's CDR asks for {terms.Total}"
                 + (asked == terms.Total ? "" : $" before taxes, which is {asked}");
@@ -35,13 +38,16 @@ public static class TotalPolicy
             return null;
         }
 
-        // Only the backend's total confirms which tariff applied.
-        Offer? offer = terms.Total is null
-            ? findOffer?.Invoke(new(session.Start.UnixMs + terms.ClockDoubtMs))
-            : null;
+        Offer? offer = findOffer?.Invoke(new Timestamp(session.Start.UnixMs + terms.ClockDoubtMs));
         Money other =
             PriceAt(session with { Offer = offer ?? session.Offer }, costs, terms.ClockDoubtMs);
-        return Exceeds(billed, other)
+        if (asked is { } total && !IsNearerToLower(total, other, billed))
+        {
+            // The backend's total confirms the tariff, but not the time of day.
+            other = PriceAt(session, costs, terms.ClockDoubtMs);
+        }
+
+        return billed.Currency != other.Currency || billed.Amount > other.Amount
             ? $"it costs {billed} by the charging station's clock, but {other} if it started "
                 + "when it was authorized"
             : null;
@@ -73,6 +79,20 @@ public static class TotalPolicy
 
     private static bool Exceeds(Money billed, Money limit) => billed.Currency != limit.Currency
         || billed.Amount - limit.Amount > ChargingLimits.TotalDifferenceMax;
+
+    /// <summary>Only the total shows that the clock of an offline session was behind.</summary>
+    private static bool FitsPresentTariff(
+        CpoSession session, SessionCosts costs, Money total, Func<Timestamp?, Offer?>? findOffer) =>
+        session is { Leg: null, CappedCost: { } billed }
+        && total.Amount < billed.Amount
+        && findOffer?.Invoke(null) is { } present
+        && IsNearerToLower(total, PriceAt(session with { Offer = present }, costs, 0), billed);
+
+    /// <summary>Two tariffs can give prices that differ by no more than a backend's rounding.
+    /// </summary>
+    private static bool IsNearerToLower(Money total, Money lower, Money billed) =>
+        lower.Currency == billed.Currency && lower.Amount < billed.Amount
+        && total.Amount - lower.Amount <= billed.Amount - total.Amount;
 
     /// <summary>A total before taxes gets the share of taxes that the ledger's price has.</summary>
     private static Money? FindAsked(CpoSession session, SessionCosts costs)

@@ -307,6 +307,10 @@ internal static class KnownStories
                 ClockError = -600,
                 NewPrices = new(30, 0, 0, 0),
             }),
+        ["a total that is two cents off does not confirm the tariff of a wrong clock"] =
+            LowerByTwoCents(ClockWrong, PriceChangesBefore),
+        ["a total that is two cents off shows the wrong clock of an offline session"] =
+            LowerByTwoCents(ClockWrong, PriceChangesBefore, Offline),
         ["a clock that is ahead by a session's length still finds its authorization"] = Tell(
             Protocol.Ocpi211,
             Create([new(Use.Charging, 590, 2_751)], OnlyCdr, ClockWrong, EmspUnreachable) with
@@ -352,6 +356,14 @@ internal static class KnownStories
         ClockError = 600,
         Delay = 10,
     };
+
+    private static Story LowerByTwoCents(params Distortion[] distortions) => Tell(
+        Protocol.Ocpi230,
+        Create([s_charging], distortions) with
+        {
+            ClockError = -10_800,
+            NewPrices = s_prices with { PerSession = s_prices.PerSession - 2 },
+        });
 
     private static Story Tell(Protocol protocol, params ImmutableArray<Episode> episodes) =>
         new(protocol, s_prices, episodes);

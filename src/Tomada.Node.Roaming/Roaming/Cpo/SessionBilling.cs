@@ -112,8 +112,8 @@ internal sealed class SessionBilling(
         }
     }
 
-    private Offer? FindOffer(LedgerState state, CpoSession session, Timestamp start) => pricing
-        .Pin(state, session.Report.Evse, start)
+    private Offer? FindOffer(LedgerState state, CpoSession session, Timestamp? start) => pricing
+        .Pin(state, session.Report.Evse, start ?? ledger.Now())
         .FirstOrDefault(each => each.Connector == session.Offer!.Connector);
 
     private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
