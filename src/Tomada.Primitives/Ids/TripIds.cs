@@ -146,7 +146,7 @@ internal static class IdNumber
     /// </summary>
     public static int Parse(string text, int max) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
-            && number >= 1 && number <= max && text[0] != '0'
+            && number >= 1 && number <= max && text[0] != '0' && char.IsAsciiDigit(text[^1])
             ? number
             : throw new FormatException($"'{text}' is not a number from 1 to {max}.");
 }

@@ -29,9 +29,10 @@ internal static class NoteText
     }
 
     /// <summary>Reads ASCII digits without sign or leading zeros.</summary>
+    /// <remarks>The framework's parser ignores trailing null characters.</remarks>
     public static bool TryParseDecimal(string text, long max, out long value) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out value)
-            && value <= max && (text.Length == 1 || text[0] != '0');
+            && value <= max && (text.Length == 1 || text[0] != '0') && text[^1] != '\0';
 
     /// <summary>
     /// Reads padded standard base64 (RFC 4648 section 4) without white space or spare bits.

@@ -70,6 +70,7 @@ public class IdTests
     [InlineData(Trip + "/17", false)]
     [InlineData(Trip + "/0", false)]
     [InlineData(Trip + "/01", false)]
+    [InlineData(Trip + "/1\0", false)]
     [InlineData(Trip + "/+1", false)]
     [InlineData(Trip + "/ 1", false)]
     [InlineData(Trip + "/", false)]

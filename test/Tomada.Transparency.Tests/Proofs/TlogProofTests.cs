@@ -103,6 +103,8 @@ public class TlogProofTests
     [InlineData("c2sp.org/tlog-proof@v1\nextra AQJ=\nindex 0\n\n" + Note, "extra")]
     [InlineData("c2sp.org/tlog-proof@v1\nindex 0\nextra AQID\n\n" + Note, "hash 1")]
     [InlineData("c2sp.org/tlog-proof@v1\nindex 00\n\n" + Note, "index")]
+    [InlineData("c2sp.org/tlog-proof@v1\nindex 0\0\n\n" + Note, "index")]
+    [InlineData("c2sp.org/tlog-proof@v1\nindex 1\0\n\n" + Note, "index")]
     [InlineData("c2sp.org/tlog-proof@v1\nindex -1\n\n" + Note, "index")]
     [InlineData("c2sp.org/tlog-proof@v1\nindex  1\n\n" + Note, "index")]
     [InlineData("c2sp.org/tlog-proof@v1\nIndex 1\n\n" + Note, "index")]

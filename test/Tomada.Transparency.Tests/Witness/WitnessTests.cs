@@ -96,6 +96,7 @@ public class WitnessTests
 
     [Theory]
     [InlineData("old 03\n\n")]
+    [InlineData("old 3\0\n\n")]
     [InlineData("old  3\n\n")]
     [InlineData("Old 3\n\n")]
     [InlineData("old 3\nAAAA\n\n")]
