@@ -83,16 +83,21 @@ public class TotalTests
     [InlineData(2_002, 2_002, 1, false)]
     [InlineData(2_000, null, 1, false)]
     [InlineData(1_998, 1_998, 0, true)]
+    [InlineData(1_998, 1_998, 0, false, false)]
     [InlineData(1_998, 2_000, 0, false)]
     [InlineData(1_000, 1_998, 0, false)]
     [InlineData(1_000, null, 0, false)]
     public void A_total_confirms_a_tariff_only_if_it_is_nearer_to_its_price_than_to_another(
-        int otherPrice, int? total, int doubtHours, bool isHeld)
+        int otherPrice, int? total, int doubtHours, bool isHeld, bool isOffline = true)
     {
         PricedByConnector costs = new();
         CpoSession session = Reporting(
             new(total is { } amount ? Brl(amount) : null, ClockDoubtMs: doubtHours * 3_600_000L));
-        session = costs.Priced(session with { Offer = session.Offer! with { Connector = 2_000 } });
+        session = costs.Priced(session with
+        {
+            Offer = session.Offer! with { Connector = 2_000 },
+            Grant = session.Grant! with { IsLate = isOffline ? true : null },
+        });
 
         string? why = TotalPolicy.WhyHeld(
             session, costs, _ => session.Offer! with { Connector = otherPrice });

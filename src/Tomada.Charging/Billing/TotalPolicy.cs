@@ -26,11 +26,16 @@ public static class TotalPolicy
         }
 
         Money? asked = FindAsked(session, costs);
-        if (asked is { } limit
-            && (Exceeds(billed, limit) || FitsPresentTariff(session, costs, limit, findOffer)))
+        if (asked is { } limit && Exceeds(billed, limit))
         {
             return $"the ledger would bill {billed}, but the backend's CDR asks for {terms.Total}"
                 + (asked == terms.Total ? "" : $" before taxes, which is {asked}");
+        }
+
+        if (asked is { } lower && FitsPresentTariff(session, costs, lower, findOffer))
+        {
+            return $"it costs {billed} by the charging station's clock, but the backend's total of "
+                + $"{terms.Total} fits the present tariff better";
         }
 
         if (terms.ClockDoubtMs == 0)
@@ -41,13 +46,15 @@ public static class TotalPolicy
         Offer? offer = findOffer?.Invoke(new Timestamp(session.Start.UnixMs + terms.ClockDoubtMs));
         Money other =
             PriceAt(session with { Offer = offer ?? session.Offer }, costs, terms.ClockDoubtMs);
+        bool isLower = billed.Currency != other.Currency || billed.Amount > other.Amount;
         if (asked is { } total && !IsNearerToLower(total, other, billed))
         {
             // The backend's total confirms the tariff, but not the time of day.
             other = PriceAt(session, costs, terms.ClockDoubtMs);
+            isLower = Exceeds(billed, other);
         }
 
-        return billed.Currency != other.Currency || billed.Amount > other.Amount
+        return isLower
             ? $"it costs {billed} by the charging station's clock, but {other} if it started "
                 + "when it was authorized"
             : null;
@@ -83,7 +90,7 @@ public static class TotalPolicy
     /// <summary>Only the total shows that the clock of an offline session was behind.</summary>
     private static bool FitsPresentTariff(
         CpoSession session, SessionCosts costs, Money total, Func<Timestamp?, Offer?>? findOffer) =>
-        session is { Leg: null, CappedCost: { } billed }
+        session is { Grant.IsLate: true, CappedCost: { } billed }
         && total.Amount < billed.Amount
         && findOffer?.Invoke(null) is { } present
         && IsNearerToLower(total, PriceAt(session with { Offer = present }, costs, 0), billed);
