@@ -94,12 +94,17 @@ public static class Outages
             state.Emit(new OutageRecorded(gap));
             Put(state, [.. outages.Add(gap).TakeLast(LedgerLimits.OutagesMax)]);
         }
-        else if (!outages.IsEmpty
+        else if (!outages.IsEmpty && !HasLateWork(state)
             && state.Time.UnixMs - outages[0].From.UnixMs - TotalMs(state) > KeptMs)
         {
             Put(state, outages.RemoveAt(0));
         }
     }
+
+    /// <summary>Work that was parked can run at any age, and must still see its outages.</summary>
+    private static bool HasLateWork(Working state) =>
+        !state.Of(Tables.Parked).Rows.IsEmpty
+        || state.Of(Tables.Deadlines).Rows.Keys.Take(1).Any(each => each.At < state.ParentTime);
 
     // An upgrade writes the rule only in the block after its vote, and an outage can come first.
     private static long? HeartbeatOf(LedgerState state)

@@ -104,11 +104,8 @@ internal sealed class DeadlineChecks(Market market)
         if (effect is LegBroken { Broken: { Reason: BreakReason.NotUsed } fee }
             && LegOf(before, fee.Leg) is { GivenUpAt: null } leg)
         {
-            // The ledger forgets an outage after 100 days, and only parked work waits that long.
-            Timestamp from = leg.Request.Window.From;
-            bool isForgotten = market.RunningMs(from, fee.At) > 99 * Turn.DayMs;
             Guarantee.Outages.Require(
-                fee.Penalty.Amount == 0 || !market.WasDown(from) || isForgotten,
+                fee.Penalty.Amount == 0 || !market.WasDown(leg.Request.Window.From),
                 "a window that began in an outage has no no-show fee",
                 fee);
         }
