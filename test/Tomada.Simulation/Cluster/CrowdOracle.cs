@@ -35,16 +35,23 @@ internal static class CrowdOracle
             state.Accounts.Values.Sum(account => account.Debits - account.Credits) == 0,
             "what one company is owed another one owes");
         ViolationException.Unless(
-            !state.Of(Tables.FreeForWaiting).IsEmpty
-                || !state.Of(Tables.PendingOffers).IsEmpty
-                || !state.Trips.Values.Any(trip => Starves(state.Time, trip, windows)),
+            !state.Trips.Values.Any(trip => Starves(state, trip, windows)),
             "nobody waits for what is free");
     }
 
     private static bool Starves(
-        Timestamp now, Trip trip, ILookup<EvseId, TimeWindow> windows) =>
+        LedgerState state, Trip trip, ILookup<EvseId, TimeWindow> windows) =>
         trip.Waiting is { } waiting
         && waiting.Others.Prepend([.. trip.Legs.Select(leg => leg.Request)])
-            .Any(legs => legs.All(leg => leg.Window.From > now
-                && !windows[leg.Evse].Any(taken => taken.Overlaps(leg.Window))));
+            .Any(legs => legs.All(leg => leg.Window.From > state.Time
+                && !windows[leg.Evse].Any(taken => taken.Overlaps(leg.Window))
+                && !AwaitsOffer(state, leg, waiting.Place)));
+
+    /// <summary>Returns whether an offer of the leg's time has yet to reach this place.</summary>
+    private static bool AwaitsOffer(LedgerState state, LegRequest leg, WaitPlace place) =>
+        (state.Of(Tables.FreeForWaiting).TryGetValue(leg.Evse, out TimeWindow free)
+            && free.Overlaps(leg.Window))
+        || (state.Of(Tables.PendingOffers).TryGetValue(leg.Evse, out PendingOffer? offer)
+            && ((offer.Next <= place && offer.Window.Overlaps(leg.Window))
+                || offer.Later?.Overlaps(leg.Window) == true));
 }

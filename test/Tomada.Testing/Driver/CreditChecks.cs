@@ -86,10 +86,11 @@ internal static class CreditChecks
             long back = model.Between(creditor, debtor, currency).Sum(x => x.MostIn(open.Key))
                 + owed.Sum(each => each.Refunded.GetValueOrDefault(open.Key));
 
-            // A share of a loss and a set-off both take a part of the debt out of the netting.
+            // A set-off, or a share of a loss that has ended, is no longer at risk.
             long takenOut = model.Payments.Where(each => each.Period == open.Key)
                 .Select(each => each.Payment)
-                .Where(each => each is { State: PaymentState.SetOff } or { Kind: PaymentKind.Loss })
+                .Where(each => each is { State: PaymentState.SetOff }
+                    or { Kind: PaymentKind.Loss, IsOpen: false })
                 .Where(x => x.From == debtor && x.To == creditor && x.Amount.Currency == currency)
                 .Sum(each => each.Amount.Amount);
             atRisk += Math.Max(0, Math.Min(gross - back - takenOut, open.Sum() - toOthers));

@@ -47,8 +47,8 @@ internal static class OutageMoves
             select (Guarantee.Outages, sent.Body));
 
         // A charging station reports the end of one session before the start of the next.
-        bool IsInUse(EvseId evse) => turn.State.Sessions.Values
-            .Any(each => each.Evse == evse && each.State == SessionState.Active);
+        bool IsInUse(EvseId evse) => turn.State.Sessions.Values.Any(each =>
+            each.Evse == evse && each is { State: SessionState.Active, Backend: null });
     }
 
     /// <summary>Lets all members vote for another heartbeat, if the network has one.</summary>

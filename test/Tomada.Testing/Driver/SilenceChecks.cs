@@ -30,12 +30,12 @@ internal static class SilenceChecks
         None("netting", state.Periods.Values.Where(each => each.State == PeriodState.CutOff));
         None("suspense account", state.Accounts.Where(each =>
             each.Key.Kind == AccountKind.Suspense && each.Value.Debits != each.Value.Credits));
-        bool isContested = state.Periods.Values
-            .Any(period => period.Payments.Any(each => each.State == PaymentState.Contested));
-        if (state.Rules.PeriodMs is not null && !(isContested && state.Edition.CorrectsCharges))
+        if (state.Rules.PeriodMs is not null)
         {
+            Claim[] waiting = [.. WaitingClaims(state)];
             None("clearing account", state.Accounts.Where(each =>
-                each.Key.Kind == AccountKind.Clearing && each.Value.Debits != each.Value.Credits));
+                each.Key.Kind == AccountKind.Clearing
+                && each.Value.Debits - each.Value.Credits != BalanceOf(each.Key, waiting)));
         }
     }
 
@@ -63,6 +63,35 @@ internal static class SilenceChecks
             "every ad hoc session leaves the state after it is paid",
             state.Of(Tables.Reports).Keys.FirstOrDefault());
     }
+
+    /// <summary>
+    /// Lists the claims of each leg whose refund waits for a contested payment. A new CDR of that
+    /// leg waits with the refund.
+    /// </summary>
+    private static IEnumerable<Claim> WaitingClaims(LedgerState state) =>
+        from leg in state.Of(Tables.Disputes).Values.GroupBy(each => each.Session.Leg)
+        where state.Edition.CorrectsCharges && state.Rules.PaymentMs is not null
+        where leg.Any(each => AwaitsContest(state, each, leg))
+        let cdrs = state.Cdrs.Values.Where(each =>
+            each.Session.Leg == leg.Key && each is { State: CdrState.Accepted, DueIn: null })
+        from claim in leg.Where(each => each.AwaitsNetting).Select(each => each.Claim)
+            .Concat(cdrs.Select(each => new Claim(each.Home, each.Owner, each.Total)))
+        select claim;
+
+    private static bool AwaitsContest(
+        LedgerState state, Dispute refund, IEnumerable<Dispute> ofLeg) =>
+        refund.AwaitsNetting && refund.Claim.Creditor == refund.Debtor
+        && state.Periods.Values
+            .Where(period => ofLeg.SelectMany(each => each.Parts())
+                .Any(part => (part.Corrects ?? part.SettledIn) == period.Number))
+            .SelectMany(period => period.Payments)
+            .Any(each => each.State == PaymentState.Contested && each.From == refund.Debtor
+                && each.Amount.Currency == refund.Total.Currency);
+
+    private static long BalanceOf(AccountId account, Claim[] claims) => claims
+        .Where(each => each.Amount.Currency == account.Currency)
+        .Sum(each => (each.Creditor == account.Company ? each.Amount.Amount : 0)
+            - (each.Debtor == account.Company ? each.Amount.Amount : 0));
 
     private static void None<T>(string what, IEnumerable<T> open) =>
         Require(!open.Any(), $"no {what} stays open after a long silence", open.FirstOrDefault());
