@@ -166,7 +166,8 @@ public sealed class AgreementBookTests
 
     [Theory]
     [InlineData(PaymentState.WrittenOff, -150, -10, "Paid Lapsed Lapsed Due")]
-    [InlineData(PaymentState.WrittenOff, -20, -10, "Paid Lapsed Waiting Waiting")]
+    [InlineData(PaymentState.WrittenOff, -20, -10, "Paid Lapsed Unclear Unclear")]
+    [InlineData(PaymentState.WrittenOff, -160, -10, "Paid Lapsed Unclear Unclear")]
     [InlineData(PaymentState.WrittenOff, -10, -150, "Paid Lapsed Due Lapsed")]
     [InlineData(PaymentState.SetOff, -150, -10, "Paid Lapsed Lapsed Due")]
     [InlineData(PaymentState.SetOff, -10, -150, "Paid Lapsed Due Lapsed")]

@@ -44,8 +44,8 @@ public sealed record AgreementAnswer(
 /// </param>
 /// <param name="PartnersTotal">The partner's result; null until it has sent one.</param>
 /// <param name="State">`COMPARING` until both have a result, `DIFFERS`, `WAITING` for other
-/// payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, or `LAPSED` because the
-/// charges that it is about were never paid.</param>
+/// payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, `LAPSED` because the charges that
+/// it is about were never paid, or `UNCLEAR` because it may take back a lapsed one.</param>
 /// <param name="Due">The end of the time to pay; null until the results are equal.</param>
 public sealed record RebateAnswer(
     string Reference,

@@ -17,6 +17,9 @@ public enum RebateState
     /// <summary>The money that it returns has not been paid yet.</summary>
     Waiting,
 
+    /// <summary>It may take back a rebate that lapsed, so the staff must agree on it.</summary>
+    Unclear,
+
     Due,
     Overdue,
 
@@ -89,8 +92,19 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             .. Series().Where(each =>
                 each.Status.Period < Status.Period && !canceled.Contains(each.Status.Period)),
         ];
-        if (PaymentsOf(findPeriod)?.Any(each => each.IsOpen) != false
-            || (Total.Amount < 0 && (!AreEnough(earlier) || HasLapsedRest(earlier, findPeriod))))
+        if (PaymentsOf(findPeriod)?.Any(each => each.IsOpen) != false)
+        {
+            return RebateState.Waiting;
+        }
+
+        // The totals do not show which rebate a negative one takes back.
+        if (Total.Amount < 0 && earlier.Any(each =>
+            each.Total.Amount > 0 && each.HasUnpaid(findPeriod, PaymentState.WrittenOff)))
+        {
+            return RebateState.Unclear;
+        }
+
+        if (Total.Amount < 0 && !AreEnough(earlier))
         {
             return RebateState.Waiting;
         }
@@ -137,14 +151,6 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
 
         return periods;
     }
-
-    /// <summary>
-    /// The next negative rebate may take back one that was written off. The totals do not show
-    /// that, so the staff decide.
-    /// </summary>
-    private static bool HasLapsedRest(RebateDebt[] earlier, Func<int, Period?> findPeriod) =>
-        earlier.Where(x => x.Total.Amount < 0 || x.HasUnpaid(findPeriod, PaymentState.WrittenOff))
-            .Aggregate(0L, (sum, each) => Math.Max(0, sum + each.Total.Amount)) > 0;
 
     private IEnumerable<RebateDebt> Series() => List(Book)
         .Where(each => each.Status.Cpo == Status.Cpo && each.Total.Currency == Total.Currency);

@@ -16,9 +16,13 @@ internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, Re
     /// <summary>Above every number on the ledger, so that no transaction can name it.</summary>
     private const int PaymentNumber = 1_000;
 
-    /// <summary>Whether a bank transfer can pay it. A payee accepts an early one.</summary>
-    public bool IsPayable => Debt.Total.Amount != 0
-        && State >= (Debt.Payee == Debt.Book.Self ? RebateState.Waiting : RebateState.Due);
+    /// <summary>
+    /// Whether a bank entry can belong to it. A payee accepts an early transfer, and a rebate can
+    /// lapse while its transfer is under way.
+    /// </summary>
+    public bool IsKnownToBank => Debt.Total.Amount != 0
+        && (State is RebateState.Lapsed or >= RebateState.Due
+            || (State >= RebateState.Waiting && Debt.Payee == Debt.Book.Self));
 
     /// <summary>Gives it the form of a ledger payment, which bank matching works with.</summary>
     public Payment ToPayment() => new(
@@ -29,6 +33,7 @@ internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, Re
             RebateState.Paid => PaymentState.Confirmed,
             RebateState.Reported => PaymentState.Reported,
             RebateState.Overdue => PaymentState.Overdue,
+            RebateState.Lapsed => PaymentState.WrittenOff,
             _ => PaymentState.Instructed,
         },
         State >= RebateState.Reported ? Reference.Hash : null);
@@ -130,6 +135,8 @@ internal sealed class RebateAccounts(
         {
             RebateState.Differs => $"{name} differs between the two nodes. Compare their lines in "
                 + "the staff app, under Finance.",
+            RebateState.Unclear => $"{name} may take back a rebate that was never paid. Agree on "
+                + "the amount with that company.",
             RebateState.Overdue => $"{name}, {rebate.ToPayment().Amount}, was due from "
                 + $"{debt.Payer} on {Display.Time(debt.Due!.Value)}.",
             RebateState.Reported when debt.Payee == debt.Book.Self =>

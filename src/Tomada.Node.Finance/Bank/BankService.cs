@@ -151,7 +151,7 @@ internal sealed class BankService(
         {
             Rebates =
             [
-                .. rebates.List().Where(each => each.IsPayable)
+                .. rebates.List().Where(each => each.IsKnownToBank)
                     .Select(each => (each.Reference, each.ToPayment())),
             ],
             Complete = (own, period) => own with

@@ -1,6 +1,8 @@
 using System.Text;
 using Tomada.Api.Control;
+using Tomada.Charging;
 using Tomada.Ledger;
+using Tomada.Node.Agreements;
 using Tomada.Node.Bank;
 using Tomada.Node.Common;
 using Tomada.Primitives;
@@ -43,6 +45,25 @@ public sealed class PayingTests : IDisposable
         _bank.Set(2, PaymentKind.Direct);
 
         Assert.Equal([Two, "TOMADA-0123abcd-3-1"], _bank.Pay(period: null).File!.References);
+    }
+
+    [Fact]
+    public void A_lapsed_rebate_is_not_ordered_and_its_transfer_needs_a_review()
+    {
+        (CompanyId cpo, CompanyId emsp) = (CompanyId.Parse("de-aaa"), CompanyId.Parse("de-bbb"));
+        Rebate result = new(cpo, emsp, 1, [], [], default);
+        RebateDebt debt = new(
+            new AgreementBook(cpo, emsp, []), new RebateStatus(cpo, 1, result, result, null),
+            new Money(1_500, Currency.Eur));
+        OwnRebate rebate = new(
+            debt, PaymentReference.Of("0123abcd", 1, int.MaxValue - 1), RebateState.Lapsed);
+        _bank.Rebates = rebate.IsKnownToBank ? [(rebate.Reference, rebate.ToPayment())] : [];
+
+        Assert.Equal([One], _bank.Pay().File!.References);
+        _bank.Import(new Booking(-15, $"{rebate.Reference}", "a"));
+        Assert.Equal(
+            "WRITTEN_OFF",
+            _bank.Review.Payments.Single(each => each.Reference == $"{rebate.Reference}").Result);
     }
 
     [Fact]

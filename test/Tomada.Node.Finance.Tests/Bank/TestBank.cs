@@ -49,6 +49,8 @@ internal sealed class TestBank : IDisposable
 
     public long? RestoredAtMs { get; set; }
 
+    public IReadOnlyList<(PaymentReference, Payment)> Rebates { get; set; } = [];
+
     public string Folder => _folder.Path;
 
     public BankSession Session => new(
@@ -58,6 +60,7 @@ internal sealed class TestBank : IDisposable
             PeriodOf)
         {
             Complete = (own, _) => own with { RestoredAtMs = RestoredAtMs },
+            Rebates = Rebates,
         },
         Accounts);
 

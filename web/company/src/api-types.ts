@@ -7450,7 +7450,7 @@ export interface components {
             total: components["schemas"]["Money"];
             /** @description The partner's result; null until it has sent one. */
             partnersTotal: null | components["schemas"]["Money"];
-            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, or `LAPSED` because the charges that it is about were never paid. */
+            /** @description `COMPARING` until both have a result, `DIFFERS`, `WAITING` for other payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, `LAPSED` because the charges that it is about were never paid, or `UNCLEAR` because it may take back a lapsed one. */
             state: string;
             /** @description The end of the time to pay; null until the results are equal. */
             due: null | components["schemas"]["Time"];

@@ -56,6 +56,6 @@ export function openTasks(open: OpenPayment[], rebates: Rebate[], self: string) 
   return {
     pay: owed + rebates.filter((each) => pays(each) && ['DUE', 'OVERDUE'].includes(each.state)).length,
     payments: payments.length - owed + rebates.filter((each) =>
-      each.state === 'DIFFERS' || (each.state === 'REPORTED' && !pays(each))).length,
+      ['DIFFERS', 'UNCLEAR'].includes(each.state) || (each.state === 'REPORTED' && !pays(each))).length,
   };
 }

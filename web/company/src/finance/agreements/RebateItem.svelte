@@ -11,7 +11,9 @@
   interface Props { rebate: components['schemas']['Rebate']; self: string; changed: () => void }
   const { rebate, self, changed }: Props = $props();
 
-  const tones: Record<string, Tone> = { PAID: 'good', LAPSED: 'calm', DIFFERS: 'bad', OVERDUE: 'bad' };
+  const tones: Record<string, Tone> = {
+    PAID: 'good', LAPSED: 'calm', DIFFERS: 'bad', UNCLEAR: 'bad', OVERDUE: 'bad',
+  };
   const { reference, period, cpo, emsp, total, partnersTotal, state: stage, due } = $derived(rebate);
   const key = $derived(`rebate.${stage}`);
   const company = $derived($named(cpo === self ? emsp : cpo));
@@ -45,6 +47,9 @@
       <button type="button" class="link" onclick={() => (isComparing = true)}>{$t('compare')}</button>
     </p>
     {#if isComparing}<Differences {reference} {company} />{/if}
+  {:else if stage === 'UNCLEAR'}
+    <p>{$t('unclear', { company })}</p>
+    <Action label={$t(step)} meaning={$t('means.unclear', { company })} needs="money" quiet act={markPaid} />
   {:else if isDue || (!pays && stage === 'REPORTED')}
     {@const meaning = $t(`means.${step}`, { amount, company, reference })}
     <Action label={$t(step)} {meaning} needs="money" quiet act={markPaid} />

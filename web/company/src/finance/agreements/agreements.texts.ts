@@ -71,6 +71,15 @@ export const t = texts({
   'rebate.COMPARING': ['Being compared', 'Em conferência'],
   'rebate.DIFFERS': ['The nodes differ', 'Os nós divergem'],
   'rebate.WAITING': ['Waits for other payments', 'Aguarda outros pagamentos'],
+  'rebate.UNCLEAR': ['Agree on the amount', 'Combine o valor'],
+  unclear: [
+    'It may take back a rebate that was never paid. Agree on the amount with {company}, and then record the payment here.',
+    'Ela pode estornar uma devolução que nunca foi paga. Combine o valor com {company} e depois registre o pagamento aqui.',
+  ],
+  'means.unclear': [
+    'Do this only after the amount that you agreed on with {company} has been paid.',
+    'Faça isso só depois do pagamento do valor combinado com {company}.',
+  ],
   'rebate.LAPSED': ['Not owed after a default', 'Não é devida após inadimplência'],
   'rebate.DUE': ['To be paid', 'A pagar'],
   'rebate.OVERDUE': ['Overdue', 'Em atraso'],
