@@ -70,7 +70,6 @@ public class IdTests
     [InlineData(Trip + "/17", false)]
     [InlineData(Trip + "/0", false)]
     [InlineData(Trip + "/01", false)]
-    [InlineData(Trip + "/1\0", false)]
     [InlineData(Trip + "/+1", false)]
     [InlineData(Trip + "/ 1", false)]
     [InlineData(Trip + "/", false)]
@@ -84,6 +83,13 @@ public class IdTests
         AssertSpelling(SessionId.Codec, text + "/10", false);
         AssertSpelling(SessionId.Codec, text + "/0", false);
         AssertSpelling(SessionId.Codec, text + "/", false);
+    }
+
+    [Fact]
+    public void A_number_in_an_id_cannot_end_in_a_null_character()
+    {
+        Assert.Throws<FormatException>(() => LegId.Parse(Trip + "/1\0"));
+        Assert.Throws<FormatException>(() => SessionId.Parse(Trip + "/1/1\0"));
     }
 
     [Fact]
