@@ -17,6 +17,11 @@ internal readonly record struct Sample(long Due, long Ended)
 /// </summary>
 internal sealed class Load : IDisposable
 {
+    /// <summary>A system that decides nothing for this long has failed.</summary>
+    private static readonly TimeSpan s_silenceMax = TimeSpan.FromSeconds(60);
+
+    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(20);
+
     private readonly List<ISubmitter> _submitters;
     private readonly List<Sample>[] _samples;
     private readonly CancellationTokenSource _ending;
@@ -25,6 +30,7 @@ internal sealed class Load : IDisposable
     private readonly Task[] _running;
     private int _failed;
     private long _decided;
+    private long _lastDecidedAt;
     private long _next = -1;
 
     private Load(List<ISubmitter> submitters, double? perSecond, CancellationToken stop)
@@ -75,6 +81,22 @@ internal sealed class Load : IDisposable
         List<ISubmitter> connected, double? perSecond, CancellationToken stop) =>
         new(connected, perSecond, stop);
 
+    /// <summary>
+    /// Waits until the load has run for a time. If nothing was decided in that time, as on an
+    /// overloaded machine, it waits for the first decision.
+    /// </summary>
+    public async Task WaitAsync(TimeSpan time, CancellationToken stop)
+    {
+        long began = Stopwatch.GetTimestamp();
+        await Task.Delay(time, stop);
+        while (Volatile.Read(ref _lastDecidedAt) < began
+            && !HasEnded
+            && Stopwatch.GetElapsedTime(began) < s_silenceMax)
+        {
+            await Task.Delay(s_look, stop);
+        }
+    }
+
     /// <summary>Ends every submitter and returns what was decided, by its end.</summary>
     public async Task<Sample[]> EndAsync()
     {
@@ -109,6 +131,7 @@ internal sealed class Load : IDisposable
                 else
                 {
                     samples.Add(new Sample(due, Stopwatch.GetTimestamp()));
+                    Volatile.Write(ref _lastDecidedAt, samples[^1].Ended);
                     Interlocked.Increment(ref _decided);
                 }
             }

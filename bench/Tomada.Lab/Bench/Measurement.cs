@@ -32,7 +32,7 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
     {
         using Load load = await Load.StartAsync(
             system, AllNodes, BenchOptions.WarmupSubmitters, null, stop);
-        await Task.Delay(options.Warmup, stop);
+        await load.WaitAsync(options.Warmup, stop);
         for (TimeSpan longer = TimeSpan.Zero;
             longer < longerMax && await CompilesAsync(stop);
             longer += s_compilerLook)
@@ -86,7 +86,7 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
         await Task.WhenAll(killed.Select(node => Task.Run(() => system.KillAsync(node), stop)));
         await Task.Delay(BenchOptions.FailoverMax, stop);
         Counters before = await CountAsync(survivors, stop);
-        await Task.Delay(options.Window, stop);
+        await load.WaitAsync(options.Window, stop);
         Counters after = await CountAsync(survivors, stop);
         Sample[] samples = await load.EndAsync();
         Measured steady = Of($"{down} down", samples, before, after, load);
@@ -112,7 +112,7 @@ internal sealed class Measurement(IBenchSystem system, BenchOptions options)
         using Load load = await Load.StartAsync(system, nodes, submitters, perSecond, stop);
         await Task.Delay(BenchOptions.Settling, stop);
         Counters before = await CountAsync(AllNodes, stop);
-        await Task.Delay(options.Window, stop);
+        await load.WaitAsync(options.Window, stop);
         Counters after = await CountAsync(AllNodes, stop);
         double? syncs = options.CountsSyncs
             ? await SyncCount.PerDecisionAsync(AllNodes.Select(system.ProcessId), load, stop)
