@@ -11,8 +11,8 @@ env -u TOMADA_LONG -u TOMADA_KILLS ./check # The long tests have already run in 
 mkdir "$folder/tmp"
 export TMPDIR="$folder/tmp"
 for _ in 1 2; do
-  ./tomada demo --once --strict
-  ./tomada demo --once --strict --kill C
+  ./tomada demo --once
+  ./tomada demo --once --kill C
 done
 if [ -n "$(ls -A "$folder/tmp")" ]; then
   echo "fresh-clone: the demo left these files in the temporary folder:" >&2

@@ -31,9 +31,11 @@ step_exploration() {
     && dotnet "$lab" sim --kind consensus --seed "$seed" --histories 200000
 }
 
-# Injects faults into real nodes for an hour, from a new seed. A failure prints its command.
+# Injects faults into real nodes for an hour, from a new seed. A failure prints its command. The
+# nodes are precompiled, because twelve of them would otherwise mostly compile after each restart.
 step_faults() {
   local size ended=0
+  local -x TOMADA_PROGRAM=$program
   for size in 4:30 7:20 10:10; do
     limited dotnet "$lab" sim faults --seed "$(date +%s)" --companies "${size%:*}" \
       --minutes "${size#*:}"
@@ -46,16 +48,21 @@ step_faults() {
   return "$ended"
 }
 
-# Checks the CPU time of a transaction, the benchmark that depends least on the machine's load.
+# Compares the CPU time of a transaction with the newest release. They take turns, because even CPU
+# time differs by a factor of two between days on the same machine.
 step_processor_time() {
-  dotnet "$lab" bench consensus --clients 256 --seconds 20 --warmup 20 --json "$report.json"
+  local release
+  release=$(test/golden/build-release.sh "$(tail -1 test/golden/versions.txt | cut -d ' ' -f 1)") \
+    || return
+  dotnet "$lab" bench consensus --clients 256 --rounds 4 --seconds 5 --warmup 40 \
+    --baseline "$release/artifacts/bin/Tomada.Cli/release/tomada.dll" --json "$report.json"
   node -e 'const { results } = require(process.argv[1]);
-    process.exit(results.find(({ id }) => id === "n3-256-clients-processor").pass ? 0 : 1)' \
-    "$report.json"
+    const cpu = results.find(({ id }) => id === "n3-256-clients-cpu-beside-baseline");
+    process.exit(cpu.pass ? 0 : 1)' "$report.json"
 }
 
 # Compiles the executable of the Linux packages, and tests the packages, every command, and the
-# libraries that only some nodes use.
+# libraries that only some nodes use. Only this program starts fast enough for the demo's targets.
 step_native() {
   local arch=x64 out=$root/artifacts/native ended=0
   [ "$(uname -m)" = aarch64 ] && arch=arm64
@@ -63,6 +70,8 @@ step_native() {
   ./package --out "$out" --arch "$arch" single || return
   TOMADA_PROGRAM=$(echo "$out"/tomada-*)
   export TOMADA_PROGRAM
+  "$TOMADA_PROGRAM" demo --once --strict || ended=1
+  "$TOMADA_PROGRAM" demo --once --strict --kill C || ended=1
   run_tests Scenario "$report-scenario" -class '*.EveryCommandTests' -class '*.PackageTests' \
     -class '*.TelemetryTests' || ended=1
   run_tests Node.Finance "$report-postgres" -class '*.NodeTests' || ended=1

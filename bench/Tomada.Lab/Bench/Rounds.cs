@@ -11,6 +11,10 @@ internal static class Rounds
     /// <summary>The CPU time of a decision with one client, relative to release 80d72838.</summary>
     private const double CpuRatioMax = 0.5;
 
+    /// <summary>The same under load, relative to the newest release. More is not just noise.
+    /// </summary>
+    private const double LoadedCpuRatioMax = 1.25;
+
     private static readonly (string Id, string Unit, Func<Measured, double?> Of)[] s_compared =
     [
         ("cpu", "ms", each => each.CpuPer1000),
@@ -44,13 +48,18 @@ internal static class Rounds
                 }
 
                 double measured = Median(ours.Select(of)) ?? 0;
-                bool hasTarget = (nodes, load.Key, id) is (3, Measurement.OneClient, "cpu");
+                double? target = (nodes, load.Key, id) switch
+                {
+                    (3, Measurement.OneClient, "cpu") => CpuRatioMax,
+                    (3, Measurement.ManyClients, "cpu") => LoadedCpuRatioMax,
+                    _ => null,
+                };
                 yield return new Criterion(
                     $"n{nodes}-{ours[0].Slug}-{id}-beside-{Baseline}",
                     Math.Round(measured, 3),
-                    hasTarget ? Math.Round(CpuRatioMax * measured / ratio, 3) : null,
+                    target is { } most ? Math.Round(most * measured / ratio, 3) : null,
                     unit,
-                    !hasTarget || ratio <= CpuRatioMax,
+                    target is null || ratio <= target,
                     $"median of {ratios.Length} rounds",
                     $"{Baseline} ({BenchReport.Number(ratios.Min())} to "
                         + $"{BenchReport.Number(ratios.Max())})",
