@@ -75,6 +75,10 @@ internal sealed class LegWork(EvseId evse, long sinceMs)
     /// <summary>Whether the station may forget the leg after a late cancellation.</summary>
     public bool IsFreed { get; set; }
 
+    /// <summary>Whether its next command may repeat one from before a restart or a reconnection.
+    /// </summary>
+    public bool IsResumed { get; set; }
+
     public PendingCommand? Command { get; set; }
 
     /// <summary>What it was told last of a confirmed leg.</summary>
@@ -84,11 +88,17 @@ internal sealed class LegWork(EvseId evse, long sinceMs)
 }
 
 /// <summary>A command that is repeated until it is acknowledged.</summary>
-internal sealed class PendingCommand(CommandOp op, MessageId id)
+internal sealed class PendingCommand(CommandOp op, MessageId id, bool isResumed)
 {
     public CommandOp Op => op;
 
     public MessageId Id => id;
 
-    public long SentMs { get; set; }
+    public bool IsResumed => isResumed;
+
+    public TimeWindow Window { get; set; }
+
+    public Func<DeviceAddress, bool>? Send { get; set; }
+
+    public long? SentMs { get; set; }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.DeviceApi;
 using Tomada.Node.Chain;
 
 namespace Tomada.Node.Handlers;
@@ -63,6 +64,11 @@ public static class HandlerLimits
     /// delayed. It is half of what the ledger allows.
     /// </summary>
     public static TimeSpan StationAhead { get; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// Reservations and releases that are repeated to one station each second, after the first 50.
+    /// </summary>
+    public const int RepeatsPerSecond = DeviceLimits.RatePerSecond / 2;
 
     /// <summary>Delay before an unacknowledged command is sent to a station again.</summary>
     public static TimeSpan CommandRetry { get; } = TimeSpan.FromSeconds(2);

@@ -32,6 +32,8 @@ internal sealed class StationHandler(
     // EVSEs with legs whose station has yet to acknowledge something.
     private readonly HashSet<EvseId> _unanswered = [];
 
+    private LegCommands Commands => field ??= new(broker, _stations, _legs, wall);
+
     /// <summary>Trips that were looked at since the node started.</summary>
     public long Looks { get; private set; }
 
@@ -65,7 +67,8 @@ internal sealed class StationHandler(
             {
                 _trips.Add(trip.Id);
                 LegId id = new(trip.Id, leg.Number);
-                _legs.GetOrAdd(id, leg.Request.Evse, WallMs).WasAsked = true;
+                LegWork work = _legs.GetOrAdd(id, leg.Request.Evse, WallMs);
+                (work.WasAsked, work.IsResumed) = (true, true);
                 _moved.AddAll(state, id, leg);
             }
         }
@@ -143,6 +146,7 @@ internal sealed class StationHandler(
             foreach ((LegId id, LegWork work) in _legs.At(evse))
             {
                 _legs.Forget(work);
+                work.IsResumed = true;
                 _trips.Add(id.Trip);
             }
         }
@@ -279,6 +283,7 @@ internal sealed class StationHandler(
         }
 
         _trips.Clear();
+        Commands.SendRepeats();
         NoteChangedLegs();
         _moved.Send(_stations, state, ledger.Now());
         _answers.Send(state, ct);
@@ -338,7 +343,8 @@ internal sealed class StationHandler(
             case LegState.Confirmed when leg.GivenUpAt is not null:
                 // Before the window, the station can have no session that still needs the leg.
                 return (work.IsFreed || ledger.Now() < leg.Request.Window.From) && Tell(
-                    id, work, CommandOp.Release, new ReleaseCommand(id, work.Evse, "GIVEN_UP"));
+                    id, leg, work, CommandOp.Release,
+                    new ReleaseCommand(id, work.Evse, "GIVEN_UP"));
             case LegState.Confirmed or LegState.Charging:
                 ReserveCommand reserve = new(
                     id, leg.Request.Evse, leg.Request.Window, state.Rules.LeadMs,
@@ -351,12 +357,12 @@ internal sealed class StationHandler(
                     work.Reserved = reserve;
                 }
 
-                return Tell(id, work, CommandOp.Reserve, reserve);
+                return Tell(id, leg, work, CommandOp.Reserve, reserve);
             default:
                 // Released, fulfilled or unused: a station that was asked is told so once, unless
                 // the window is over, when it has forgotten by itself.
                 return work.WasAsked && IsAhead(leg)
-                    && Tell(id, work, CommandOp.Release, new ReleaseCommand(
+                    && Tell(id, leg, work, CommandOp.Release, new ReleaseCommand(
                         id, leg.Request.Evse, leg.State.ToString().ToUpperInvariant()));
         }
     }
@@ -365,7 +371,7 @@ internal sealed class StationHandler(
         LedgerState state, Trip trip, Leg leg, LegId id, LegWork work, CancellationToken ct)
     {
         HoldCommand hold = new(id, leg.Request.Evse, leg.Request.Window, leg.Request.EnergyWh);
-        bool waiting = Tell(id, work, CommandOp.Hold, hold);
+        bool waiting = Tell(id, leg, work, CommandOp.Hold, hold);
         if (work.Acknowledged.TryGetValue(CommandOp.Hold, out ReplyCode code))
         {
             _answers.Add(state, id, ReasonOf(code), ct);
@@ -390,7 +396,7 @@ internal sealed class StationHandler(
     };
 
     /// <summary>Sends a command until it is acknowledged; true while it is not.</summary>
-    private bool Tell<T>(LegId id, LegWork work, CommandOp op, T body)
+    private bool Tell<T>(LegId id, Leg leg, LegWork work, CommandOp op, T body)
         where T : class, IDeviceBody<T>
     {
         if (work.Acknowledged.ContainsKey(op))
@@ -398,22 +404,8 @@ internal sealed class StationHandler(
             return false;
         }
 
-        if (work.Command is not { } command || command.Op != op)
-        {
-            command = new PendingCommand(op, broker.NewId()) { SentMs = long.MinValue / 2 };
-            _legs.Expect(id, work, command);
-        }
-
         _unanswered.Add(work.Evse);
-
-        if (WallMs - command.SentMs >= (long)HandlerLimits.CommandRetry.TotalMilliseconds
-            && _stations.Of(work.Evse) is { } station
-            && broker.TrySend(station.Address, new DownTopic.Command(op), command.Id, body))
-        {
-            command.SentMs = WallMs;
-            work.WasAsked = true;
-        }
-
+        Commands.Tell(id, leg.Request.Window, work, op, body);
         return true;
     }
 
