@@ -99,8 +99,10 @@ public class TotalTests
             Grant = session.Grant! with { IsLate = isOffline ? true : null },
         });
 
+        // The other tariff was itself replaced before the CDR arrived.
+        Offer other = session.Offer! with { Connector = otherPrice };
         string? why = TotalPolicy.WhyHeld(
-            session, costs, _ => session.Offer! with { Connector = otherPrice });
+            session, costs, new(_ => other, () => [other, other with { Connector = 3_000 }]));
 
         Assert.Equal((Brl(2_000), isHeld), (session.Cost, why is not null));
     }

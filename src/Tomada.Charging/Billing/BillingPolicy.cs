@@ -204,10 +204,10 @@ public static class BillingPolicy
 
     /// <inheritdoc cref="TotalPolicy.WhyHeld"/>
     public static string? WhyHeld(
-        CpoSession session, SessionCosts costs, Func<Timestamp?, Offer?>? findOffer = null)
+        CpoSession session, SessionCosts costs, OtherOffers? others = null)
     {
         if (session.State == CpoState.Reporting
-            && TotalPolicy.WhyHeld(session, costs, findOffer) is { } why)
+            && TotalPolicy.WhyHeld(session, costs, others) is { } why)
         {
             return why;
         }

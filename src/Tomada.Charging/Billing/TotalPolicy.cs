@@ -4,16 +4,21 @@ using Tomada.Primitives;
 
 namespace Tomada.Charging;
 
+/// <summary>The offers that a session would have if its station's clock was wrong.</summary>
+/// <param name="FindAt">Returns the offer of another start.</param>
+/// <param name="ListLater">Lists every offer since the reported start.</param>
+public sealed record OtherOffers(
+    Func<Timestamp, Offer?> FindAt, Func<IEnumerable<Offer>> ListLater);
+
 /// <summary>Keeps the ledger from billing more than a backend's own CDR asks for.</summary>
 public static class TotalPolicy
 {
     /// <summary>Returns why staff must decide before a session is reported, or null.</summary>
     /// <param name="session">The session.</param>
     /// <param name="costs">Its prices.</param>
-    /// <param name="findOffer">Returns the offer of another start, or for null the present one.
-    /// </param>
+    /// <param name="others">The connector's offers at other times, if they are known.</param>
     public static string? WhyHeld(
-        CpoSession session, SessionCosts costs, Func<Timestamp?, Offer?>? findOffer = null)
+        CpoSession session, SessionCosts costs, OtherOffers? others = null)
     {
         if (session is not { Backend.Terms: { } terms, Decided: null, CappedCost: { } billed })
         {
@@ -32,10 +37,10 @@ public static class TotalPolicy
                 + (asked == terms.Total ? "" : $" before taxes, which is {asked}");
         }
 
-        if (asked is { } lower && FitsPresentTariff(session, costs, lower, findOffer))
+        if (asked is { } lower && FitsLaterTariff(session, costs, lower, others))
         {
             return $"it costs {billed} by the charging station's clock, but the backend's total of "
-                + $"{terms.Total} fits the present tariff better";
+                + $"{terms.Total} fits a later tariff better";
         }
 
         if (terms.ClockDoubtMs == 0)
@@ -43,7 +48,7 @@ public static class TotalPolicy
             return null;
         }
 
-        Offer? offer = findOffer?.Invoke(new Timestamp(session.Start.UnixMs + terms.ClockDoubtMs));
+        Offer? offer = others?.FindAt(new Timestamp(session.Start.UnixMs + terms.ClockDoubtMs));
         Money other =
             PriceAt(session with { Offer = offer ?? session.Offer }, costs, terms.ClockDoubtMs);
         bool isLower = billed.Currency != other.Currency || billed.Amount > other.Amount;
@@ -88,12 +93,13 @@ public static class TotalPolicy
         || billed.Amount - limit.Amount > ChargingLimits.TotalDifferenceMax;
 
     /// <summary>Only the total shows that the clock of an offline session was behind.</summary>
-    private static bool FitsPresentTariff(
-        CpoSession session, SessionCosts costs, Money total, Func<Timestamp?, Offer?>? findOffer) =>
+    private static bool FitsLaterTariff(
+        CpoSession session, SessionCosts costs, Money total, OtherOffers? others) =>
         session is { Grant.IsLate: true, CappedCost: { } billed }
         && total.Amount < billed.Amount
-        && findOffer?.Invoke(null) is { } present
-        && IsNearerToLower(total, PriceAt(session with { Offer = present }, costs, 0), billed);
+        && others is not null
+        && others.ListLater().Any(later =>
+            IsNearerToLower(total, PriceAt(session with { Offer = later }, costs, 0), billed));
 
     /// <summary>Two tariffs can give prices that differ by no more than a backend's rounding.
     /// </summary>

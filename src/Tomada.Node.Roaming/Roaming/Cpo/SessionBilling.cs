@@ -112,9 +112,13 @@ internal sealed class SessionBilling(
         }
     }
 
-    private Offer? FindOffer(LedgerState state, CpoSession session, Timestamp? start) => pricing
-        .Pin(state, session.Report.Evse, start ?? ledger.Now())
+    private Offer? FindOffer(LedgerState state, CpoSession session, Timestamp start) => pricing
+        .Pin(state, session.Report.Evse, start)
         .FirstOrDefault(each => each.Connector == session.Offer!.Connector);
+
+    private OtherOffers OthersOf(LedgerState state, CpoSession session) => new(
+        start => FindOffer(state, session, start),
+        () => pricing.PinSince(state, session.Offer!, session.Start));
 
     private async Task<bool> StepAsync(CpoSession session, CancellationToken ct)
     {
@@ -124,7 +128,7 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, result);
         }
 
-        if ((BillingPolicy.WhyHeld(session, pricing, start => FindOffer(state, session, start))
+        if ((BillingPolicy.WhyHeld(session, pricing, OthersOf(state, session))
             ?? BillingPolicy.WhyEditionBillsMore(state, session, pricing)) is { } why)
         {
             return await FinishAsync(session, new BillingResult(CpoState.Held, why));

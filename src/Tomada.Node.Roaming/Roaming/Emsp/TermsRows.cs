@@ -80,11 +80,12 @@ internal sealed class TermsRows(SqliteConnection connection)
     /// Returns the versions that may have applied in a time, the newest first. If none is known,
     /// it returns the first one after that time.
     /// </summary>
-    public List<TariffVersion> ReadVersions(TariffId id, long fromMs, long untilMs)
+    public List<TariffVersion> ReadVersions(
+        TariffId id, long fromMs, long untilMs, int most = VoucherLimits.TariffsMax)
     {
         List<TariffVersion> during = Read(
             "from_ms <= ?3 AND ifnull(until_ms >= ?2, 1) ORDER BY from_ms DESC, number DESC",
-            VoucherLimits.TariffsMax);
+            most);
         return during.Count > 0
             ? during
             : Read("from_ms > max(?2, ?3) ORDER BY from_ms, number", 1);
