@@ -197,6 +197,25 @@ public sealed class AgreementBookTests
     }
 
     [Fact]
+    public void A_negative_rebate_is_not_due_while_the_period_of_an_unpaid_one_is_missing()
+    {
+        Agreement terms = Terms(1, from: 5);
+        List<AgreementStep> steps =
+        [
+            Propose(terms), Accept(terms, 1),
+            .. new[] { 200, 150, -150 }.SelectMany((each, at) => (AgreementStep[])
+                [Compute(s_cpo, terms, each, at + 1), Compute(s_emsp, terms, each, at + 1)]),
+            new(s_emsp, s_cpo, Day(103), Paid: new(s_cpo, 1, Currency.Brl)),
+        ];
+
+        RebateState state = RebateDebt.List(new(s_cpo, s_emsp, steps)).Last().StateAt(
+            number => number == 3 ? new Period(3, PeriodState.Final, Day(0), null, [], []) : null,
+            Day(101));
+
+        Assert.Equal(RebateState.Unclear, state);
+    }
+
+    [Fact]
     public void A_backdated_notice_does_not_reach_into_a_period_with_an_agreed_rebate()
     {
         Agreement terms = Terms(1, from: 5);

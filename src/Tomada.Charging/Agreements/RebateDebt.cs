@@ -97,9 +97,10 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             return RebateState.Waiting;
         }
 
-        // The totals do not show which rebate a negative one takes back.
-        if (Total.Amount < 0 && earlier.Any(each =>
-            each.Total.Amount > 0 && each.HasUnpaid(findPeriod, PaymentState.WrittenOff)))
+        // The totals do not show which rebate a negative one takes back. A period that the
+        // history lacks may have had a write-off.
+        if (Total.Amount < 0 && earlier.Any(each => each.Total.Amount > 0 && each.IsUnpaid()
+            && each.PaymentsOf(findPeriod)?.Any(x => x.State == PaymentState.WrittenOff) != false))
         {
             return RebateState.Unclear;
         }

@@ -18,10 +18,10 @@ internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, Re
 
     /// <summary>
     /// Whether a bank entry can belong to it. A payee accepts an early transfer, and a rebate can
-    /// lapse while its transfer is under way.
+    /// lapse or become unclear while its transfer is under way.
     /// </summary>
     public bool IsKnownToBank => Debt.Total.Amount != 0
-        && (State is RebateState.Lapsed or >= RebateState.Due
+        && (State is RebateState.Lapsed or >= RebateState.Unclear
             || (State >= RebateState.Waiting && Debt.Payee == Debt.Book.Self));
 
     /// <summary>Gives it the form of a ledger payment, which bank matching works with.</summary>
@@ -34,6 +34,9 @@ internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, Re
             RebateState.Reported => PaymentState.Reported,
             RebateState.Overdue => PaymentState.Overdue,
             RebateState.Lapsed => PaymentState.WrittenOff,
+
+            // An open payment would go into the next payment file.
+            RebateState.Unclear when Debt.Payer == Debt.Book.Self => PaymentState.WrittenOff,
             _ => PaymentState.Instructed,
         },
         State >= RebateState.Reported ? Reference.Hash : null);
@@ -81,8 +84,8 @@ internal sealed class RebateAccounts(
             book.SaysPaid(book.Self, debt.Payment) ? null : step with { Paid = debt.Payment });
     }
 
-    /// <summary>Finds what waits for staff. It reads the disk only for an overdue rebate.
-    /// </summary>
+    /// <summary>Finds what waits for staff. It reads the disk only for an overdue rebate or an
+    /// unpaid negative one.</summary>
     public IEnumerable<HealthFinding> Check()
     {
         Timestamp now = ledger.Now();
@@ -121,7 +124,7 @@ internal sealed class RebateAccounts(
 
         // Only the history shows whether a period that left the state was paid or written off.
         IEnumerable<OwnRebate> rebates = List(FindInState).Select(
-            each => each.State == RebateState.Overdue
+            each => each.State == RebateState.Overdue || each.Debt.Total.Amount < 0
                 ? each with { State = each.Debt.StateAt(histories.Current.Period, now) }
                 : each);
         return [.. proposals, .. notices, .. missing, .. rebates.SelectMany(Describe)];

@@ -47,16 +47,18 @@ public sealed class PayingTests : IDisposable
         Assert.Equal([Two, "TOMADA-0123abcd-3-1"], _bank.Pay(period: null).File!.References);
     }
 
-    [Fact]
-    public void A_lapsed_rebate_is_not_ordered_and_its_transfer_needs_a_review()
+    [Theory]
+    [InlineData(RebateState.Lapsed)]
+    [InlineData(RebateState.Unclear)]
+    public void A_lapsed_or_unclear_rebate_is_not_ordered_and_its_transfer_needs_a_review(
+        RebateState state)
     {
         (CompanyId cpo, CompanyId emsp) = (CompanyId.Parse("de-aaa"), CompanyId.Parse("de-bbb"));
         Rebate result = new(cpo, emsp, 1, [], [], default);
         RebateDebt debt = new(
             new AgreementBook(cpo, emsp, []), new RebateStatus(cpo, 1, result, result, null),
             new Money(1_500, Currency.Eur));
-        OwnRebate rebate = new(
-            debt, PaymentReference.Of("0123abcd", 1, int.MaxValue - 1), RebateState.Lapsed);
+        OwnRebate rebate = new(debt, PaymentReference.Of("0123abcd", 1, int.MaxValue - 1), state);
         _bank.Rebates = rebate.IsKnownToBank ? [(rebate.Reference, rebate.ToPayment())] : [];
 
         Assert.Equal([One], _bank.Pay().File!.References);
