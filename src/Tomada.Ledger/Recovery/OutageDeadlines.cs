@@ -49,7 +49,10 @@ internal static class OutageDeadlines
     {
         Trip trip = state.Trips.Get(id.Trip);
         Leg leg = trip.Legs[id.Number - 1];
-        if (leg.Request.Window.From > state.ParentTime && leg.Request.Window.From <= state.Time)
+        Timestamp from = leg.Request.Window.From;
+
+        // The ledger may forget an earlier outage before the postponed deadline runs.
+        if ((from > state.ParentTime && from <= state.Time) || Outages.Contains(state, from))
         {
             state.Trips.Put(trip.Id, trip with
             {

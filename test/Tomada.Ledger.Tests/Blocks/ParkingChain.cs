@@ -28,6 +28,18 @@ internal sealed class ParkingChain(LedgerWorld world, LedgerState state)
         Submit(LedgerWorld.B, vote);
     }
 
+    public void Recover()
+    {
+        RecoveryPlan plan = world.PlanOf(RecoveryKind.Resume, LedgerWorld.A, LedgerWorld.B);
+        Timestamp time = State.Time.Plus(TimeSpan.FromSeconds(1));
+        Assert.True(
+            RecoveryBlocks.TryBuild(
+                State, plan, time, LedgerWorld.Verify, out AppliedBlock? made, out string? why),
+            why);
+        State = made.After;
+        Blocks.Add(made);
+    }
+
     /// <summary>Appends blocks until no deadline is left before the limit.</summary>
     public void RunDeadlines(Timestamp? until = null)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Tomada.Ledger.Tests.Blocks;
 using Tomada.Primitives;
 using Xunit;
 
@@ -42,6 +43,43 @@ public class NoShowTests
 
         Assert.Equal(LegState.Unused, world.State.Trips[leg.Trip].Legs[0].State);
         Assert.Equal(isCharged, world.State.Of(Tables.BrokenLegs).ContainsKey(leg));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Cost_nothing_after_an_outage_however_long_their_deadline_was_parked(bool recovers)
+    {
+        (LedgerWorld world, LegId leg) = Reserved(
+            LedgerWorld.A, s_tariff, rules: Rules.Default with { HeartbeatMs = 86_400_000 });
+        TimerWork work = TimerWork.Of(new DeadlineSubject(DeadlineKind.LegUnused, leg.ToString()));
+        LedgerState state = world.AppendAt(world.State.Time.Plus(TimeSpan.FromDays(2))).After;
+
+        // Without parked work, the ledger forgets an outage after 100 days.
+        for (int day = 0; day < 102; day++)
+        {
+            state = BlockExecution.Build(
+                state, [], state.Time.Plus(TimeSpan.FromDays(1)), LedgerWorld.A, [1],
+                LedgerWorld.Verify, [work]).After;
+        }
+
+        Assert.Equal([work], state.Of(Tables.Parked).Keys);
+        Assert.Single(state.Of(Tables.Outages));
+
+        // One block releases the deadline. The next one runs it, when nothing is parked any more.
+        ParkingChain chain = new(world, state);
+        chain.VoteForNextRules();
+        if (recovers)
+        {
+            chain.Recover();
+        }
+
+        chain.RunDeadlines(until: new(chain.State.Time.UnixMs + LedgerLimits.RecoveryGraceMs));
+        Assert.Equal(LegState.Unused, chain.State.Trips[leg.Trip].Legs[0].State);
+        Assert.Empty(chain.State.Of(Tables.BrokenLegs));
+
+        chain.Submit(LedgerWorld.A, LedgerWorld.Site(LedgerWorld.A));
+        Assert.Empty(chain.State.Of(Tables.Outages));
     }
 
     [Fact]
