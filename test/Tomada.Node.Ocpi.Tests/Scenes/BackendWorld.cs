@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Cpo;
@@ -56,15 +57,7 @@ internal sealed class BackendWorld : SceneWorld
     /// <returns>The state of the fee.</returns>
     public async Task<PenaltyState?> ReportTooLateAsync(bool isArchived)
     {
-        _backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
-        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
-        await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
-        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
-        await session.ChargeAsync(EnergyWh / 1_000m);
-        JsonObject cdr = await session.StopAsync(sendCdr: false);
-        await StayAwayAsync();
-        Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
-
+        JsonObject cdr = await ChargeUnreportedAsync();
         BatchContent? batch = isArchived ? await ArchiveAsync() : null;
         _backend.Quirks = default;
         (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
@@ -77,6 +70,27 @@ internal sealed class BackendWorld : SceneWorld
             await _bridge.Module<ChargingModule>().RunRoundAsync(Stop);
         }
 
+        await Eventually.UntilAsync(
+            () => _bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem).Count == 0);
+        return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
+    }
+
+    /// <summary>Reports too late, while the ledger rejects credits during a netting.</summary>
+    /// <returns>The state of the fee after the next round.</returns>
+    public async Task<PenaltyState?> ReportDuringNettingAsync()
+    {
+        JsonObject cdr = await ChargeUnreportedAsync();
+        _backend.Quirks = default;
+        Fail = body => body is CreditCdr
+            ? new Submission(default, Outcome.Refused(ReasonCode.PeriodStillNetted, 1), null)
+            : null;
+
+        (await _backend.Cpo.SendCdrAsync(cdr)).EnsureSuccess();
+
+        Assert.Single(_bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem));
+        Assert.Empty(_bridge.Context.Problems.List(null, NoShowFees.Problem));
+        Fail = _ => null;
+        await _bridge.Module<ChargingModule>().RunRoundAsync(Stop);
         await Eventually.UntilAsync(
             () => _bridge.Context.Problems.List(null, ChargeIntake.WaitingProblem).Count == 0);
         return Ledger.State.Of(Tables.BrokenLegs)[Id].State;
@@ -148,6 +162,21 @@ internal sealed class BackendWorld : SceneWorld
         await _bridge.DisposeAsync();
         await _backend.DisposeAsync();
         _tasks.Dispose();
+    }
+
+    /// <summary>Charges in the window, waits for the no-show fee, and returns the unsent CDR.
+    /// </summary>
+    private async Task<JsonObject> ChargeUnreportedAsync()
+    {
+        _backend.Quirks = Quirks.NoPush | Quirks.CdrWithoutSession;
+        LegSecret secret = new(Id, Leg.Request.Evse, PlugCode.SecretOf(Code));
+        await Calls.Start!(Emsp, new StartCall(secret.Evse, null, null, secret), Stop);
+        SimulatedSession session = await _backend.Cpo.WaitForSessionAsync(_ => true);
+        await session.ChargeAsync(EnergyWh / 1_000m);
+        JsonObject cdr = await session.StopAsync(sendCdr: false);
+        await StayAwayAsync();
+        Assert.Equal(new Amounts(Fee: 300), await SettleAsync());
+        return cdr;
     }
 
     private OcpiBridge CreateBridge()

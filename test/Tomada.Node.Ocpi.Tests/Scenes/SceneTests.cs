@@ -67,6 +67,15 @@ public class SceneTests
     }
 
     [Fact]
+    public async Task A_no_show_credit_is_sent_again_after_a_period_has_been_netted()
+    {
+        await using BackendWorld world = new();
+        await world.StartAsync(evses: 1, isTaken: false, minutes: 20);
+
+        Assert.Equal(PenaltyState.Credited, await world.ReportDuringNettingAsync());
+    }
+
+    [Fact]
     public async Task An_offline_start_credits_a_fee_once_its_batch_has_arrived()
     {
         await using BackendWorld world = new();

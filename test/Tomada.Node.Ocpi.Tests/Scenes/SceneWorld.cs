@@ -66,6 +66,9 @@ internal abstract class SceneWorld : IAsyncDisposable
     /// <summary>The node's view of the ledger. It has no batch until the test adds it.</summary>
     protected HandlerLedger Desk { get; }
 
+    /// <summary>Returns the result of a transaction in place of the ledger, or null.</summary>
+    protected Func<Body, Submission?> Fail { get; set; } = _ => null;
+
     protected CardService Cards { get; }
 
     protected CpoService Service { get; private set; } = null!;
@@ -294,6 +297,11 @@ internal abstract class SceneWorld : IAsyncDisposable
 
     private Task<Submission> RestoreAndSubmitAsync(Body body, CancellationToken ct)
     {
+        if (Fail(body) is { } failed)
+        {
+            return Task.FromResult(failed);
+        }
+
         foreach (ArchivePlace place in
             Archive.NamedBy(body) is { } id ? Archive.Find(Ledger.State, id) : [])
         {
