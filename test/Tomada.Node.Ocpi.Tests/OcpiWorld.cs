@@ -81,7 +81,8 @@ internal sealed class OcpiWorld : IAsyncDisposable
     /// <summary>Starts a backend that is not connected yet. The world disposes it.</summary>
     public async Task<SimulatedBackend> StartBackendAsync(BackendOptions options)
     {
-        SimulatedBackend backend = await SimulatedBackend.StartAsync(options);
+        SimulatedBackend backend =
+            await SimulatedBackend.StartAsync(options with { WaitTimeout = Eventually.Timeout });
         _backends.Add(backend);
         return backend;
     }

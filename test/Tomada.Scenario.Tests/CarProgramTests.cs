@@ -87,8 +87,14 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
             (await File.ReadAllTextAsync(car.Config, stop)).Replace(
                 secret, new string('0', 64), StringComparison.Ordinal),
             stop);
-        ScriptEnded ended = await car.ScriptAsync(
-            ["receipts", "status", "history"], stop, "--patience", "2");
+
+        // The car waits out its whole patience, so that starts short and grows on a busy machine.
+        int seconds = 1;
+        ScriptEnded ended = await Eventually.UntilAsync(
+            () => car.ScriptAsync(
+                ["receipts", "status", "history"], stop, "--patience", $"{seconds *= 2}"),
+            each => !each.Process.Errors.Contains("no response", StringComparison.Ordinal),
+            "the broker to respond");
         Assert.Equal(4, ended.Process.ExitCode);
         Assert.Contains("Enroll the car again", ended.Process.Errors, StringComparison.Ordinal);
     }

@@ -70,7 +70,7 @@ public sealed class ConflictTests
 
         JsonNode seen = await Eventually.UntilAsync(
             async () => (await network.C.GetAsync($"/v1/trips/{leg.Trip}", stop)).Json,
-            each => (string?)each["legs"]![0]!["state"] == "BROKEN",
+            each => (string?)each["legs"]?[0]!["state"] == "BROKEN",
             "the third company to have the broken leg");
         Assert.Equal("PARTIAL", (string?)seen["state"]);
 

@@ -168,7 +168,7 @@ public sealed class OneCompany : IAsyncLifetime
             await _running;
         }
 
-        return await end.WaitAsync(TimeSpan.FromSeconds(20));
+        return await end.WaitAsync(Eventually.Timeout);
     }
 
     private async Task LiveAsync()

@@ -176,8 +176,11 @@ internal sealed class Company(string id, string folder)
         do
         {
             string from = next is null ? "" : $"&before={Uri.EscapeDataString(next)}";
-            Answer page = await GetAsync(
-                path is "/v1/tariffs" ? path : $"{path}?limit={PageSize}{from}", stop);
+            string url = path is "/v1/tariffs" ? path : $"{path}?limit={PageSize}{from}";
+            Answer page = await Eventually.UntilAsync(
+                () => GetAsync(url, stop),
+                each => each.Status != HttpStatusCode.ServiceUnavailable,
+                "the history to reach the newest block");
             Assert.True(page.Status == HttpStatusCode.OK, page.Text);
             items.AddRange(page.Json["items"]!.AsArray().Select(each => each!));
             next = page.Json["next"]?.GetValue<string>();
