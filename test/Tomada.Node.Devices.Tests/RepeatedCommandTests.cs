@@ -49,15 +49,10 @@ public sealed class RepeatedCommandTests : IAsyncDisposable
     {
         for (int slot = 1; slot <= trips; slot++)
         {
-            LegId leg = Propose(slot);
-            _kept[leg] = _ledger.State.FindLeg(leg)!.Request.Window;
-            Assert.Equal(Outcome.Applied, _ledger.Submit(new AnswerLeg(leg, null)).Outcome);
-            Assert.Equal(Outcome.Applied, _ledger.Submit(new CancelTrip(leg.Trip)).Outcome);
+            Cancel(Confirm(slot));
         }
 
-        _blocksSeen = _ledger.Blocks.Count;
-        _handler.Start(_ledger.State);
-        _handler.OnBoot(BrokerWorld.Station, new BootRequest("model", "1.0", [s_evse]));
+        Start();
         Run(HandlerLimits.StationsReturn);
 
         LegId wanted = Propose(trips);
@@ -69,6 +64,43 @@ public sealed class RepeatedCommandTests : IAsyncDisposable
         Assert.Equal(TripState.Confirmed, trip.State);
         Assert.Equal([wanted], _kept.Keys);
     }
+
+    [Fact]
+    public void Releases_that_an_offline_station_missed_do_not_arrive_all_at_once()
+    {
+        const int Trips = 2 * DeviceLimits.RateBurst;
+        LegId[] legs = [.. Enumerable.Range(1, Trips).Select(Confirm)];
+        Start();
+        Run(TimeSpan.FromSeconds(Trips / HandlerLimits.RepeatsPerSecond));
+        _broker.IsOnline = false;
+        Assert.All(legs, Cancel);
+        Run(HandlerLimits.CommandRetry);
+
+        _broker.IsOnline = true;
+        Run(HandlerLimits.Tick);
+
+        Assert.InRange(_broker.Sent.Count, 1, DeviceLimits.RateBurst);
+        Run(TimeSpan.FromSeconds(Trips / HandlerLimits.RepeatsPerSecond));
+        Assert.Empty(_kept);
+    }
+
+    private void Start()
+    {
+        _blocksSeen = _ledger.Blocks.Count;
+        _handler.Start(_ledger.State);
+        _handler.OnBoot(BrokerWorld.Station, new BootRequest("model", "1.0", [s_evse]));
+    }
+
+    private LegId Confirm(int slot)
+    {
+        LegId leg = Propose(slot);
+        _kept[leg] = _ledger.State.FindLeg(leg)!.Request.Window;
+        Assert.Equal(Outcome.Applied, _ledger.Submit(new AnswerLeg(leg, null)).Outcome);
+        return leg;
+    }
+
+    private void Cancel(LegId leg) =>
+        Assert.Equal(Outcome.Applied, _ledger.Submit(new CancelTrip(leg.Trip)).Outcome);
 
     private void Run(TimeSpan time)
     {
@@ -132,6 +164,8 @@ public sealed class RepeatedCommandTests : IAsyncDisposable
     {
         public Queue<Outgoing> Sent { get; } = [];
 
+        public bool IsOnline { get; set; } = true;
+
         public override string Address => "";
 
         public override bool KeepsOrder => true;
@@ -144,8 +178,12 @@ public sealed class RepeatedCommandTests : IAsyncDisposable
 
         protected override bool TrySend(DeviceAddress to, Outgoing message)
         {
-            Sent.Enqueue(message);
-            return true;
+            if (IsOnline)
+            {
+                Sent.Enqueue(message);
+            }
+
+            return IsOnline;
         }
     }
 }

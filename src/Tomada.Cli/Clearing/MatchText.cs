@@ -130,7 +130,8 @@ internal sealed class MatchText(CompanyNames names, bool isDryRun = false)
                 + "withdrawn or found to be wrong. Ask your bank. Then report it again with "
                 + "'tomada company report-payment', or release it to pay again.",
             "WRITTEN_OFF" => $"WRITTEN OFF: {match.Booked} was booked for a payment that the "
-                + "members wrote off. Record it in your own books.",
+                + "members wrote off. Record it in your own books. If it is a rebate whose amount "
+                + "you agreed on, mark that as paid instead.",
             "REPLACED" => $"REPLACED: {match.Booked} was booked, but other payments have replaced "
                 + "this one. The money must go back.",
             "TOO_MANY_ENTRIES" => "TOO MANY ENTRIES: check your statement, and report or confirm "

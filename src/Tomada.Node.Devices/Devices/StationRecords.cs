@@ -88,13 +88,11 @@ internal sealed class LegWork(EvseId evse, long sinceMs)
 }
 
 /// <summary>A command that is repeated until it is acknowledged.</summary>
-internal sealed class PendingCommand(CommandOp op, MessageId id, bool isResumed)
+internal sealed class PendingCommand(CommandOp op, MessageId id)
 {
     public CommandOp Op => op;
 
     public MessageId Id => id;
-
-    public bool IsResumed => isResumed;
 
     public TimeWindow Window { get; set; }
 

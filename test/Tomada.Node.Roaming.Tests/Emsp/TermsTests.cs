@@ -145,9 +145,12 @@ public class TermsTests
             later.Add(Present());
         }
 
-        world.Wall.Advance(s_hour);
-        await PointAsync(world, Currency.Brl);
-        later.Add(Present());
+        for (int price = 30; price <= 31 + VoucherLimits.TariffsMax; price++)
+        {
+            world.Wall.Advance(s_hour);
+            await PointAsync(world, Currency.Brl, price);
+            later.Add(Present());
+        }
 
         LedgerState state = world.Ledger.State;
         HashSet<Digest?> listed =
@@ -241,15 +244,15 @@ public class TermsTests
         .FindEarlier(world.Ledger.State, Offer.At(world.Ledger.State, EmspWorld.Evse)[0], at)
         ?.Hash();
 
-    private static Tariff TariffIn(Currency currency) =>
-        new(currency, [new([new PriceComponent(TariffDimension.Energy, 9_000_000, 1)])]);
+    private static Tariff TariffIn(Currency currency, long price = 9) =>
+        new(currency, [new([new PriceComponent(TariffDimension.Energy, price * 1_000_000, 1)])]);
 
     /// <summary>Gives the EVSE a tariff with a new ID.</summary>
-    private static Task PointAsync(EmspWorld world, Currency currency)
+    private static Task PointAsync(EmspWorld world, Currency currency, long price = 9)
     {
         TariffId id = new(Owner, $"new-{world.Ledger.State.Height}");
         PutEvse evse = world.Ledger.State.Evses[EmspWorld.Evse].Published;
-        world.Ledger.Submit(Owner, new PutTariff(id, TariffIn(currency)));
+        world.Ledger.Submit(Owner, new PutTariff(id, TariffIn(currency, price)));
         Assert.Null(world.Ledger.Submit(Owner, evse with { Tariff = id }).Why);
         return Eventually.UntilAsync(() => world.Service.IsIdle);
     }

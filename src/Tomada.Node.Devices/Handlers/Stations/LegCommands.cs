@@ -23,10 +23,11 @@ internal sealed class LegCommands(
     public void Tell<T>(LegId id, TimeWindow window, LegWork work, CommandOp op, T body)
         where T : class, IDeviceBody<T>
     {
+        bool isNew = false;
         if (work.Command is not { } command || command.Op != op)
         {
-            command = new PendingCommand(op, broker.NewId(), work.IsResumed);
-            work.IsResumed = false;
+            command = new PendingCommand(op, broker.NewId());
+            (isNew, work.IsResumed) = (!work.IsResumed, false);
             legs.Expect(id, work, command);
         }
 
@@ -38,7 +39,7 @@ internal sealed class LegCommands(
         }
 
         // A hold ends within seconds, so it cannot wait and its repeats cannot pile up.
-        if (op == CommandOp.Hold || command is { IsResumed: false, SentMs: null })
+        if (isNew || op == CommandOp.Hold)
         {
             TrySend(work);
         }

@@ -95,7 +95,7 @@ internal sealed class TariffHistory(
 
     /// <summary>For a CPO: lists the tariffs that a connector has had since a time.</summary>
     public List<TariffContent> ListSince(LedgerState state, Offer offer, Timestamp at) =>
-        store.Read(rows => rows.Terms.ReadEvses(offer.Evse, at.UnixMs)
+        store.Read(rows => rows.Terms.ReadEvses(offer.Evse, at.UnixMs, LaterTariffsMax)
             .Select(each => each.Evse)
             .Append(EvseTerms.Find(state, offer.Evse))
             .OfType<EvseTerms>()

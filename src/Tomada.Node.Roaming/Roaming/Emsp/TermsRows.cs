@@ -131,7 +131,8 @@ internal sealed class TermsRows(SqliteConnection connection)
 
     /// <summary>Returns an EVSE's versions that were replaced from a time on, the oldest first.
     /// </summary>
-    public List<(EvseTerms Evse, long UntilMs)> ReadEvses(EvseId id, long fromMs) =>
+    public List<(EvseTerms Evse, long UntilMs)> ReadEvses(
+        EvseId id, long fromMs, int most = VoucherLimits.TariffsMax) =>
         connection.Select(
             "SELECT bytes, sha256, until_ms, time_zone FROM evse_versions "
                 + "WHERE id = ?1 AND until_ms >= ?2 ORDER BY until_ms, number LIMIT ?3",
@@ -140,7 +141,7 @@ internal sealed class TermsRows(SqliteConnection connection)
                     PutEvse.Codec.Decode(RowHash.Check(Evses, $"{id}", row.Blob(0), row.Blob(1))),
                     row.GetString(3)),
                 row.GetInt64(2)),
-            $"{id}", fromMs, VoucherLimits.TariffsMax);
+            $"{id}", fromMs, most);
 
     /// <summary>Records versions that were replaced, and removes those that are too old.</summary>
     public int ReplaceEvses(EvseTerms[] replaced, Timestamp at, long keptFromMs)

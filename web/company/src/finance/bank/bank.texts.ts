@@ -99,8 +99,10 @@ export const t = texts({
   ],
   'result.WRITTEN_OFF': ['Written off', 'Cobrança cancelada'],
   'means.WRITTEN_OFF': [
-    'The bank booked {booked} for a payment that the members wrote off. Record it in your books.',
-    'O banco lançou {booked} para uma cobrança cancelada. Registre na sua contabilidade.',
+    'The bank booked {booked} for a payment that the members wrote off. Record it in your books.'
+    + ' If it is a rebate whose amount you agreed on, mark that as paid instead.',
+    'O banco lançou {booked} para uma cobrança cancelada. Registre na sua contabilidade.'
+    + ' Se for uma devolução cujo valor vocês combinaram, marque-a como paga.',
   ],
   'result.REPLACED': ['Replaced', 'Substituído'],
   'means.REPLACED': [
