@@ -185,6 +185,27 @@ public sealed class CheckerTests
         Excuses("has not accepted");
     }
 
+    [Theory]
+    [InlineData(100, 1)]
+    [InlineData(100, 2)]
+    [InlineData(500, 1)]
+    [InlineData(500, 2)]
+    public void Of_two_equal_cdrs_only_as_many_may_be_unaccepted_as_sessions_were_lost(
+        int lostAt, int unaccepted)
+    {
+        SessionId second = s_adHoc with { Attempt = 2 };
+        _ledger.Cdrs[second] = _ledger.Cdrs[s_adHoc] with { Session = second };
+        _more.Add(At(500, _card));
+        _losses.Add(new LossWindow(s_emsp, Time(lostAt), Time(lostAt + 1)));
+        SessionId open = s_adHoc with { Attempt = unaccepted };
+        _ledger.Cdrs[open] = _ledger.Cdrs[open] with { DueIn = null };
+        Excuses("has not accepted");
+
+        _ledger.Cdrs[s_adHoc] = _ledger.Cdrs[s_adHoc] with { DueIn = null };
+        _ledger.Cdrs[second] = _ledger.Cdrs[second] with { DueIn = null };
+        Assert.Contains("has not accepted", Assert.Single(Check().Problems));
+    }
+
     [Fact]
     public void Proof_of_equivocation_is_never_excused()
     {

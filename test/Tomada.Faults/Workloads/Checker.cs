@@ -159,7 +159,10 @@ public sealed class Checker
         {
             List<LoggedCdr> cdrs =
                 unmatched.GetValueOrDefault((each.Company, each.Evse, each.Leg)) ?? [];
-            LoggedCdr? cdr = cdrs.Find(one => one.EnergyWh == each.EnergyWh)
+
+            // Of equal CDRs, an unaccepted one belongs to a session that its eMSP lost.
+            LoggedCdr? cdr = cdrs.Where(one => one.EnergyWh == each.EnergyWh)
+                    .MinBy(one => (one.DueIn is null) != MayBeUnaccepted(each))
                 ?? (each.Response == Response.None
                     ? cdrs.Where(one => one.EnergyWh < each.EnergyWh).MaxBy(one => one.EnergyWh)
                     : null);
@@ -185,14 +188,16 @@ public sealed class Checker
             Report(charge, $"CDR {cdr.Session} has {cdr.Cents} cents, not the published price.");
         }
 
-        // An eMSP that lost its record of a card session leaves the CDR for staff to review.
         if (cdr.DueIn is null)
         {
             Report(
-                charge, $"The eMSP has not accepted CDR {cdr.Session}.",
-                cdr.IsAdHoc && IsLost(charge.Company, charge, WorkloadLimits.ReportDelay));
+                charge, $"The eMSP has not accepted CDR {cdr.Session}.", MayBeUnaccepted(charge));
         }
     }
+
+    /// <summary>An eMSP that lost a card session leaves its CDR for staff to review.</summary>
+    private bool MayBeUnaccepted(Charge charge) =>
+        charge.Leg is null && IsLost(charge.Company, charge, WorkloadLimits.ReportDelay);
 
     /// <summary>Only the CPO's node knows a card session until it is billed.</summary>
     private bool MayBeUnbilled(Charge charge) =>
