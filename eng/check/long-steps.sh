@@ -32,10 +32,10 @@ step_exploration() {
 }
 
 # Injects faults into real nodes for an hour, from a new seed. A failure prints its command. The
-# nodes are precompiled, because twelve of them would otherwise mostly compile after each restart.
+# nodes start as in the other tests, because twelve on two cores would otherwise mostly compile.
 step_faults() {
   local size ended=0
-  local -x TOMADA_PROGRAM=$program
+  local -x TOMADA_PROGRAM=$program "${short_run_settings[@]}"
   for size in 4:30 7:20 10:10; do
     limited dotnet "$lab" sim faults --seed "$(date +%s)" --companies "${size%:*}" \
       --minutes "${size#*:}"

@@ -4,7 +4,7 @@ namespace Tomada.Faults;
 public static class Wait
 {
     /// <summary>Generous, because many nodes share a few cores.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
+    public static readonly TimeSpan Timeout = Eventually.Timeout;
 
     /// <param name="what">Completes the sentence "Timed out waiting for …".</param>
     /// <param name="isTrue">The condition.</param>
