@@ -113,6 +113,20 @@ public sealed class SupervisorTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_failure_that_would_be_retried_does_not_fail_a_stop()
+    {
+        TaskCompletionSource reading = new();
+        Worker worker = _tasks.Add(
+            Worker.Loop("mail", _ => reading.Task, retry: new Backoff(s_second, s_second)));
+        await Eventually.UntilAsync(() => worker.Steps == 1);
+
+        await _stop.CancelAsync();
+        reading.SetException(new IOException("reset"));
+
+        Assert.False(await _running);
+    }
+
+    [Fact]
     public async Task A_worker_that_finishes_restarts_the_features_only_if_it_declares_that()
     {
         _tasks.Add(new Worker("once", () => Due.Done));

@@ -118,8 +118,10 @@ internal sealed partial class Worker(string name, Func<CancellationToken, Task<D
                 due = await step(ct);
                 _failure = null;
             }
-            catch (Exception error) when (Retry is { } retry && !ct.IsCancellationRequested)
+            catch (Exception error) when (Retry is { } retry)
             {
+                // A connection that breaks just as the node stops must not make the stop fail.
+                ct.ThrowIfCancellationRequested();
                 int count = (FindFailure(clock)?.Count ?? 0) + 1;
                 (_failure, _isInLoop) =
                     (new(count, error.GetType().Name, clock.GetTimestamp()), false);
