@@ -22,7 +22,8 @@ internal sealed partial class ChainStart(
     private const string RepairingText = "this node is fetching missing blocks; try again when it "
         + "has caught up";
 
-    private readonly List<ReplicatorInput> _kept = [];
+    private readonly Queue<ReplicatorInput> _kept = [];
+    private ReplicatorInput.PeersReachable? _keptPeers;
     private SortedSet<CompanyId> _reachable = [];
     private CompanyId? _asked;
     private bool _isAwaited;
@@ -36,7 +37,8 @@ internal sealed partial class ChainStart(
     /// <summary>
     /// The reachable peers and their newest messages, to be processed after the start.
     /// </summary>
-    public IReadOnlyList<ReplicatorInput> Kept => _kept;
+    public IEnumerable<ReplicatorInput> Kept =>
+        _keptPeers is null ? _kept : _kept.Prepend(_keptPeers);
 
     /// <summary>Returns the response to a transaction that is submitted before the start.</summary>
     public EndedTransaction Busy(SignedTransaction transaction) => new(
@@ -167,17 +169,19 @@ internal sealed partial class ChainStart(
     /// <summary>Keeps an input for the time after the start.</summary>
     public ReplicatorInput Keep(ReplicatorInput input)
     {
-        if (input is ReplicatorInput.PeersReachable)
+        // Nothing repeats the list of peers, and without it the node would never request a block.
+        if (input is ReplicatorInput.PeersReachable peers)
         {
-            _kept.RemoveAll(each => each is ReplicatorInput.PeersReachable);
-        }
-        else if (_kept.Count >= NodeLimits.KeptMessagesMax)
-        {
-            // Drop the oldest. Its sender resends it, like every consensus message.
-            _kept.RemoveAt(0);
+            return _keptPeers = peers;
         }
 
-        _kept.Add(input);
+        if (_kept.Count >= NodeLimits.KeptMessagesMax)
+        {
+            // Drop the oldest. Its sender resends it, like every consensus message.
+            _kept.Dequeue();
+        }
+
+        _kept.Enqueue(input);
         return input;
     }
 

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using Tomada.Consensus;
+using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Sqlite;
 using Tomada.Primitives;
@@ -51,6 +52,30 @@ public sealed class MendingTests
         }
 
         Assert.Equal([LoneNode.Peer, LoneNode.Third, LoneNode.Peer], asked);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(NodeLimits.KeptMessagesMax)]
+    [InlineData(3 * NodeLimits.KeptMessagesMax)]
+    public async Task A_node_catches_up_however_many_messages_arrived_during_its_start(int messages)
+    {
+        using TempDirectory directory = new();
+        await using LoneNode node = new(directory.Path);
+        ReplicationLoop loop = node.Open(Never);
+        node.Reach(LoneNode.Peer);
+        for (int i = 0; i < messages; i++)
+        {
+            node.Receive(new PeerMessage.Voting(new ConsensusMessage.Tip(100 + i)));
+        }
+
+        node.Receive(new PeerMessage.Syncing(new SyncMessage.SnapshotOffered(null, null)));
+        await loop.SyncAsync(
+            ReplicationLimits.SnapshotGapMin, TestContext.Current.CancellationToken);
+        Assert.Equal(0, node.Incoming.Count);
+        node.Run(loop);
+
+        Assert.Equal(1, await node.AskedAsync());
     }
 
     [Fact]
