@@ -147,19 +147,30 @@ public sealed class Cosigner(
     private bool IsDue(long size) => size >= (_largest?.Size ?? 0)
         && _ends.TryGetValue(size, out CosignedHead? end) && !end.Cosignatures.ContainsKey(self);
 
-    /// <summary>Members that have not answered yet and are asked now; mostly none.</summary>
+    /// <summary>The members to ask for their cosignatures now; mostly none.</summary>
     public IReadOnlyList<CompanyId> Asked(long nowMs)
     {
-        if (_state is null || nowMs < _askAtMs || IsHeard())
+        if (_state is null || nowMs < _askAtMs)
         {
             return [];
         }
 
-        _askAtMs = nowMs + CosigningLimits.AskMs;
-        return
-        [
-            .. _state.Members.Keys.Where(each => each != self && !_answered.Contains(each)),
-        ];
+        IEnumerable<CompanyId> others = _state.Members.Keys.Where(each => each != self);
+        if (!IsHeard())
+        {
+            _askAtMs = nowMs + CosigningLimits.AskMs;
+            return [.. others.Where(each => !_answered.Contains(each))];
+        }
+
+        // A cosignature is sent once. If it was lost, an idle network would not replace it.
+        CosignedHead tip = _ends[_state.Size];
+        if (nowMs - _standsSinceMs < CosigningLimits.AskAgainMs || Newest?.Head == tip.Head)
+        {
+            return [];
+        }
+
+        _askAtMs = nowMs + CosigningLimits.AskAgainMs;
+        return [.. others.Where(each => !tip.Cosignatures.ContainsKey(each))];
     }
 
     /// <summary>What is told to who asked.</summary>

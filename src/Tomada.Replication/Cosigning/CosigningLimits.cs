@@ -50,4 +50,10 @@ public static class CosigningLimits
     /// responded.
     /// </summary>
     public const long AskMs = 500;
+
+    /// <summary>
+    /// Interval at which a node requests the cosignatures that the last checkpoint of an idle
+    /// network still lacks for a quorum.
+    /// </summary>
+    public const long AskAgainMs = 2_000;
 }

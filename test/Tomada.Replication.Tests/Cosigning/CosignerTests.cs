@@ -109,7 +109,30 @@ public class CosignerTests
         Assert.Null(desk.Due(1_000));
         desk.Hear(Companies.B, Answers());
         Assert.NotNull(desk.Due(1_000));
-        Assert.Empty(desk.Asked(10_000));
+        Assert.Empty(desk.Asked(CosigningLimits.AskAgainMs - 1));
+    }
+
+    [Fact]
+    public void A_lost_cosignature_of_the_last_block_is_requested_until_it_has_a_quorum()
+    {
+        const long Pause = CosigningLimits.AskAgainMs;
+        (Cosigner node, Cosigner peer) = (New(Companies.A), New(Companies.B));
+        LedgerState state = _chain.Grow(1_000);
+        foreach ((Cosigner each, CompanyId self) in
+            new[] { (node, Companies.A), (peer, Companies.B) })
+        {
+            each.Stand(state, 0);
+            each.Hear(Companies.C, Answers());
+            Sign(each, self, 1_000, []);
+        }
+
+        Assert.Equal([Companies.B, Companies.C], node.Asked(Pause));
+        Assert.Empty(node.Asked((2 * Pause) - 1));
+        Assert.Equal([Companies.B, Companies.C], node.Asked(2 * Pause));
+        node.Hear(Companies.B, peer.AnswerTo(Companies.A));
+
+        Assert.Equal(state.Size, node.Newest?.Head.Size);
+        Assert.Empty(node.Asked(10 * Pause));
     }
 
     [Fact]
