@@ -168,11 +168,8 @@ internal sealed class SetOffs
         long end = state.Work.Steps + ClearingLimits.SetOffSearchStepsMax;
 
         // One debtor's many periods must not use up the search before it reaches the others.
-        IEnumerable<Period>[] unpaid =
-            [.. state.Of(Tables.LatePayments).Rows.Keys.Select(x => UnpaidPeriods.Of(state, x))];
-        foreach (Period period in unpaid.SelectMany(x => x.Take(ClearingLimits.UnpaidPeriodsMax))
-            .Concat(unpaid.SelectMany(x => x.Skip(ClearingLimits.UnpaidPeriodsMax)))
-            .DistinctBy(each => each.Number)
+        IEnumerable<CompanyId> debtors = state.Of(Tables.LatePayments).Rows.Keys;
+        foreach (Period period in UnpaidPeriods.InTurns(state, debtors)
             .Where(each => each.Number != except && HasRoom(each))
             .TakeWhile(_ => state.Work.Steps < end))
         {

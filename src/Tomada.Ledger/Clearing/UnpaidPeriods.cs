@@ -19,6 +19,25 @@ internal static class UnpaidPeriods
     public static IEnumerable<Period> Of(Working state, CompanyId debtor) =>
         NumbersOf(state, debtor).Select(state.Periods.Get);
 
+    /// <summary>Lists the oldest unpaid period of each debtor, then the next of each, and so on.
+    /// </summary>
+    public static IEnumerable<Period> InTurns(Working state, IEnumerable<CompanyId> debtors) =>
+        InTurns([.. debtors.Select(each => NumbersOf(state, each))])
+            .Distinct()
+            .Select(state.Periods.Get);
+
+    public static IEnumerable<int> InTurns(List<ImmutableArray<int>> lists)
+    {
+        for (int turn = 0; lists.Count > 0; turn++)
+        {
+            lists = lists.FindAll(each => each.Length > turn);
+            foreach (ImmutableArray<int> each in lists)
+            {
+                yield return each[turn];
+            }
+        }
+    }
+
     public static int CountOf(Working state, CompanyId debtor) => NumbersOf(state, debtor).Length;
 
     /// <summary>Lists a company's open payments in one period and currency.</summary>
