@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
@@ -20,12 +21,7 @@ public sealed class BrokerWorkerTests
     public async Task A_refused_subscription_is_tried_again_until_the_broker_allows_it()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
-        MqttServerOptions options = new MqttServerOptionsBuilder()
-            .WithDefaultEndpoint()
-            .WithDefaultEndpointBoundIPAddress(IPAddress.Loopback)
-            .WithDefaultEndpointBoundIPV6Address(IPAddress.None)
-            .WithDefaultEndpointPort(0)
-            .Build();
+        MqttServerOptions options = OnLoopback();
         using MqttServer broker = new MqttServerFactory().CreateMqttServer(options);
         int asked = 0;
         broker.InterceptingSubscriptionAsync += args =>
@@ -45,6 +41,34 @@ public sealed class BrokerWorkerTests
             Assert.Equal(3, asked);
         }
 
+        await broker.StopAsync();
+    }
+
+    [Fact]
+    public async Task More_announcements_than_the_queue_holds_all_arrive_and_delay_no_reply()
+    {
+        const int Devices = BrokerLimits.InboxMax + 1;
+        MqttServerOptions options = OnLoopback();
+        using MqttServer broker = new MqttServerFactory().CreateMqttServer(options);
+        ConcurrentQueue<string> topics = [];
+        broker.InterceptingPublishAsync += args =>
+        {
+            topics.Enqueue(args.ApplicationMessage.Topic);
+            return Task.CompletedTask;
+        };
+        await broker.StartAsync();
+        IPEndPoint address = new(IPAddress.Loopback, options.DefaultEndpointOptions.Port);
+        await using (BrokerWorker worker = Worker(address, TimeProvider.System))
+        {
+            worker.PublishAll(
+                Enumerable.Range(0, Devices).Select(i => new Outgoing($"node/{i}", [1], false)));
+            Assert.True(worker.TryPublish(new Outgoing("reply", [1], false)));
+            worker.Start();
+            await Eventually.UntilAsync(() => topics.Contains($"node/{Devices - 1}"));
+        }
+
+        Assert.Equal(Devices + 1, topics.Distinct().Count());
+        Assert.Equal(BrokerLimits.BacklogQueuedMax, topics.Distinct().ToList().IndexOf("reply"));
         await broker.StopAsync();
     }
 
@@ -89,6 +113,13 @@ public sealed class BrokerWorkerTests
         await running.WaitAsync(s_watchdog, stop);
         Directory.Delete(folder, recursive: true);
     }
+
+    private static MqttServerOptions OnLoopback() => new MqttServerOptionsBuilder()
+        .WithDefaultEndpoint()
+        .WithDefaultEndpointBoundIPAddress(IPAddress.Loopback)
+        .WithDefaultEndpointBoundIPV6Address(IPAddress.None)
+        .WithDefaultEndpointPort(0)
+        .Build();
 
     /// <summary>The other side ends it in either way.</summary>
     private static async Task EndOfAsync(TcpClient connection)

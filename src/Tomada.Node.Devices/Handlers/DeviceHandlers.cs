@@ -350,6 +350,11 @@ public sealed class DeviceHandlers : IAsyncDisposable
             _charging.On(message);
             _adHoc?.On(message, ct);
         }
+        else if (message.Topic is UpTopic.State && !Broker.KnowsWhoIsConnected
+            && message.TryRead(out StateBody? state) && state.Online)
+        {
+            _conflicts.TellAgain(message.From);
+        }
 
         if (message.Topic is UpTopic.Request request)
         {

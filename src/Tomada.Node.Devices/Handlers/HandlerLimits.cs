@@ -73,6 +73,9 @@ public static class HandlerLimits
     /// <summary>Delay before an unacknowledged command is sent to a station again.</summary>
     public static TimeSpan CommandRetry { get; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>Longest delay between two requests for the same missing session message.</summary>
+    public static TimeSpan SessionGapRetryMax { get; } = TimeSpan.FromSeconds(30);
+
     /// <summary>
     /// Timeout for a station to respond to a hold, after which it counts as unreachable. If half
     /// the time until the trip's deadline is shorter, that applies instead.

@@ -79,6 +79,11 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
         Assert.Equal(1_000, (long?)other["price"]!["amount"]);
         Assert.True(
             Timestamp.Parse((string)other["window"]!["from"]!) > _ledger.Now(), payload);
+
+        // An external broker does not say that a car was offline, so its return repeats the event.
+        _desk.TellAgain(BrokerWorld.Car);
+        Work();
+        Assert.Equal(topic, (await car.NextAsync()).Topic);
     }
 
     [Fact]
@@ -410,6 +415,38 @@ public sealed class ConflictHandlerTests : IAsyncLifetime
 
         Assert.EndsWith(
             "command/stop", (await station.NextAsync()).Topic, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_gap_in_a_session_is_requested_at_growing_intervals()
+    {
+        using TestClient station = await _world.ConnectAsync(BrokerWorld.Station);
+        await station.SubscribeAsync(BrokerWorld.Station.DownPrefix + "command/#");
+        LegId leg = Confirm(minutesAhead: 10);
+        PassUntil(WindowOf(leg).From);
+        MeterReading meter = new(new(leg, 1), 1, _ledger.Now(), 10);
+        SessionBody reading = new(
+            SessionEvent.Updated, 1, meter.Session, s_evse, meter.At, meter.MeterWh, false,
+            _key.Sign(meter.SignedMessage(_ledger.State.Network)));
+        Say(new UpTopic.Session(reading.Session), reading, TimeSpan.Zero);
+
+        for (int second = 0; second < 100; second++)
+        {
+            _charging.Work(TestContext.Current.CancellationToken);
+            _wall.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        _world.Broker.TrySend(
+            BrokerWorld.Station, new DownTopic.Command(CommandOp.Stop), _world.Broker.NewId(),
+            new StopCommand(s_evse, "nothing more was sent"));
+        int requests = 0;
+        while ((await station.NextAsync()).Topic.EndsWith("resend", StringComparison.Ordinal))
+        {
+            requests++;
+        }
+
+        // At 0, 2, 6, 14, 30, 60 and 90 seconds.
+        Assert.Equal(7, requests);
     }
 
     [Fact]

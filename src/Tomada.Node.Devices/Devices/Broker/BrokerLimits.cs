@@ -47,6 +47,11 @@ public static class BrokerLimits
     /// </summary>
     public const int InboxMax = 10_000;
 
+    /// <summary>
+    /// Queued messages to an external broker at which announcements to further devices wait.
+    /// </summary>
+    public const int BacklogQueuedMax = 100;
+
     /// <summary>Maximum number of messages in one disk write.</summary>
     public const int LogBatchMax = 256;
 

@@ -30,6 +30,8 @@ internal sealed class BrokerWorker : IAsyncDisposable
     private readonly Channel<MqttApplicationMessage> _leaving =
         Channel.CreateBounded<MqttApplicationMessage>(BrokerLimits.InboxMax);
     private readonly CancellationTokenSource _stop = new();
+    private readonly Lock _backlogGate = new();
+    private IEnumerator<Outgoing>? _backlog;
     private TaskCompletionSource _lost = NewSignal();
     private TaskCompletionSource _connected = NewSignal();
     private int _connection;
@@ -100,6 +102,20 @@ internal sealed class BrokerWorker : IAsyncDisposable
             Retain = message.Retained,
             CorrelationData = message.CorrelationData,
         });
+
+    /// <summary>
+    /// Sends any number of messages, in place of what is left of an earlier call. They are read as
+    /// the queue drains, so that they leave room for replies and commands.
+    /// </summary>
+    public void PublishAll(IEnumerable<Outgoing> messages)
+    {
+        lock (_backlogGate)
+        {
+            _backlog = messages.GetEnumerator();
+        }
+
+        Refill();
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -332,6 +348,21 @@ internal sealed class BrokerWorker : IAsyncDisposable
             _leaving.Reader.ReadAllAsync(ct).ConfigureAwait(false))
         {
             await SendAsync(message, ct).ConfigureAwait(false);
+            Refill();
+        }
+    }
+
+    private void Refill()
+    {
+        lock (_backlogGate)
+        {
+            while (_backlog is not null && _leaving.Reader.Count < BrokerLimits.BacklogQueuedMax)
+            {
+                if (!_backlog.MoveNext() || !TryPublish(_backlog.Current))
+                {
+                    _backlog = null;
+                }
+            }
         }
     }
 

@@ -76,6 +76,9 @@ public abstract class DeviceBroker(Func<NodeBody> describeNode, TimeProvider wal
     /// </summary>
     public abstract bool KeepsOrder { get; }
 
+    /// <summary>Whether sending to a device that is offline returns false.</summary>
+    internal virtual bool KnowsWhoIsConnected => true;
+
     /// <summary>Stops accepting messages before a handover.</summary>
     internal IntakeGate Gate { get; } = new();
 

@@ -51,6 +51,8 @@ public sealed class ExternalBroker : DeviceBroker
 
     public override bool KeepsOrder => _workers.Length == 1;
 
+    internal override bool KnowsWhoIsConnected => false;
+
     internal override bool IsIdle => _workers.All(each => each.IsIdle);
 
     /// <summary>
@@ -82,15 +84,16 @@ public sealed class ExternalBroker : DeviceBroker
 
     public override void AnnounceNode()
     {
-        NodeBody node = DescribeNode();
-        foreach (DeviceAddress device in Devices())
+        ILookup<BrokerWorker, DeviceAddress> devices = Devices().ToLookup(WorkerOf);
+        foreach (BrokerWorker worker in _workers)
         {
-            TrySend(device, Encode(device, node));
+            worker.PublishAll(devices[worker].Select(device => Encode(device, DescribeNode())));
         }
     }
 
     public override async ValueTask DisposeAsync()
     {
+        Array.ForEach(_workers, each => each.PublishAll([]));
         NodeBody goodbye = DescribeNode() with { Online = false };
         foreach (DeviceAddress device in Devices())
         {

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Tomada.Charging;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
@@ -123,7 +124,7 @@ internal sealed class ChargingHandler(
 
                 submitter.Submit(KeyOf(id, next), TransactionOf(body, known), ct);
             }
-            else if (!waiting.IsEmpty && waiting.MayAsk(wall))
+            else if (!waiting.IsEmpty && waiting.MayAsk(next, wall))
             {
                 stations.Resend(waiting.Evse, id, next);
             }
@@ -338,7 +339,7 @@ internal sealed class ChargingHandler(
     private sealed class Waiting(EvseId evse)
     {
         private readonly SortedDictionary<int, SessionBody> _messages = [];
-        private long? _askedAt;
+        private (int Sequence, long At, int Times) _asked = (-1, 0, 0);
 
         public EvseId Evse => evse;
 
@@ -365,15 +366,20 @@ internal sealed class ChargingHandler(
             }
         }
 
-        /// <summary>A gap is asked for once per retry interval.</summary>
-        public bool MayAsk(TimeProvider wall)
+        /// <summary>
+        /// Requests the same gap less and less often, because each request makes the station repeat
+        /// the rest of the session, which delays its other messages.
+        /// </summary>
+        public bool MayAsk(int sequence, TimeProvider wall)
         {
-            if (_askedAt is { } asked && wall.GetElapsedTime(asked) < HandlerLimits.CommandRetry)
+            int times = _asked.Sequence == sequence ? _asked.Times : 0;
+            Backoff pauses = new(HandlerLimits.CommandRetry, HandlerLimits.SessionGapRetryMax);
+            if (_asked.Times > 0 && wall.GetElapsedTime(_asked.At) < pauses.After(times))
             {
                 return false;
             }
 
-            _askedAt = wall.GetTimestamp();
+            _asked = (sequence, wall.GetTimestamp(), times + 1);
             return true;
         }
     }

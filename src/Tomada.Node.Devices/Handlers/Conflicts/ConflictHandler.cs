@@ -25,6 +25,7 @@ internal sealed class ConflictHandler(
     private readonly Timestamp _startedAt = ledger.Now();
     private readonly SortedDictionary<EvseId, Watch> _watches = [];
     private readonly SortedDictionary<LegId, BrokenLeg> _untold = [];
+    private readonly SortedDictionary<LegId, (BrokenLeg Broken, DeviceAddress Car)> _told = [];
     private readonly SortedDictionary<string, long> _timeTold = new(StringComparer.Ordinal);
 
     /// <summary>
@@ -42,6 +43,16 @@ internal sealed class ConflictHandler(
     public void On(Effect effect)
     {
         if (effect is LegBroken { Broken: var broken })
+        {
+            Note(broken);
+        }
+    }
+
+    /// <summary>Repeats the notices to a car that may have been offline when they were sent.
+    /// </summary>
+    public void TellAgain(DeviceAddress car)
+    {
+        foreach ((BrokenLeg broken, _) in _told.Values.Where(each => each.Car == car))
         {
             Note(broken);
         }
@@ -126,6 +137,12 @@ internal sealed class ConflictHandler(
         }
 
         _legs.Save(state);
+        foreach ((BrokenLeg broken, _) in _told.Values.Where(x => IsOver(state, x.Broken, now))
+            .ToArray())
+        {
+            _told.Remove(broken.Leg);
+        }
+
         foreach (BrokenLeg broken in _untold.Values.ToArray())
         {
             if (IsOver(state, broken, now) || Tell(state, broken, now))
@@ -300,6 +317,11 @@ internal sealed class ConflictHandler(
             EnumNames.UpperSnake(broken.Reason.ToString()),
             broken.Penalty,
             Offers.Of(ledger, state, broken.Leg, now, planOf?.Invoke(car!)));
+        if (_told.Count < HandlerLimits.UntoldMax)
+        {
+            _told[broken.Leg] = (broken, car!);
+        }
+
         return broker.TrySend(car!, new DownTopic.LegBrokenEvent(), broker.NewId(), body);
     }
 
