@@ -21,6 +21,12 @@ public sealed class KillTests(OutsideNetwork network)
     /// <summary>Most transactions that are acknowledged between two kills.</summary>
     private const int AnswersBetweenMax = 40;
 
+    /// <summary>
+    /// Answers after which the load waits for a starting node. Without a limit, each start would
+    /// lengthen the log that the next one replays.
+    /// </summary>
+    private const int AnswersWhileDown = 100;
+
     /// <summary>Most lines that a starting node prints before it is killed again.</summary>
     private const int LinesMax = 12;
 
@@ -37,12 +43,15 @@ public sealed class KillTests(OutsideNetwork network)
         using CancellationTokenSource enough =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Submitter[] submitters = [.. network.All.Select(each => new Submitter(each))];
-        Task[] submitting = [.. submitters.Select(each => each.RunAsync(enough.Token))];
+        int limit = int.MaxValue;
+        Task[] submitting = [.. submitters.Select(
+            each => each.RunAsync(() => Count() < Volatile.Read(ref limit), enough.Token))];
         for (int i = 0; i < Number("TOMADA_KILLS", Kills); i++)
         {
             // One at a time: two of three must go on.
             Company victim = network.All[random.Next(network.All.Count)];
             await victim.KillAsync();
+            Volatile.Write(ref limit, Count() + AnswersWhileDown);
             victim.Launch();
             if (random.Next(3) == 0)
             {
@@ -56,7 +65,8 @@ public sealed class KillTests(OutsideNetwork network)
             }
 
             await victim.RunningAsync(stop);
-            int answers = Count() + random.Next(AnswersBetweenMax);
+            Volatile.Write(ref limit, int.MaxValue);
+            int answers = Count() + 1 + random.Next(AnswersBetweenMax);
             await Eventually.UntilAsync(() => Count() >= answers, "more to be decided");
         }
 
@@ -112,14 +122,14 @@ public sealed class KillTests(OutsideNetwork network)
         /// <summary>Answers so far; from any thread.</summary>
         public int Count => Volatile.Read(ref _answered);
 
-        public async Task RunAsync(CancellationToken stop)
+        public async Task RunAsync(Func<bool> isWanted, CancellationToken stop)
         {
             using Pacing pause = new(TimeSpan.FromMilliseconds(20));
             while (!stop.IsCancellationRequested)
             {
                 try
                 {
-                    if (at.Endpoints?["control"] is not null)
+                    if (isWanted() && at.Endpoints?["control"] is not null)
                     {
                         await SubmitAsync(stop);
                     }

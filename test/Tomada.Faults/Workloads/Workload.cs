@@ -268,6 +268,10 @@ public sealed class Workload : IAsyncDisposable
         await Task.WhenAll(_sites.Select(site => Staff.SubmitUntilDecidedAsync(site, vote, stop)));
         await Task.WhenAll(_devices.Select((each, number) => each.StartAsync(number, stop)));
         CompanyId[] companies = [.. _sites.Select(each => each.Id)];
+
+        // Every member checks every vote. At the load of four companies, ten would use all of two
+        // cores, and a restored node would need many minutes to catch up.
+        double idle = Math.Max(1, Math.Pow(companies.Length / 4.0, 2)) - 0.5;
         for (int number = 0; number < companies.Length; number++)
         {
             Routines routines = new(
@@ -278,7 +282,8 @@ public sealed class Workload : IAsyncDisposable
             foreach (Func<Random, CancellationToken, Task> routine in routines.All)
             {
                 _running.Add(RepeatAsync(
-                    routine, random => routines.DrawPause(random) / 2, new Random(seeds.Next())));
+                    routine, random => routines.DrawPause(random) * idle,
+                    new Random(seeds.Next())));
             }
         }
 
