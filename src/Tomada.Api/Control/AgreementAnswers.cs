@@ -47,6 +47,9 @@ public sealed record AgreementAnswer(
 /// payments, `DUE`, `OVERDUE`, `REPORTED` by the payer, `PAID`, `LAPSED` because the charges that
 /// it is about were never paid, or `UNCLEAR` because it may take back a lapsed one.</param>
 /// <param name="Due">The end of the time to pay; null until the results are equal.</param>
+/// <param name="Paid">What this company has recorded as transferred, without a sign; null until
+/// then.</param>
+/// <param name="PartnersPaid">What the partner has recorded, likewise.</param>
 public sealed record RebateAnswer(
     string Reference,
     int Period,
@@ -56,7 +59,9 @@ public sealed record RebateAnswer(
     Money Total,
     Money? PartnersTotal,
     string State,
-    Timestamp? Due);
+    Timestamp? Due,
+    Money? Paid,
+    Money? PartnersPaid);
 
 /// <summary>A charge for which the two nodes compute different rebates.</summary>
 /// <param name="Id">The session.</param>
@@ -90,6 +95,9 @@ public sealed record ProposeAgreementRequest(
 /// <param name="Id">The hash of its terms.</param>
 public sealed record AgreementRequest(Digest Id);
 
-/// <summary>Names a rebate.</summary>
+/// <summary>Names a rebate that was paid.</summary>
 /// <param name="Reference">The reference of its payment.</param>
-public sealed record RebateRequest(string Reference);
+/// <param name="Amount">What was transferred, without a sign. It is required if the rebate is
+/// `UNCLEAR` or the partner has recorded less. Only a negative rebate can be settled with less.
+/// </param>
+public sealed record RebateRequest(string Reference, Money? Amount = null);

@@ -35,7 +35,7 @@ public sealed class AgreementBook
 {
     private const long DayMs = 86_400_000;
 
-    private readonly ImmutableSortedSet<(CompanyId, CompanyId, int, Currency)> _paid;
+    private readonly ILookup<(CompanyId, CompanyId, int, Currency), RebatePayment> _paid;
 
     /// <param name="self">This company.</param>
     /// <param name="partner">The other one.</param>
@@ -51,7 +51,8 @@ public sealed class AgreementBook
                 .Select(each => StatusOf(each.Key.Cpo, each.Key.Period, [.. each])),
         ];
         Agreements = ListAgreements(steps);
-        _paid = [.. steps.Where(x => x.Paid is not null).Select(x => KeyOf(x.Signer, x.Paid!))];
+        _paid = steps.Where(each => each.Paid is not null).OrderBy(each => each.At)
+            .ToLookup(each => KeyOf(each.Signer, each.Paid!), each => each.Paid!);
     }
 
     public CompanyId Self { get; }
@@ -86,6 +87,10 @@ public sealed class AgreementBook
 
     public bool SaysPaid(CompanyId company, RebatePayment payment) =>
         _paid.Contains(KeyOf(company, payment));
+
+    /// <summary>Returns the lower amount that a company first recorded as paid, if any.</summary>
+    public long? FindAgreed(CompanyId company, RebatePayment payment) =>
+        _paid[KeyOf(company, payment)].FirstOrDefault()?.Agreed;
 
     /// <summary>
     /// Lists when each agreement applied until a period ended. The list is cut a day later, so that

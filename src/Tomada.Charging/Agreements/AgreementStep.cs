@@ -5,12 +5,18 @@ using Tomada.Primitives.Encoding;
 namespace Tomada.Charging;
 
 /// <summary>Names the payment of a rebate between two companies.</summary>
-public sealed record RebatePayment(CompanyId Cpo, int Period, Currency Currency)
+/// <param name="Cpo">The company that gives the discount.</param>
+/// <param name="Period">The settlement period.</param>
+/// <param name="Currency">The rebate's currency.</param>
+/// <param name="Agreed">What was paid of a negative rebate, if the staff agreed on less.</param>
+public sealed record RebatePayment(
+    CompanyId Cpo, int Period, Currency Currency, long? Agreed = null)
 {
     public static Codec<RebatePayment> Codec { get; } = RecordCodec<RebatePayment>.Part()
         .Field(1, "cpo", x => x.Cpo, CompanyId.Codec)
         .Field(2, "period", x => x.Period, Codecs.Int(1, LedgerLimits.PeriodMax))
-        .Field(3, "currency", x => x.Currency, Currency.Codec);
+        .Field(3, "currency", x => x.Currency, Currency.Codec)
+        .OptionalValue(4, "agreed", x => x.Agreed, Codecs.Long(0, Money.AmountMax));
 }
 
 /// <summary>

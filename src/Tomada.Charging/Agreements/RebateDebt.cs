@@ -44,6 +44,13 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
 
     public CompanyId Payee => Total.Amount < 0 ? Rebate.Cpo : Rebate.Emsp;
 
+    /// <summary>What the payer owes by the computed result.</summary>
+    public Money Owed => Total with { Amount = Math.Abs(Total.Amount) };
+
+    /// <summary>What this company's bank should show. A payer's report does not lower what the
+    /// payee expects, or a bank import would confirm whatever the payer chose to send.</summary>
+    public Money Transfer => RecordedBy(Book.Self) ?? RecordedBy(Payee) ?? Owed;
+
     /// <summary>The end of the newest agreement's time to pay; null until it is agreed.</summary>
     public Timestamp? Due => Status.AgreedAt?.Plus(TimeSpan.FromDays(
         Rebate.Spans.Select(each => Book.Find(each.Agreement)?.Terms.PaymentDays).LastOrDefault()
@@ -58,6 +65,20 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             .Select(each => each.Currency).Distinct()
         select new RebateDebt(
             book, status, own.FirstOrDefault(x => x.Currency == currency, Money.Zero(currency)));
+
+    /// <summary>Returns what a company says was transferred, or null if it has not said so. Only a
+    /// negative rebate can be settled with less.</summary>
+    public Money? RecordedBy(CompanyId company)
+    {
+        if (!Book.SaysPaid(company, Payment))
+        {
+            return null;
+        }
+
+        return Book.FindAgreed(company, Payment) is { } agreed && agreed < -Total.Amount
+            ? Total with { Amount = agreed }
+            : Owed;
+    }
 
     /// <param name="findPeriod">Finds a period on the ledger.</param>
     /// <param name="now">The ledger's time.</param>

@@ -21,13 +21,13 @@ internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, Re
     /// lapse or become unclear while its transfer is under way.
     /// </summary>
     public bool IsKnownToBank => Debt.Total.Amount != 0
+        && (Debt.Transfer.Amount != 0 || State == RebateState.Paid)
         && (State is RebateState.Lapsed or >= RebateState.Unclear
             || (State >= RebateState.Waiting && Debt.Payee == Debt.Book.Self));
 
     /// <summary>Gives it the form of a ledger payment, which bank matching works with.</summary>
     public Payment ToPayment() => new(
-        PaymentNumber, Debt.Payer, Debt.Payee,
-        Debt.Total with { Amount = Math.Abs(Debt.Total.Amount) },
+        PaymentNumber, Debt.Payer, Debt.Payee, Debt.Transfer,
         State switch
         {
             RebateState.Paid => PaymentState.Confirmed,
@@ -45,7 +45,8 @@ internal sealed record OwnRebate(RebateDebt Debt, PaymentReference Reference, Re
         Reference.ToString(), Debt.Status.Period, Debt.Rebate.Cpo.Value, Debt.Rebate.Emsp.Value,
         Sum(Debt.Status.Own, each => each.Net), Debt.Total,
         Debt.Status.Partners is { } partners ? Sum(partners, each => each.Net + each.Tax) : null,
-        EnumNames.UpperSnake(State.ToString()), Debt.Due);
+        EnumNames.UpperSnake(State.ToString()), Debt.Due, Debt.RecordedBy(Debt.Book.Self),
+        Debt.RecordedBy(Debt.Book.Partner));
 
     private Money Sum(Rebate? rebate, Func<RebateSum, Money> amountOf) => Debt.Total with
     {
@@ -69,10 +70,14 @@ internal sealed class RebateAccounts(
             "Sua empresa não tem um desconto com essa referência.");
 
     /// <summary>Reports the payment as its payer, or confirms it as its payee.</summary>
-    /// <exception cref="ControlProblemException">The rebate is unknown or not agreed.</exception>
-    public void MarkPaid(string reference)
+    /// <param name="reference">The reference of its payment.</param>
+    /// <param name="amount">What was transferred. Null means all of it, unless that is in doubt.
+    /// </param>
+    /// <exception cref="ControlProblemException">The rebate is unknown or not agreed, or the amount
+    /// is missing or wrong.</exception>
+    public void MarkPaid(string reference, Money? amount)
     {
-        RebateDebt debt = Require(reference).Debt;
+        (RebateDebt debt, _, RebateState state) = Require(reference);
         if (debt.Status.AgreedAt is null)
         {
             throw ControlProblem.Unprocessable(
@@ -80,8 +85,30 @@ internal sealed class RebateAccounts(
                 "O desconto só pode ser pago quando os dois nós tiverem o mesmo resultado.");
         }
 
+        bool isPartnersLower = debt.RecordedBy(debt.Book.Partner)?.Amount < debt.Owed.Amount;
+        if (amount is null && (state == RebateState.Unclear || isPartnersLower))
+        {
+            throw ControlProblem.Unprocessable(
+                $"The amount of rebate {reference} depends on what you agreed on with "
+                + $"{debt.Book.Partner}. State the amount that was transferred.",
+                "O valor depende do que foi combinado com o parceiro. Informe o valor "
+                + "transferido.");
+        }
+
+        RebatePayment paid = debt.Payment with { Agreed = LowerAmount(debt, amount ?? debt.Owed) };
         store.Sign(debt.Book.Partner, (book, step) =>
-            book.SaysPaid(book.Self, debt.Payment) ? null : step with { Paid = debt.Payment });
+        {
+            if (!book.SaysPaid(book.Self, paid))
+            {
+                return step with { Paid = paid };
+            }
+
+            return book.FindAgreed(book.Self, paid) == paid.Agreed
+                ? null
+                : throw ControlProblem.Unprocessable(
+                    $"You have already recorded another amount for rebate {reference}.",
+                    "Sua empresa já registrou outro valor para essa devolução.");
+        });
     }
 
     /// <summary>Finds what waits for staff. It reads the disk only for an overdue rebate or an
@@ -130,6 +157,29 @@ internal sealed class RebateAccounts(
         return [.. proposals, .. notices, .. missing, .. rebates.SelectMany(Describe)];
     }
 
+    /// <summary>Returns null for the whole amount.</summary>
+    private static long? LowerAmount(RebateDebt debt, Money amount)
+    {
+        if (amount == debt.Owed)
+        {
+            return null;
+        }
+
+        if (debt.Total.Amount >= 0)
+        {
+            throw ControlProblem.Unprocessable(
+                $"This rebate must be paid with exactly {debt.Owed}, not {amount}.",
+                $"Esta devolução deve ser paga com exatamente {debt.Owed}, não {amount}.");
+        }
+
+        bool isLower = amount.Amount >= 0 && amount.Amount < debt.Owed.Amount;
+        return isLower && amount.Currency == debt.Owed.Currency
+            ? amount.Amount
+            : throw ControlProblem.Unprocessable(
+                $"The amount must be between zero and {debt.Owed}, but is {amount}.",
+                $"O valor deve estar entre zero e {debt.Owed}, mas é {amount}.");
+    }
+
     private static IEnumerable<HealthFinding> Describe(OwnRebate rebate)
     {
         (RebateDebt debt, string reference) = (rebate.Debt, rebate.Reference.ToString());
@@ -143,7 +193,8 @@ internal sealed class RebateAccounts(
             RebateState.Overdue => $"{name}, {rebate.ToPayment().Amount}, was due from "
                 + $"{debt.Payer} on {Display.Time(debt.Due!.Value)}.",
             RebateState.Reported when debt.Payee == debt.Book.Self =>
-                $"{name} was reported as paid. Check your bank account, and confirm it.",
+                $"{name} was reported as paid, with {debt.RecordedBy(debt.Payer)}. Check your "
+                + "bank account, and confirm it.",
             _ => null,
         };
         return text is null ? [] : [new(HealthCodes.RebateOpen, reference, text)];

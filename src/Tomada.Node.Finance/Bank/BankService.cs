@@ -100,7 +100,7 @@ internal sealed class BankService(
     {
         if (match.Own.Reference.IsRebate)
         {
-            rebates.MarkPaid(match.Own.Reference.ToString());
+            rebates.MarkPaid(match.Own.Reference.ToString(), match.Own.Payment.Amount);
             return null;
         }
 

@@ -169,7 +169,7 @@ internal sealed class AgreementEndpoints(
     private AgreementListAnswer MarkPaid(RebateRequest request, HttpContext context)
     {
         StaffGuard.SetLogSubject(context, ControlProblem.Shorten(request.Reference));
-        rebates.MarkPaid(request.Reference);
+        rebates.MarkPaid(request.Reference, request.Amount);
         return List();
     }
 

@@ -7454,6 +7454,10 @@ export interface components {
             state: string;
             /** @description The end of the time to pay; null until the results are equal. */
             due: null | components["schemas"]["Time"];
+            /** @description What this company has recorded as transferred, without a sign; null until then. */
+            paid: null | components["schemas"]["Money"];
+            /** @description What the partner has recorded, likewise. */
+            partnersPaid: null | components["schemas"]["Money"];
         };
         /** @description A charge for which the two nodes compute different rebates. */
         RebateDifference: {
@@ -7464,10 +7468,12 @@ export interface components {
             /** @description The partner's rebate; null if it has none. */
             partners: null | components["schemas"]["Money"];
         };
-        /** @description Names a rebate. */
+        /** @description Names a rebate that was paid. */
         RebateRequest: {
             /** @description The reference of its payment. */
             reference: string;
+            /** @description What was transferred, without a sign. It is required if the rebate is `UNCLEAR` or the partner has recorded less. Only a negative rebate can be settled with less. */
+            amount?: components["schemas"]["Money"];
         };
         /** @description This node's copy of another eMSP's card list. */
         ReceivedCards: {

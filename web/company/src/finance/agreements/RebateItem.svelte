@@ -4,6 +4,7 @@
   import type { components } from '../../api-types';
   import Action from '../../parts/Action.svelte';
   import { cash, control, named, when } from '../../world';
+  import { parseAmount } from '../amounts';
   import { paysRebate } from '../tasks';
   import { t } from './agreements.texts';
   import Differences from './Differences.svelte';
@@ -15,17 +16,26 @@
     PAID: 'good', LAPSED: 'calm', DIFFERS: 'bad', UNCLEAR: 'bad', OVERDUE: 'bad',
   };
   const { reference, period, cpo, emsp, total, partnersTotal, state: stage, due } = $derived(rebate);
+  const { paid, partnersPaid } = $derived(rebate);
   const key = $derived(`rebate.${stage}`);
   const company = $derived($named(cpo === self ? emsp : cpo));
   const pays = $derived(paysRebate(rebate, self));
-  const amount = $derived($cash({ ...total, amount: Math.abs(total.amount) }));
+  const owed = $derived({ ...total, amount: Math.abs(total.amount) });
+  const amount = $derived($cash(owed));
+  const isLowered = $derived([paid, partnersPaid].some((each) => each !== null && each.amount < owed.amount));
+  const isToConfirm = $derived(!pays && stage === 'REPORTED');
+  const asksAmount = $derived(stage === 'UNCLEAR' || (isToConfirm && total.amount < 0));
   const isDue = $derived(stage === 'DUE' || stage === 'OVERDUE');
   const step = $derived(pays ? 'report' : 'confirm');
 
   let isComparing = $state(false);
+  let text = $state('');
+  const typed = $derived(parseAmount(text, owed.currency));
+  const isValid = $derived(typed !== null && typed <= owed.amount);
 
   async function markPaid() {
-    await control.post('/rebates/paid', { reference });
+    const transferred = asksAmount && typed !== null ? { ...owed, amount: typed } : owed;
+    await control.post('/rebates/paid', { reference, amount: transferred });
     changed();
   }
 </script>
@@ -41,16 +51,29 @@
       {#if isDue && due !== null}· {$t('due', { time: $when(due, 'day') })}{/if}
     </p>
   </div>
+  {#if isLowered}
+    <p>
+      {#if paid !== null}{$t('recorded', { amount: $cash(paid) })}{/if}
+      {#if partnersPaid !== null}{$t('recorded.partner', { company, amount: $cash(partnersPaid) })}{/if}
+    </p>
+  {/if}
   {#if stage === 'DIFFERS' && partnersTotal !== null}
     <p>
       {$t('partners', { company, amount: $cash(partnersTotal) })}
       <button type="button" class="link" onclick={() => (isComparing = true)}>{$t('compare')}</button>
     </p>
     {#if isComparing}<Differences {reference} {company} />{/if}
-  {:else if stage === 'UNCLEAR'}
-    <p>{$t('unclear', { company })}</p>
-    <Action label={$t(step)} meaning={$t('means.unclear', { company })} needs="money" quiet act={markPaid} />
-  {:else if isDue || (!pays && stage === 'REPORTED')}
+  {:else if asksAmount}
+    {#if stage === 'UNCLEAR'}<p>{$t('unclear', { company })}</p>{/if}
+    {@const meaning = $t(stage === 'UNCLEAR' ? 'means.unclear' : 'means.received', { company })}
+    <Action label={$t(step)} {meaning} needs="money" quiet ready={isValid} act={markPaid}>
+      <label class="field">
+        <span>{$t('transferred', { currency: owed.currency })}</span>
+        <input inputmode="decimal" bind:value={text} aria-invalid={text !== '' && !isValid} />
+        <small>{$t('transferred.hint', { total: $cash(owed) })}</small>
+      </label>
+    </Action>
+  {:else if isDue || isToConfirm}
     {@const meaning = $t(`means.${step}`, { amount, company, reference })}
     <Action label={$t(step)} {meaning} needs="money" quiet act={markPaid} />
   {/if}

@@ -80,6 +80,19 @@ export const t = texts({
     'Do this only after the amount that you agreed on with {company} has been paid.',
     'Faça isso só depois do pagamento do valor combinado com {company}.',
   ],
+  transferred: ['Amount transferred ({currency})', 'Valor transferido ({currency})'],
+  'transferred.hint': [
+    'From 0 to {total}. You cannot change it later.',
+    'De 0 a {total}. Não é possível alterá-lo depois.',
+  ],
+  'means.received': [
+    'Enter the amount from {company} that has reached your account. This settles the whole rebate.',
+    'Informe o valor de {company} que entrou na sua conta. Isso quita toda a devolução.',
+  ],
+  recorded: ['You recorded a transfer of {amount}.', 'Você registrou uma transferência de {amount}.'],
+  'recorded.partner': [
+    '{company} recorded a transfer of {amount}.', '{company} registrou uma transferência de {amount}.',
+  ],
   'rebate.LAPSED': ['Not owed after a default', 'Não é devida após inadimplência'],
   'rebate.DUE': ['To be paid', 'A pagar'],
   'rebate.OVERDUE': ['Overdue', 'Em atraso'],
