@@ -269,8 +269,8 @@ public sealed class Workload : IAsyncDisposable
         await Task.WhenAll(_devices.Select((each, number) => each.StartAsync(number, stop)));
         CompanyId[] companies = [.. _sites.Select(each => each.Id)];
 
-        // Every member checks every vote. At the load of four companies, ten would use all of two
-        // cores, and a restored node would need many minutes to catch up.
+        // Every member checks every vote. With ten on two cores and the load of four, a restored
+        // node would need many minutes to catch up.
         double idle = Math.Max(1, Math.Pow(companies.Length / 4.0, 2)) - 0.5;
         for (int number = 0; number < companies.Length; number++)
         {
