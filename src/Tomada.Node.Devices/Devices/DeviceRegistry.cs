@@ -85,6 +85,10 @@ public sealed class DeviceRegistry : IDisposable
                 DeviceOf(each), each.Kind,
                 each.UntilMs == 0 ? null : new Timestamp(each.UntilMs)))];
 
+    /// <summary>Returns whether a device has a valid credential, even one that is held.</summary>
+    public bool IsEnrolled(DeviceAddress device) => s_best.Any(kind =>
+        _known.TryGetValue(KeyOf(device.User, kind), out KeptProof? kept) && IsGood(kept));
+
     /// <summary>
     /// Makes a device known, or gives a known one a new secret; the credential before is void.
     /// </summary>

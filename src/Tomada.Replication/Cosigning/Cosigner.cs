@@ -110,7 +110,8 @@ public sealed class Cosigner(
         return IsDue(size) ? _ends[size] : null;
     }
 
-    /// <summary>When <see cref="Due"/> or <see cref="Asked"/> may say more; monotonic.</summary>
+    /// <summary>When <see cref="Due"/> or <see cref="Asked"/> may say more; monotonic. Requests for
+    /// lost cosignatures are not urgent, and wait for the caller's next regular step.</summary>
     public long WakeAtMs
     {
         get

@@ -87,7 +87,9 @@ public sealed class ExternalBroker : DeviceBroker
         ILookup<BrokerWorker, DeviceAddress> devices = Devices().ToLookup(WorkerOf);
         foreach (BrokerWorker worker in _workers)
         {
-            worker.PublishAll(devices[worker].Select(device => Encode(device, DescribeNode())));
+            // The list is read later, when a device may have been revoked.
+            worker.PublishAll(devices[worker].Where(_registry.IsEnrolled)
+                .Select(device => Encode(device, DescribeNode())));
         }
     }
 

@@ -124,9 +124,10 @@ internal sealed class ChargingHandler(
 
                 submitter.Submit(KeyOf(id, next), TransactionOf(body, known), ct);
             }
-            else if (!waiting.IsEmpty && waiting.MayAsk(next, wall))
+            else if (!waiting.IsEmpty && waiting.MayAsk(next, wall)
+                && !stations.Resend(waiting.Evse, id, next))
             {
-                stations.Resend(waiting.Evse, id, next);
+                waiting.AskSoon();
             }
         }
     }
@@ -365,6 +366,9 @@ internal sealed class ChargingHandler(
                 _messages.Remove(old);
             }
         }
+
+        /// <summary>A request that was not sent does not lengthen the pause.</summary>
+        public void AskSoon() => _asked.Times = 1;
 
         /// <summary>
         /// Requests the same gap less and less often, because each request makes the station repeat

@@ -219,15 +219,11 @@ internal sealed class StationHandler(
         .Select(leg => leg.Id)];
 
     /// <summary>Asks a station for session messages from a sequence on.</summary>
-    public void Resend(EvseId evse, SessionId session, int fromTxSeq)
-    {
-        if (_stations.Of(evse) is { } station)
-        {
-            broker.TrySend(
-                station.Address, new DownTopic.Command(CommandOp.Resend), broker.NewId(),
-                new ResendCommand(session, fromTxSeq));
-        }
-    }
+    /// <returns>False if the request is known not to reach the station.</returns>
+    public bool Resend(EvseId evse, SessionId session, int fromTxSeq) =>
+        _stations.Of(evse) is { } station && broker.TrySend(
+            station.Address, new DownTopic.Command(CommandOp.Resend), broker.NewId(),
+            new ResendCommand(session, fromTxSeq));
 
     /// <summary>
     /// Time passed: trips that wait for an answer are looked at again, and what a station that

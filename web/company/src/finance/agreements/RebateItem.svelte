@@ -34,8 +34,9 @@
   const isValid = $derived(typed !== null && typed <= owed.amount);
 
   async function markPaid() {
-    const transferred = asksAmount && typed !== null ? { ...owed, amount: typed } : owed;
-    await control.post('/rebates/paid', { reference, amount: transferred });
+    // Without an amount, the node rejects the request if the rebate has come into doubt meanwhile.
+    const transferred = asksAmount && typed !== null ? { amount: { ...owed, amount: typed } } : {};
+    await control.post('/rebates/paid', { reference, ...transferred });
     changed();
   }
 </script>
