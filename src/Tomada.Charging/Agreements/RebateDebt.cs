@@ -66,8 +66,13 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
         select new RebateDebt(
             book, status, own.FirstOrDefault(x => x.Currency == currency, Money.Zero(currency)));
 
-    /// <summary>Returns what a company says was transferred, or null if it has not said so. Only a
-    /// negative rebate can be settled with less.</summary>
+    /// <summary>Returns whether the staff may agree on this lower amount. Only a negative rebate
+    /// can be settled with less.</summary>
+    public bool AllowsLower(Money amount) =>
+        amount.Currency == Total.Currency && amount.Amount >= 0 && amount.Amount < -Total.Amount;
+
+    /// <summary>Returns what a company says was transferred, or null if it has not said so.
+    /// </summary>
     public Money? RecordedBy(CompanyId company)
     {
         if (!Book.SaysPaid(company, Payment))
@@ -75,9 +80,8 @@ public sealed record RebateDebt(AgreementBook Book, RebateStatus Status, Money T
             return null;
         }
 
-        return Book.FindAgreed(company, Payment) is { } agreed && agreed < -Total.Amount
-            ? Total with { Amount = agreed }
-            : Owed;
+        Money agreed = Total with { Amount = Book.FindAgreed(company, Payment) ?? Owed.Amount };
+        return AllowsLower(agreed) ? agreed : Owed;
     }
 
     /// <param name="findPeriod">Finds a period on the ledger.</param>

@@ -165,17 +165,16 @@ internal sealed class RebateAccounts(
             return null;
         }
 
-        if (debt.Total.Amount >= 0)
+        if (debt.AllowsLower(amount))
         {
-            throw ControlProblem.Unprocessable(
-                $"This rebate must be paid with exactly {debt.Owed}, not {amount}.",
-                $"Esta devolução deve ser paga com exatamente {debt.Owed}, não {amount}.");
+            return amount.Amount;
         }
 
-        bool isLower = amount.Amount >= 0 && amount.Amount < debt.Owed.Amount;
-        return isLower && amount.Currency == debt.Owed.Currency
-            ? amount.Amount
-            : throw ControlProblem.Unprocessable(
+        throw debt.Total.Amount >= 0
+            ? ControlProblem.Unprocessable(
+                $"This rebate must be paid with exactly {debt.Owed}, not {amount}.",
+                $"Esta devolução deve ser paga com exatamente {debt.Owed}, não {amount}.")
+            : ControlProblem.Unprocessable(
                 $"The amount must be between zero and {debt.Owed}, but is {amount}.",
                 $"O valor deve estar entre zero e {debt.Owed}, mas é {amount}.");
     }
