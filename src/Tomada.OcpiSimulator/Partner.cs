@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 
 namespace Tomada.OcpiSimulator;
 
@@ -23,12 +24,12 @@ internal sealed class Partner(BackendContext context) : IDisposable
     private static readonly JsonDocumentOptions s_strict =
         new() { AllowDuplicateProperties = false };
 
-    private readonly HttpClient _http =
-        new(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false })
-        {
-            Timeout = SimulatorLimits.RequestTimeout,
-            MaxResponseContentBufferSize = SimulatorLimits.ResponseBytesMax,
-        };
+    private readonly HttpClient _http = new(new SocketErrorHandler(
+        new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false }))
+    {
+        Timeout = SimulatorLimits.RequestTimeout,
+        MaxResponseContentBufferSize = SimulatorLimits.ResponseBytesMax,
+    };
 
     public Registration? Registration { get; set; }
 

@@ -68,6 +68,8 @@ public sealed class KillTests(OutsideNetwork network)
             Volatile.Write(ref limit, int.MaxValue);
             int answers = Count() + 1 + random.Next(AnswersBetweenMax);
             await Eventually.UntilAsync(() => Count() >= answers, "more to be decided");
+            await Task.WhenAll(submitting.Where(each => each.IsFaulted));
+            TestContext.Current.TestOutputHelper?.WriteLine($"Kill {i + 1}: {victim.Id} is back.");
         }
 
         int Count() => submitters.Sum(each => each.Count);

@@ -44,7 +44,8 @@ public sealed class ControlClient : IDisposable
                     + $"{NodeEndpoints.FileName}. Check --data and your current folder.");
         }
 
-        HttpClient http = new() { BaseAddress = new Uri($"http://{control}") };
+        HttpClient http =
+            new(new SocketErrorHandler()) { BaseAddress = new Uri($"http://{control}") };
         http.DefaultRequestHeaders.Authorization =
             new AuthenticationHeaderValue("Bearer", ControlToken.LoadOrCreate(directory));
         return new ControlClient(http, directory);

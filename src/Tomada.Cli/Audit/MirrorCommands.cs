@@ -121,8 +121,10 @@ internal static class MirrorCommands
         CancellationToken stop)
     {
         string text = url.AbsoluteUri;
-        using SocketsHttpHandler handler =
-            new() { AutomaticDecompression = System.Net.DecompressionMethods.GZip };
+        using SocketErrorHandler handler = new(new SocketsHttpHandler
+        {
+            AutomaticDecompression = System.Net.DecompressionMethods.GZip,
+        });
         using HttpClient http = new(handler, disposeHandler: false)
         {
             BaseAddress = new Uri(text.EndsWith('/') ? text : text + "/"),

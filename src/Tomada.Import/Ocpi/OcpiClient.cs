@@ -34,7 +34,8 @@ internal sealed partial class OcpiClient(Uri feed, OcpiClientOptions options) : 
     private static readonly TimeSpan s_requestTimeout = TimeSpan.FromMinutes(2);
 
     // HttpClient drops the Authorization header on every redirect, so this class follows them.
-    private readonly HttpClient _http = new(new SocketsHttpHandler { AllowAutoRedirect = false })
+    private readonly HttpClient _http = new(
+        new SocketErrorHandler(new SocketsHttpHandler { AllowAutoRedirect = false }))
     {
         Timeout = s_requestTimeout,
         MaxResponseContentBufferSize = OcpiFeed.BytesMax,

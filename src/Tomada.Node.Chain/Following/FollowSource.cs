@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Primitives;
@@ -30,7 +31,8 @@ internal sealed class FollowSource(Uri address, FollowerOptions options) : IDisp
 {
     private const int DetailLengthMax = 300;
 
-    private readonly HttpClient _http = new((options.Connect ?? Connect)(address))
+    private readonly HttpClient _http = new(
+        new SocketErrorHandler((options.Connect ?? Connect)(address)))
     {
         BaseAddress = new Uri(address.AbsoluteUri.TrimEnd('/') + "/v1/follow/"),
         Timeout = Timeout.InfiniteTimeSpan,

@@ -21,7 +21,7 @@ internal sealed class PairClient : IDisposable
     public PairClient(PairKey key, string address, TimeSpan silenceMax)
     {
         (_key, Address, _silenceMax) = (key, new Uri($"https://{address}/"), silenceMax);
-        _http = new HttpClient(CreateHandler())
+        _http = new HttpClient(new SocketErrorHandler(CreateHandler()))
         {
             BaseAddress = Address,
             Timeout = Timeout.InfiniteTimeSpan,

@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Common;
 using Tomada.Node.Standby;
 using Tomada.Primitives;
 
@@ -13,7 +14,7 @@ internal sealed class DriverCheck(PairClient active) : IDisposable
     private const string Path = "/standby/v1/driver?";
 
     // HTTP/2 shares one connection, so visitors cannot use up those of the link.
-    private readonly HttpClient _http = new(active.CreateHandler())
+    private readonly HttpClient _http = new(new SocketErrorHandler(active.CreateHandler()))
     {
         BaseAddress = active.Address,
         Timeout = StandbyLimits.SilenceMax,

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using Tomada.Api.Control;
 using Tomada.Api.Public;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
@@ -30,8 +31,8 @@ internal sealed class PairServices(
 
     private static readonly TimeSpan s_drainPoll = TimeSpan.FromMilliseconds(10);
 
-    private readonly HttpClient _public =
-        new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
+    private readonly HttpClient _public = new(new SocketErrorHandler(
+        new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false }));
 
     private NodeSettings _next = settings with
     {

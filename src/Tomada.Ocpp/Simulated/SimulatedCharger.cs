@@ -3,6 +3,7 @@ using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 using Tomada.Devices;
 
 namespace Tomada.Ocpp;
@@ -40,7 +41,7 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
 {
     private static readonly TimeSpan s_connectPause = TimeSpan.FromMilliseconds(200);
 
-    private readonly HttpClient _http = new();
+    private readonly HttpClient _http = new(new SocketErrorHandler());
     private string? _told;
     private readonly ConcurrentDictionary<int, TaskCompletionSource<string>> _starts = [];
     private readonly ConcurrentDictionary<int, string> _earlyStarts = [];

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using Tomada.Common;
 
 namespace Tomada.Testing.Nodes.Outside;
 
@@ -14,7 +15,7 @@ internal sealed class Company(string id, string folder)
 
     // Many tests of one address in a row; the API's limit on that has tests of its own.
     private readonly HttpClient _http =
-        new() { Timeout = TimeSpan.FromMilliseconds(Waiting.TestMs) };
+        new(new SocketErrorHandler()) { Timeout = TimeSpan.FromMilliseconds(Waiting.TestMs) };
 
     private InProcessNode? _inProcess;
 

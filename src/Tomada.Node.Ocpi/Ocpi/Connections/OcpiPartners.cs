@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using Tomada.Common;
 using Tomada.Node.Ocpi.Protocol;
 using Tomada.Node.Sqlite;
 
@@ -43,7 +44,7 @@ internal sealed class OcpiPartners : IDisposable
         HttpMessageHandler? handler = null)
     {
         (_database, Work, Clock, Logger) = (database, work, clock, logger);
-        Http = new HttpClient(handler ?? OcpiClient.CreateHandler())
+        Http = new HttpClient(new SocketErrorHandler(handler ?? OcpiClient.CreateHandler()))
         {
             Timeout = Timeout.InfiniteTimeSpan,
             MaxResponseContentBufferSize = OcpiLimits.ResponseBytesMax,

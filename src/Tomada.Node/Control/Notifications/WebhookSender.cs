@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Tomada.Api.Control;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Ocpi.Connections;
 
@@ -59,7 +60,8 @@ internal sealed class WebhookSender(TimeProvider clock)
         request.Headers.Add("webhook-signature", Sign(to.Secret, id, now, body));
         using SocketsHttpHandler handler = OcpiClient.CreateHandler();
         handler.UseProxy = !url.IsLoopback;
-        using HttpMessageInvoker http = new(handler, disposeHandler: false);
+        using SocketErrorHandler guarded = new(handler);
+        using HttpMessageInvoker http = new(guarded, disposeHandler: false);
         try
         {
             using HttpResponseMessage response = await http.SendAsync(request, ct);

@@ -6,6 +6,7 @@ using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 
@@ -26,12 +27,12 @@ internal sealed class OidcProvider(OidcConfig config, string redirectUri) : IDis
     private const string BasicSecret = "client_secret_basic";
     private const int CauseMax = 200;
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler
+    private readonly HttpClient _http = new(new SocketErrorHandler(new SocketsHttpHandler
     {
         AllowAutoRedirect = false,
         UseCookies = false,
         PooledConnectionLifetime = StaffLimits.ChallengeLife,
-    })
+    }))
     {
         Timeout = StaffLimits.ProviderTimeout,
         MaxResponseContentBufferSize = StaffLimits.ProviderBytesMax,

@@ -1,0 +1,34 @@
+using System.Net.Sockets;
+
+namespace Tomada.Common;
+
+/// <summary>
+/// Reports every failed connection as an <see cref="HttpRequestException"/>. If a server dies just
+/// after it has accepted a connection, .NET throws a bare <see cref="SocketException"/> instead.
+/// </summary>
+public sealed class SocketErrorHandler : DelegatingHandler
+{
+    public SocketErrorHandler()
+        : base(new SocketsHttpHandler())
+    {
+    }
+
+    public SocketErrorHandler(HttpMessageHandler inner)
+        : base(inner)
+    {
+    }
+
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        }
+        catch (SocketException failure)
+        {
+            throw new HttpRequestException(
+                HttpRequestError.ConnectionError, failure.Message, failure);
+        }
+    }
+}
