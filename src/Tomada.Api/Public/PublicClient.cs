@@ -33,7 +33,7 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     private static readonly TimeSpan s_simulationTimeout = TimeSpan.FromSeconds(100);
 
     private readonly HttpClient _http =
-        new() { BaseAddress = address, Timeout = timeout ?? s_timeout };
+        new(new SocketErrorHandler()) { BaseAddress = address, Timeout = timeout ?? s_timeout };
 
     private string? _token;
 

@@ -1,5 +1,6 @@
 using Tomada.Api.Control;
 using Tomada.Audit;
+using Tomada.Common;
 using Ed25519 = Tomada.Audit.Ed25519;
 
 namespace Tomada.Demo.Scenario;
@@ -55,7 +56,8 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             MirrorFolder mirror =
                 new(Path.Combine(world.Folder, "mirrors", company.Id.ToString()));
             Directory.CreateDirectory(mirror.Path);
-            using HttpClient http = new() { BaseAddress = company.Public.Address };
+            using HttpClient http =
+                new(new SocketErrorHandler()) { BaseAddress = company.Public.Address };
             HttpLog log = new(http, TimeProvider.System);
             reports.Add(await new MirrorUpdate(mirror, log.FetchAsync, Ed25519.Verify)
                 .RunAsync(null, stop));

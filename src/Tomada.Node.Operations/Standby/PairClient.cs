@@ -83,8 +83,13 @@ internal sealed class PairClient : IDisposable
     public void Dispose() => _http.Dispose();
 
     private static async Task<T> ReadAsync<T>(
-        HttpResponseMessage response, JsonTypeInfo<T> type, CancellationToken ct) =>
-        await response.Content.ReadFromJsonAsync(type, ct) ?? throw new JsonException("No body.");
+        HttpResponseMessage response, JsonTypeInfo<T> type, CancellationToken ct)
+    {
+        // Unlike a direct read, buffering reports a broken connection as a failed request.
+        await response.Content.LoadIntoBufferAsync(ct);
+        return await response.Content.ReadFromJsonAsync(type, ct)
+            ?? throw new JsonException("No body.");
+    }
 
     private static async Task<Download> SaveAsync(
         HttpResponseMessage response, string path, CancellationToken ct)

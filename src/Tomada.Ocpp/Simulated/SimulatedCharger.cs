@@ -109,11 +109,19 @@ public sealed class SimulatedCharger(SimulatedChargerOptions options) : IDisposa
         };
         using StringContent body = new(JsonSerializer.Serialize(
             new PlugBody(Secret: secret), PlugJson.Default.PlugBody));
-        using HttpResponseMessage response =
-            await _http.PostAsync(page.Uri, body, ct).ConfigureAwait(false);
-        return JsonSerializer.Deserialize(
-            await response.Content.ReadAsStringAsync(ct).ConfigureAwait(false),
-            PlugJson.Default.PlugReply)!;
+        try
+        {
+            using HttpResponseMessage response =
+                await _http.PostAsync(page.Uri, body, ct).ConfigureAwait(false);
+            return JsonSerializer.Deserialize(
+                await response.Content.ReadAsStringAsync(ct).ConfigureAwait(false),
+                PlugJson.Default.PlugReply)!;
+        }
+        catch (Exception failure) when (!ct.IsCancellationRequested
+            && failure is HttpRequestException or OperationCanceledException or JsonException)
+        {
+            return new PlugReply("UNREACHABLE", "the gateway did not respond");
+        }
     }
 
     private async Task ServeAsync(ChargerEvse evse, CancellationToken ct)
