@@ -114,6 +114,13 @@ internal sealed class BrokerConnection : IDisposable
         {
             _load.Lost(gone.Message);
         }
+
+        if (!_subscribed.Task.IsCompleted)
+        {
+            _subscribed.TrySetException(UserException.Failed(
+                $"The broker closed the connection of {_station}. Check that 'ulimit -Hn' is "
+                + "at least 1,000 more than the number of stations."));
+        }
     }
 
     private async ValueTask TakeAsync(ReadOnlyMemory<byte> packet, int header)

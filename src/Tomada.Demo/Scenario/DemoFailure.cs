@@ -20,7 +20,7 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
     public async Task RunAsync(CancellationToken stop)
     {
         world.Display.Chapter($"{world.C.Name} crashes during a reservation");
-        await trip.Alice.PlanAsync([], stop);
+        await trip.PlanAsync(stop);
         // With its stations frozen, C cannot accept the trip before it is killed.
         Freeze(world.C.Stations);
         (string id, Task<JsonElement> answer) = await HoldAsync(stop);

@@ -20,6 +20,9 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
 
     private const double ConfirmationLimitMs = 3_000;
 
+    /// <summary>The time in which a node's forecast follows a change at a station.</summary>
+    private static readonly TimeSpan s_forecastDelay = TimeSpan.FromSeconds(1);
+
     private readonly Latencies _confirmations = new();
     private ImmutableArray<StopBody> _stops = [];
 
@@ -54,13 +57,32 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     public static string RequireConfirmed(JsonElement answer) =>
         Text(DemoCar.Require(answer, "The reservation"), "trip");
 
+    /// <summary>
+    /// Plans Alice's trip. The planner avoids stations that have just connected, until their CPO's
+    /// next forecast arrives.
+    /// </summary>
+    public async Task<PlanBody> PlanAsync(CancellationToken stop)
+    {
+        for (int attempt = 1; ; attempt++)
+        {
+            PlanBody plan = await alice.PlanAsync([], stop);
+            int owners = plan.Stops.DistinctBy(each => each.Evse.Company).Count();
+            if (owners == world.Companies.Count || attempt == DemoWorld.AttemptsMax)
+            {
+                return plan;
+            }
+
+            await Task.Delay(s_forecastDelay, stop);
+        }
+    }
+
     public async Task ReserveAsync(CancellationToken stop)
     {
         world.Display.Chapter(
             $"Alice reserves a trip from {world.Data.NameOf(world.Data.Trip.From.Value)} to "
             + world.Data.NameOf(world.Data.Trip.To.Value));
         world.Display.Step($"Alice is a customer of {world.A.Name}, which plans the trip for her:");
-        PlanBody plan = await alice.PlanAsync([], stop);
+        PlanBody plan = await PlanAsync(stop);
         world.Display.Route(plan, world);
         _stops = plan.Stops;
         world.Prove(Criterion.Exactly(
