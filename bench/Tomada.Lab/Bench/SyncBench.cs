@@ -9,6 +9,7 @@ using Tomada.Node.Keys;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
+using Tomada.Replication;
 using Tomada.Testing.Nodes;
 
 namespace Tomada.Lab.Bench;
@@ -34,7 +35,11 @@ internal static class SyncBench
             using Station founder = Station.Found(Path.Combine(folder, "founder"));
             Stopwatch elapsed = Stopwatch.StartNew();
             founder.Run(founder.Open());
-            await GrowAsync(founder.Desk, transactions, stop);
+            // A node loads a snapshot only if that saves many blocks, so the first ones are small.
+            int single = (int)Math.Min(transactions, ReplicationLimits.SnapshotGapMin);
+            await GrowAsync(founder.Desk, Enumerable.Range(0, single), 1, stop);
+            await GrowAsync(
+                founder.Desk, Enumerable.Range(single, transactions - single), Submitters, stop);
             Say("chain", $"{transactions} transactions in {founder.Desk.State.Height} blocks, "
                 + $"generated in {Seconds(elapsed)}");
             await founder.StopAsync();
@@ -95,10 +100,11 @@ internal static class SyncBench
         newcomer.Store.Dispose();
     }
 
-    private static Task GrowAsync(LedgerClient desk, int transactions, CancellationToken stop) =>
+    private static Task GrowAsync(
+        LedgerClient desk, IEnumerable<int> numbers, int submitters, CancellationToken stop) =>
         Parallel.ForEachAsync(
-            Enumerable.Range(0, transactions),
-            new ParallelOptions { MaxDegreeOfParallelism = Submitters, CancellationToken = stop },
+            numbers,
+            new ParallelOptions { MaxDegreeOfParallelism = submitters, CancellationToken = stop },
             async (number, ended) =>
             {
                 TransactionResult result = await desk.SubmitAsync(Location(number), ended);
