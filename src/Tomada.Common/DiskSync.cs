@@ -56,11 +56,20 @@ public static class DiskSync
     }
 
     /// <summary>
+    /// Syncs a file that a library has open. This releases the process's POSIX locks on the file,
+    /// so use it only for one that no other process opens.
+    /// </summary>
+    /// <exception cref="IOException">The disk is full or failing.</exception>
+    public static void File(string path) => ByName(path);
+
+    /// <summary>
     /// Syncs a folder's list of files. Without it, a power cut can lose the name of a synced file,
     /// such as a new key that the ledger already expects.
     /// </summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
-    public static void Folder(string folder)
+    public static void Folder(string folder) => ByName(folder);
+
+    private static void ByName(string path)
     {
         if (OperatingSystem.IsWindows())
         {
@@ -68,16 +77,16 @@ public static class DiskSync
             return;
         }
 
-        int descriptor = Open(folder, ReadOnly);
+        int descriptor = Open(path, ReadOnly);
         if (descriptor < 0)
         {
-            throw Failure(folder, Marshal.GetLastPInvokeError());
+            throw Failure(path, Marshal.GetLastPInvokeError());
         }
 
         using SafeFileHandle opened = new(descriptor, ownsHandle: true);
         if (Sync(opened, dataOnly: false) is not 0 and var error && !s_unsupported.Contains(error))
         {
-            throw Failure(folder, error);
+            throw Failure(path, error);
         }
     }
 

@@ -176,9 +176,11 @@ internal sealed class DatabaseSnapshot : IDisposable
         using sqlite3_backup backup =
             raw.sqlite3_backup_init(copy.Handle, "main", source.Handle, "main");
         Invariant.Require(!backup.IsInvalid, "a new database accepts a backup");
+        Action sync = SyncAsItGrows(path);
         int result;
         while ((result = raw.sqlite3_backup_step(backup, PagesPerStep)) == raw.SQLITE_OK)
         {
+            sync();
             progress(1 - ((double)raw.sqlite3_backup_remaining(backup)
                 / raw.sqlite3_backup_pagecount(backup)));
         }
@@ -194,6 +196,24 @@ internal sealed class DatabaseSnapshot : IDisposable
         progress(1);
     }
 
+    /// <summary>
+    /// A temporary copy needs no sync to be safe. But the kernel would write all of it at once, and
+    /// the node's votes would wait behind it.
+    /// </summary>
+    private static Action SyncAsItGrows(string path)
+    {
+        long synced = 0;
+        return () =>
+        {
+            long length = new FileInfo(path).Length;
+            if (length - synced >= BackupLimits.SyncBytes)
+            {
+                DiskSync.File(path);
+                synced = length;
+            }
+        };
+    }
+
     /// <summary>Copies node.db without some blocks, and returns the copy's size.</summary>
     private static long CopyCut(
         SqliteConnection source, string path, OmittedBlocks omitted, Action step)
@@ -206,7 +226,7 @@ internal sealed class DatabaseSnapshot : IDisposable
         try
         {
             copy.BeginWrite();
-            ChainCut.Copy(source, copy, omitted, step);
+            ChainCut.Copy(source, copy, omitted, SyncAsItGrows(path) + step);
             copy.Finish();
         }
         catch (SqliteException full) when (full.SqliteErrorCode == raw.SQLITE_FULL)
