@@ -56,8 +56,8 @@ public static class DiskSync
     }
 
     /// <summary>
-    /// Syncs a file that a library has open. This releases the process's POSIX locks on the file,
-    /// so use it only for one that no other process opens.
+    /// Syncs a file that a library has open, but is durable only on Linux. It releases the
+    /// process's POSIX locks on the file, so use it only for one that no other process opens.
     /// </summary>
     /// <exception cref="IOException">The disk is full or failing.</exception>
     public static void File(string path) => ByName(path);

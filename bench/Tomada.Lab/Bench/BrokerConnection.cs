@@ -119,7 +119,7 @@ internal sealed class BrokerConnection : IDisposable
         {
             _subscribed.TrySetException(UserException.Failed(
                 $"The broker closed the connection of {_station}. Check that 'ulimit -Hn' is "
-                + "at least 1,000 more than the number of stations."));
+                + "at least 10,000 more than the number of stations."));
         }
     }
 
