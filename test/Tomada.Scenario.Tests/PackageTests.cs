@@ -26,6 +26,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
     [Fact(Timeout = TestMs)]
     public async Task A_dotnet_tool_is_installed_and_plays_the_demo()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         string packages = network.NewFolder();
         string tools = network.NewFolder();

@@ -6,7 +6,7 @@ namespace Tomada.Scenario.Tests;
 
 /// <summary>
 /// Tests today's program together with the real programs of earlier releases. CI runs the rolling
-/// upgrades from the last two releases, and the rest needs <c>./check --long</c>.
+/// upgrade from the latest release, and the rest needs <c>./check --long</c>.
 /// </summary>
 [FullCheck]
 public sealed class ReleaseTests : IAsyncLifetime

@@ -8,15 +8,11 @@ internal static class ReleasedProgram
 {
     public const string Latest = "96e8ce3a";
 
-    /// <summary>The latest release from which an upgrade includes an edition vote.</summary>
-    private const string LatestOfEarlierEdition = "80d72838";
-
     /// <summary>The revisions of all releases.</summary>
-    public static TheoryData<string> All => ["1f07707", LatestOfEarlierEdition, Latest];
+    public static TheoryData<string> All => ["1f07707", "80d72838", Latest];
 
-    /// <summary>All releases for <c>./check --long</c>, and otherwise the last two.</summary>
-    public static TheoryData<string> Checked =>
-        CheckLevel.IsLong ? All : [LatestOfEarlierEdition, Latest];
+    /// <summary>All releases for <c>./check --long</c>, and otherwise the latest.</summary>
+    public static TheoryData<string> Checked => CheckLevel.IsLong ? All : [Latest];
 
     /// <summary>
     /// Builds a release, or reuses its build, and returns the path of its program. Skips the test
