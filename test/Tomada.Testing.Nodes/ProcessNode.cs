@@ -14,6 +14,9 @@ internal class ProcessNode(string data) : TestNode(data)
     /// <summary>The executable or assembly to start.</summary>
     public string Program { get; set; } = OutsideProcess.Today;
 
+    /// <summary>A command that runs the program in its own process, such as prlimit.</summary>
+    public string[] Launcher { get; set; } = [];
+
     /// <summary>The environment variables that the node starts with.</summary>
     public (string Name, string Value)[] Variables { get; set; } = [];
 
@@ -28,7 +31,9 @@ internal class ProcessNode(string data) : TestNode(data)
     public void LaunchWith(params string[] options)
     {
         ForgetAddresses();
-        _node = OutsideProcess.Start(Program, ["node", "--data", Data, .. options], Variables);
+        string[] command =
+            [.. Launcher, .. TestedProgram.CommandOf(Program), "node", "--data", Data, .. options];
+        _node = OutsideProcess.Start(command[0], command[1..], Variables);
     }
 
     /// <summary>Sends SIGKILL. The node keeps its ports for the next start.</summary>

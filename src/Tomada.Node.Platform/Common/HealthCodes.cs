@@ -15,6 +15,7 @@ public static class HealthCodes
     public const string DiskFull = "disk-full";
     public const string BrokerLost = "broker-lost";
     public const string DeviceLoginsRejected = "device-logins-rejected";
+    public const string OpenFiles = "open-files";
     public const string DuplicateNode = "duplicate-node";
     public const string RuleParked = "rule-parked";
     public const string PaymentOverdue = "payment-overdue";
@@ -81,6 +82,7 @@ public static class HealthCodes
         new(ClockSkew, HealthSeverity.Warning),
         new(DiskSlow, HealthSeverity.Warning),
         new(DeviceLoginsRejected, HealthSeverity.Warning),
+        new(OpenFiles, HealthSeverity.Warning),
         new(RuleFailed, HealthSeverity.Warning),
         new(RuleParked, HealthSeverity.Warning),
         new(PaymentOverdue, HealthSeverity.Warning),

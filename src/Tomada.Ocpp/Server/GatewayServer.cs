@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -8,6 +9,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Tomada.Common;
 
 namespace Tomada.Ocpp;
 
@@ -49,6 +51,7 @@ internal static class GatewayServer
                 // Chargers know no other, and a WebSocket over HTTP/2 is another thing.
                 options.Protocols = HttpProtocols.Http1;
                 Refusals.Follow(options);
+                options.Use(next => connection => AdmitAsync(next, connection, refusals));
                 if (certificate is not null)
                 {
                     options.UseHttps(new TlsHandshakeCallbackOptions
@@ -68,6 +71,19 @@ internal static class GatewayServer
             : ServePageAsync(context, gateway, refusals));
         await app.StartAsync(stop).ConfigureAwait(false);
         return app;
+    }
+
+    /// <summary>A charging station needs two open files: one for OCPP and one for MQTT.</summary>
+    private static async Task AdmitAsync(
+        ConnectionDelegate next, ConnectionContext connection, Refusals refusals)
+    {
+        ConnectionBudget budget = ConnectionBudget.OfProcess;
+        if (!await budget.TryServeAsync(files: 2, () => next(connection)).ConfigureAwait(false))
+        {
+            refusals.Tell(
+                "", $"{(connection.RemoteEndPoint as IPEndPoint)?.Address}",
+                $"the gateway is near its limit of {budget.OpenFilesMax} open files");
+        }
     }
 
     private static async Task ServePageAsync(

@@ -36,13 +36,18 @@ internal static class BrokerHost
         builder.WebHost.UseKestrelCore();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
-            kestrel.Listen(listen.Tcp, each => each.UseGuardedMqtt(wall));
+            kestrel.Listen(listen.Tcp, each =>
+            {
+                each.UseFileBudget(files: 1);
+                each.UseGuardedMqtt(wall);
+            });
             if (listen.Tls is { } tls)
             {
                 BrokerCertificate certificate =
                     new(registry.Authority, tls.Address, listen.Names ?? [], wall);
                 kestrel.Listen(tls, each =>
                 {
+                    each.UseFileBudget(files: 1);
                     each.UseHttps(new TlsHandshakeCallbackOptions
                     {
                         HandshakeTimeout = BrokerLimits.CommunicationTimeout,
@@ -55,7 +60,8 @@ internal static class BrokerHost
 
             if (listen.WebSocket is { } webSocket)
             {
-                kestrel.Listen(webSocket);
+                // A connection counts before it becomes a WebSocket, because nothing else limits it.
+                kestrel.Listen(webSocket, each => each.UseFileBudget(files: 1));
             }
         });
         builder.Services.Configure<HostOptions>(
@@ -70,7 +76,7 @@ internal static class BrokerHost
         WebApplication app = builder.Build();
         if (listen.WebSocket is not null)
         {
-            app.MapMqtt(app.Services.GetRequiredService<MqttConnectionHandler>(), wall);
+            app.MapMqtt(app.Services.GetRequiredService<MqttConnectionHandler>(), wall, files: 0);
         }
 
         return app;

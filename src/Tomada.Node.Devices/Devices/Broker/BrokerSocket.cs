@@ -13,10 +13,13 @@ internal static class BrokerSocket
     /// <param name="routes">The listener's; it has the services of connections.</param>
     /// <param name="handler">The broker's.</param>
     /// <param name="wall">The wall clock.</param>
+    /// <param name="files">Open files of a connection that its listener has not counted.</param>
     public static void MapMqtt(
-        this IEndpointRouteBuilder routes, MqttConnectionHandler handler, TimeProvider wall) =>
+        this IEndpointRouteBuilder routes, MqttConnectionHandler handler, TimeProvider wall,
+        int files) =>
         routes.MapSocket(connection =>
         {
+            connection.UseFileBudget(files);
             connection.UseMqttGuard(wall);
             connection.Run(handler.OnConnectedAsync);
         });
@@ -24,7 +27,11 @@ internal static class BrokerSocket
     /// <summary>Passes each connection on to an external broker.</summary>
     public static void MapRelay(
         this IEndpointRouteBuilder routes, DeviceListener broker, TimeProvider wall) =>
-        routes.MapSocket(connection => connection.Run(new BrokerRelay(broker, wall).RunAsync));
+        routes.MapSocket(connection =>
+        {
+            connection.UseFileBudget(files: 2);
+            connection.Run(new BrokerRelay(broker, wall).RunAsync);
+        });
 
     private static void MapSocket(
         this IEndpointRouteBuilder routes, Action<IConnectionBuilder> configure) =>

@@ -108,7 +108,7 @@ public sealed class EmbeddedBroker : DeviceBroker
     /// Takes devices over WebSockets on another listener as well, with the same guards and logins.
     /// </summary>
     public void ServeOn(IEndpointRouteBuilder routes) =>
-        routes.MapMqtt(_app.Services.GetRequiredService<MqttConnectionHandler>(), _wall);
+        routes.MapMqtt(_app.Services.GetRequiredService<MqttConnectionHandler>(), _wall, files: 1);
 
     /// <summary>Whether a device has a session that listens.</summary>
     public bool IsConnected(DeviceAddress device) => !SessionsOf(device).IsEmpty;
@@ -373,14 +373,14 @@ public sealed class EmbeddedBroker : DeviceBroker
     private void Send(DeviceSession session, NodeBody node) =>
         session.TrySend(Encode(session.Device, node));
 
-    private async Task DisconnectAsync(DeviceAddress device, Func<DeviceSession, bool>? only = null)
+    /// <summary>A session that is slow or already gone must not keep the others open.</summary>
+    private Task DisconnectAsync(DeviceAddress device, Func<DeviceSession, bool>? only = null) =>
+        Task.WhenAll(SessionsOf(device).Where(only ?? (_ => true)).Select(DisconnectAsync));
+
+    private Task DisconnectAsync(DeviceSession session)
     {
-        foreach (DeviceSession session in SessionsOf(device).Where(only ?? (_ => true)))
-        {
-            MqttServerClientDisconnectOptions revoked =
-                new() { ReasonCode = MqttDisconnectReasonCode.NotAuthorized };
-            await session.CloseAsync(() => _server.DisconnectClientAsync(session.ClientId, revoked))
-                .ConfigureAwait(false);
-        }
+        MqttServerClientDisconnectOptions revoked =
+            new() { ReasonCode = MqttDisconnectReasonCode.NotAuthorized };
+        return session.CloseAsync(() => _server.DisconnectClientAsync(session.ClientId, revoked));
     }
 }

@@ -6,7 +6,8 @@ namespace Tomada.Node.Devices.Broker;
 
 /// <summary>
 /// Sits between the socket and the MQTT library. The library loops forever when a client closes in
-/// the middle of a packet, and accepts any announced length up to 256 MiB.
+/// the middle of a packet, accepts any announced length up to 256 MiB, and drops its own last
+/// packets when it closes a connection.
 /// </summary>
 internal static class MqttGuard
 {
@@ -20,6 +21,17 @@ internal static class MqttGuard
     public static void UseMqttGuard(this IConnectionBuilder builder, TimeProvider wall) =>
         builder.Use(next => context => GuardAsync(next, context, wall));
 
+    /// <summary>Closes a new connection if the process is short of open files.</summary>
+    public static void UseFileBudget(this IConnectionBuilder builder, int files) =>
+        builder.Use(next => async context =>
+        {
+            if (!await ConnectionBudget.OfProcess.TryServeAsync(files, () => next(context))
+                .ConfigureAwait(false))
+            {
+                BrokerMetrics.Refused("open-files");
+            }
+        });
+
     /// <summary>
     /// Sets the rate at which the current connection is read. Call it from the login handler.
     /// </summary>
@@ -31,7 +43,7 @@ internal static class MqttGuard
         IDuplexPipe inner = context.Transport;
         PacedReader reader = new(new GuardedReader(inner.Input), wall);
         s_connection.Value = reader;
-        context.Transport = new GuardedTransport(reader, inner.Output);
+        context.Transport = new GuardedTransport(reader, new GuardedWriter(inner.Output));
         BrokerMetrics.Opened();
         try
         {
@@ -46,6 +58,31 @@ internal static class MqttGuard
     }
 
     private sealed record GuardedTransport(PipeReader Input, PipeWriter Output) : IDuplexPipe;
+
+    /// <summary>Keeps what has been written but not yet sent, such as a DISCONNECT.</summary>
+    private sealed class GuardedWriter(PipeWriter inner) : PipeWriter
+    {
+        public override Memory<byte> GetMemory(int sizeHint = 0) => inner.GetMemory(sizeHint);
+
+        public override Span<byte> GetSpan(int sizeHint = 0) => inner.GetSpan(sizeHint);
+
+        public override void Advance(int bytes) => inner.Advance(bytes);
+
+        public override ValueTask<FlushResult> WriteAsync(
+            ReadOnlyMemory<byte> source, CancellationToken cancellationToken = default) =>
+            inner.WriteAsync(source, cancellationToken);
+
+        public override ValueTask<FlushResult> FlushAsync(
+            CancellationToken cancellationToken = default) => inner.FlushAsync(cancellationToken);
+
+        public override void CancelPendingFlush() => inner.CancelPendingFlush();
+
+        public override void Complete(Exception? exception = null)
+        {
+            // The library passes the exception that ended its reading, and a pipe would then
+            // discard its content. The listener completes the pipe when the library returns.
+        }
+    }
 
     /// <summary>Ends the connection where the library would not.</summary>
     private sealed class GuardedReader(PipeReader inner) : PipeReader

@@ -1,3 +1,5 @@
+using System.Globalization;
+using Tomada.Common;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Control;
@@ -20,6 +22,8 @@ internal sealed class HealthFeature(HealthMonitor monitor, HealthSources health,
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         health.Add(tasks.Check);
+        ConnectionBudget budget = ConnectionBudget.OfProcess;
+        health.Add(() => budget.IsLow ? [DescribeLow(budget)] : []);
         CancellationToken stopping = tasks.Stopping;
         Own(new PeriodicThread(HealthLimits.Period, () =>
         {
@@ -31,4 +35,10 @@ internal sealed class HealthFeature(HealthMonitor monitor, HealthSources health,
         }));
         return Task.CompletedTask;
     }
+
+    private static HealthFinding DescribeLow(ConnectionBudget budget) => new(
+        HealthCodes.OpenFiles, "", string.Create(
+            CultureInfo.InvariantCulture,
+            $"The node is near its limit of {budget.OpenFilesMax:N0} open files, and closes new "
+            + $"device connections when it has no room. Raise the limit, and restart the node."));
 }

@@ -43,6 +43,7 @@ export const t = texts({
   'check.clock-skew': ['Clock accuracy', 'Precisão do relógio'],
   'check.disk-slow': ['Disk speed', 'Velocidade do disco'],
   'check.device-logins-rejected': ['Device sign-ins', 'Acessos de dispositivos'],
+  'check.open-files': ['Room for device connections', 'Espaço para conexões de dispositivos'],
   'check.rule-failed': ['Execution of ledger rules', 'Execução das regras'],
   'check.rule-parked': ['Postponed ledger work', 'Tarefas adiadas do livro-razão'],
   'check.payment-overdue': ['Payment deadlines', 'Prazos de pagamento'],

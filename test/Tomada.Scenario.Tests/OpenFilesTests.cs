@@ -1,0 +1,66 @@
+using System.Net;
+using System.Net.Sockets;
+using Tomada.Scenario.Tests.Outside;
+
+namespace Tomada.Scenario.Tests;
+
+/// <summary>A node survives more devices than its limit of open files allows.</summary>
+[FullCheck]
+public sealed class OpenFilesTests
+{
+    private const int OpenFilesMax = 2_000;
+
+    [Fact(Timeout = Waiting.TestMs)]
+    public async Task Further_devices_are_rejected_with_a_warning_and_the_node_keeps_deciding()
+    {
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        await using OutsideNetwork network = new();
+        Company company = network.A;
+        await company.InitAsync(stop, network.InitOptions(founders: 1));
+        company.Launcher = ["prlimit", $"--nofile={OpenFilesMax}"];
+        await company.StartAsync(stop);
+        await company.HealthyAsync(stop);
+
+        IPEndPoint mqtt = IPEndPoint.Parse((string)company.Endpoints!["mqtt"]!);
+        List<Socket> devices = [];
+        try
+        {
+            // The broker closes silent connections after some seconds, so they keep coming.
+            Task<string> warned = company.FailsAsync("open-files", "", stop, "2,000 open files");
+            await Eventually.UntilAsync(
+                async () =>
+                {
+                    await ConnectAsync(mqtt, devices, stop);
+                    return warned.IsCompleted;
+                },
+                isWarned => isWarned,
+                "the warning about open files");
+            await warned;
+            Assert.True(await company.CountAsync("tomada.mqtt.refused", stop) > 0);
+            await new RecoverySteps(network, stop).DecideAsync(company);
+        }
+        finally
+        {
+            devices.ForEach(each => each.Dispose());
+        }
+
+        await company.HealthyAsync(stop);
+    }
+
+    /// <summary>Replaces the connections that the node has closed.</summary>
+    private static async Task ConnectAsync(
+        IPEndPoint mqtt, List<Socket> devices, CancellationToken stop)
+    {
+        foreach (Socket closed in devices.FindAll(each => each.Poll(0, SelectMode.SelectRead)))
+        {
+            closed.Dispose();
+            devices.Remove(closed);
+        }
+
+        while (devices.Count < OpenFilesMax)
+        {
+            devices.Add(new Socket(mqtt.AddressFamily, SocketType.Stream, ProtocolType.Tcp));
+            await devices[^1].ConnectAsync(mqtt, stop);
+        }
+    }
+}
