@@ -37,6 +37,9 @@ public sealed record Patience
     /// </summary>
     public TimeSpan OldStatusWaits { get; init; } = OcppLimits.OldStatusWaits;
 
+    /// <summary>How long the plug page waits for a start before it says to plug in.</summary>
+    public TimeSpan StartMax { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <inheritdoc cref="OcppLimits.SecretRetry"/>
     public TimeSpan SecretRetry { get; init; } = OcppLimits.SecretRetry;
 

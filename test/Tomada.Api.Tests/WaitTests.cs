@@ -1,5 +1,6 @@
 using System.Net;
 using Tomada.Node.Chain;
+using Tomada.Node.PublicApi;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
 
@@ -22,7 +23,10 @@ public sealed class WaitTests(OneCompany company)
     {
         TransactionId id = new(Digest.Of("waiting"u8));
         company.Store.Write(new StoreBatch { PendingAdded = [new PendingTransaction(id, [1])] });
-        ApiAnswer answer = await company.Client.GetAsync($"/v1/transactions/{id}?wait=1s");
+        await using PublicApiHost host =
+            await company.StartHostAsync(AddressRate.Default, wall: TimeProvider.System);
+        using ApiClient client = new(host.Endpoint);
+        ApiAnswer answer = await client.GetAsync($"/v1/transactions/{id}?wait=1s");
         company.Store.Write(new StoreBatch { PendingRemoved = [id] });
         Assert.Equal(HttpStatusCode.Accepted, answer.Status);
         Assert.Equal("1", answer.Header("Retry-After"));

@@ -34,8 +34,9 @@ internal sealed class OcpiWorld : IAsyncDisposable
         OcpiWorld world = new(companies);
         for (int at = 0; at < companies; at++)
         {
-            world.Nodes.Add(
-                new WorldNode(TestNetwork.CompanyAt(at), world._network.Add(configure), world));
+            InProcessNode node = world._network.Own(
+                new InProcessNode(world._network.CreateData(configure), new PatientClock()));
+            world.Nodes.Add(new WorldNode(TestNetwork.CompanyAt(at), node, world));
         }
 
         await world._network.StartAsync(Stop);

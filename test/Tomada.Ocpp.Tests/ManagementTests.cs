@@ -108,6 +108,7 @@ public class ManagementTests
 
         world.SwitchOff();
         Assert.Equal("Inoperative", await NextAsync());
+        await Eventually.UntilAsync(() => KeptAvailability.Read(world.ChargerFolder).Unsent is []);
         ChargerResultAnswer refused = await control.SetAvailabilityAsync(new(Cp, true), Ct);
         Assert.Contains("inoperative on the ledger", refused.Result, StringComparison.Ordinal);
 

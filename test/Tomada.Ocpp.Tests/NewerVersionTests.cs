@@ -22,7 +22,8 @@ public class NewerVersionTests
     [Fact]
     public async Task A_start_that_names_only_the_order_belongs_to_who_showed_his_code()
     {
-        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using GatewayWorld world =
+            await GatewayWorld.StartAsync(patience: new() { StartMax = Eventually.Timeout });
         await using NewerCharger charger = await ConnectAsync(world);
         BookedLeg leg = await world.BookAsync();
         await world.UntilAsync(leg.Window.From);

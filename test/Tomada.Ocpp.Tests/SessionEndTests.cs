@@ -16,8 +16,10 @@ public class SessionEndTests
     public async Task A_car_parks_until_its_connector_is_free(
         string version, string charging, string parked)
     {
+        // A status that the gateway has asked for would not show when the car left.
+        TimeSpan never = TimeSpan.FromHours(1);
         await using GatewayWorld world = await GatewayWorld.StartAsync(
-            patience: new Patience { ParkingStatusMax = TimeSpan.FromHours(1) });
+            patience: new Patience { ParkingStatusMax = never, BootSettles = never });
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
         (BookedLeg leg, Told told) = await StartAsync(world, charger);
         await charger.ShowAsync(charging);

@@ -15,7 +15,8 @@ public class SessionTests
     public async Task A_code_typed_at_the_page_is_one_session_however_often_it_is_told(
         string version)
     {
-        await using GatewayWorld world = await GatewayWorld.StartAsync();
+        await using GatewayWorld world =
+            await GatewayWorld.StartAsync(patience: new() { StartMax = Eventually.Timeout });
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, version);
         await charger.BootAsync();
         await charger.ShowAsync("Available");

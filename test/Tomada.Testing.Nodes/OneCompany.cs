@@ -264,7 +264,7 @@ public sealed class OneCompany : IAsyncLifetime
     }
 
     /// <summary>The real clock, which may jump ahead.</summary>
-    private sealed class ShiftedTime : TimeProvider
+    private sealed class ShiftedTime : PatientClock
     {
         private TimeSpan _ahead = TimeSpan.Zero;
 

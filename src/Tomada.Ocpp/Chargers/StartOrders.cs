@@ -49,7 +49,6 @@ public sealed record PlugAnswer(PlugState State, string Why);
 /// <summary>Requests remote starts, and recognizes the transactions that follow.</summary>
 internal sealed class StartOrders(ChargerParts parts)
 {
-    private static readonly TimeSpan s_startMax = TimeSpan.FromSeconds(5);
     private static readonly PlugAnswer s_offline =
         new(PlugState.Unreachable, "The charging station is offline. Try again.");
 
@@ -266,7 +265,7 @@ internal sealed class StartOrders(ChargerParts parts)
 
         try
         {
-            await taken.WaitAsync(s_startMax, parts.Wall).ConfigureAwait(false);
+            await taken.WaitAsync(parts.Patience.StartMax, parts.Wall).ConfigureAwait(false);
             return new PlugAnswer(PlugState.Started, "Charging is starting.");
         }
         catch (TimeoutException)

@@ -137,12 +137,15 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
 
     private async Task SwitchAsync(Action<FaultyLink> fault, string message)
     {
+        // A follower that starts slowly would otherwise prefer the second source before the fault.
         using FaultyLink link = new();
+        using FaultyLink next = new() { Instead = _ => throw new HttpRequestException("Not yet") };
         await using TestFollower follower = await TestFollower.StartAsync(
-            link.Before(new(members.NewDirectory(), [members.A.Url, members.B.Url])));
+            link.Before(new(members.NewDirectory(), [members.A.Url, members.B.Url]), next));
         await follower.ReachAsync(members.A.Ledger.State.Height);
 
         fault(link);
+        next.Instead = null;
         long height = await members.GrowAsync();
 
         await follower.LogsAsync(message);

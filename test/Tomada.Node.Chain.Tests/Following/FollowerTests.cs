@@ -409,10 +409,17 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
             .Select(path => $"{path} {Digest.Of(File.ReadAllBytes(path))}"),
     ];
 
-    /// <summary>Reads a response byte for byte. A status other than 200 fails the test.</summary>
-    private static async Task<string> ReadAsync(Uri node, string path) =>
-        System.Text.Encoding.Latin1.GetString(
-            await s_http.GetByteArrayAsync(new Uri(node, path), Stop));
+    /// <summary>Reads a response byte for byte, once the node's index has caught up.</summary>
+    private static async Task<string> ReadAsync(Uri node, string path)
+    {
+        using HttpResponseMessage response = await Eventually.UntilAsync(
+            () => s_http.GetAsync(new Uri(node, path), Stop),
+            each => each.StatusCode != HttpStatusCode.ServiceUnavailable,
+            $"{path} to be available");
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        return System.Text.Encoding.Latin1.GetString(
+            await response.Content.ReadAsByteArrayAsync(Stop));
+    }
 
     private static async Task<(HttpStatusCode Status, string Body)> PlanAsync(Uri node, string json)
     {

@@ -112,10 +112,11 @@ internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler { 
     /// <summary>Holds back each response.</summary>
     public Func<Task> Hold { get; set; } = () => Task.CompletedTask;
 
-    /// <summary>Puts this link before the first source.</summary>
-    public FollowerOptions Before(FollowerOptions options) => options with
+    /// <summary>Puts this link before the first source, and optionally one before the next.
+    /// </summary>
+    public FollowerOptions Before(FollowerOptions options, FaultyLink? next = null) => options with
     {
-        Connect = url => url == options.Sources[0] ? this : new FaultyLink(),
+        Connect = url => url == options.Sources[0] ? this : next ?? new FaultyLink(),
     };
 
     protected override async Task<HttpResponseMessage> SendAsync(

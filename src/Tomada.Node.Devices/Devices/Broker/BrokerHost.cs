@@ -60,7 +60,7 @@ internal static class BrokerHost
 
             if (listen.WebSocket is { } webSocket)
             {
-                // A connection counts before it becomes a WebSocket, because nothing else limits it.
+                // Nothing else limits a connection before it becomes a WebSocket.
                 kestrel.Listen(webSocket, each => each.UseFileBudget(files: 1));
             }
         });

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Devices;
 using Tomada.Node.Devices.Broker;
 using Tomada.Node.Handlers.Charging;
@@ -274,14 +275,15 @@ internal sealed class AdHocHandler : ICpoStations
                 return NotConnected(evse);
             }
 
-            Reply reply = await ack.Task.WaitAsync(CpoLimits.AckTimeout, _cpo.Wall, ct);
+            using TimeLimit limit = new(CpoLimits.AckTimeout, _cpo.Wall, ct);
+            Reply reply = await ack.Task.WaitAsync(limit.Token);
             return reply.Code == ReplyCode.Ok
                 ? new OrderResult(ReplyCode.Ok, null, null, null)
                 : OrderResult.Rejected(
                     reply.Code is ReplyCode.Unknown ? ReplyCode.Internal : reply.Code,
                     $"the station rejected the command: {reply.Why}");
         }
-        catch (TimeoutException)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return OrderResult.Rejected(
                 ReplyCode.Unavailable, $"the station of {evse} did not respond; try again");
