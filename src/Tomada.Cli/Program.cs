@@ -20,6 +20,7 @@ if (args is [Completion.Request, .. var typed])
     return ExitCodes.Passed;
 }
 
+ConnectionBudget.RaiseLimit();
 ParseResult parsed = program.Parse(args);
 return parsed.CommandResult.Command is LabCommand command
     ? command.Run(args)

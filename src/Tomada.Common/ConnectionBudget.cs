@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace Tomada.Common;
 
@@ -13,15 +13,15 @@ public sealed class ConnectionBudget(int openFilesMax)
     /// Files kept for the databases, the peers and the HTTP listeners, which have their own limits.
     /// At most half of all files are kept.
     /// </summary>
-    public const int ReservedFiles = 6_000;
+    public const int ReservedFiles = 8_000;
 
-    private const string LimitsFile = "/proc/self/limits";
-    private const string OpenFilesRow = "Max open files";
+    // RLIMIT_NOFILE
+    private const int OpenFiles = 7;
 
     private int _used;
 
     /// <summary>The budget that all listeners of this process share. Only Linux has one.</summary>
-    public static ConnectionBudget OfProcess { get; } = new(ReadLimit());
+    public static ConnectionBudget OfProcess { get; } = new(RaiseLimit());
 
     public int OpenFilesMax => openFilesMax;
 
@@ -52,15 +52,29 @@ public sealed class ConnectionBudget(int openFilesMax)
         }
     }
 
-    private static int ReadLimit()
+    /// <summary>
+    /// Raises the process's soft limit of open files to the hard limit, and returns it. The JIT
+    /// runtime does that by itself, but the native executable would often keep only 1,024.
+    /// </summary>
+    public static int RaiseLimit()
     {
-        string? row = File.Exists(LimitsFile)
-            ? File.ReadLines(LimitsFile)
-                .FirstOrDefault(each => each.StartsWith(OpenFilesRow, StringComparison.Ordinal))
-            : null;
-        string? soft = row?[OpenFilesRow.Length..].TrimStart().Split(' ')[0];
-        return int.TryParse(soft, CultureInfo.InvariantCulture, out int limit)
-            ? limit
-            : int.MaxValue;
+        if (!OperatingSystem.IsLinux() || GetLimit(OpenFiles, out Limit limit) != 0)
+        {
+            return int.MaxValue;
+        }
+
+        bool isRaised = SetLimit(OpenFiles, limit with { Soft = limit.Hard }) == 0;
+        return int.CreateSaturating(isRaised ? limit.Hard : limit.Soft);
     }
+
+    [DllImport("libc", EntryPoint = "getrlimit")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int GetLimit(int resource, out Limit limit);
+
+    [DllImport("libc", EntryPoint = "setrlimit")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int SetLimit(int resource, in Limit limit);
+
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct Limit(nuint Soft, nuint Hard);
 }

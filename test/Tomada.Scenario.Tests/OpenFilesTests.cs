@@ -10,6 +10,9 @@ public sealed class OpenFilesTests
 {
     private const int OpenFilesMax = 2_000;
 
+    // Devices get half of the files.
+    private const int Devices = 1_200;
+
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Further_devices_are_rejected_with_a_warning_and_the_node_keeps_deciding()
     {
@@ -17,7 +20,9 @@ public sealed class OpenFilesTests
         await using OutsideNetwork network = new();
         Company company = network.A;
         await company.InitAsync(stop, network.InitOptions(founders: 1));
-        company.Launcher = ["prlimit", $"--nofile={OpenFilesMax}"];
+
+        // The node must raise the lower soft limit by itself.
+        company.Launcher = ["prlimit", $"--nofile=1024:{OpenFilesMax}"];
         await company.StartAsync(stop);
         await company.HealthyAsync(stop);
 
@@ -31,12 +36,11 @@ public sealed class OpenFilesTests
                 async () =>
                 {
                     await ConnectAsync(mqtt, devices, stop);
-                    return warned.IsCompleted;
+                    return await company.CountAsync("tomada.mqtt.refused", stop);
                 },
-                isWarned => isWarned,
-                "the warning about open files");
+                rejected => rejected > 0 && warned.IsCompleted,
+                "a rejected connection and the warning");
             await warned;
-            Assert.True(await company.CountAsync("tomada.mqtt.refused", stop) > 0);
             await new RecoverySteps(network, stop).DecideAsync(company);
         }
         finally
@@ -57,7 +61,7 @@ public sealed class OpenFilesTests
             devices.Remove(closed);
         }
 
-        while (devices.Count < OpenFilesMax)
+        while (devices.Count < Devices)
         {
             devices.Add(new Socket(mqtt.AddressFamily, SocketType.Stream, ProtocolType.Tcp));
             await devices[^1].ConnectAsync(mqtt, stop);

@@ -39,6 +39,7 @@ internal static class ControlServer
             new("control API", config.Control.Listen, RequestBody.BytesMax, staff.Logger)
             {
                 Proxies = new TrustedProxies(config.TrustedProxies ?? []),
+                ConnectionsMax = StaffLimits.ConnectionsMax,
                 HasPrivateData = true,
                 WriteErrorAsync =
                     (context, code) => ControlProblem.OfStatus(code).WriteAsync(context),

@@ -38,7 +38,7 @@ internal static class BrokerHost
         {
             kestrel.Listen(listen.Tcp, each =>
             {
-                each.UseFileBudget(files: 1);
+                each.UseFileBudget();
                 each.UseGuardedMqtt(wall);
             });
             if (listen.Tls is { } tls)
@@ -47,7 +47,7 @@ internal static class BrokerHost
                     new(registry.Authority, tls.Address, listen.Names ?? [], wall);
                 kestrel.Listen(tls, each =>
                 {
-                    each.UseFileBudget(files: 1);
+                    each.UseFileBudget();
                     each.UseHttps(new TlsHandshakeCallbackOptions
                     {
                         HandshakeTimeout = BrokerLimits.CommunicationTimeout,
@@ -61,7 +61,7 @@ internal static class BrokerHost
             if (listen.WebSocket is { } webSocket)
             {
                 // Nothing else limits a connection before it becomes a WebSocket.
-                kestrel.Listen(webSocket, each => each.UseFileBudget(files: 1));
+                kestrel.Listen(webSocket, each => each.UseFileBudget());
             }
         });
         builder.Services.Configure<HostOptions>(

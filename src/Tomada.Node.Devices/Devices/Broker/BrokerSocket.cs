@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http.Connections;
 using MQTTnet.AspNetCore;
+using Tomada.Common;
 
 namespace Tomada.Node.Devices.Broker;
 
@@ -17,9 +18,8 @@ internal static class BrokerSocket
     public static void MapMqtt(
         this IEndpointRouteBuilder routes, MqttConnectionHandler handler, TimeProvider wall,
         int files) =>
-        routes.MapSocket(connection =>
+        routes.MapSocket(files, connection =>
         {
-            connection.UseFileBudget(files);
             connection.UseMqttGuard(wall);
             connection.Run(handler.OnConnectedAsync);
         });
@@ -27,14 +27,11 @@ internal static class BrokerSocket
     /// <summary>Passes each connection on to an external broker.</summary>
     public static void MapRelay(
         this IEndpointRouteBuilder routes, DeviceListener broker, TimeProvider wall) =>
-        routes.MapSocket(connection =>
-        {
-            connection.UseFileBudget(files: 2);
-            connection.Run(new BrokerRelay(broker, wall).RunAsync);
-        });
+        routes.MapSocket(
+            files: 2, connection => connection.Run(new BrokerRelay(broker, wall).RunAsync));
 
     private static void MapSocket(
-        this IEndpointRouteBuilder routes, Action<IConnectionBuilder> configure) =>
+        this IEndpointRouteBuilder routes, int files, Action<IConnectionBuilder> configure) =>
         routes.MapConnections(
             Path,
             new HttpConnectionDispatcherOptions
@@ -42,7 +39,33 @@ internal static class BrokerSocket
                 Transports = HttpTransportType.WebSockets,
                 WebSockets = { SubProtocolSelector = ChooseSubprotocol },
             },
-            configure).Add(HideNegotiation);
+            configure).Add(endpoint =>
+            {
+                UseFileBudget(endpoint, files);
+                HideNegotiation(endpoint);
+            });
+
+    /// <summary>
+    /// Rejects before the upgrade, because a closed WebSocket stays open until its client replies.
+    /// </summary>
+    private static void UseFileBudget(EndpointBuilder endpoint, int files)
+    {
+        if (files == 0)
+        {
+            return;
+        }
+
+        RequestDelegate serve = endpoint.RequestDelegate!;
+        endpoint.RequestDelegate = async context =>
+        {
+            if (!await ConnectionBudget.OfProcess.TryServeAsync(files, () => serve(context))
+                .ConfigureAwait(false))
+            {
+                BrokerMetrics.Refused("open-files");
+                context.Abort();
+            }
+        };
+    }
 
     /// <summary>A client must close the connection if it did not offer the chosen one.</summary>
     private static string ChooseSubprotocol(IList<string> offered) => offered.Contains("mqtt")

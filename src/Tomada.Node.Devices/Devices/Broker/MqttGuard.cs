@@ -22,10 +22,10 @@ internal static class MqttGuard
         builder.Use(next => context => GuardAsync(next, context, wall));
 
     /// <summary>Closes a new connection if the process is short of open files.</summary>
-    public static void UseFileBudget(this IConnectionBuilder builder, int files) =>
+    public static void UseFileBudget(this IConnectionBuilder builder) =>
         builder.Use(next => async context =>
         {
-            if (!await ConnectionBudget.OfProcess.TryServeAsync(files, () => next(context))
+            if (!await ConnectionBudget.OfProcess.TryServeAsync(files: 1, () => next(context))
                 .ConfigureAwait(false))
             {
                 BrokerMetrics.Refused("open-files");

@@ -3,6 +3,9 @@ namespace Tomada.Node.Control.Staff;
 /// <summary>Limits of staff accounts, sign-ins, API tokens and the audit log.</summary>
 public static class StaffLimits
 {
+    /// <summary>Open connections to the control listener. Further ones are closed.</summary>
+    public const int ConnectionsMax = 2_048;
+
     /// <summary>Staff accounts. A further invitation is rejected.</summary>
     public const int AccountsMax = 1_000;
 

@@ -84,6 +84,7 @@ public sealed class SetupServer
     {
         WebApplication app = HttpServer.Build(new("set-up", listen, RequestBody.BytesMax, _logger)
         {
+            ConnectionsMax = StaffLimits.ConnectionsMax,
             WriteErrorAsync = (context, code) => ControlProblem.OfStatus(code).WriteAsync(context),
         });
         app.Use((context, next) =>
