@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Net.WebSockets;
 using Tomada.Scenario.Tests.Outside;
 
 namespace Tomada.Scenario.Tests;
@@ -41,6 +42,14 @@ public sealed class OpenFilesTests
                 rejected => rejected > 0 && warned.IsCompleted,
                 "a rejected connection and the warning");
             await warned;
+            await Eventually.UntilAsync(
+                async () =>
+                {
+                    await ConnectAsync(mqtt, devices, stop);
+                    return await AcceptsDriverAppAsync(company, stop);
+                },
+                isAccepted => !isAccepted,
+                "a rejected WebSocket");
             await new RecoverySteps(network, stop).DecideAsync(company);
         }
         finally
@@ -49,6 +58,21 @@ public sealed class OpenFilesTests
         }
 
         await company.HealthyAsync(stop);
+        Assert.True(await AcceptsDriverAppAsync(company, stop));
+    }
+
+    private static async Task<bool> AcceptsDriverAppAsync(Company company, CancellationToken stop)
+    {
+        using ClientWebSocket app = new();
+        try
+        {
+            await app.ConnectAsync(new Uri($"ws://{company.Endpoints!["http"]}/mqtt"), stop);
+            return true;
+        }
+        catch (WebSocketException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Replaces the connections that the node has closed.</summary>
