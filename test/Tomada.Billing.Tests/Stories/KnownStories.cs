@@ -331,6 +331,19 @@ internal static class KnownStories
             {
                 ClockError = -300,
             }),
+        ["a correction with its session's start that overtakes the credit is billed"] = Tell(
+            Protocol.Ocpi221,
+            Create([], Offline, Reorders, LacksIds, CorrectsCdr) with
+            {
+                Seed = 2420347805563010834,
+                Visits =
+                [
+                    new(1, 2, 0, [new(Use.Charging, 110, 931), new(Use.Withheld, 210), s_pause], 0),
+                    new(2, 3, 130, [new(Use.Charging, 140, 1_391)], 0),
+                ],
+                Gap = 10,
+                Delay = 10,
+            }),
         ["a delayed session is not an old version of the next one with its ID"] = Tell(
             Protocol.Ocpi230,
             Create([s_charging], Offline, Overtaken, ReusesIds, LosesCdr),

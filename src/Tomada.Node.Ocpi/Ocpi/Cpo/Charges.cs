@@ -202,7 +202,9 @@ internal sealed class Charges(OcpiContext context)
     {
         bool hasItsId = cdr.Session is not null
             && cdr.Session.Equals(charge.Session, StringComparison.OrdinalIgnoreCase);
-        if ((hasItsId && token == charge.Token) || charge.HasReferenceOf(cdr) == true)
+        bool hasItsStart = cdr.Start == charge.StartedAt;
+        if (((hasItsId || hasItsStart) && token == charge.Token)
+            || charge.HasReferenceOf(cdr) == true)
         {
             return false;
         }
