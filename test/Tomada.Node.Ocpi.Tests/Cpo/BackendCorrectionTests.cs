@@ -44,6 +44,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await DelayFirstUpdateAsync();
         await CreditOverlappedAsync();
         await OvertakeCreditWithoutIdsAsync();
+        await OvertakeSessionWithoutIdsAsync();
     }
 
     [Theory]
@@ -258,6 +259,18 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await CreditAsync(wrong, 52);
         await WaitForAmountAsync(27_000, 5_400);
         await _world.WaitForAsync(26_000, CpoState.WrittenOff);
+    }
+
+    /// <summary>The overlap check would miss it if the first session's clock was moved.</summary>
+    private async Task OvertakeSessionWithoutIdsAsync()
+    {
+        await PutAsync(Cdr(-70, 28), "COMPLETED");
+        JsonObject next = Cdr(-69.8, 29);
+        await BillAsync(With(next, ("session_id", null)));
+
+        await PutAsync(With(next, ("total_energy", 28.9m)), "COMPLETED");
+        CpoSession held = await _world.WaitForAsync(28_900, CpoState.Held);
+        Assert.Contains("may repeat", held.Review, StringComparison.Ordinal);
     }
 
     private JsonObject Cdr(

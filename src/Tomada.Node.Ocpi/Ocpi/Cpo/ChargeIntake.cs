@@ -133,8 +133,9 @@ internal sealed class ChargeIntake(
             && (given.IsCdr || linked.IsNamedBy(given, evse.Id, token, FindEnergyWh))
                 ? linked
                 : charges.Match(stored.Party, given, evse.Id, token, FindEnergyWh);
-        bool mayRepeat = known is not null && given.IsCdr && stored.Charge is null
-            && charges.MayBeAnother(known, given, token);
+        bool mayRepeat = known is null
+            ? !given.IsCdr && charges.IsBilledElsewhere(given, evse.Id, token)
+            : given.IsCdr && stored.Charge is null && charges.MayBeAnother(known, given, token);
         known = mayRepeat ? null : known;
         if (known is null && (given.Status == "INVALID" || (given.IsCdr
             && context.Database.Read(db => CdrStanding.Of(db, stored, given)).IsVoid)))

@@ -66,7 +66,7 @@ internal sealed class ChargeReports(OcpiContext context, PayerFinder payers, Cpo
     {
         if (charge.MayRepeat)
         {
-            return new("its CDR may repeat an earlier one with the same card or session ID");
+            return new("it may repeat an earlier CDR with the same card or session ID");
         }
 
         return claimedWh > energyWh ? new($"the backend reports {claimedWh} Wh", claimedWh) : null;

@@ -30,7 +30,7 @@ namespace Tomada.Node.Ocpi.Cpo;
 /// <param name="LegKey">Present if a reservation pays.</param>
 /// <param name="Shift">Corrects the charging station's clock. It is added to all times.</param>
 /// <param name="Doubt">The times are taken as they are, but may be this much too early.</param>
-/// <param name="MayRepeat">Whether its CDR may be a second one for another session.</param>
+/// <param name="MayRepeat">Whether another session's CDR may be for the same energy.</param>
 internal sealed record Charge(
     MessageId Key, OcpiParty Party, string? Session, EvseId Evse, LocationId Location,
     int? Connector, string Token, string? Reference, DateTimeOffset StartedAt,
@@ -202,23 +202,35 @@ internal sealed class Charges(OcpiContext context)
     {
         bool hasItsId = cdr.Session is not null
             && cdr.Session.Equals(charge.Session, StringComparison.OrdinalIgnoreCase);
-        bool hasItsStart = cdr.Start == charge.StartedAt;
-        if (((hasItsId || hasItsStart) && token == charge.Token)
-            || charge.HasReferenceOf(cdr) == true)
+        if ((hasItsId && token == charge.Token) || charge.HasReferenceOf(cdr) == true)
         {
             return false;
         }
 
-        return context.Database.Read(db => CdrStanding.ListOf(db, charge)).Exists(each =>
-            !each.IsVoid && each.Fields.Kwh != cdr.Kwh && each.Fields.Start != cdr.Start);
+        // A CDR with the session's own start corrects an earlier one that was slightly off.
+        TimeSpan slack = cdr.Start == charge.StartedAt && token == charge.Token
+            ? BackendChargingLimits.ClockSlack
+            : TimeSpan.Zero;
+        return ListCdrs(charge).Exists(
+            each => each.Kwh != cdr.Kwh && (each.Start - cdr.Start).Duration() > slack);
     }
+
+    /// <summary>
+    /// Returns whether a new session's CDR has come before it, and was taken for that of another
+    /// session. Both sessions would then bill the same energy.
+    /// </summary>
+    public bool IsBilledElsewhere(ChargeFields session, EvseId evse, string token) => Read(
+            "evse = ?1 AND started_at < ?2 ORDER BY started_at DESC LIMIT ?3",
+            $"{evse}", (session.Start + BackendChargingLimits.ClockSlack).ToUnixTimeMilliseconds(),
+            NeighborsMax)
+        .Exists(each => each.Token == token && each.LastAt > session.Start
+            && ListCdrs(each).Exists(cdr => cdr.Start == session.Start && cdr.Session is null));
 
     /// <summary>Lists the other sessions that overlap one and have a CDR that counts.</summary>
     public List<Charge> ListBilledDuring(Charge charge) => Read(
             "evse = ?1 AND started_at < ?2 AND key != ?3 ORDER BY started_at DESC LIMIT ?4",
             $"{charge.Evse}", charge.LastAt.ToUnixTimeMilliseconds(), $"{charge.Key}", NeighborsMax)
-        .FindAll(each => each.LastAt > charge.StartedAt
-            && context.Database.Read(db => CdrStanding.ListOf(db, each)).Exists(x => !x.IsVoid));
+        .FindAll(each => each.LastAt > charge.StartedAt && ListCdrs(each).Count > 0);
 
     /// <summary>Moves a second CDR to a new session. Returns why it cannot move, or null.</summary>
     public string? Move(SqliteConnection db, ReceivedObject cdr, Charge to)
@@ -273,6 +285,14 @@ internal sealed class Charges(OcpiContext context)
         row.TextOrNull(11) is { } home ? CompanyId.Parse(home) : null, row.TextOrNull(12),
         Tickets.ReadKey(row, 13), TimeSpan.FromMilliseconds(row.GetInt64(14)),
         TimeSpan.FromMilliseconds(row.GetInt64(15)), row.GetBoolean(16));
+
+    /// <summary>Lists a session's CDRs that were not credited.</summary>
+    private List<ChargeFields> ListCdrs(Charge charge) =>
+    [
+        .. from each in context.Database.Read(db => CdrStanding.ListOf(db, charge))
+           where !each.IsVoid
+           select each.Fields,
+    ];
 
     private List<Charge> Read(string where, params object[] values) =>
         context.Database.Read(db => db.Select(Select + where, Read, values));
