@@ -12,7 +12,10 @@ internal static class KnownStories
     private static readonly Phase s_pause = new(Use.Declining, 150);
 
     public static Dictionary<string, Story> All { get; } =
-        new([.. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. GuessedStarts, .. Ids, .. Ocpi]);
+        new([
+            .. Ocpp, .. Queues, .. Parking, .. SlowClocks, .. GuessedStarts, .. Ids, .. Ocpi,
+            .. Lookalikes,
+        ]);
 
     private static Dictionary<string, Story> Ocpp => new()
     {
@@ -331,6 +334,21 @@ internal static class KnownStories
             {
                 ClockError = -300,
             }),
+        ["a delayed session is not an old version of the next one with its ID"] = Tell(
+            Protocol.Ocpi230,
+            Create([s_charging], Offline, Overtaken, ReusesIds, LosesCdr),
+            Create([s_charging with { Wh = 900 }], ReusesIds)),
+        ["an offline start does not take the tariff of an unused authorization"] = Tell(
+            Protocol.Ocpi230,
+            Create([s_charging], ClockWrong, PriceChangesBefore) with { ClockError = -10_800 },
+            Create([s_charging with { Wh = 900 }], Offline, PriceChangesBefore) with
+            {
+                NewPrices = new(30, 0, 0, 0),
+            }),
+    };
+
+    private static Dictionary<string, Story> Lookalikes => new()
+    {
         ["a correction with its session's start that overtakes the credit is billed"] = Tell(
             Protocol.Ocpi221,
             Create([], Offline, Reorders, LacksIds, CorrectsCdr) with
@@ -344,15 +362,15 @@ internal static class KnownStories
                 Gap = 10,
                 Delay = 10,
             }),
-        ["a delayed session is not an old version of the next one with its ID"] = Tell(
+        ["a clock that is behind by the session's length selects no old tariff"] = Tell(
             Protocol.Ocpi230,
-            Create([s_charging], Offline, Overtaken, ReusesIds, LosesCdr),
-            Create([s_charging with { Wh = 900 }], ReusesIds)),
-        ["an offline start does not take the tariff of an unused authorization"] = Tell(
-            Protocol.Ocpi230,
-            Create([s_charging], ClockWrong, PriceChangesBefore) with { ClockError = -10_800 },
-            Create([s_charging with { Wh = 900 }], Offline, PriceChangesBefore) with
+            Create(
+                [new(Use.Charging, 50, 330)],
+                LosesReadings, ClockWrong, LosesCdr, PriceChangesBefore) with
             {
+                Seed = 379970430546961346,
+                Gap = 10,
+                ClockError = -150,
                 NewPrices = new(30, 0, 0, 0),
             }),
     };

@@ -44,7 +44,8 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await DelayFirstUpdateAsync();
         await CreditOverlappedAsync();
         await OvertakeCreditWithoutIdsAsync();
-        await OvertakeSessionWithoutIdsAsync();
+        await OvertakeSessionWithoutIdsAsync(other: -70, own: -69.8, kwh: 28);
+        await OvertakeSessionWithoutIdsAsync(other: -73.8, own: -74, kwh: 31);
     }
 
     [Theory]
@@ -262,15 +263,21 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
     }
 
     /// <summary>The overlap check would miss it if the first session's clock was moved.</summary>
-    private async Task OvertakeSessionWithoutIdsAsync()
+    private async Task OvertakeSessionWithoutIdsAsync(double other, double own, decimal kwh)
     {
-        await PutAsync(Cdr(-70, 28), "COMPLETED");
-        JsonObject next = Cdr(-69.8, 29);
-        await BillAsync(With(next, ("session_id", null)));
+        await PutAsync(Cdr(other, kwh), "COMPLETED");
+        JsonObject misplaced = With(Cdr(own + 0.002, kwh + 1), ("session_id", null));
+        await BillAsync(misplaced);
 
-        await PutAsync(With(next, ("total_energy", 28.9m)), "COMPLETED");
-        CpoSession held = await _world.WaitForAsync(28_900, CpoState.Held);
+        JsonObject session = Cdr(own, kwh + 2);
+        await PutAsync(session, "COMPLETED");
+        CpoSession held = await _world.WaitForAsync((long)(kwh + 2) * 1_000, CpoState.Held);
         Assert.Contains("may repeat", held.Review, StringComparison.Ordinal);
+
+        await CreditAsync(misplaced, 2 * (kwh + 1));
+        await _world.WaitForAsync((long)(kwh + 1) * 1_000, CpoState.WrittenOff);
+        await PostAsync(session);
+        await WaitForAmountAsync((long)(kwh + 2) * 1_000, (long)(kwh + 2) * 200);
     }
 
     private JsonObject Cdr(

@@ -137,6 +137,12 @@ internal sealed class ChargeIntake(
             ? !given.IsCdr && charges.IsBilledElsewhere(given, evse.Id, token)
             : given.IsCdr && stored.Charge is null && charges.MayBeAnother(known, given, token);
         known = mayRepeat ? null : known;
+        if (known is { MayRepeat: true } && given.IsCdr && !charges.HasHadCdr(known))
+        {
+            // The backend may have credited the misplaced CDR meanwhile.
+            known = known with { MayRepeat = charges.IsBilledElsewhere(given, evse.Id, token) };
+        }
+
         if (known is null && (given.Status == "INVALID" || (given.IsCdr
             && context.Database.Read(db => CdrStanding.Of(db, stored, given)).IsVoid)))
         {

@@ -149,6 +149,7 @@ internal sealed record Charge(
 internal sealed class Charges(OcpiContext context)
 {
     private const int NeighborsMax = 8;
+    private const long NeighborsWithinMs = 24 * 60 * 60 * 1_000;
 
     private const string Select =
         "SELECT key, party, session, evse, location, connector, token, reference, started_at, "
@@ -219,12 +220,19 @@ internal sealed class Charges(OcpiContext context)
     /// Returns whether a new session's CDR has come before it, and was taken for that of another
     /// session. Both sessions would then bill the same energy.
     /// </summary>
-    public bool IsBilledElsewhere(ChargeFields session, EvseId evse, string token) => Read(
-            "evse = ?1 AND started_at < ?2 ORDER BY started_at DESC LIMIT ?3",
-            $"{evse}", (session.Start + BackendChargingLimits.ClockSlack).ToUnixTimeMilliseconds(),
-            NeighborsMax)
-        .Exists(each => each.Token == token && each.LastAt > session.Start
-            && ListCdrs(each).Exists(cdr => cdr.Start == session.Start && cdr.Session is null));
+    public bool IsBilledElsewhere(ChargeFields given, EvseId evse, string token)
+    {
+        List<Charge> near = Read(
+            "evse = ?1 AND started_at BETWEEN ?2 - ?3 AND ?2 + ?3 "
+            + "ORDER BY abs(started_at - ?2) LIMIT ?4",
+            $"{evse}", given.Start.ToUnixTimeMilliseconds(), NeighborsWithinMs, NeighborsMax);
+        return near.Exists(each => each.Token == token
+            && ListCdrs(each).Exists(cdr => FitsBetter(cdr, given, each)));
+    }
+
+    /// <summary>Returns whether a session has had a CDR, also a credited one.</summary>
+    public bool HasHadCdr(Charge charge) =>
+        context.Database.Read(db => ReceivedObjects.Of(db, charge.Key)).Exists(each => each.IsCdr);
 
     /// <summary>Lists the other sessions that overlap one and have a CDR that counts.</summary>
     public List<Charge> ListBilledDuring(Charge charge) => Read(
@@ -285,6 +293,18 @@ internal sealed class Charges(OcpiContext context)
         row.TextOrNull(11) is { } home ? CompanyId.Parse(home) : null, row.TextOrNull(12),
         Tickets.ReadKey(row, 13), TimeSpan.FromMilliseconds(row.GetInt64(14)),
         TimeSpan.FromMilliseconds(row.GetInt64(15)), row.GetBoolean(16));
+
+    /// <summary>Returns whether a CDR that bills something is nearer to a new session than to the
+    /// one that it was matched with.</summary>
+    private static bool FitsBetter(ChargeFields cdr, ChargeFields session, Charge matched)
+    {
+        TimeSpan distance = (cdr.Start - session.Start).Duration();
+        return cdr.Session is null
+            && (cdr.Kwh > 0 || cdr.Total!.Amount != 0)
+            && cdr.End > session.Start
+            && distance <= BackendChargingLimits.ClockSlack
+            && distance < (cdr.Start - matched.StartedAt).Duration();
+    }
 
     /// <summary>Lists a session's CDRs that were not credited.</summary>
     private List<ChargeFields> ListCdrs(Charge charge) =>

@@ -107,15 +107,16 @@ internal sealed class PayerFinder(
         }
 
         // The times may be right. A backend authorizes an offline start when it learns of it.
+        bool cannotMove = charge.IsEnded && ahead + offset > BackendChargingLimits.ClockAheadMax;
         bool mayBeRight = isExpired || (ticket.LegKey is null
-            && (offset < BackendChargingLimits.StartDistanceMax
-                || (charge.IsEnded && ahead + offset > BackendChargingLimits.ClockAheadMax)));
+            && (offset < BackendChargingLimits.StartDistanceMax || cannotMove));
         if (mayBeRight && !isAhead
             && cards.Accepted.Find(charge.Token) is { Whitelist: not Whitelist.Never }
             && await AskAsync(past, ct) is ({ Payer: not null } paid, _))
         {
-            // A card is also presented to stop its session, or to start the next one.
-            bool isStop = charge.IsEnded && (ToWall(ticket.At) - charge.LastAt).Duration()
+            // A card is also presented to stop its session, or to start the next one. But a clock
+            // that is behind by the session's length looks the same, if the session can be moved.
+            bool isStop = cannotMove && (ToWall(ticket.At) - charge.LastAt).Duration()
                 <= BackendChargingLimits.ClockSlack;
             return (paid with { Doubt = isStop ? TimeSpan.Zero : offset }, null);
         }
