@@ -44,8 +44,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await DelayFirstUpdateAsync();
         await CreditOverlappedAsync();
         await OvertakeCreditWithoutIdsAsync();
-        await OvertakeSessionWithoutIdsAsync(other: -70, own: -69.8, kwh: 28);
-        await OvertakeSessionWithoutIdsAsync(other: -73.8, own: -74, kwh: 31);
+        await OvertakeSessionWithoutIdsAsync();
     }
 
     [Theory]
@@ -262,22 +261,44 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await _world.WaitForAsync(26_000, CpoState.WrittenOff);
     }
 
-    /// <summary>The overlap check would miss it if the first session's clock was moved.</summary>
-    private async Task OvertakeSessionWithoutIdsAsync(double other, double own, decimal kwh)
+    private async Task OvertakeSessionWithoutIdsAsync()
     {
-        await PutAsync(Cdr(other, kwh), "COMPLETED");
-        JsonObject misplaced = With(Cdr(own + 0.002, kwh + 1), ("session_id", null));
-        await BillAsync(misplaced);
+        (JsonObject misplaced, JsonObject own, _) = await MisplaceAsync(-70, -69.8, 28);
+        await CreditAsync(misplaced, 58);
+        await _world.WaitForAsync(29_000, CpoState.WrittenOff);
+        await PostAsync(own);
+        await WaitForAmountAsync(30_000, 6_000);
 
-        JsonObject session = Cdr(own, kwh + 2);
-        await PutAsync(session, "COMPLETED");
-        CpoSession held = await _world.WaitForAsync((long)(kwh + 2) * 1_000, CpoState.Held);
+        // Without a credit, the doubt stays whatever start the session's own CDR has.
+        (_, own, _) = await MisplaceAsync(-73.8, -74, 31);
+        await PostAsync(With(Cdr(-73.95, 34), ("session_id", own.Text("session_id"))));
+        CpoSession held = await _world.WaitForAsync(34_000, CpoState.Held);
         Assert.Contains("may repeat", held.Review, StringComparison.Ordinal);
 
-        await CreditAsync(misplaced, 2 * (kwh + 1));
-        await _world.WaitForAsync((long)(kwh + 1) * 1_000, CpoState.WrittenOff);
-        await PostAsync(session);
-        await WaitForAmountAsync((long)(kwh + 2) * 1_000, (long)(kwh + 2) * 200);
+        (misplaced, own, held) = await MisplaceAsync(-78, -77.8, 35);
+        await _world.A.Control.DecideSessionAsync($"{held.Id}", "write-off", new(), OcpiWorld.Stop);
+        await CreditAsync(misplaced, 72);
+        await PostAsync(own);
+        await Eventually.UntilAsync(() => _world.Sessions.Exists(each => each.Id == held.Id
+            && each.Review == "the backend's CDR came after staff had closed the session"));
+    }
+
+    /// <summary>
+    /// Sends a session, the CDR of an overlapping one, and then that one. The overlap check would
+    /// miss it if the first session's clock had been moved.
+    /// </summary>
+    private async Task<(JsonObject Misplaced, JsonObject Own, CpoSession Held)> MisplaceAsync(
+        double otherHours, double ownHours, int kwh)
+    {
+        await PutAsync(Cdr(otherHours, kwh), "COMPLETED");
+        JsonObject misplaced =
+            await BillAsync(With(Cdr(ownHours + 0.002, kwh + 1), ("session_id", null)));
+
+        JsonObject own = Cdr(ownHours, kwh + 2);
+        await PutAsync(own, "COMPLETED");
+        CpoSession held = await _world.WaitForAsync((kwh + 2) * 1_000, CpoState.Held);
+        Assert.Contains("may repeat", held.Review, StringComparison.Ordinal);
+        return (misplaced, own, held);
     }
 
     private JsonObject Cdr(

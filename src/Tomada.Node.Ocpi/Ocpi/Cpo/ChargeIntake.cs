@@ -134,15 +134,10 @@ internal sealed class ChargeIntake(
                 ? linked
                 : charges.Match(stored.Party, given, evse.Id, token, FindEnergyWh);
         bool mayRepeat = known is null
-            ? !given.IsCdr && charges.IsBilledElsewhere(given, evse.Id, token)
+            ? !given.IsCdr && charges.IsBilledElsewhere(given.Start, evse.Id, token)
             : given.IsCdr && stored.Charge is null && charges.MayBeAnother(known, given, token);
         known = mayRepeat ? null : known;
-        if (known is { MayRepeat: true } && given.IsCdr && !charges.HasHadCdr(known))
-        {
-            // The backend may have credited the misplaced CDR meanwhile.
-            known = known with { MayRepeat = charges.IsBilledElsewhere(given, evse.Id, token) };
-        }
-
+        known = known is { MayRepeat: true } && given.IsCdr ? Recheck(known) : known;
         if (known is null && (given.Status == "INVALID" || (given.IsCdr
             && context.Database.Read(db => CdrStanding.Of(db, stored, given)).IsVoid)))
         {
@@ -210,6 +205,17 @@ internal sealed class ChargeIntake(
         return charges.Find(first.Key) is null
             ? first
             : Charge.Create(stored.Party, given, evse, first.Token, isIdTaken: true);
+    }
+
+    /// <summary>Before a session's first CDR, the backend may have credited the misplaced one.
+    /// </summary>
+    private Charge Recheck(Charge charge)
+    {
+        bool awaitsCdr =
+            cpo.Store.Find(charge.SessionId) is { Backend.Stage: < BackendStage.Final, Next: null };
+        return awaitsCdr && !charges.IsBilledElsewhere(charge.StartedAt, charge.Evse, charge.Token)
+            ? charge with { MayRepeat = false }
+            : charge;
     }
 
     private long FindEnergyWh(Charge charge) =>

@@ -220,19 +220,15 @@ internal sealed class Charges(OcpiContext context)
     /// Returns whether a new session's CDR has come before it, and was taken for that of another
     /// session. Both sessions would then bill the same energy.
     /// </summary>
-    public bool IsBilledElsewhere(ChargeFields given, EvseId evse, string token)
+    public bool IsBilledElsewhere(DateTimeOffset start, EvseId evse, string token)
     {
         List<Charge> near = Read(
             "evse = ?1 AND started_at BETWEEN ?2 - ?3 AND ?2 + ?3 "
             + "ORDER BY abs(started_at - ?2) LIMIT ?4",
-            $"{evse}", given.Start.ToUnixTimeMilliseconds(), NeighborsWithinMs, NeighborsMax);
+            $"{evse}", start.ToUnixTimeMilliseconds(), NeighborsWithinMs, NeighborsMax);
         return near.Exists(each => each.Token == token
-            && ListCdrs(each).Exists(cdr => FitsBetter(cdr, given, each)));
+            && ListCdrs(each).Exists(cdr => FitsBetter(cdr, start, each)));
     }
-
-    /// <summary>Returns whether a session has had a CDR, also a credited one.</summary>
-    public bool HasHadCdr(Charge charge) =>
-        context.Database.Read(db => ReceivedObjects.Of(db, charge.Key)).Exists(each => each.IsCdr);
 
     /// <summary>Lists the other sessions that overlap one and have a CDR that counts.</summary>
     public List<Charge> ListBilledDuring(Charge charge) => Read(
@@ -294,14 +290,14 @@ internal sealed class Charges(OcpiContext context)
         Tickets.ReadKey(row, 13), TimeSpan.FromMilliseconds(row.GetInt64(14)),
         TimeSpan.FromMilliseconds(row.GetInt64(15)), row.GetBoolean(16));
 
-    /// <summary>Returns whether a CDR that bills something is nearer to a new session than to the
-    /// one that it was matched with.</summary>
-    private static bool FitsBetter(ChargeFields cdr, ChargeFields session, Charge matched)
+    /// <summary>Returns whether a CDR that bills something is nearer to a start than to that of
+    /// the session that it was matched with.</summary>
+    private static bool FitsBetter(ChargeFields cdr, DateTimeOffset start, Charge matched)
     {
-        TimeSpan distance = (cdr.Start - session.Start).Duration();
+        TimeSpan distance = (cdr.Start - start).Duration();
         return cdr.Session is null
             && (cdr.Kwh > 0 || cdr.Total!.Amount != 0)
-            && cdr.End > session.Start
+            && cdr.End > start
             && distance <= BackendChargingLimits.ClockSlack
             && distance < (cdr.Start - matched.StartedAt).Duration();
     }

@@ -99,7 +99,7 @@ internal sealed class BackendIntake(
         }
 
         return known.Decided is not null && known.Backend!.Stage < BackendStage.Final
-            ? AfterDecision(session)
+            ? AfterDecision(session, wasInDoubt: known.Report.Doubt is not null)
             : Reopen(known, session, (cdr?.Session.Attempt ?? 0) + 1);
     }
 
@@ -129,7 +129,7 @@ internal sealed class BackendIntake(
         terms is { IsBinding: true } ? terms.Total : null;
 
     /// <summary>The decision of staff stands against the backend's first CDR.</summary>
-    private CpoSession AfterDecision(CpoSession session)
+    private CpoSession AfterDecision(CpoSession session, bool wasInDoubt)
     {
         if (session.Last.EnergyWh != session.Total.EnergyWh)
         {
@@ -139,6 +139,12 @@ internal sealed class BackendIntake(
         }
 
         bool isOwed = session.State is not (CpoState.Revoking or CpoState.WrittenOff);
+        if (!isOwed && wasInDoubt && session.Backend!.Stage == BackendStage.Final)
+        {
+            // Staff may have written it off as a duplicate of a CDR that this one replaces.
+            return session.Revisit("the backend's CDR came after staff had closed the session");
+        }
+
         return isOwed && TotalPolicy.WhyHeld(session with { Decided = null }, pricing) is { } why
             ? session.Revisit($"{why}; that CDR came after staff had closed the session")
             : session;
