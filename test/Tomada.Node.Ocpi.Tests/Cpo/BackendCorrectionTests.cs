@@ -45,6 +45,7 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await CreditOverlappedAsync();
         await OvertakeCreditWithoutIdsAsync();
         await OvertakeSessionWithoutIdsAsync();
+        await WriteOffDuplicateAsync();
     }
 
     [Theory]
@@ -274,14 +275,45 @@ public sealed class BackendCorrectionTests : IAsyncLifetime
         await PostAsync(With(Cdr(-73.95, 34), ("session_id", own.Text("session_id"))));
         CpoSession held = await _world.WaitForAsync(34_000, CpoState.Held);
         Assert.Contains("may repeat", held.Review, StringComparison.Ordinal);
+    }
 
-        (misplaced, own, held) = await MisplaceAsync(-78, -77.8, 35);
-        await _world.A.Control.DecideSessionAsync($"{held.Id}", "write-off", new(), OcpiWorld.Stop);
+    /// <summary>Staff learn of a credit or a CDR that follows their write-off.</summary>
+    private async Task WriteOffDuplicateAsync()
+    {
+        const string Late = "the backend's CDR came after staff had closed the session";
+        (JsonObject misplaced, JsonObject own, CpoSession held) =
+            await MisplaceAsync(-78, -77.8, 35);
+        await WriteOffAsync(held);
         await CreditAsync(misplaced, 72);
         await PostAsync(own);
-        await Eventually.UntilAsync(() => _world.Sessions.Exists(each => each.Id == held.Id
-            && each.Review == "the backend's CDR came after staff had closed the session"));
+        Assert.Equal(Late, await ReviewOfAsync(held));
+        await _world.A.Control.BillSessionAsync($"{held.Id}", new(), OcpiWorld.Stop);
+        await WaitForAmountAsync(37_000, 7_400);
+
+        (_, own, held) = await MisplaceAsync(-82, -81.8, 38);
+        await WriteOffAsync(held);
+        await PostAsync(own);
+        Assert.StartsWith(
+            $"{Late}; also, it may repeat", await ReviewOfAsync(held), StringComparison.Ordinal);
+
+        (misplaced, own, held) = await MisplaceAsync(-86, -85.8, 41);
+        await PostAsync(With(own, ("total_energy", 44), ("total_cost", Cost(88))));
+        await WriteOffAsync(await _world.WaitForAsync(44_000, CpoState.Held));
+        await CreditAsync(misplaced, 84);
+        Assert.Contains(
+            "credited an overlapping CDR", await ReviewOfAsync(held), StringComparison.Ordinal);
     }
+
+    private async Task WriteOffAsync(CpoSession held)
+    {
+        await _world.A.Control.DecideSessionAsync($"{held.Id}", "write-off", new(), OcpiWorld.Stop);
+        await _world.WaitForAsync(held.Total.EnergyWh, CpoState.WrittenOff);
+    }
+
+    private Task<string?> ReviewOfAsync(CpoSession session) => Eventually.UntilAsync(
+        () => Task.FromResult(_world.Sessions.Find(each => each.Id == session.Id)!.Review),
+        review => review is not null,
+        "a review");
 
     /// <summary>
     /// Sends a session, the CDR of an overlapping one, and then that one. The overlap check would

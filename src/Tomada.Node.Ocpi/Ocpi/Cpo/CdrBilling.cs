@@ -102,7 +102,13 @@ internal sealed class CdrBilling(
     /// </summary>
     private async Task<string?> ReleaseRepeatAsync(Charge credited, CancellationToken ct)
     {
-        if (charges.ListBilledDuring(credited) is not [var repeat])
+        List<Charge> overlapping = charges.ListBilledDuring(credited);
+        foreach (Charge each in overlapping)
+        {
+            await cpo.BackendReports.RevisitDuplicateAsync(each.SessionId);
+        }
+
+        if (overlapping is not [var repeat])
         {
             return null;
         }

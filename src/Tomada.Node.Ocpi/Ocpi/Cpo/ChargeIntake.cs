@@ -122,8 +122,19 @@ internal sealed class ChargeIntake(
                 + "that EVSE cannot be published";
         }
 
-        return await RunAloneAsync(evse.Location, () => MatchAsync(stored, given, evse, ct), ct);
+        return await RunAloneAsync(
+            evse.Location, () => MatchAsync(WithCurrentLink(stored), given, evse, ct), ct);
     }
+
+    /// <summary>A retry may have read a CDR before a push matched it with its session.</summary>
+    private ReceivedObject WithCurrentLink(ReceivedObject stored) =>
+        stored is { IsCdr: true, Charge: null }
+            ? stored with
+            {
+                Charge = context.Database.Read(
+                    db => ReceivedObjects.Find(db, stored.Party, true, stored.Id))?.Charge,
+            }
+            : stored;
 
     private async Task<string?> MatchAsync(
         ReceivedObject stored, ChargeFields given, BackendEvse evse, CancellationToken ct)

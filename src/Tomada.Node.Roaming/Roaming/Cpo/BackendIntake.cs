@@ -119,6 +119,15 @@ internal sealed class BackendIntake(
         }
     }
 
+    /// <summary>
+    /// Lists a session again that staff may have written off as the duplicate of a credited one.
+    /// </summary>
+    public Task RevisitDuplicateAsync(Digest id) => book.UpdateAsync(id, known =>
+        known is { State: CpoState.WrittenOff, Decided: not null, Review: null }
+            ? known.Revisit(
+                "the backend credited an overlapping CDR after staff had closed the session")
+            : null);
+
     /// <summary>Some backends end a session first, and send its last energy afterwards.</summary>
     private static bool CompletesEnd(CpoSession known, BackendReport given) =>
         known is { Backend.Stage: BackendStage.Ended, Next: null, Decided: null }
@@ -139,13 +148,19 @@ internal sealed class BackendIntake(
         }
 
         bool isOwed = session.State is not (CpoState.Revoking or CpoState.WrittenOff);
+        string? why = TotalPolicy.WhyHeld(session with { Decided = null }, pricing);
         if (!isOwed && wasInDoubt && session.Backend!.Stage == BackendStage.Final)
         {
             // Staff may have written it off as a duplicate of a CDR that this one replaces.
-            return session.Revisit("the backend's CDR came after staff had closed the session");
+            string?[] reasons =
+            [
+                "the backend's CDR came after staff had closed the session",
+                session.Report.Doubt?.Why, why,
+            ];
+            return session.Revisit(string.Join("; also, ", reasons.OfType<string>()));
         }
 
-        return isOwed && TotalPolicy.WhyHeld(session with { Decided = null }, pricing) is { } why
+        return isOwed && why is not null
             ? session.Revisit($"{why}; that CDR came after staff had closed the session")
             : session;
     }

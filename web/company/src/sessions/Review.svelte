@@ -45,6 +45,9 @@
       {#if session.state === 'charging'}
         <Action label={$t('stop')} meaning={$t('stop.means')} needs="operate" act={() => decide('stop')} />
       {/if}
+      {#if session.state === 'written-off' && session.review}
+        <Bill {session} isHeld {done} />
+      {/if}
       {#if isChangeable}
         <Bill {session} {isHeld} {done} />
         <Action
