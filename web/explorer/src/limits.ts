@@ -4,6 +4,12 @@ export const Limits = {
   liveBlocksMax: 500,
   /** Blocks read at first, and per request while a gap is filled. */
   livePageSize: 50,
+  /** The pause between two updates of the live blocks, in ms. Faster blocks are skipped. */
+  feedEveryMs: 1_000,
+  /** The same pause after a block could not be loaded, in ms. */
+  feedRetryMs: 3_000,
+  /** A live block with more entries is not loaded, and shows only its number of transactions. */
+  headlineEntriesMax: 200,
   /** Rows of one list; after that the list offers no further page. */
   listRowsMax: 2000,
   /** Sites listed beside the map at first, and more at each wish. */

@@ -41,6 +41,15 @@ export const t = texts({
   'block.proposer': ['Proposed by', 'Proposto por'],
   'block.transactions': ['Transactions', 'Transações'],
   'block.count': ['{n|# transaction|# transactions}', '{n|# transação|# transações}'],
+  'block.more': [
+    'and {n|# more transaction|# more transactions}',
+    'e mais {n|# transação|# transações}',
+  ],
+  'block.empty': [
+    'No transactions. The block advances the ledger’s clock.',
+    'Sem transações. O bloco avança o relógio do livro-razão.',
+  ],
+  'block.signers': ['Signed by', 'Assinado por'],
   'block.refused': ['Rejected', 'Recusadas'],
   'block.digest': ['Block hash', 'Hash do bloco'],
   'block.previous': ['Previous block', 'Bloco anterior'],

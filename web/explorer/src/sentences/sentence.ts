@@ -63,3 +63,9 @@ export function sentenceOfRules(list: readonly Effect[], reader: Reader): string
   const tell = new Telling(reader);
   return `${[tell.say('byRules'), ...consequences(list, tell)].join('. ')}.`;
 }
+
+/** The same without the opening sentence, unless there is no other. */
+export function sentenceOfEffects(list: readonly Effect[], reader: Reader): string {
+  const tell = new Telling(reader);
+  return `${consequences(list, tell).join('. ') || tell.say('byRules')}.`;
+}
