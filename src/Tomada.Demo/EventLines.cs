@@ -25,6 +25,16 @@ public static class EventLines
     /// <summary>Prints a value of a type that <see cref="EventJson"/> lists.</summary>
     public static void Write(string name, object value)
     {
+        string line = Format(name, value);
+        lock (s_gate)
+        {
+            Console.Out.WriteLine(line);
+            Console.Out.Flush();
+        }
+    }
+
+    internal static string Format(string name, object value)
+    {
         JsonElement body =
             JsonSerializer.SerializeToElement(value, Json.GetTypeInfo(value.GetType()));
         using MemoryStream line = new();
@@ -40,10 +50,6 @@ public static class EventLines
             writer.WriteEndObject();
         }
 
-        lock (s_gate)
-        {
-            Console.Out.WriteLine(System.Text.Encoding.UTF8.GetString(line.ToArray()));
-            Console.Out.Flush();
-        }
+        return System.Text.Encoding.UTF8.GetString(line.ToArray());
     }
 }

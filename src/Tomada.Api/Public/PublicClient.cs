@@ -98,6 +98,11 @@ public sealed class PublicClient(Uri address, TimeSpan? timeout = null) : IDispo
     public IAsyncEnumerable<BlockSummaryAnswer> Blocks(int max = int.MaxValue) =>
         ListAsync("/v1/blocks?", Json.BlockPage, max);
 
+    /// <summary>Returns the first page of the current statuses of a company's EVSEs.</summary>
+    public Task<PageAnswer<EvseStatusAnswer>> StatusesAsync(
+        CompanyId cpo, CancellationToken stop) =>
+        GetAsync($"/v1/statuses?company={cpo}", Json.EvseStatusPage, stop);
+
     /// <summary>Lists up to <paramref name="max"/> trips, newest first.</summary>
     public IAsyncEnumerable<TripAnswer> Trips(int max = int.MaxValue) =>
         ListAsync("/v1/trips?", Json.TripPage, max);

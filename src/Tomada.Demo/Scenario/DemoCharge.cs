@@ -46,15 +46,9 @@ internal sealed class DemoCharge(DemoWorld world, DemoCar car)
             + $"for {cdr!.Total}."));
     }
 
-    private bool IsCharging(string evse)
-    {
-        lock (world.StationEvents)
-        {
-            return world.StationEvents.Exists(each =>
-                each.GetProperty("event").GetString() == "SessionStarted"
-                && each.GetProperty("evse").GetString() == evse);
-        }
-    }
+    private bool IsCharging(string evse) => world.Stations.Events.Any(each =>
+        each.GetProperty("event").GetString() == "SessionStarted"
+        && each.GetProperty("evse").GetString() == evse);
 
     private async Task<LegCdrAnswer?> CdrAsync(EvseId evse, CancellationToken stop) =>
         (await world.B.Public.Trips().SelectMany(trip => trip.Legs)

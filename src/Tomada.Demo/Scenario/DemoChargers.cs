@@ -9,7 +9,8 @@ namespace Tomada.Demo.Scenario;
 /// <summary>Runs a company's charging stations as OCPP clients behind a gateway.</summary>
 internal static class DemoChargers
 {
-    public static async Task StartAsync(
+    /// <summary>Starts the gateway and the stations, and returns the gateway.</summary>
+    public static async Task<ChildProcess> StartAsync(
         DemoCompany company, ImmutableArray<StationConfig> stations, string cables,
         CancellationToken stop)
     {
@@ -27,20 +28,16 @@ internal static class DemoChargers
         company.Adopt(ChildProcess.Start(
             Path.Combine(company.Folder, "chargers.log"),
             "ocpp", "simulate", "--config", file, "--gateway", address, "--cables", cables));
+        return gateway;
     }
 
     /// <summary>Checks that one of them served a stop of the trip.</summary>
     public static void Prove(DemoWorld world)
     {
-        int served;
-        lock (world.StationEvents)
-        {
-            served = world.StationEvents.Count(each =>
-                each.GetProperty("event").GetString() == "SessionEnded"
-                && each.GetProperty("station").GetString() is { } station
-                && world.Data.SitesOf(world.B.Id).Any(site => site.Id.Name == station));
-        }
-
+        int served = world.Stations.Events.Count(each =>
+            each.GetProperty("event").GetString() == "SessionEnded"
+            && each.GetProperty("station").GetString() is { } station
+            && world.Data.SitesOf(world.B.Id).Any(site => site.Id.Name == station));
         world.Prove(Criterion.Exactly(
             "ocpp-sessions", served, 1, "sessions",
             $"The session at {world.B.Name} ran on a station that supports only OCPP 1.6."));

@@ -1,41 +1,63 @@
+using System.Collections.Concurrent;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Devices;
 using Tomada.Ledger;
+using Tomada.Primitives;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>Changes the speed of the ledger clock, and the rules that go with it.</summary>
+/// <summary>Reads the ledger clock, and changes its speed by a vote of the companies.</summary>
 internal sealed class DemoClock(DemoWorld world)
 {
-    private int _rulesVersion = Rules.Default.Version;
+    private readonly ConcurrentQueue<(DemoCompany Company, LedgerClock Clock)> _devices = [];
 
-    /// <summary>
-    /// Length of a settlement period from the next change on; null for manual closing.
-    /// </summary>
-    public long? PeriodMs { get; set; }
+    /// <summary>The ledger clock as of the last change or <see cref="ReadAsync"/>.</summary>
+    public LedgerClock Ledger { get; } = new(TimeProvider.System);
 
-    /// <summary>Time allowed for a payment, from the next change on.</summary>
-    public long? PaymentMs { get; set; }
+    /// <summary>Keeps a device's clock right while its node cannot announce a new speed.</summary>
+    public void Add(DemoCompany company, LedgerClock device) => _devices.Enqueue((company, device));
 
-    /// <summary>
-    /// Has two of the three members vote for the same rules, which is a quorum. Operators get as
-    /// much wall time to accept a reservation as at normal speed, up to the rules' maximum.
-    /// </summary>
-    public async Task SetAsync(int factor, CancellationToken stop)
+    public async Task ReadAsync(DemoCompany company, CancellationToken stop)
     {
-        SetRules vote = new(Rules.Default with
+        StatusAnswer status = await company.Control.StatusAsync(stop);
+        foreach (LedgerClock clock in _devices.Where(each => !each.Company.IsUp)
+            .Select(each => each.Clock).Append(Ledger))
         {
-            Version = ++_rulesVersion,
+            clock.Set(Timestamp.Parse(status.LedgerNow), clock.WallNow, status.ClockFactor);
+        }
+    }
+
+    public Task SetAsync(int factor, CancellationToken stop) =>
+        SetAsync(factor, rules => rules, stop);
+
+    /// <summary>
+    /// Has a quorum vote for the speed and for another change. Operators get as much wall time to
+    /// accept a reservation as at normal speed, up to the rules' maximum.
+    /// </summary>
+    public async Task SetAsync(int factor, Func<Rules, Rules> change, CancellationToken stop)
+    {
+        IReadOnlyList<DemoCompany> up = world.Up;
+        if (up.Count < DemoWorld.Quorum)
+        {
+            throw UserException.Unreachable("Too few nodes are running to change the clock.");
+        }
+
+        Rules rules = (await up[0].Control.RulesAsync(stop)).Rules;
+        SetRules vote = new(change(rules) with
+        {
+            Version = rules.Version + 1,
             ClockFactor = factor,
             DecisionMaxMs = Math.Min(Rules.DecisionMostMs, Rules.Default.DecisionMaxMs * factor),
-            PeriodMs = PeriodMs,
-            PaymentMs = PaymentMs,
         });
-        await Task.WhenAll(
-            world.A.SubmitAsync(vote, world.Decisions, stop),
-            world.B.SubmitAsync(vote, world.Decisions, stop));
+        await Task.WhenAll(up.Take(DemoWorld.Quorum).Select(each => world.IsLasting
+            ? each.SubmitAsync(vote, stop)
+            : each.SubmitAsync(vote, world.Decisions, stop)));
         await world.UntilAsync(
             "the ledger clock to change its speed",
-            () => world.StatusesAsync(stop),
-            all => all.All(each => each.ClockFactor == factor),
+            () => Task.WhenAll(up.Select(each => each.Control.RulesAsync(stop))),
+            all => all.All(each => each.Rules.Version > rules.Version),
             stop);
+        await ReadAsync(up[0], stop);
     }
 }

@@ -18,6 +18,8 @@ public sealed class DemoCompany : IAsyncDisposable
     private readonly Lock _gate = new();
     private readonly List<ChildProcess> _devices = [];
     private ChildProcess? _node;
+    private NodeEndpoints? _bound;
+    private volatile bool _isStopped;
 
     public DemoCompany(CompanyId id, string name, string folder)
     {
@@ -35,7 +37,7 @@ public sealed class DemoCompany : IAsyncDisposable
 
     public string DataDirectory => Path.Combine(Folder, "node");
 
-    public NodeEndpoints Endpoints => NodeEndpoints.TryLoad(DataDirectory)
+    public NodeEndpoints Endpoints => _bound = NodeEndpoints.TryLoad(DataDirectory)
         ?? throw UserException.Failed(
             $"The node of {Name} is not running: {NodeEndpoints.FileName} is missing.");
 
@@ -43,8 +45,22 @@ public sealed class DemoCompany : IAsyncDisposable
 
     public PublicClient Public => field ??= PublicClient.ForSimulation(Endpoints);
 
-    /// <summary>The process that runs the charging stations, or their OCPP gateway.</summary>
-    public ChildProcess Stations => _devices[0];
+    /// <summary>Whether the node's process runs.</summary>
+    public bool IsRunning
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _node?.HasExited == false;
+            }
+        }
+    }
+
+    /// <summary>Whether the node runs, and has caught up if it was restarted.</summary>
+    public bool IsUp => IsRunning && !_isStopped;
+
+    public void MarkCaughtUp() => _isStopped = false;
 
     /// <summary>Writes the configuration, which contains no peer address, and the keys.</summary>
     public void Init(
@@ -68,7 +84,8 @@ public sealed class DemoCompany : IAsyncDisposable
 
     private void KeepPorts()
     {
-        NodeEndpoints bound = Endpoints;
+        // A node that someone else has stopped has removed its file.
+        NodeEndpoints bound = NodeEndpoints.TryLoad(DataDirectory) ?? _bound ?? Endpoints;
         if (!NodeConfig.TryLoadFile(DataDirectory, out NodeConfig? config, out string? why))
         {
             throw UserException.Configuration(why);
@@ -122,16 +139,21 @@ public sealed class DemoCompany : IAsyncDisposable
     /// <summary>SIGKILL to the node; its devices live on.</summary>
     public async Task KillNodeAsync()
     {
-        // The devices know these ports, so the restarted node must use them again.
-        KeepPorts();
-        ChildProcess node;
+        ChildProcess? node;
         lock (_gate)
         {
-            (node, _node) = (_node!, null);
+            (node, _node, _isStopped) = (_node, null, true);
+        }
+
+        if (node is null)
+        {
+            return;
         }
 
         await node.KillAsync();
         await node.DisposeAsync();
+        // The devices know these ports, so the restarted node must use them again.
+        KeepPorts();
         // A killed node leaves a stale file behind.
         File.Delete(Path.Combine(DataDirectory, NodeEndpoints.FileName));
     }
@@ -141,10 +163,13 @@ public sealed class DemoCompany : IAsyncDisposable
         Public.Address, Id, car, (await Control.TokenAsync("car", car, stop)).Secret);
 
     /// <summary>Submits and requires that the rules accept it.</summary>
-    public async Task<SubmitAnswer> SubmitAsync(
-        Body body, Latencies latencies, CancellationToken stop)
+    public Task<SubmitAnswer> SubmitAsync(Body body, Latencies latencies, CancellationToken stop) =>
+        latencies.MeasureAsync(() => SubmitAsync(body, stop));
+
+    /// <summary>Does the same without recording the time.</summary>
+    public async Task<SubmitAnswer> SubmitAsync(Body body, CancellationToken stop)
     {
-        SubmitAnswer answer = await latencies.MeasureAsync(() => Control.SubmitAsync(body, stop));
+        SubmitAnswer answer = await Control.SubmitAsync(body, stop);
         return answer.Outcome == nameof(OutcomeCode.Applied)
             ? answer
             : throw UserException.Failed(

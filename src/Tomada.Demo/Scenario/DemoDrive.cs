@@ -2,6 +2,7 @@ using System.Text.Json;
 using Tomada.Api.Public;
 using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -47,6 +48,7 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
         await foreach (JsonElement next in trip.Alice.DriveAsync(stop))
         {
             string name = Text(next, "event");
+            world.Alice.Report(Read(next));
             bool isShown = factor == 0 || name != "Departed";
             charged += name == "Charged" ? 1 : 0;
 
@@ -66,6 +68,23 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
                     $"{Display.Clock(Timestamp.Parse(Text(next, "at")))}  {Describe(next)}");
             }
         }
+    }
+
+    private static CarEvent Read(JsonElement next)
+    {
+        string car = Text(next, "car");
+        Timestamp at = Timestamp.Parse(Text(next, "at"));
+        if (Text(next, "event") == "Departed")
+        {
+            return new CarEvent.Departed(car, Text(next, "from"), Text(next, "to"), at);
+        }
+
+        int soc = next.GetProperty("socPermille").GetInt32();
+        return Text(next, "event") == "Arrived"
+            ? new CarEvent.Arrived(car, Text(next, "place"), soc, at)
+            : new CarEvent.Charged(
+                car, EvseId.Parse(Text(next, "evse")), Text(next, "session"), soc,
+                next.GetProperty("energyWh").GetInt64(), at);
     }
 
     private string Describe(JsonElement next)
@@ -125,17 +144,12 @@ internal sealed class DemoDrive(DemoWorld world, DemoTrip trip)
             && FindStatus("CHARGING", id) is not null;
     }
 
-    private JsonElement? FindStatus(string status, string leg)
-    {
-        lock (world.StationEvents)
-        {
-            return world.StationEvents.Where(each => Text(each, "event") == "StatusChanged"
-                && string.Equals(Text(each, "status"), status, StringComparison.OrdinalIgnoreCase)
-                && each.TryGetProperty("reservation", out JsonElement reservation)
-                && reservation.ValueKind == JsonValueKind.String && reservation.GetString() == leg)
-                .Cast<JsonElement?>().FirstOrDefault();
-        }
-    }
+    private JsonElement? FindStatus(string status, string leg) =>
+        world.Stations.Events.Where(each => Text(each, "event") == "StatusChanged"
+            && string.Equals(Text(each, "status"), status, StringComparison.OrdinalIgnoreCase)
+            && each.TryGetProperty("reservation", out JsonElement reservation)
+            && reservation.ValueKind == JsonValueKind.String && reservation.GetString() == leg)
+            .Cast<JsonElement?>().FirstOrDefault();
 
     private static string Text(JsonElement element, string name) =>
         element.GetProperty(name).GetString() ?? "";

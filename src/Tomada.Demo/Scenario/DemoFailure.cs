@@ -1,14 +1,14 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
+using BlockSummaryAnswer = Tomada.Api.Public.BlockSummaryAnswer;
 using TripAnswer = Tomada.Api.Public.TripAnswer;
 
 namespace Tomada.Demo.Scenario;
 
-/// <summary>Kills company C's node during a reservation, and restarts it later.</summary>
+/// <summary>Kills a company's node, reserves a trip without it, and restarts it.</summary>
 internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
 {
     /// <summary>
@@ -17,15 +17,39 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
     /// </summary>
     private const int DecideWithinS = 10;
 
-    public async Task RunAsync(CancellationToken stop)
+    public async Task KillLeaderAsync(CancellationToken stop)
+    {
+        world.Display.Chapter("A company fails");
+        BlockSummaryAnswer last = await world.A.Public.Blocks(max: 1).FirstAsync(stop);
+        DemoCompany leader = world.Company(last.Proposer);
+        await leader.KillNodeAsync();
+        world.Display.Step(
+            $"{leader.Name} is the Paxos leader, and has proposed block {last.Height}. Its node is "
+            + "killed (SIGKILL).");
+        string id = await trip.ReserveWithoutAsync(leader, stop);
+        TripAnswer[] seen =
+            await Task.WhenAll(world.Up.Select(each => world.ConfirmedAsync(each, id, stop)));
+        BlockSummaryAnswer next = await world.Up[0].Public.Blocks(max: 1).FirstAsync(stop);
+        world.Prove(Criterion.Exactly(
+            "trip-without-leader",
+            seen.Min(each => each.Legs.Count(leg => leg.State == LegState.Confirmed)),
+            trip.Stops.Count(each => each.Evse.Company != leader.Id),
+            "legs",
+            $"Two of three are a quorum. {world.Company(next.Proposer).Name} takes the lead, and "
+            + "the two reserve a trip with a stop at each."));
+        await RestartAsync(leader, "leader-caught-up", stop);
+    }
+
+    /// <summary>Kills company C while it is asked to accept a stop.</summary>
+    public async Task KillDuringReservationAsync(CancellationToken stop)
     {
         world.Display.Chapter($"{world.C.Name} crashes during a reservation");
         await trip.PlanAsync(stop);
         // With its stations frozen, C cannot accept the trip before it is killed.
-        Freeze(world.C.Stations);
+        world.Stations.Freeze(world.C);
         (string id, Task<JsonElement> answer) = await HoldAsync(stop);
         await world.C.KillNodeAsync();
-        Thaw(world.C.Stations);
+        world.Stations.Thaw();
         world.Display.Step(
             $"Alice asks for a stop at each company. The node of {world.C.Name} is killed "
             + "(SIGKILL) while the stops are held.");
@@ -76,26 +100,21 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
             "The other two companies carry on, and confirm a trip that uses only their stations."));
     }
 
-    private async Task ReturnAsync(CancellationToken stop)
+    private async Task RestartAsync(DemoCompany company, string check, CancellationToken stop)
     {
-        world.C.StartNode();
-        await world.UntilAsync(
-            "the node to restart",
-            () => Task.FromResult(NodeEndpoints.TryLoad(world.C.DataDirectory)),
-            endpoints => endpoints is { Http: not null, Mqtt: not null },
-            stop);
-        StatusAnswer[] statuses = await world.UntilAsync(
-            "the restarted node to catch up",
-            () => world.StatusesAsync(stop),
-            all => all.Select(each => (each.Height, each.StateRoot)).Distinct().Count() == 1,
-            stop);
+        StatusAnswer[] statuses = await new DemoNetwork(world).RestartAsync(company, stop);
         world.Prove(Criterion.Exactly(
-            "caught-up",
-            statuses.Select(each => each.StateRoot).Distinct().Count(),
+            check,
+            statuses.DistinctBy(each => each.StateRoot).Count(),
             1,
             "state root",
-            $"{world.C.Name} restarts and catches up with the others at block "
-            + $"{statuses[2].Height}."));
+            $"{company.Name} restarts, fetches what it missed, and reaches the same state at block "
+            + $"{statuses[0].Height}."));
+    }
+
+    private async Task ReturnAsync(CancellationToken stop)
+    {
+        await RestartAsync(world.C, "caught-up", stop);
         int stations = world.Data.SitesOf(world.C.Id).Count();
         await world.UntilAsync(
             "its charging stations to reconnect",
@@ -103,10 +122,6 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
             all => all.Count(each => each.Online) == stations,
             stop);
     }
-
-    private static void Freeze(ChildProcess process) => Signals.Send(process.Id, Signals.Stop);
-
-    private static void Thaw(ChildProcess process) => Signals.Send(process.Id, Signals.Continue);
 }
 
 /// <summary>Sends signals to child processes.</summary>

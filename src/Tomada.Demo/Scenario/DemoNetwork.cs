@@ -11,18 +11,15 @@ namespace Tomada.Demo.Scenario;
 /// </summary>
 internal sealed class DemoNetwork(DemoWorld world)
 {
-    public async Task FormAsync(CancellationToken stop)
+    /// <param name="created">Runs as soon as the nodes serve their APIs.</param>
+    /// <param name="stop">Stops waiting.</param>
+    public async Task FormAsync(Func<Task> created, CancellationToken stop)
     {
         world.Display.Chapter("Three companies create a network");
         long lastStarted = StartNodes();
         await DiscoverAsync(stop);
         await CreateAsync(stop);
-        if (!world.IsLasting)
-        {
-            world.Display.Step("Follow along in a browser:");
-            await world.Pages.PrintLinksAsync(stop);
-        }
-
+        await created();
         await Task.WhenAll(
             world.Watchdog.WaitAsync("the charge points to be published", PublishAsync(stop)),
             FirstBlockAsync(lastStarted, stop));
@@ -33,13 +30,35 @@ internal sealed class DemoNetwork(DemoWorld world)
         }
     }
 
+    /// <summary>Restarts a node, and waits until all running nodes are at one block.</summary>
+    /// <returns>Their statuses at that block.</returns>
+    public async Task<StatusAnswer[]> RestartAsync(DemoCompany company, CancellationToken stop)
+    {
+        // This cleans up after a node that was stopped from outside.
+        await company.KillNodeAsync();
+        company.StartNode();
+        await world.UntilAsync(
+            $"the node of {company.Name} to restart",
+            () => Task.FromResult(NodeEndpoints.TryLoad(company.DataDirectory)),
+            endpoints => endpoints is { Http: not null, Mqtt: not null } || !company.IsRunning,
+            stop);
+        StatusAnswer[] statuses = await world.UntilAsync(
+            "the restarted node to catch up",
+            () => Task.WhenAll(
+                world.Up.Append(company).Select(each => each.Control.StatusAsync(stop))),
+            all => all.DistinctBy(each => each.Height).Count() == 1,
+            stop);
+        company.MarkCaughtUp();
+        return statuses;
+    }
+
     private long StartNodes()
     {
         (NetworkConfig network, MulticastConfig multicast) =
             LoopbackNetwork.Draw("demo", world.Companies.Count, simulated: true);
         foreach (DemoCompany company in world.Companies)
         {
-            company.Init(network, multicast);
+            company.Init(network with { Name = "Tomada demo" }, multicast);
             DemoDetails.Write(world, company);
             company.StartNode();
         }
@@ -95,7 +114,8 @@ internal sealed class DemoNetwork(DemoWorld world)
             networks.Length,
             1,
             "network",
-            "All three sign the same genesis block, which starts their shared ledger."));
+            "All three sign the same genesis block. They decide every further block of their "
+            + "shared ledger by Byzantine Paxos."));
         foreach (DemoCompany company in world.Companies)
         {
             await world.UntilAsync(
@@ -108,17 +128,12 @@ internal sealed class DemoNetwork(DemoWorld world)
 
     private async Task PublishAsync(CancellationToken stop)
     {
-        DemoStations stations = new(world.Data, world.Cables, world.Decisions);
+        DemoStations stations = new(world);
         world.Backends = world.Options.Ocpi ? await DemoBackends.StartAsync(world) : null;
         await Task.WhenAll(world.StationOperators
             .Select(company => stations.StartAsync(
                 company, world.Options.Ocpp && company == world.B, stop))
             .Append(world.Backends?.ConnectAsync(stop) ?? Task.CompletedTask));
-        foreach (DemoCompany company in world.IsLasting ? [] : world.StationOperators)
-        {
-            // This ends with the process. The events are checked after the drive.
-            _ = world.CollectAsync(company.Stations);
-        }
     }
 
     private async Task FirstBlockAsync(long lastStarted, CancellationToken stop)

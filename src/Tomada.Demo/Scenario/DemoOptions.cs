@@ -24,6 +24,12 @@ public sealed record DemoOptions(
 
     public const int ClockFactorMin = 60;
 
+    /// <summary>
+    /// Whether to run the repeated reservations and the bank's mistakes. Programs expect their
+    /// results, but they would bury the story that a person reads.
+    /// </summary>
+    public bool RunsEveryCheck => JsonFile is not null || IsStrict;
+
     /// <summary>A faster drive leaves no time to slow the clock down before the backend's stop.
     /// </summary>
     public int DriveFactor => Ocpi ? Math.Min(ClockFactor, DefaultClockFactor) : ClockFactor;

@@ -9,9 +9,9 @@ using Tomada.Settlement.Banks.Writing;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// Sends a period's payments through a bank that makes mistakes. It pays the first in two parts
-/// and the others twice, and it delays the last until it is overdue. The companies and the bank
-/// exchange real ISO 20022 files.
+/// Sends a period's payments through a bank, with real ISO 20022 files. If every check runs, the
+/// bank makes mistakes: it pays the first in two parts and the others twice, and it delays the last
+/// until it is overdue.
 /// </summary>
 internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
 {
@@ -42,6 +42,17 @@ internal sealed class DemoPayments(DemoWorld world, DemoTrip trip, int period)
             {
                 asked[each.Reference] = each;
             }
+        }
+
+        if (!world.Options.RunsEveryCheck)
+        {
+            foreach (CreditTransfer each in all)
+            {
+                await BookAsync(each, [asked[each.Reference.ToString()]], stop);
+                await SettleAsync(each, stop);
+            }
+
+            return;
         }
 
         int seen = await PayBadlyAsync(all, asked, stop);

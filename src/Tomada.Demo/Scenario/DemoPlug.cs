@@ -25,12 +25,11 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
 
     public static async Task<Criterion?> RunAsync(DemoWorld world, CancellationToken stop)
     {
-        DemoStations stations = new(world.Data, world.Cables, world.Decisions);
-        FleetConfig fleet = await stations.AddAsync(world.A, SiteOf(world.Data), stop);
+        await new DemoStations(world).AddAsync(world.A, SiteOf(world.Data), stop);
         (CarConfig config, _) =
             await DemoCar.ConfigureAsync(world.C, "car-3", "Carla", world.Data, world.Cables, stop);
         TaskCompletionSource<LegBrokenBody> broken = new();
-        await using Station station = new(fleet.ToOptions()[0], new Progress<StationEvent>());
+        Station station = world.Stations.Find(s_evse)!;
         await using CarClient car = new(config.ToOptions(), new Progress<CarEvent>(happened =>
         {
             if (happened is CarEvent.LegBroken told)
@@ -40,19 +39,20 @@ internal sealed class DemoPlug(DemoWorld world, Station station, CarClient car)
         }));
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
-        Task running = Task.WhenAll(station.RunAsync(ending.Token), car.RunAsync(ending.Token));
+        Task running = car.RunAsync(ending.Token);
         try
         {
             return await new DemoPlug(world, station, car).BreakAsync(broken.Task, stop);
         }
         finally
         {
+            station.SetFault(s_evse, null);
             await ending.CancelAsync();
             await running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private static ChargingSite SiteOf(DemoData data)
+    public static ChargingSite SiteOf(DemoData data)
     {
         PlannerEvse like = data.SitesOf(s_site.Company).SelectMany(site => site.Evses)
             .First(evse => evse.Connectors.Any(each => each.PowerType == PowerType.Dc));

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Tomada.Common;
+using Tomada.Demo.Live;
 
 namespace Tomada.Demo.Scenario;
 
@@ -14,16 +15,17 @@ public static class DemoRun
         DemoWorld world = DemoWorld.Create("demo", options);
         try
         {
-            await world.WatchAsync(stop => PlayAsync(world, stop), interrupted);
+            await using LiveDemo? live = options.Once ? null : new LiveDemo(world);
+            await world.WatchAsync(stop => PlayAsync(world, live, stop), interrupted);
             world.Display.Summary(world.Criteria);
             if (options.JsonFile is { } file)
             {
                 CriteriaFile.Write(file.FullName, world.Criteria, world.Passed);
             }
 
-            if (!options.Once)
+            if (live is not null)
             {
-                await StayUpAsync(world, interrupted);
+                await StayUpAsync(world, live, interrupted);
             }
 
             return world.Passed ? ExitCodes.Passed : ExitCodes.Failed;
@@ -34,10 +36,10 @@ public static class DemoRun
         }
     }
 
-    private static async Task PlayAsync(DemoWorld world, CancellationToken stop)
+    private static async Task PlayAsync(DemoWorld world, LiveDemo? live, CancellationToken stop)
     {
         long started = Stopwatch.GetTimestamp();
-        await new DemoNetwork(world).FormAsync(stop);
+        await new DemoNetwork(world).FormAsync(() => PrintLinkAsync(world, live, stop), stop);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task<Criterion?> plug = world.Options.Kill
@@ -61,6 +63,14 @@ public static class DemoRun
             s_totalTarget.TotalMilliseconds));
     }
 
+    private static async Task PrintLinkAsync(
+        DemoWorld world, LiveDemo? live, CancellationToken stop)
+    {
+        Uri link = live is null ? world.A.Public.Address : await live.ListenAsync(stop);
+        world.Display.Step("Follow along in a browser:");
+        world.Display.Copyable($"{link}");
+    }
+
     /// <param name="world">The running network.</param>
     /// <param name="plug">A side story that must end before the clock speeds up.</param>
     /// <param name="stop">Stops the demo.</param>
@@ -70,7 +80,7 @@ public static class DemoRun
         DemoTrip trip = await DemoTrip.PrepareAsync(world, stop);
         if (world.Options.Kill)
         {
-            await new DemoFailure(world, trip).RunAsync(stop);
+            await new DemoFailure(world, trip).KillDuringReservationAsync(stop);
         }
 
         await trip.ReserveAsync(stop);
@@ -89,29 +99,16 @@ public static class DemoRun
 
         await new DemoDrive(world, trip).RunAsync(stop);
         await new DemoSettlement(world, trip).RunAsync(stop);
+        await new DemoFailure(world, trip).KillLeaderAsync(stop);
         await new DemoAudit(world, trip).RunAsync(stop);
     }
 
-    private static async Task StayUpAsync(DemoWorld world, CancellationToken interrupted)
+    private static async Task StayUpAsync(
+        DemoWorld world, LiveDemo live, CancellationToken interrupted)
     {
         world.Display.Chapter("The network stays up until you press Ctrl-C");
-        world.Display.Step("Each company serves the ledger explorer and the public API:");
-        foreach (DemoCompany company in world.Companies)
-        {
-            Uri address = company.Public.Address;
-            world.Display.Copyable($"{company.Name,-20}  {address}  {address}openapi/v1.json");
-        }
-
-        try
-        {
-            world.Display.Step($"Try the web apps of {world.A.Name}:");
-            await world.Pages.PrintLinksAsync(interrupted);
-            world.Pages.PrintLinkCommands();
-            await Task.Delay(Timeout.Infinite, interrupted);
-        }
-        catch (OperationCanceledException)
-        {
-            // Ctrl-C is the normal way to end it.
-        }
+        world.Display.Step("Watch it, stop a company, or drive and charge a car yourself:");
+        world.Display.Copyable($"{live.Link}");
+        await live.RunAsync(interrupted);
     }
 }

@@ -33,7 +33,7 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
             final.Payments.Count(each => each.State == PaymentState.Confirmed),
             final.Payments.Count(),
             "payments",
-            "Each payment is reported by its payer and confirmed by its payee on the ledger."));
+            "The money goes through a simulated bank, and each payee confirms it on the ledger."));
     }
 
     private void ProveSums(SettlementAnswer closed)
@@ -91,18 +91,18 @@ internal sealed class DemoSettlement(DemoWorld world, DemoTrip trip)
     /// <summary>Lets the period end by itself, after a vote on its length.</summary>
     private async Task<SettlementAnswer> CloseByRuleAsync(CancellationToken stop)
     {
-        world.Clock.PeriodMs = PeriodMs;
-        world.Clock.PaymentMs = DemoPayments.DueAfterMs;
-        await world.Clock.SetAsync(ClosingFactor, stop);
+        await world.Clock.SetAsync(
+            ClosingFactor,
+            rules => rules with { PeriodMs = PeriodMs, PaymentMs = DemoPayments.DueAfterMs },
+            stop);
         SettlementAnswer closed = await world.UntilAsync(
             "the settlement period to end",
             () => world.A.Public.SettlementAsync(Period, stop),
             seen => seen.State == PeriodState.Closed,
             stop);
         // Hours will pass in seconds while a payment is late. No period may end during them.
-        world.Clock.PeriodMs = null;
-        world.Clock.PaymentMs = DemoPayments.LossAfterMs;
-        await world.Clock.SetAsync(1, stop);
+        await world.Clock.SetAsync(
+            1, rules => rules with { PeriodMs = null, PaymentMs = DemoPayments.LossAfterMs }, stop);
         return closed;
     }
 

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Text;
 using Tomada.Api.Control;
-using Tomada.Demo.Cars;
 using Tomada.Devices;
 using Tomada.Ledger;
 using Tomada.Ocpp;
@@ -11,53 +9,41 @@ using Tomada.Routing;
 namespace Tomada.Demo.Scenario;
 
 /// <summary>Puts a company's sites on the ledger and starts its stations.</summary>
-internal sealed class DemoStations(DemoData data, string cables, Latencies latencies)
+internal sealed class DemoStations(DemoWorld world)
 {
-    private static readonly TimeSpan s_offer = TimeSpan.FromDays(20);
+    /// <summary>An offer of this length is renewed by the node.</summary>
+    private static readonly TimeSpan s_offer = TimeSpan.FromDays(29);
 
-    /// <summary>
-    /// Publishes what the company has and starts one process with all its stations, or with a
-    /// gateway for chargers that speak OCPP.
-    /// </summary>
+    /// <summary>Publishes a company's tariffs and sites, and starts their stations.</summary>
     public async Task StartAsync(DemoCompany company, bool hasOcpp, CancellationToken stop)
     {
-        await Task.WhenAll(
-            data.TariffsOf(company.Id).Select(each => company.SubmitAsync(each, latencies, stop)));
-        await Task.WhenAll(data.SitesOf(company.Id)
-            .Select(site => company.SubmitAsync(data.LocationOf(site), latencies, stop)));
-        ImmutableArray<StationConfig>.Builder stations =
-            ImmutableArray.CreateBuilder<StationConfig>();
-        foreach (ChargingSite site in data.SitesOf(company.Id))
-        {
-            stations.Add(await EnrolAsync(company, site, stop));
-        }
-
+        await Task.WhenAll(world.Data.TariffsOf(company.Id)
+            .Select(each => company.SubmitAsync(each, world.Decisions, stop)));
+        ImmutableArray<StationConfig> stations =
+        [
+            .. await Task.WhenAll(
+                world.Data.SitesOf(company.Id).Select(site => EnrolAsync(company, site, stop))),
+        ];
         if (hasOcpp)
         {
-            await DemoChargers.StartAsync(company, stations.ToImmutable(), cables, stop);
-            return;
+            world.Stations.Follow(
+                await DemoChargers.StartAsync(company, stations, world.Cables, stop));
         }
-
-        string file = Path.Combine(company.Folder, "stations.json");
-        FleetConfig fleet =
-            new(company.Id, company.Endpoints.Mqtt!, cables, stations.ToImmutable());
-        await File.WriteAllTextAsync(
-            file, Encoding.UTF8.GetString(FleetConfig.Codec.EncodeJson(fleet)), stop);
-        company.StartDevices("station", file);
+        else
+        {
+            world.Stations.Start(company, stations);
+        }
     }
 
-    /// <summary>Publishes one more site; what its station is started with.</summary>
-    public async Task<FleetConfig> AddAsync(
-        DemoCompany company, ChargingSite site, CancellationToken stop)
-    {
-        await company.SubmitAsync(data.LocationOf(site), latencies, stop);
-        return new FleetConfig(
-            company.Id, company.Endpoints.Mqtt!, cables, [await EnrolAsync(company, site, stop)]);
-    }
+    /// <summary>Publishes one more site, and starts its station.</summary>
+    public async Task AddAsync(DemoCompany company, ChargingSite site, CancellationToken stop) =>
+        world.Stations.Start(company, [await EnrolAsync(company, site, stop)]);
 
     private async Task<StationConfig> EnrolAsync(
         DemoCompany company, ChargingSite site, CancellationToken stop)
     {
+        Latencies latencies = world.Decisions;
+        await company.SubmitAsync(world.Data.LocationOf(site), latencies, stop);
         string folder = Gateway.FolderOf(company.Folder, site.Id.Name);
         Directory.CreateDirectory(folder);
         PublicKey key;
@@ -70,7 +56,7 @@ internal sealed class DemoStations(DemoData data, string cables, Latencies laten
             Timestamp.Parse((await company.Control.StatusAsync(stop)).LedgerNow).Plus(s_offer);
         await Task.WhenAll(site.Evses.Select(async evse =>
         {
-            await company.SubmitAsync(data.EvseOf(site, evse, key), latencies, stop);
+            await company.SubmitAsync(world.Data.EvseOf(site, evse, key), latencies, stop);
             await company.SubmitAsync(
                 new SetEvseAvailability(evse.Id, Availability.Available, until), latencies, stop);
         }));

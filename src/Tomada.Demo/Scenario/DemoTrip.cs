@@ -92,6 +92,7 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             "owners",
             "The route needs a charging stop at each of the three companies."));
         Id = RequireConfirmed(await _confirmations.MeasureAsync(() => alice.ReserveAsync(stop)));
+        world.Alice.Begin(Id, plan, world.Data.Trip.StartSocPermille);
         int confirmed = 0;
         foreach (DemoCompany company in world.Companies)
         {
@@ -104,8 +105,8 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
             confirmed,
             _stops.Length * world.Companies.Count,
             "legs",
-            $"One transaction reserves all {_stops.Length} stops, and every company sees them "
-            + "confirmed."));
+            $"One transaction reserves all {_stops.Length} stops. Paxos decides it, and every "
+            + "company sees them confirmed."));
         await AcknowledgedAsync(stop);
     }
 
@@ -148,6 +149,16 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     /// <summary>Times reservations of the same stops on the following days.</summary>
     public async Task MeasureAsync(CancellationToken stop)
     {
+        if (!world.Options.RunsEveryCheck)
+        {
+            world.Record(world.Target(
+                "trip-p95",
+                "Reserve a trip at three companies",
+                _confirmations.Percentile(95),
+                ConfirmationLimitMs));
+            return;
+        }
+
         for (int day = 1; day <= MeasuredTrips; day++)
         {
             string[] legs = [.. _stops.Select(each => LegOf(each, each.Evse, day))];
@@ -170,6 +181,13 @@ internal sealed class DemoTrip(DemoWorld world, DemoCar alice, DemoCar bruno)
     /// </summary>
     public Task PassOnAsync(CancellationToken stop) => new DemoWaiting(world, alice, bruno)
         .RunAsync(LegOf(_stops[^1], _stops[^1].Evse, MeasuredTrips + 1), stop);
+
+    /// <summary>Reserves the route's stops at two companies, on a day that is still free.</summary>
+    public async Task<string> ReserveWithoutAsync(DemoCompany absent, CancellationToken stop) =>
+        RequireConfirmed(await (absent == world.B ? alice : bruno).ReserveLegsAsync(
+            _stops.Where(each => each.Evse.Company != absent.Id)
+                .Select(each => LegOf(each, each.Evse, MeasuredTrips + 2)),
+            stop));
 
     /// <summary>Has Alice ask for another company's charge point, and returns the answer.</summary>
     public Task<JsonElement> AskOnceMoreAsync(CancellationToken stop)

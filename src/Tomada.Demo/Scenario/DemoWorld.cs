@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Demo.Cars;
@@ -18,14 +17,17 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     /// <summary>How often a reservation is tried if a busy machine makes it time out.</summary>
     public const int AttemptsMax = 5;
 
+    /// <summary>How many of the three companies must agree on a block.</summary>
+    public const int Quorum = 2;
+
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan s_watchInterval = TimeSpan.FromMilliseconds(500);
     private readonly List<Criterion> _criteria = [];
 
     public DemoOptions Options => options;
 
-    /// <summary>Whether it runs for hours, in which case station events are not kept.</summary>
-    public bool IsLasting { get; init; }
+    /// <summary>Whether the checks are over. From then on, nothing is recorded for them.</summary>
+    public bool IsLasting { get; set; }
 
     public DemoDisplay Display => display;
 
@@ -35,7 +37,10 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public DemoClock Clock => field ??= new DemoClock(this);
 
-    public DemoPages Pages => field ??= new DemoPages(this);
+    public StationHost Stations => field ??= new StationHost(this);
+
+    /// <summary>Alice's drive, for the live page.</summary>
+    public CarTrack Alice => field ??= new CarTrack("Alice", A.Id, Data);
 
     /// <summary>The OCPI backends of companies A and C; null without --ocpi.</summary>
     public DemoBackends? Backends { get; set; }
@@ -60,12 +65,12 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     public IReadOnlyList<DemoCompany> Companies => [A, B, C];
 
+    /// <summary>The companies whose nodes take part in decisions now.</summary>
+    public IReadOnlyList<DemoCompany> Up => [.. Companies.Where(each => each.IsUp)];
+
     public IReadOnlyList<Criterion> Criteria => _criteria;
 
     public bool Passed => _criteria.TrueForAll(each => !each.FailsRun);
-
-    /// <summary>The events that the station processes have printed.</summary>
-    public List<JsonElement> StationEvents { get; } = [];
 
     /// <summary>Creates the world in a new temporary directory.</summary>
     /// <param name="name">The command, for the directory's name.</param>
@@ -122,6 +127,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     /// <summary>Stops every process, and deletes the directory unless --keep was given.</summary>
     public async Task EndAsync()
     {
+        await Stations.DisposeAsync();
         await Task.WhenAll(Companies.Select(company => company.DisposeAsync().AsTask()));
         if (Backends is not null)
         {
@@ -210,20 +216,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
     }
 
     public async Task<StatusAnswer[]> StatusesAsync(CancellationToken stop) =>
-        await Task.WhenAll(Companies.Select(company => company.Control.StatusAsync(stop)));
-
-    /// <summary>Reads a station process's lines for as long as it runs.</summary>
-    public async Task CollectAsync(ChildProcess stations)
-    {
-        await foreach (string line in stations.Lines.ReadAllAsync())
-        {
-            using JsonDocument document = JsonDocument.Parse(line);
-            lock (StationEvents)
-            {
-                StationEvents.Add(document.RootElement.Clone());
-            }
-        }
-    }
+        await Task.WhenAll(Up.Select(company => company.Control.StatusAsync(stop)));
 
     /// <summary>Waits until a company's public API shows a trip that meets a condition.</summary>
     public async Task<TripAnswer> TripAsync(
@@ -251,6 +244,7 @@ internal sealed class DemoWorld(DemoOptions options, DemoDisplay display, string
 
     private void RequireRunning()
     {
+        Stations.RequireRunning();
         foreach (DemoCompany company in Companies)
         {
             company.RequireRunning();

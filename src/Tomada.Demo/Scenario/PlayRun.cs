@@ -1,26 +1,22 @@
 using System.Collections.Immutable;
 using Tomada.Common;
 using Tomada.Demo.Cars;
+using Tomada.Demo.Live;
 using Tomada.Devices;
 using Tomada.Ledger;
+using Tomada.Node.PublicApi;
 using Tomada.Primitives;
-using Tomada.Routing;
 
 namespace Tomada.Demo.Scenario;
 
 /// <summary>
-/// Runs the demo's companies until they are stopped, with simulated customers and a car shell.
+/// Runs the live demo without its story, at a fixed speed, with more customers and a car shell.
 /// </summary>
 public sealed class PlayRun
 {
     public const int DefaultClockFactor = 60;
 
     private const string OwnCar = "car-1";
-
-    /// <summary>Availability is renewed this often in ledger time, well before it ends.</summary>
-    private static readonly TimeSpan s_renewal = TimeSpan.FromDays(8);
-
-    private static readonly TimeSpan s_offer = TimeSpan.FromDays(20);
 
     private static readonly TimeSpan s_stay = TimeSpan.FromMinutes(30);
 
@@ -53,20 +49,21 @@ public sealed class PlayRun
 
     private async Task LiveAsync(CancellationToken stop)
     {
-        await _world.WatchAsync(FormAsync, stop);
+        await using LiveDemo live = new(_world, _factor);
+        await _world.WatchAsync(forming => FormAsync(live, forming), stop);
         (CarConfig own, _) = await DemoCar.ConfigureAsync(
             _world.A, OwnCar, "Alice", _world.Data, _world.Cables, stop);
         using CancellationTokenSource ending =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task[] living =
         [
-            RenewAsync(ending.Token),
+            live.RunAsync(ending.Token),
             .. await Task.WhenAll(
                 _world.Companies.Select((each, i) => ComeAndGoAsync(each, i, ending.Token))),
         ];
         try
         {
-            await PrintIntroductionAsync(stop);
+            await PrintIntroductionAsync(live, stop);
             CarRun car = new(new CarRunOptions(own, null, false, null, TimeSpan.FromMinutes(1)));
             await car.RunAsync(stop);
             if (!car.IsQuit)
@@ -82,13 +79,13 @@ public sealed class PlayRun
         }
     }
 
-    private async Task FormAsync(CancellationToken stop)
+    private async Task FormAsync(LiveDemo live, CancellationToken stop)
     {
-        await new DemoNetwork(_world).FormAsync(stop);
+        await new DemoNetwork(_world).FormAsync(() => live.ListenAsync(stop), stop);
         await _world.Clock.SetAsync(_factor, stop);
     }
 
-    private async Task PrintIntroductionAsync(CancellationToken stop)
+    private async Task PrintIntroductionAsync(LiveDemo live, CancellationToken stop)
     {
         _world.Display.Chapter(
             $"The network is running, with its clock at {_factor} times real time");
@@ -100,15 +97,27 @@ public sealed class PlayRun
                 + ShellWord.Of(company.DataDirectory));
         }
 
-        _world.Display.Step($"The web apps of {_world.A.Name}:");
-        await _world.Pages.PrintLinksAsync(stop);
-        _world.Pages.PrintLinkCommands();
+        if (PublicApiHost.HasPages)
+        {
+            await PrintLinksAsync(live, stop);
+        }
+
         _world.Display.Step("To plug a car in after you tap Start in the driver app:");
         _world.Display.Copyable(
             $"tomada car plug EVSE --cables {ShellWord.Of(_world.Cables)} \\");
         _world.Display.Copyable($"  --data {ShellWord.Of(_world.A.DataDirectory)}");
         _world.Display.Chapter($"You are driving {OwnCar}, a customer of {_world.A.Name}");
         _world.Display.Step("Try 'plan salvador recife', then 'reserve 1', then 'drive'.");
+    }
+
+    private async Task PrintLinksAsync(LiveDemo live, CancellationToken stop)
+    {
+        DemoCompany home = _world.A;
+        _world.Display.Step($"The live page, and the web apps of {home.Name}:");
+        _world.Display.Copyable($"live      {live.Link}");
+        _world.Display.Copyable($"explorer  {home.Public.Address}");
+        _world.Display.Copyable($"driver    {await Visitor.CreateLinkAsync(home, stop)}");
+        _world.Display.Copyable($"staff     {(await home.Control.LinkAsync([], stop)).Address}");
     }
 
     /// <summary>Starts a simulated customer, and returns the task that runs it.</summary>
@@ -129,24 +138,5 @@ public sealed class PlayRun
             seed,
             new FleetCounts());
         return car.RunAsync(stop, stop);
-    }
-
-    private async Task RenewAsync(CancellationToken stop)
-    {
-        using PeriodicTimer timer = new(s_renewal / _factor);
-        while (await timer.WaitForNextTickAsync(stop))
-        {
-            Timestamp until = Timestamp.Parse((await _world.A.Control.StatusAsync(stop)).LedgerNow)
-                .Plus(s_offer);
-            foreach (DemoCompany company in _world.Companies)
-            {
-                foreach (PlannerEvse evse in _world.Data.SitesOf(company.Id)
-                    .SelectMany(site => site.Evses))
-                {
-                    await company.Control.SubmitAsync(
-                        new SetEvseAvailability(evse.Id, Availability.Available, until), stop);
-                }
-            }
-        }
     }
 }

@@ -1,0 +1,163 @@
+using Tomada.Api.Control;
+using Tomada.Demo.Scenario;
+using Tomada.Ledger;
+using Tomada.Primitives;
+using SettlementAnswer = Tomada.Api.Public.SettlementAnswer;
+
+namespace Tomada.Demo.Live;
+
+/// <summary>Runs the live page's buttons, one at a time, and keeps their last results.</summary>
+internal sealed class LiveActions(
+    DemoWorld world, LiveTasks tasks, ChargerScenes scenes, Visitor visitor, int usualFactor)
+{
+    public const string Skip = "skip";
+
+    private const int ResultsMax = 2;
+
+    private static readonly TimeSpan s_actionMax = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_skipped = TimeSpan.FromHours(2);
+
+    private readonly Lock _gate = new();
+
+    /// <summary>The name of the action that is running.</summary>
+    public string? Busy { get; private set; }
+
+    /// <summary>The newest comes first.</summary>
+    public ActionResult[] Results { get; private set; } = [];
+
+    /// <summary>Finds an action by its name, such as "race" or "stop/br-aaa".</summary>
+    public Func<CancellationToken, Task<ActionResult>>? Find(string name) => name.Split('/') switch
+    {
+        ["stop", var id] when FindCompany(id) is { } company => stop => StopAsync(company, stop),
+        ["start", var id] when FindCompany(id) is { } company => stop => StartAsync(company, stop),
+        ["race"] => stop => DecideAsync(scenes.RaceAsync, stop),
+        ["break"] => stop => DecideAsync(scenes.BreakAsync, stop),
+        ["close"] => stop => DecideAsync(ClosePeriodAsync, stop),
+        [Skip] => SkipAsync,
+        _ => null,
+    };
+
+    /// <summary>Starts an action, unless another one or the demo's story is running.</summary>
+    public bool TryStart(string name, Func<CancellationToken, Task<ActionResult>> action)
+    {
+        lock (_gate)
+        {
+            if (Busy is not null || !world.IsLasting)
+            {
+                return false;
+            }
+
+            Busy = name;
+        }
+
+        tasks.Start(stop => RunAsync(name, action, stop));
+        return true;
+    }
+
+    private async Task RunAsync(
+        string name, Func<CancellationToken, Task<ActionResult>> action, CancellationToken stop)
+    {
+        ActionResult result = ActionResult.Of("failed");
+        try
+        {
+            string? failure = await LiveTasks.TryAsync(
+                async limited => result = await action(limited), s_actionMax, stop);
+            if (failure is not null)
+            {
+                world.Display.Notice($"The action '{name}' failed. {failure}");
+            }
+        }
+        finally
+        {
+            lock (_gate)
+            {
+                long id = (Results.FirstOrDefault()?.Id ?? 0) + 1;
+                Results = [result with { Id = id }, .. Results.Take(ResultsMax - 1)];
+                Busy = null;
+            }
+        }
+    }
+
+    private DemoCompany? FindCompany(string id) =>
+        world.Companies.FirstOrDefault(each => each.Id.Value == id);
+
+    /// <summary>Runs an action that needs decisions, once the clock is slow enough for it.
+    /// </summary>
+    private async Task<ActionResult> DecideAsync(
+        Func<CancellationToken, Task<ActionResult>> action, CancellationToken stop)
+    {
+        await SlowDownAsync(stop);
+        return world.Up.Count < DemoWorld.Quorum ? ActionResult.Of("noQuorum") : await action(stop);
+    }
+
+    private Task<bool> SlowDownAsync(CancellationToken stop) => WaitAsync(
+        () => world.Clock.Ledger.Factor <= usualFactor || world.Up.Count < DemoWorld.Quorum, stop);
+
+    private Task<bool> WaitAsync(Func<bool> condition, CancellationToken stop) => world.UntilAsync(
+        "the ledger clock", () => Task.FromResult(condition()), isMet => isMet, stop);
+
+    private async Task<ActionResult> StopAsync(DemoCompany company, CancellationToken stop)
+    {
+        if (world.Up.All(each => each == company))
+        {
+            return ActionResult.Of("lastNode");
+        }
+
+        // Without a quorum, nobody could slow a fast clock down.
+        await SlowDownAsync(stop);
+        await company.KillNodeAsync();
+        return await DecideAsync(limited => scenes.ReserveWithoutAsync(company, limited), stop);
+    }
+
+    private async Task<ActionResult> StartAsync(DemoCompany company, CancellationToken stop)
+    {
+        StatusAnswer[] statuses = await new DemoNetwork(world).RestartAsync(company, stop);
+        if (statuses.DistinctBy(each => each.StateRoot).Count() > 1)
+        {
+            throw DemoWorld.Failure($"The states differ at block {statuses[0].Height}.");
+        }
+
+        return ActionResult.Of(
+            "started", ("company", company.Name), ("height", statuses[0].Height));
+    }
+
+    private async Task<ActionResult> SkipAsync(CancellationToken stop)
+    {
+        if (world.Up.Count < DemoWorld.Quorum)
+        {
+            return ActionResult.Of("noQuorum");
+        }
+
+        Timestamp target = world.Clock.Ledger.Now.Plus(s_skipped);
+        await WaitAsync(() => world.Clock.Ledger.Now >= target || IsStopDue(), stop);
+        return ActionResult.Of(IsStopDue() ? "atStop" : "skipped");
+
+        bool IsStopDue() => visitor.UntilStop <= TimeSpan.Zero;
+    }
+
+    private async Task<ActionResult> ClosePeriodAsync(CancellationToken stop)
+    {
+        DemoCompany closer = world.Up[0];
+        MoneyOverviewAnswer money = await closer.Control.MoneyAsync(stop);
+
+        // The earlier payments have arrived by now. The new ones stay open for the staff app.
+        foreach (OpenPaymentAnswer open in money.Open)
+        {
+            if (world.Company(open.Payment.To) is { IsUp: true } payee)
+            {
+                await payee.SubmitAsync(
+                    new ConfirmPayment(open.Period, open.Payment.Number, open.ReferenceHash), stop);
+            }
+        }
+
+        await closer.SubmitAsync(new ClosePeriod(money.Period), stop);
+        SettlementAnswer closed = await world.UntilAsync(
+            "the period to be netted",
+            () => closer.Public.SettlementAsync(money.Period, stop),
+            seen => seen.State is PeriodState.Closed or PeriodState.Final,
+            stop);
+        int payments = closed.Payments.Count();
+        return ActionResult.Of(
+            payments == 0 ? "closedEven" : "closed", ("period", money.Period), ("n", payments));
+    }
+}

@@ -1,0 +1,160 @@
+using System.Collections.Concurrent;
+using Tomada.Demo.Scenario;
+using Tomada.DeviceApi;
+using Tomada.Devices;
+using Tomada.Routing;
+
+namespace Tomada.Demo.Live;
+
+/// <summary>The simulated cars, which plan, reserve and charge through their companies' nodes.
+/// </summary>
+internal sealed class Traffic(DemoWorld world, LiveTasks tasks)
+{
+    private const int PluggedSocPermille = 150;
+
+    /// <summary>Large enough for any reservation, whichever model the visitor has chosen.</summary>
+    private const int PluggedBatteryWh = 150_000;
+
+    private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_requestMax = TimeSpan.FromMinutes(1);
+
+    // The low batteries make each car stop soon, and at other companies.
+    private static readonly Tour[] s_tours =
+    [
+        new("Bia", "aracaju", "recife", 150),
+        new("Caio", "recife", "aracaju", 550),
+        new("Duda", "salvador", "maceio", 200),
+        new("Enzo", "maceio", "feira-de-santana", 350),
+        new("Flora", "esplanada", "caruaru", 400),
+        new("Gil", "propria", "salvador", 500),
+    ];
+
+    private readonly ConcurrentQueue<CarTrack> _tracks = [];
+
+    public IEnumerable<CarTrack> Tracks => _tracks;
+
+    /// <summary>Whether cars begin new trips. They always finish the current one.</summary>
+    public bool MayDepart { get; set; }
+
+    public void Start()
+    {
+        foreach ((int index, Tour tour) in s_tours.Index())
+        {
+            DemoCompany home = world.Companies[index % world.Companies.Count];
+            CarTrack track = new(tour.Driver, home.Id, world.Data);
+            _tracks.Enqueue(track);
+            tasks.Start(stop => ShuttleAsync(home, tour, track, stop));
+        }
+    }
+
+    /// <summary>Enrolls a car, and keeps it connected until the demo ends.</summary>
+    public async Task<CarClient> ConnectAsync(
+        DemoCompany home, string driver, IProgress<CarEvent> events, CancellationToken stop)
+    {
+        (CarConfig config, _) = await DemoCar.ConfigureAsync(
+            home, $"car-{driver.ToLowerInvariant()}", driver, world.Data, world.Cables, stop);
+        CarClient car = new(config.ToOptions(), events);
+        world.Clock.Add(home, car.Clock);
+        tasks.Start(async ending =>
+        {
+            await using (car)
+            {
+                await car.RunAsync(ending);
+            }
+        });
+        return car;
+    }
+
+    /// <summary>Charges a car that is not on the map, unless the station rejects it.</summary>
+    public Task PlugInAsync(Presented presented, long energyWh, CancellationToken stop)
+    {
+        LedgerClock clock = world.Stations.Find(presented.Evse)?.Clock ?? world.Clock.Ledger;
+        VehicleModel vehicle = world.Data.Car with { BatteryWh = PluggedBatteryWh };
+        return LiveTasks.TryAsync(
+            ending => new TypedPlug(world.Cables, clock, new Progress<CarEvent>())
+                .ChargeAsync(presented, vehicle, PluggedSocPermille, energyWh, ending),
+            Timeout.InfiniteTimeSpan,
+            stop);
+    }
+
+    private async Task ShuttleAsync(
+        DemoCompany home, Tour tour, CarTrack track, CancellationToken stop)
+    {
+        CarClient? car = null;
+        for (; ; await Task.Delay(s_pause, stop))
+        {
+            if (!MayDepart || !home.IsUp)
+            {
+                continue;
+            }
+
+            KeptTrip? trip = null;
+            await LiveTasks.TryAsync(
+                async limited =>
+                {
+                    car ??= await ConnectAsync(home, tour.Driver, track, limited);
+                    trip = await ReserveAsync(car, tour, limited);
+                },
+                s_requestMax,
+                stop);
+            if (trip is not null)
+            {
+                track.Begin($"{trip.Trip}", trip.Plan!, car!.SocPermille);
+                await DriveAsync(car, trip, stop);
+            }
+        }
+    }
+
+    /// <summary>Returns null if no trip is possible now, as when a company is down.</summary>
+    private async Task<KeptTrip?> ReserveAsync(CarClient car, Tour tour, CancellationToken stop)
+    {
+        await car.WaitForNetworkAsync(stop);
+
+        // The driver has charged a little at home.
+        car.ShowCharge(tour.StartSocPermille);
+        string from = car.Place ?? tour.From;
+        foreach (string to in new[] { tour.To, tour.From }.Where(each => each != from))
+        {
+            if (await PlanAsync(car, from, to, stop) is not { Stops.Length: > 0 } plan)
+            {
+                continue;
+            }
+
+            Reply reply = await car.ReserveAsync(plan, stop);
+            return reply.Ok && reply.TryRead(out ReserveReply? reserved, out _)
+                ? car.FindTrip(reserved.Trip!.Value)
+                : null;
+        }
+
+        return null;
+    }
+
+    private async Task<PlanBody?> PlanAsync(
+        CarClient car, string from, string to, CancellationToken stop)
+    {
+        // The simulated cables do not reach the EVSEs of an OCPI backend.
+        IEnumerable<DemoCompany> avoided =
+            world.Companies.Except(world.StationOperators.Where(each => each.IsUp));
+        PlanRequest request = new(
+            from, to, car.SocPermille, CarClient.DescribeVehicle(world.Data.Car),
+            Departure: car.Clock.Now.Plus(s_pause * car.Clock.Factor),
+            AvoidCompanies: [.. avoided.Select(each => each.Id.Value)],
+            PlansMax: 1);
+        Reply reply = await car.PlanAsync(request, stop);
+        return reply.Ok && reply.TryRead(out PlanReply? plans, out _) ? plans.Plans[0] : null;
+    }
+
+    private static async Task DriveAsync(CarClient car, KeptTrip trip, CancellationToken stop)
+    {
+        string? failure = await LiveTasks.TryAsync(
+            ending => car.DriveAsync(trip, ending), Timeout.InfiniteTimeSpan, stop);
+        if (failure is not null)
+        {
+            await LiveTasks.TryAsync(
+                limited => car.CancelAsync(trip.Trip, null, limited), s_requestMax, stop);
+        }
+    }
+
+    /// <summary>A driver who goes back and forth between two towns.</summary>
+    private sealed record Tour(string Driver, string From, string To, int StartSocPermille);
+}
