@@ -6,9 +6,9 @@ import { defineConfig, type Plugin } from 'vite';
 import { qrWorker } from './qrWorker.ts';
 import { shell } from './shell.ts';
 
-// What a built page may do: run and style itself, and read its own origin. The explorer may read
-// other companies' nodes too: which ones, their node says in a header. The development server
-// injects inline styles, so it goes without.
+// What a built page may do: run and style itself, and read its own origin. The explorer and the demo
+// may also read the nodes that their server lists in a header. The development server injects
+// inline styles, so it goes without.
 const policy = (page: string) => [
   "default-src 'none'",
   "script-src 'self'",
@@ -16,7 +16,7 @@ const policy = (page: string) => [
   // The node's header narrows this to its own origin and the map's tile server.
   "img-src 'self' http: https:",
   "font-src 'self'",
-  `connect-src 'self'${page.endsWith('index.html') ? ' http: https:' : ''}`,
+  `connect-src 'self'${/(index|demo)\.html$/.test(page) ? ' http: https:' : ''}`,
   "manifest-src 'self'",
   "worker-src 'self'",
   "base-uri 'none'",

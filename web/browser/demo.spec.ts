@@ -1,57 +1,179 @@
-// The addresses that 'tomada demo' prints when its network is up, while it goes on; in a long check
-// also those after its table, when it stays up.
+// A visit to 'tomada demo': every button of its live page, a driver's trip, and an invoice.
 import { spawn } from 'node:child_process';
+import { mkdir, readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { end, environment, executable, prefix, startLimitMs } from './network';
-import { expect, isLong, test } from './test';
+import { button, choose, dialog, heading, review, tab } from './phone';
+import { expect as usualExpect, looksWellNow, test, useLanguage } from './test';
 
-/** Reads on until the three pages are named, and opens each. */
-async function opens(page: Page, read: () => Promise<string>): Promise<void> {
-  const addresses = new Map<string, string>();
-  while (addresses.size < 3) {
-    const line = await read();
-    const [, whose, address] = /^\s+(explorer|driver|staff)\s+(http:\S+)$/.exec(line) ?? [];
-    if (whose !== undefined && address !== undefined) {
-      addresses.set(whose, address);
-    }
-    // The first stop of the trip is planned much later.
-    expect(line).not.toContain('connect over MQTT');
-  }
-  await page.goto(addresses.get('explorer') ?? '');
-  await expect(page.getByRole('link', { name: 'Ledger', exact: true })).toBeVisible();
-  await page.goto(addresses.get('driver') ?? '');
-  await expect(page.getByRole('link', { name: 'Plan', exact: true })).toBeVisible();
-  await page.goto(addresses.get('staff') ?? '');
-  await expect(page.getByRole('heading', { name: 'Dashboard' })).toBeVisible();
+// An action of the demo may take two minutes before it reports a failure.
+const expect = usualExpect.configure({ timeout: 150_000 });
+
+/** Programs look these results up in the file of --json. */
+const releasedChecks = [
+  'discovery', 'handshake', 'genesis', 'first-block', 'stations-online', 'route-across-owners',
+  'atomic-reservation', 'stations-acknowledged', 'all-or-nothing-on-refusal', 'waiting-list',
+  'trip-p95', 'leg-replaced', 'station-state-over-mqtt', 'sessions', 'charge-now', 'cdrs',
+  'dispute-decided', 'settlement-sums-to-zero', 'late-payment', 'bank-mistakes',
+  'payments-confirmed', 'state-roots-equal', 'audit-complete', 'audit-verified', 'consensus-p95',
+  'node-memory', 'total-time',
+];
+
+const company = (page: Page, name: string) => page.getByRole('listitem', { name });
+const result = (page: Page) => page.getByRole('log').locator('p').first();
+const blocks = (page: Page) => page.getByRole('region', { name: /^Blocks/ }).getByRole('listitem');
+
+async function press(page: Page, name: string, sentence: RegExp): Promise<void> {
+  await button(page, name).click();
+  await expect(result(page)).toHaveText(sentence);
 }
 
-test('the demo begins with its three pages, and each opens', async ({ page, complaints }) => {
-  test.setTimeout(startLimitMs);
-  const demo = spawn(executable, [...prefix, 'demo'], {
+async function openTab(page: Page, link: Locator): Promise<Page> {
+  const opened = page.context().waitForEvent('page');
+  await link.click();
+  return opened;
+}
+
+async function clockOf(page: Page, link: string): Promise<{ now: string; factor: number }> {
+  const response = await page.request.get(new URL('/v1/network', link).href);
+  return (await response.json() as { clock: { now: string; factor: number } }).clock;
+}
+
+async function checkAccess(page: Page, link: string): Promise<void> {
+  const { origin, search } = new URL(link);
+  for (const query of ['', '?key=', `${search}0`]) {
+    expect((await page.request.post(`${origin}/demo/actions/race${query}`)).status()).toBe(403);
+    for (const path of ['state', 'driver', 'staff/br-aaa']) {
+      expect((await page.request.get(`${origin}/demo/${path}${query}`)).status()).toBe(403);
+    }
+  }
+  expect((await page.request.post(`${origin}/demo/actions/stop/x${search}`)).status()).toBe(404);
+  const node = new URL((await page.request.get(`${origin}/v1/network`)).url()).origin;
+  for (const path of ['/demo', '/demo.html', '/demo/state']) {
+    expect((await page.request.get(`${node}${path}${search}`)).status()).toBe(404);
+  }
+}
+
+async function watchTraffic(page: Page): Promise<void> {
+  await expect(page.getByRole('img', { name: /^Caio: Driving/ })).toBeVisible();
+  const car = page.getByRole('img', { name: /^Caio: / });
+  const before = await car.boundingBox();
+  await expect.poll(async () => (await car.boundingBox())?.y).not.toBe(before?.y);
+  await expect(page.getByText('Paxos leader')).toHaveCount(1);
+  await expect(blocks(page).first()).toContainText(/Signed by\s*(Aratu|Baobá|Caju)/);
+}
+
+async function useChargers(page: Page): Promise<void> {
+  await press(page, 'Race for a charger', /Paxos put \w+ first, so \w+ was rejected/);
+  await button(page, 'Break a charger').click();
+  await expect(page.getByRole('img', { name: /: Out of order/ }).first()).toBeVisible();
+  await expect(result(page)).toHaveText(/reported a fault over MQTT, so .+ moved/);
+  await useLanguage(page, 'pt-BR');
+  await expect(result(page)).toHaveText(/informou uma falha por MQTT/);
+  await looksWellNow(page, 'the live page');
+}
+
+async function driveToReceipt(page: Page): Promise<void> {
+  const app = await openTab(page, page.getByRole('link', { name: 'Open the driver app' }));
+  await tab(app, 'Plan');
+  await choose(app, 'From', 'Salvador');
+  await choose(app, 'To', 'Recife');
+  await app.getByLabel('Vehicle').selectOption('BYD Dolphin 44.9 kWh');
+  await button(app, 'Find routes').click();
+  await review(app);
+  await button(app, /^Reserve \d/).click();
+  await expect(page.getByText('You have arrived.')).toBeVisible();
+  await button(app, 'Start charging').click();
+  await expect(app.getByText('Cost so far')).toBeVisible();
+  await app.getByRole('list', { name: 'Stops' }).getByRole('link', { name: /receipt/i }).click();
+  await expect(heading(app, 'Receipt')).toBeVisible();
+  await expect(app.getByRole('main')).toContainText(/R\$[1-9]\d*\.\d\d/);
+
+  // Otherwise the clock would run ahead to her next stop.
+  await app.goBack();
+  await button(app, 'Cancel trip').click();
+  await dialog(app).getByRole('button', { name: /^Cancel / }).click();
+  await expect(page.getByText('Your stop')).toHaveCount(0);
+  await app.close();
+}
+
+async function issueInvoices(page: Page): Promise<void> {
+  await expect(page.getByRole('region', { name: 'Who owes whom' })).toContainText(/owes.+R\$/);
+  await press(page, 'Close the period', /Period 2 is closed and netted to \d payment/);
+  await expect(page.getByText('Period 2, closed and due')).toBeVisible();
+  const app = await openTab(page, company(page, 'Baobá Recarga').getByRole('link'));
+  await expect(heading(app, 'Dashboard')).toBeVisible();
+  await app.goto(new URL('#/finance/invoices?period=1', app.url()).href);
+  await button(app, 'Issue invoices').click();
+  await button(dialog(app), 'Issue invoices').click();
+  await expect(app.getByText(/Issued on/).first()).toBeVisible();
+  await app.close();
+}
+
+async function stopAndStart(page: Page): Promise<void> {
+  // The page has read its blocks from this company so far.
+  await press(page, 'Stop Aratu Energia', /Aratu Energia is down, but the other two are a quorum/);
+  await expect(company(page, 'Aratu Energia')).toContainText('Stopped');
+  await expect(blocks(page).first()).toContainText(/Signed by\s*Baobá Recarga\s*Caju Mobilidade/);
+  await press(page, 'Stop Caju Mobilidade', /Paxos needs two of the three/);
+  await press(page, 'Stop Baobá Recarga', /The last node keeps running/);
+  await press(page, 'Start Aratu Energia', /Aratu Energia is back.+at block \d+/);
+}
+
+test('a visitor watches the demo, presses every button, and finishes her jobs', async ({
+  page, complaints,
+}, info) => {
+  test.setTimeout(2 * startLimitMs);
+  await mkdir(info.outputDir, { recursive: true });
+  const file = info.outputPath('results.json');
+  const demo = spawn(executable, [...prefix, 'demo', '--json', file], {
     env: environment, stdio: ['ignore', 'pipe', 'inherit'],
   });
+  const lines: string[] = [];
+  createInterface({ input: demo.stdout }).on('line', (line) => lines.push(line));
+  const printed = async (text: string) => {
+    await expect.poll(() => demo.exitCode !== null || lines.join().includes(text),
+      { timeout: startLimitMs }).toBe(true);
+    expect(lines.join('\n')).toContain(text);
+  };
+  const links = () => [...new Set(lines.join('\n').match(/http\S+/g))];
   try {
-    const lines = createInterface({ input: demo.stdout })[Symbol.asyncIterator]();
-    const read = async (): Promise<string> => {
-      const line = await lines.next();
-      if (line.done) {
-        throw new Error('the demo has ended');
-      }
-      return line.value;
-    };
-    await opens(page, read);
-    if (isLong) {
-      // All of its story, and the table.
-      while (!(await read()).includes('The network stays up')) {
-        continue;
-      }
-      await opens(page, read);
-      expect(demo.exitCode).toBeNull();
-    }
+    await printed('http');
+    const [link = ''] = links();
+    await test.step('the controls need the link', () => checkAccess(page, link));
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(link);
+    await expect(button(page, 'Skip ahead')).toBeDisabled();
+    await expect(page.getByRole('img', { name: /^Alice: / })).toBeVisible();
+
+    await printed('The network stays up');
+    const { passed, results } =
+      JSON.parse(await readFile(file, 'utf8')) as { passed: boolean; results: { id: string }[] };
+    expect(passed, lines.join('\n')).toBe(true);
+    expect(results.map(({ id }) => id).sort())
+      .toEqual([...releasedChecks, 'trip-without-leader', 'leader-caught-up'].sort());
+
+    await test.step('cars drive', () => watchTraffic(page));
+    await test.step('a race and a fault', () => useChargers(page));
+    await test.step('skip ahead', async () => {
+      const before = Date.parse((await clockOf(page, link)).now);
+      await press(page, 'Skip ahead', /over two hours have passed/);
+      expect(Date.parse((await clockOf(page, link)).now) - before).toBeGreaterThan(7_200_000);
+    });
+    await test.step('a driver gets her receipt', () => driveToReceipt(page));
+    await test.step('staff issue invoices', () => issueInvoices(page));
+    await test.step('companies stop and start', () => stopAndStart(page));
+    expect(links()).toEqual([link]);
+
+    await page.goto('about:blank');
+    await expect.poll(async () => (await clockOf(page, link)).factor, 'at rest').toBe(1);
   } finally {
     await end(demo);
+    await info.attach('terminal', { body: lines.slice(-3).join('\n') });
   }
-  // The page is left while it still asks.
-  complaints.splice(0);
+  expect(demo.exitCode).toBe(0);
+
+  // The browser logs each request that a stopped node did not finish.
+  expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
 });

@@ -6,13 +6,17 @@ import './forms.css';
 const workerDelayMs = 2_000;
 
 /** Renders an app, and registers the service worker that caches its files (see shell.ts). */
-export function start(app: Component, page: 'index' | 'drive' | 'company'): void {
+export function start(app: Component, page: 'index' | 'drive' | 'company' | 'demo'): void {
   const target = document.getElementById('app');
   if (target === null) {
     throw new Error(`${page}.html has no element with the id "app".`);
   }
   mount(app, { target });
 
+  // The demo's page is of no use without its process.
+  if (page === 'demo') {
+    return;
+  }
   // Browsers offer service workers only over HTTPS and on localhost.
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) {
     return;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { texts, type Texts } from './texts';
 import { placeholdersOf } from './words';
 
-const apps = ['shared', 'drive', 'company', 'explorer'];
+const apps = ['shared', 'drive', 'company', 'explorer', 'demo'];
 const isTexts = /(?<!shared)[/.]texts\.ts$/;
 const files = apps.flatMap((app) => {
   const folder = join(import.meta.dirname, '..', app);

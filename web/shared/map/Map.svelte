@@ -4,7 +4,7 @@
   import Plus from '@lucide/svelte/icons/plus';
   import L from 'leaflet';
   import 'leaflet/dist/leaflet.css';
-  import { onMount, untrack } from 'svelte';
+  import { onMount, untrack, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { language } from '../reader';
   import { track } from '../track';
@@ -44,10 +44,12 @@
     /** Called for a click on the map, or for Enter with the map's center. */
     pick?: ((at: Position) => void) | undefined;
     moved?: ((view: { center: Position; bounds: Bounds; zoom: number }) => void) | undefined;
+    /** Further content, such as a page's own `Pin` elements. */
+    overlay?: Snippet<[L.Map]>;
   }
   const {
     points = [], lines = [], choose, label, gather = false, groupOf, selected, focus, me, pick,
-    moved, extent,
+    moved, extent, overlay,
   }: Props = $props();
 
   /** The zoom level for a single place: its town and the surroundings. */
@@ -176,7 +178,7 @@
   $effect(() => {
     track(layout, routes, sources, map);
     untrack(() => {
-      const isNewRoute = routes !== '' && routes !== fittedRoutes;
+      const isNewRoute = !extent && routes !== '' && routes !== fittedRoutes;
       const bounds = view?.bounds;
       // A page that listens to moves chooses its points by the view.
       const isLost = !moved && !focus && !pick && points.length > 0
@@ -229,6 +231,7 @@
       list={(members) => (listed = members)}
       shown={(positions) => base?.setMarkers(positions)}
     />
+    {@render overlay?.(map)}
     {#if me}
       <Pin {map} at={me} layer={-1}><span class="me" role="img" aria-label={$t('myLocation')}></span></Pin>
     {/if}

@@ -1,0 +1,149 @@
+import { texts } from '../shared/texts';
+
+export const t = texts({
+  subtitle: ['Live demo', 'Demonstração ao vivo'],
+  title: ['Three charging companies, one ledger', 'Três empresas de recarga, um só registro'],
+  loading: ['Loading…', 'Carregando…'],
+  'error.key': [
+    'This link is incomplete or out of date. Open the one that the demo printed in the terminal.',
+    'Este link está incompleto ou desatualizado. Abra o que a demonstração exibiu no terminal.',
+  ],
+  'error.ended': [
+    'The demo is not responding. If it has ended, start it again and open its new link.',
+    'A demonstração não responde. Se ela terminou, inicie-a de novo e abra o novo link.',
+  ],
+  'open.driver': ['Open the driver app', 'Abrir o app do motorista'],
+  'open.explorer': ['Explorer', 'Explorador'],
+  'open.staff': ['Staff app', 'App da equipe'],
+  clock: ['{time}, at {factor}× speed', '{time}, em velocidade {factor}×'],
+
+  'mode.Story': [
+    'The demo is checking Alice’s trip from the reservation to the payment. The buttons work when it is done, in about a minute.',
+    'A demonstração está verificando a viagem de Alice, da reserva ao pagamento. Os botões funcionam ao final, em cerca de um minuto.',
+  ],
+  'mode.Resting': ['The cars are about to leave.', 'Os carros já vão partir.'],
+  'mode.Watching': [
+    'Each company runs a real node on this computer. Simulated cars and chargers connect to them over MQTT.',
+    'Cada empresa executa um nó real neste computador. Carros e carregadores simulados se conectam a eles por MQTT.',
+  ],
+  'mode.Skipping': ['The clock is running ahead.', 'O relógio está avançando.'],
+  'mode.Planning': [
+    'In the driver app, choose Plan, and reserve a trip from Salvador to Recife. The clock then skips to your first stop.',
+    'No app do motorista, escolha Planejar e reserve uma viagem de Salvador a Recife. O relógio avança até sua primeira parada.',
+  ],
+  'mode.Approaching': [
+    'The clock is running ahead to your next stop.',
+    'O relógio está avançando até sua próxima parada.',
+  ],
+  'mode.Waiting': [
+    'You have arrived. Tap Start charging in the driver app, and the demo plugs your car in.',
+    'Você chegou. Toque em Iniciar recarga no app do motorista, e a demonstração conecta seu carro.',
+  ],
+  'mode.Charging': [
+    'Your car is charging. The driver app shows the cost, and then your receipt.',
+    'Seu carro está carregando. O app do motorista mostra o custo e, depois, o recibo.',
+  ],
+
+  companies: ['Companies', 'Empresas'],
+  leader: ['Paxos leader', 'Líder do Paxos'],
+  'node.up': ['Running', 'Ativa'],
+  'node.starting': ['Starting…', 'Iniciando…'],
+  'node.down': ['Stopped', 'Parada'],
+  head: ['Block {height}, state {root}', 'Bloco {height}, estado {root}'],
+
+  actions: ['Try it', 'Experimente'],
+  results: ['Results', 'Resultados'],
+  hint: [
+    'Stop the leader, and watch the other two carry on.',
+    'Pare a líder e veja as outras duas continuarem.',
+  ],
+  'action.stop': ['Stop', 'Parar'],
+  'action.start': ['Start', 'Iniciar'],
+  'action.break': ['Break a charger', 'Quebrar um carregador'],
+  'action.race': ['Race for a charger', 'Disputar um carregador'],
+  'action.skip': ['Skip ahead', 'Avançar o tempo'],
+  'action.close': ['Close the period', 'Fechar o período'],
+  'busy.stop': ['Stopping the node…', 'Parando o nó…'],
+  'busy.start': ['The node is starting and catching up…', 'O nó está iniciando e se atualizando…'],
+  'busy.break': [
+    'A reserved charger fails. Its operator waits ten seconds to see whether it recovers…',
+    'Um carregador reservado falha. A operadora espera dez segundos para ver se ele se recupera…',
+  ],
+  'busy.race': ['Two drivers are reserving…', 'Dois motoristas estão reservando…'],
+  'busy.skip': ['Skipping ahead…', 'Avançando o tempo…'],
+  'busy.close': ['Closing the period…', 'Fechando o período…'],
+  'result.stopped': [
+    '{company} is down, but the other two are a quorum and have just confirmed {driver}’s reservation in {town}.',
+    '{company} caiu, mas as outras duas formam quórum e acabam de confirmar a reserva de {driver} em {town}.',
+  ],
+  'result.started': [
+    '{company} is back, has fetched what it missed, and has the network’s state at block {height}.',
+    '{company} voltou, buscou o que perdeu e tem o mesmo estado da rede no bloco {height}.',
+  ],
+  'result.noQuorum': [
+    'Paxos needs two of the three companies, so nothing is decided until you start one again.',
+    'O Paxos precisa de duas das três empresas, então nada é decidido até você iniciar uma delas.',
+  ],
+  'result.lastNode': [
+    'The last node keeps running, because this page reads from it.',
+    'O último nó continua ativo, porque esta página lê os dados dele.',
+  ],
+  'result.moved': [
+    'A charger in {town} reported a fault over MQTT, so {operator} moved {driver}’s reservation to another one there.',
+    'Um carregador em {town} informou uma falha por MQTT, e {operator} transferiu a reserva de {driver} para outro no local.',
+  ],
+  'result.broken': [
+    'A charger in {town} reported a fault over MQTT, and {operator} has no equal one free, so it owes a penalty for {driver}’s reservation.',
+    'Um carregador em {town} informou uma falha por MQTT, e {operator} não tem outro equivalente livre, então deve uma multa pela reserva de {driver}.',
+  ],
+  'result.race': [
+    'Drivers of two companies asked for the same charger in {town} at once, and Paxos put {driver} first, so {loser} was rejected.',
+    'Motoristas de duas empresas pediram o mesmo carregador em {town} ao mesmo tempo, e o Paxos colocou {driver} na frente, então o pedido de {loser} foi recusado.',
+  ],
+  'result.noCharger': [
+    'No charger could be reserved just now, so try again in a moment.',
+    'Não foi possível reservar um carregador agora, então tente de novo em instantes.',
+  ],
+  'result.skipped': [
+    'The companies voted to speed up their shared clock, and over two hours have passed.',
+    'As empresas votaram para acelerar o relógio comum, e mais de duas horas se passaram.',
+  ],
+  'result.atStop': [
+    'Your reservation has begun, so the clock slows down until you start charging or cancel it.',
+    'Sua reserva começou, então o relógio desacelera até você iniciar a recarga ou cancelá-la.',
+  ],
+  'result.closed': [
+    'Period {period} is closed and netted to {n|# payment|# payments}, and its invoices are ready to issue in the staff apps.',
+    'O período {period} foi fechado e compensado em {n|# pagamento|# pagamentos}, e as faturas podem ser emitidas nos apps da equipe.',
+  ],
+  'result.closedEven': [
+    'Period {period} is closed, and no company has to pay for it.',
+    'O período {period} foi fechado, e nenhuma empresa tem valor a pagar por ele.',
+  ],
+  'result.failed': [
+    'The action did not finish, and the terminal shows why.',
+    'A ação não foi concluída, e o terminal mostra o motivo.',
+  ],
+
+  map: ['Map of the cars and chargers', 'Mapa dos carros e carregadores'],
+  you: ['Your stop', 'Sua parada'],
+  'status.AVAILABLE': ['Available', 'Disponível'],
+  'status.RESERVED': ['Reserved', 'Reservado'],
+  'status.CHARGING': ['Charging', 'Carregando'],
+  'status.OUTOFORDER': ['Out of order', 'Com defeito'],
+  'status.UNKNOWN': ['Unknown', 'Desconhecido'],
+
+  trips: ['Trips', 'Viagens'],
+  'trips.none': ['No car has reserved a trip yet.', 'Nenhum carro reservou uma viagem ainda.'],
+  'car.driving': ['Driving to {town}', 'A caminho de {town}'],
+  'car.charging': ['Charging in {town}', 'Carregando em {town}'],
+  'car.parked': ['Parked in {town}', 'Estacionado em {town}'],
+  battery: ['Battery', 'Bateria'],
+
+  blocks: ['Blocks decided by Paxos', 'Blocos decididos pelo Paxos'],
+  debts: ['Who owes whom', 'Quem deve a quem'],
+  'debts.open': ['Period {period} so far, after netting', 'Período {period} até agora, após a compensação'],
+  'debts.closed': ['Period {period}, closed and due', 'Período {period}, fechado e a pagar'],
+  'debts.none': ['Nothing is owed yet.', 'Ainda não há valores devidos.'],
+  owes: ['owes', 'deve a'],
+});
