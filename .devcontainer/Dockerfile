@@ -1,5 +1,5 @@
 # The two prerequisites, and the tools of ./check --full.
-FROM node:20-bookworm
+FROM node:24-bookworm
 
 ENV DOTNET_ROOT=/usr/share/dotnet DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 RUN curl -fsSLO https://dot.net/v1/dotnet-install.sh \

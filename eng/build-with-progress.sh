@@ -10,7 +10,9 @@ quiet_seconds_max=15
 
 build() {
   # The node embeds the web apps, so its build waits for this one and reports its failure.
-  "${hears_interrupt[@]}" "$root/eng/build-pages.sh" &
+  if can_lock; then
+    "${hears_interrupt[@]}" node "$root/eng/build-pages.mjs" &
+  fi
   echo "step: Restoring the .NET packages"
   TOMADA_BUILD_VERBOSITY=minimal "$root/eng/build.sh" "$1" -p:RunAnalyzers=false
   local ended=$?
@@ -23,9 +25,17 @@ show() {
   shown=$SECONDS
 }
 
+# Reads a line or times out, and fails only at the end of the input. Bash 3.2 returns the same status
+# for a timeout and the end, but at the end a repeated read returns at once.
+read_line() {
+  local began=$SECONDS
+  line=''
+  read -r -t "$quiet_seconds_max" line || [ "$SECONDS" -gt "$began" ]
+}
+
 show_steps() {
   local line shown=$SECONDS
-  while read -r -t "$quiet_seconds_max" line || [ $? -gt 128 ]; do
+  while read_line; do
     case $line in
       "step: "*) show "${line#step: }" ;;
       Tomada.*" -> "*) show "Compiled ${line%% *}" ;;
@@ -36,7 +46,7 @@ show_steps() {
 
 mkdir -p "$root/artifacts"
 if ! build "$1" < /dev/null 2>&1 | tee "$log" | show_steps; then
-  grep -E "\b(error|warning)\b" "$log" | sort -u | head -20 >&2
+  grep -Ew "error|warning" "$log" | sort -u | head -20 >&2
   echo "tomada: the build failed. See the full log in $log" >&2
   exit 1
 fi

@@ -1,22 +1,50 @@
 # Checks for the required tools. Sourced by ./tomada, ./check and ./package.
 
-# Checks for the two tools that you must install yourself: the .NET 10 SDK and Node 20 or newer.
+# Vite sets these versions. web/package.json lists them too.
+has_supported_node() {
+  local pattern='^v([0-9]+)\.([0-9]+)\.'
+  [[ $(node --version 2> /dev/null) =~ $pattern ]] || return 1
+  local major=${BASH_REMATCH[1]} minor=${BASH_REMATCH[2]}
+  ((major == 20 && minor >= 19 || major == 22 && minor >= 12 || major > 22))
+}
+
+# Checks for the two tools that you must install yourself: the .NET 10 SDK and Node.
 require_tools() {
+  case $OSTYPE in msys* | cygwin*)
+    echo "tomada: this script does not run on Windows. Use WSL 2 or the dev container." >&2
+    return 1
+    ;;
+  esac
   local ok=0
   if ! command -v dotnet > /dev/null || ! dotnet --list-sdks 2> /dev/null | grep -q '^10\.'; then
     echo "tomada: the .NET 10 SDK is missing. Get it at https://dotnet.microsoft.com/download/dotnet/10.0" >&2
     ok=1
   fi
-  local node_major
-  node_major=$(node --version 2> /dev/null | sed -E 's/^v([0-9]+).*/\1/')
-  if [ "${node_major:-0}" -lt 20 ] || ! command -v npm > /dev/null; then
-    echo "tomada: Node 20 or newer, with npm, is missing. Get it at https://nodejs.org" >&2
+  if ! has_supported_node || ! command -v npm > /dev/null; then
+    echo "tomada: Node 20.19+ or 22.12+, with npm, is missing. Get it at https://nodejs.org" >&2
     ok=1
   fi
   return $ok
 }
 
+# Unlike ./tomada, the checks and many of their tests need Linux.
+require_check_platform() {
+  [[ $OSTYPE == linux* ]] && ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 404)) \
+    && command -v flock > /dev/null && timeout --foreground 1m nproc > /dev/null 2>&1 && return
+  echo "check: this needs Linux with Bash 4.4+, GNU coreutils and flock." \
+    "On macOS or Windows, use the dev container or WSL 2." >&2
+  return 1
+}
+
+can_lock() { command -v flock > /dev/null || command -v perl > /dev/null; }
+
+# Locks the file on standard input until the caller closes it. macOS has no flock, but has Perl.
+lock_stdin() {
+  if command -v flock > /dev/null; then flock 0; else perl -e 'flock STDIN, 2'; fi
+}
+
 # A process that a script starts in the background ignores SIGINT, and so do its children. This
-# prefix restores the default, so that Ctrl-C and tests that send SIGINT always work.
-hears_interrupt=()
+# prefix restores the default, so that Ctrl-C and tests that send SIGINT always work. Only GNU env
+# can do that. The array is never empty, because Bash 3.2 treats an empty one as unset.
+hears_interrupt=(env)
 env --default-signal=INT true 2> /dev/null && hears_interrupt=(env --default-signal=INT)

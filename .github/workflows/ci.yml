@@ -19,23 +19,54 @@ jobs:
     timeout-minutes: 90
     # The tests use Debian's packages. Fault runs create network namespaces and mount small disks.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --privileged --init --shm-size 1g
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # Earlier releases are built from the history.
           persist-credentials: false
       - name: Let git read the checkout, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 10.0.x
       - run: .ci/run
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-results
           path: |
             artifacts/test-results
             artifacts/browser
+
+  demo-macos:
+    runs-on: macos-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v6
+        with:
+          dotnet-version: 10.0.x
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "20.19" # The oldest supported version.
+      - run: /bin/bash test/Tomada.Tidy.Tests/launcher.sh
+      - run: /bin/bash tomada demo --once
+
+  build-windows:
+    runs-on: windows-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-dotnet@v6
+        with:
+          dotnet-version: 10.0.x
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - run: dotnet build -p:RunAnalyzers=false

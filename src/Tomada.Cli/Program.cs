@@ -22,6 +22,12 @@ if (args is [Completion.Request, .. var typed])
 
 ConnectionBudget.RaiseLimit();
 ParseResult parsed = program.Parse(args);
+if (WindowsSupport.Rejection(parsed) is { } rejection)
+{
+    await Console.Error.WriteLineAsync(rejection);
+    return ExitCodes.Configuration;
+}
+
 return parsed.CommandResult.Command is LabCommand command
     ? command.Run(args)
     : await CommandLine.RunAsync(parsed);

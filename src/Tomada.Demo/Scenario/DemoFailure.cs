@@ -113,8 +113,11 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
 internal static class Signals
 {
     public const int Terminate = 15;
-    public const int Continue = 18;
-    public const int Stop = 19;
+
+    // macOS and the BSDs number SIGCONT and SIGSTOP differently from Linux.
+    public static int Continue => OperatingSystem.IsLinux() ? 18 : 19;
+
+    public static int Stop => OperatingSystem.IsLinux() ? 19 : 17;
 
     public static void Send(int processId, int signal) => _ = Kill(processId, signal);
 

@@ -14,10 +14,12 @@ public sealed record LocalInterface(IPAddress Address, int Index)
         string.Join(", ", NetworkInterface.GetAllNetworkInterfaces().Select(each => each.Name));
 
     /// <summary>Null when this machine has none of that name or address, or it has no IPv4
-    /// address now.</summary>
+    /// address now. "lo" is the loopback interface on every system, although macOS calls it
+    /// "lo0".</summary>
     public static LocalInterface? Find(string nameOrAddress) => All()
         .FirstOrDefault(each => each.Name == nameOrAddress
-            || each.Found.Address.ToString() == nameOrAddress).Found;
+            || each.Found.Address.ToString() == nameOrAddress
+            || (nameOrAddress == "lo" && each.Found.Address.Equals(IPAddress.Loopback))).Found;
 
     /// <summary>Whether something can listen at an address here.</summary>
     public static bool Has(IPAddress address) => IPAddress.IsLoopback(address)

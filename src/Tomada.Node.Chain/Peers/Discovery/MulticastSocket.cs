@@ -97,6 +97,9 @@ internal sealed class MulticastSocket : IDisposable
                         $"multicast.interface: this machine has no interface '{config.Interface}' "
                         + $"with an IPv4 address. Choose one of: {LocalInterface.Names}",
                         new SocketException((int)SocketError.AddressNotAvailable));
+                // Interfaces other than loopback can share an address, so the index is more exact.
+                // On macOS, .NET selects reliably only by address (dotnet/runtime#113827).
+                bool byIndex = OperatingSystem.IsLinux() && !IPAddress.IsLoopback(address);
                 // Several nodes of one machine share the port.
                 Receiver.SetSocketOption(
                     SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
@@ -104,13 +107,17 @@ internal sealed class MulticastSocket : IDisposable
                 Receiver.SetSocketOption(
                     SocketOptionLevel.IP,
                     SocketOptionName.AddMembership,
-                    new MulticastOption(config.Group, index));
+                    byIndex
+                        ? new MulticastOption(config.Group, index)
+                        : new MulticastOption(config.Group, address));
 
                 Sender.Bind(new IPEndPoint(address, 0));
                 Sender.SetSocketOption(
                     SocketOptionLevel.IP,
                     SocketOptionName.MulticastInterface,
-                    IPAddress.HostToNetworkOrder(index));
+                    byIndex
+                        ? IPAddress.HostToNetworkOrder(index)
+                        : BitConverter.ToInt32(address.GetAddressBytes()));
                 Sender.SetSocketOption(
                     SocketOptionLevel.IP, SocketOptionName.MulticastLoopback, true);
                 Sender.SetSocketOption(
