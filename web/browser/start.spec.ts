@@ -153,6 +153,12 @@ test('two new companies get from one command each to a closed month', async ({
     const driver = await setPrices(cpo, emsp);
     await charge(cpo, emsp);
 
+    // A company with drivers but no stations has no uptime, and no station to set up.
+    await open(partner, '#/');
+    await expect(partner.getByRole('link', { name: /^Sessions \d/ })).toBeVisible();
+    await expect(partner.getByRole('link', { name: /^Uptime/ })).toBeHidden();
+    await expect(checklist(partner)).toBeHidden();
+
     await open(partner, `#/drivers/${driver}`);
     await expect(partner.getByText('Driver pays R$77.22')).toBeVisible();
     await partner.getByRole('table').getByRole('link').first().click();

@@ -1,6 +1,6 @@
 <script lang="ts">
   // Shows the node's quote with every fee, and starts the charger on exactly those terms.
-  import { exactEnergy, money } from '../../shared/format';
+  import { money } from '../../shared/format';
   import { duration } from '../../shared/prices';
   import { language, when } from '../../shared/reader';
   import { resource } from '../../shared/resource.svelte';
@@ -133,7 +133,6 @@
         <dd>{$t('maximumHint')}</dd>
       </div>
     </dl>
-    {#if !offer.leg}<p class="soft small">{$t('maximumWhy')}</p>{/if}
   {/if}
   {#if tariff && !tariff.isExcluded && reply?.reason !== 'NOT_IN_PLAN'}
     <Prices {tariff} reservation={usesCode || offer?.leg !== undefined} />
@@ -173,9 +172,6 @@
   {#if hasFailed && !offer?.leg}
     <button type="button" class="button" onclick={() => (prefersCode = true)}>{$t('useCode')}</button>
   {/if}
-{/if}
-{#if offer && !offer.leg}
-  <p class="soft small">{$t('terms', { energy: exactEnergy(kwh * 1000, $language) })}</p>
 {/if}
 
 <style>

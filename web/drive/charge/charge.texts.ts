@@ -8,14 +8,6 @@ export const t = texts({
   estimateTime: ['{time} at full power', '{time} na potência máxima'],
   maximum: ['Maximum', 'Máximo'],
   maximumHint: ['All fees included', 'Com todas as taxas'],
-  maximumWhy: [
-    'The maximum allows for slow charging, parking and the energy that flows until the charger stops, all at the highest prices. It covers at least 5 minutes at full power.',
-    'O máximo prevê recarga lenta, permanência e a energia que passa até o carregador parar, tudo pelos preços mais altos. Ele cobre pelo menos 5 minutos na potência máxima.',
-  ],
-  terms: [
-    'You pay for what you use, and never more than the maximum. Charging stops at about {energy}, at the maximum, or when you tap Stop.',
-    'Você paga pelo que usar, e nunca mais que o máximo. A recarga termina por volta de {energy}, no valor máximo ou quando você tocar em Parar.',
-  ],
   leaveBy: [
     'This charger is reserved later, so charging stops by {time}.',
     'Há uma reserva mais tarde neste carregador, então a recarga termina até {time}.',

@@ -35,5 +35,4 @@
       />
     {/each}
   </div>
-  <p class="soft small">{$t('chart.note')}</p>
 {/if}

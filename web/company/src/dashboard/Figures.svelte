@@ -56,12 +56,13 @@
     detail={trend((day) => day.sessions)}
     href="#/sessions"
   />
-  <Stat
-    label={$t('uptime')}
-    icon={Gauge}
-    value={percent(overview.uptimePermille, $language)}
-    detail={$t('uptime.detail')}
-    href="#/chargers?sort=uptime"
-  />
+  {#if overview.statuses.length > 0}
+    <Stat
+      label={$t('uptime')}
+      icon={Gauge}
+      value={percent(overview.uptimePermille, $language)}
+      detail={$t('uptime.detail')}
+      href="#/chargers?sort=uptime"
+    />
+  {/if}
 </div>
-<p class="soft small">{$t('revenue.note')}</p>

@@ -6,10 +6,6 @@ export const t = texts({
   days: ['{n} days', '{n} dias'],
   energy: ['Energy', 'Energia'],
   revenue: ['Revenue', 'Receita'],
-  'revenue.note': [
-    'Revenue is at list prices, without the margins of retail plans and the rebates of agreements.',
-    'A receita usa os preços de tabela, sem as margens dos planos e as devoluções dos acordos.',
-  ],
   'revenue.none': ['None', 'Nenhuma'],
   sessions: ['Sessions', 'Sessões'],
   uptime: ['Uptime', 'Disponibilidade'],
@@ -25,12 +21,6 @@ export const t = texts({
   total: ['Total', 'Total'],
   roaming: ['Roaming', 'Roaming'],
   own: ['Your drivers', 'Seus motoristas'],
-  'chart.note': [
-    'Revenue includes no-show fees and the penalties that you receive. Each charge and credit '
-      + 'counts on the day (UTC) on which it is issued.',
-    'A receita inclui as taxas de não comparecimento e as multas que você recebe. Cada cobrança '
-      + 'ou estorno conta no dia (UTC) da emissão.',
-  ],
   live: ['Charge points now', 'Pontos de recarga agora'],
   'live.none': ['You have no charge points yet.', 'Você ainda não tem pontos de recarga.'],
   all: ['View all', 'Ver todos'],

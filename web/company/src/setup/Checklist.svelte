@@ -48,9 +48,11 @@
   ] as const);
   const done = $derived(steps.filter((step) => step.isDone).length);
   const next = $derived(steps.find((step) => !step.isDone));
+  /** A company with drivers but no location is an eMSP, which has no station to set up. */
+  const isEmspOnly = $derived(progress.data?.hasDriver === true && !progress.data.hasLocation);
 </script>
 
-{#if isNeeded && next}
+{#if isNeeded && next && !isEmspOnly}
   <section class="card stack" aria-labelledby="checklist">
     <div class="row spread">
       <h2 id="checklist">{$t('checklist')}</h2>
