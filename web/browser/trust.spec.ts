@@ -91,6 +91,29 @@ test('a false state of a stop, a false amount, false prices', async ({ page, lia
   }
 });
 
+test('a verification ends when its page is left', async ({ page, liar, request }) => {
+  let id = '';
+  await expect.poll(async () => {
+    const answer = await request.get(`${liar.address}/v1/trips?limit=100`);
+    const { items } = await answer.json() as { items: { id: string; state: string }[] };
+    id = items.find(({ state }) => state === 'COMPLETED')?.id ?? '';
+    return id;
+  }, 'a completed trip').not.toBe('');
+  // An outdated trip is loaded again when its proof arrives, here after the reader has left.
+  liar.lie = (path, body) =>
+    path.startsWith('/v1/trips/') ? body.toString().replace('"COMPLETED"', '"CONFIRMED"') : null;
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(/\/v1\/state/, (route) => released.then(() => route.continue()));
+  await page.goto(`${liar.address}/#/trips/${id}`);
+  await page.getByRole('heading', { name: /^Stop 1/ }).getByRole('link').click();
+  await expect(page.getByRole('heading', { name: 'Charge points' })).toBeVisible();
+  release();
+  // Loading a trip by the location's id would be rejected, which fails the test.
+  await expect(page.getByText('Your browser verified these prices')).toBeVisible();
+  await expect(alarm(page)).toHaveCount(0);
+});
+
 test('a swapped hash', async ({ page, liar }) => {
   liar.lie = (path, body) => {
     if (path.startsWith('/tile/0/')) {

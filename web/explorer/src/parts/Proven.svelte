@@ -3,6 +3,7 @@
   // nothing passes for checked because a proof was withheld.
   import { untrack } from 'svelte';
   import { integer } from '../../../shared/format';
+  import { ApiError } from '../api';
   import type { Claim, Finding } from '../claims';
   import { Limits } from '../limits';
   import { prove } from '../trust';
@@ -36,8 +37,11 @@
     const asked = said;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isOver = false;
+    // After a navigation, `read` would load the new address, and compare it with the old claim.
+    const readSame = () =>
+      (isOver ? Promise.reject(new ApiError('unreachable', 'The view has changed.')) : read());
     const look = async () => {
-      const now = await prove(claim, shown, read);
+      const now = await prove(claim, shown, readSame);
       if (isOver || asked !== said) {
         return;
       }
