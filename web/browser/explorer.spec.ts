@@ -87,7 +87,7 @@ const scriptBytesMax = 150_000;
 test('the first load is small, and a transaction is explained down to its bytes', async ({
   page, companies: [{ address }], request,
 }) => {
-  // The front page has the same script, and then loads the map and the chart.
+  // The front page has the same script, and then loads the map.
   await page.goto(`${address}/#/ledger`);
   await expect(page.getByText(/verified the ledger’s signatures up to entry/)).toBeVisible();
   const bytes = await scriptBytes(page, 'the explorer');
@@ -195,7 +195,30 @@ test('the companies that decide are told, and how long it takes', async ({ page,
   const rows = page.getByRole('region', { name: 'Companies' }).getByRole('row');
   await expect(rows).toHaveCount(4);
   await expect(rows.filter({ hasText: / Online .* of \d+/ }).first()).toBeVisible();
-  await expect(page.getByRole('rowheader', { name: '95% within' })).toBeVisible();
+  await expect(page.getByText('95% within')).toBeVisible();
+  await expect(page.getByText('In Byzantine Paxos, one company proposes')).toBeVisible();
+});
+
+test('live blocks come first, and a trip has its map and its steps', async ({ page, companies }) => {
+  await page.goto(companies[0].address);
+  const first = page.getByRole('main').getByRole('region').first();
+  await expect(first).toContainText(/Latest blocks.*MQTT.*Byzantine Paxos/);
+  const blocks = first.getByRole('listitem');
+  await expect(blocks).toHaveCount(4);
+  const company = `(${companies.map(({ name }) => name).join('|')})`;
+  await expect(blocks.first())
+    .toContainText(new RegExp(`${company} [a-z]+ .*Proposed by ${company} Signed by ${company}{2}`));
+  const newestBlock = blocks.first().getByRole('link');
+  await expect(newestBlock).not.toHaveText(await newestBlock.innerText());
+
+  await page.getByRole('list', { name: 'Latest trips' }).getByRole('listitem')
+    .filter({ hasText: /Confirmed|Completed/ }).first().getByRole('link').click();
+  const steps = page.getByRole('list', { name: 'Steps' });
+  await expect(steps.getByRole('listitem').first()).toContainText(/requested a trip.*Verified/);
+  await expect(steps).toContainText(/(is|are) confirmed/);
+  await page.getByRole('group', { name: 'Map of the stops' })
+    .getByRole('button', { name: /^Stop 1, / }).press('Enter');
+  await expect(page).toHaveURL(/#\/sites\//);
 });
 
 test('the front page shows charging, and a hidden tab closes its stream', async ({
@@ -215,7 +238,7 @@ test('the front page shows charging, and a hidden tab closes its stream', async 
       .toContainText(/R\$\d.*%/);
   }
   await expect(main).not.toContainText(/br-(aaa|bbb|ccc)|tomada audit|genesis/);
-  await scriptBytes(page, 'the front page with its map and chart');
+  await scriptBytes(page, 'the front page with its map');
 
   await opening;
   const closing = page.waitForEvent('requestfailed', (each) => each.url().includes('/v1/events'));

@@ -15,7 +15,6 @@
   import Evidences from './views/Evidences.svelte';
   import Ledger from './views/Ledger.svelte';
   import Overview from './views/Overview.svelte';
-  import Search from './views/Search.svelte';
   import Settlement from './views/Settlement.svelte';
   import Settlements from './views/Settlements.svelte';
   import Site from './views/Site.svelte';
@@ -34,6 +33,7 @@
     prices: ['nav.prices', () => import('./views/Prices.svelte')],
     waiting: ['nav.waiting', () => import('./views/Waiting.svelte')],
   } satisfies Record<string, OnDemand>;
+  const search = () => import('./views/Search.svelte');
   const signIn = () => import('./views/SignIn.svelte');
 </script>
 
@@ -47,7 +47,12 @@
   <Transactions kind={$route.kind} outcome={$route.outcome} company={$route.company} />
 {:else if $route.view === 'transaction'}<Transaction id={$route.id} />
 {:else if $route.view === 'companies'}<Companies only={$route.id} />
-{:else if $route.view === 'search'}<Search text={$route.text} />
+{:else if $route.view === 'search'}
+  {@const text = $route.text}
+  <PageHeader
+    title={text === '' ? $t('search.label') : $t('search.title', { text: visible(text) })}
+  />
+  <Lazy script={search}>{#snippet children(Page)}<Page {text} />{/snippet}</Lazy>
 {:else if $route.view === 'bills'}<Cdrs />
 {:else if $route.view === 'disputes'}<Cdrs disputed />
 {:else if $route.view === 'bill'}<Bill id={$route.id} />

@@ -10,6 +10,10 @@ export const Limits = {
   feedRetryMs: 3_000,
   /** A live block with more entries is not loaded, and shows only its number of transactions. */
   headlineEntriesMax: 200,
+  /** A trip shows this many of the first and of the last steps of a stop, and more on request. */
+  stepsPerEnd: 5,
+  /** Steps of a trip that are loaded at the same time. */
+  stepsAtOnce: 4,
   /** Rows of one list; after that the list offers no further page. */
   listRowsMax: 2000,
   /** Sites listed beside the map at first, and more at each wish. */

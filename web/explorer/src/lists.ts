@@ -37,6 +37,8 @@ export const keys = {
   dispute: (id: string) => `dispute ${id}`,
   governance: 'governance',
   latestCdrs: 'latest cdrs',
+  latestTrips: 'latest trips',
+  tripSteps: (id: string) => `trip steps ${id}`,
   prices: 'prices',
   fairness: 'fairness',
   siteRow: (id: string) => `site row ${id}`,

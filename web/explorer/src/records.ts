@@ -259,13 +259,11 @@ const takingPart = part<Contract['TakingPart']>()({
   newestVoted: maybe(integer), newestCosigned: maybe(integer),
 });
 
-const took = part<Contract['Took']>()({ overMs: integer, upToMs: integer, count: integer });
-
 export const readConsensus = part<Contract['Consensus']>()({
   height: integer, members: list(takingPart),
   decisions: part<Contract['Decisions']>()({
     minutes: integer, count: integer, p50Ms: maybe(integer), p95Ms: maybe(integer),
-    p99Ms: maybe(integer), took: list(took),
+    p99Ms: maybe(integer),
   }),
 });
 

@@ -41,27 +41,3 @@ export const duration = (ms: number, language: Language): string =>
   ms < 1000
     ? `${integer(ms, language)} ms`
     : `${new Intl.NumberFormat(language, { maximumFractionDigits: 1 }).format(ms / 1000)} s`;
-
-/** What 95 of 100 decisions should keep, in ms: when all are here, and while one is away. */
-export const promisesMs = [2_000, 3_000] as const;
-
-/** How many took longer. */
-export const over = (took: Consensus['decisions']['took'], ms: number): number =>
-  took.filter((each) => each.overMs >= ms).reduce((sum, each) => sum + each.count, 0);
-
-/** Places on a scale on which each step is ten times the one before, in percent. */
-export function scaleOf(took: Consensus['decisions']['took']) {
-  const tens = (took.at(-1)?.upToMs ?? 0) > 10_000 ? 5 : 4;
-  const place = (ms: number) => (Math.log10(Math.max(ms, 1)) / tens) * 100;
-  const most = Math.max(1, ...took.map((each) => each.count));
-  return {
-    place,
-    marks: Array.from({ length: tens + 1 }, (_, i) => 10 ** i),
-    bars: took.map(({ overMs, upToMs, count }) => ({
-      upToMs,
-      from: place(overMs),
-      width: place(upToMs) - place(overMs),
-      height: (count / most) * 100,
-    })),
-  };
-}

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { duration, isMute, over, scaleOf, standingOf } from '../src/standing';
+import { duration, isMute, standingOf } from '../src/standing';
 
 const members = (here: number, away: number) => [
   ...Array.from({ length: here }, () => ({ here: true, blocks: 100, voted: 100 })),
@@ -31,27 +31,7 @@ describe('What a network withstands now', () => {
 });
 
 describe('How long decisions take', () => {
-  const took = [
-    { overMs: 8, upToMs: 10, count: 50 },
-    { overMs: 1_500, upToMs: 2_000, count: 3 },
-    { overMs: 2_000, upToMs: 2_500, count: 2 },
-    { overMs: 3_000, upToMs: 4_000, count: 1 },
-  ];
-
   test('is said as people say it', () => {
     expect([25, 2_000, 2_500].map((ms) => duration(ms, 'pt-BR'))).toEqual(['25 ms', '2 s', '2,5 s']);
-  });
-
-  test('keeps a promise to the millisecond', () => {
-    expect([over(took, 2_000), over(took, 3_000)]).toEqual([3, 1]);
-  });
-
-  test('stands on a scale of tens that goes as far as it must', () => {
-    const { bars, marks, place } = scaleOf(took);
-    expect(marks).toEqual([1, 10, 100, 1_000, 10_000]);
-    expect(place(100)).toBe(50);
-    expect(bars[0]).toMatchObject({ upToMs: 10, height: 100 });
-    expect(scaleOf([{ overMs: 10_000, upToMs: 12_000, count: 1 }]).marks.at(-1)).toBe(100_000);
-    expect(scaleOf([]).bars).toEqual([]);
   });
 });

@@ -7,13 +7,12 @@ export const t = texts({
     'Uma rede de recarga, várias empresas',
   ],
   'overview.lead': [
-    'This network lets electric car drivers reserve and use the chargers of {n|# company|# '
-      + 'independent companies} with a single account. Prices, reservations and payments between '
-      + 'the companies are recorded in a shared ledger that you can verify.',
-    'Esta rede permite que motoristas de carros elétricos reservem e usem os carregadores de '
-      + '{n|# empresa|# empresas independentes} com uma única conta. Preços, reservas e '
-      + 'pagamentos entre as empresas ficam em um livro-razão compartilhado que você pode '
-      + 'verificar.',
+    'Drivers reserve and use the chargers of {n|# company|# independent companies} with one '
+      + 'account. Prices, reservations and payments are recorded in a shared ledger that you can '
+      + 'verify.',
+    'Motoristas reservam e usam os carregadores de {n|# empresa|# empresas independentes} '
+      + 'com uma só conta. Preços, reservas e pagamentos ficam em um livro-razão compartilhado '
+      + 'que você pode verificar.',
   ],
   'overview.find': ['Find a charger', 'Encontrar carregador'],
   'overview.drive': ['Open the driver app', 'Abrir o app do motorista'],
@@ -30,10 +29,12 @@ export const t = texts({
   'overview.fees': ['Other fees may apply', 'Pode haver outras taxas'],
   'overview.year': ['Last 365 days', 'Últimos 365 dias'],
   'overview.latest': ['Recent charging sessions', 'Recargas recentes'],
-  'overview.ledger': ['Public ledger', 'Livro-razão público'],
+  'overview.trips': ['Latest trips', 'Últimas viagens'],
   'overview.ledgerNote': [
-    'The companies sign every block. Your browser verifies their signatures.',
-    'As empresas assinam cada bloco. Seu navegador verifica as assinaturas.',
+    'Cars and chargers reach their own company over MQTT or OCPP. The companies then agree '
+      + 'on each block by Byzantine Paxos.',
+    'Carros e carregadores se conectam à própria empresa por MQTT ou OCPP. As empresas então '
+      + 'decidem cada bloco por Paxos bizantino.',
   ],
   'overview.explore': ['Explore the ledger', 'Explorar o livro-razão'],
   'overview.unverified': [
@@ -139,7 +140,18 @@ export const t = texts({
   'trip.session': ['Session', 'Sessão'],
   'trip.cdr': ['CDR', 'CDR'],
   'trip.leg': ['Stop {number}', 'Parada {number}'],
-  'trip.concerning': ['Transactions', 'Transações'],
+  'trip.map': ['Map of the stops', 'Mapa das paradas'],
+  'trip.steps': ['Steps', 'Etapas'],
+  'trip.stepsNote': [
+    'A car or the driver app requests a trip from its own company over MQTT. Each step is a '
+      + 'transaction that the companies decided by Byzantine Paxos.',
+    'O carro ou o app do motorista solicita a viagem à própria empresa por MQTT. Cada etapa '
+      + 'é uma transação que as empresas decidiram por Paxos bizantino.',
+  ],
+  'trip.omitted': [
+    'Show {n|# more step|# more steps}',
+    'Mostrar mais {n|# etapa|# etapas}',
+  ],
   'trip.total': ['Sessions and no-show fees', 'Recargas e taxas de não comparecimento'],
   'trip.notCompleted': ['Not completed', 'Não concluída'],
 

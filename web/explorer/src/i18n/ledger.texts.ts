@@ -4,9 +4,10 @@ import { texts } from '../../../shared/texts';
 export const t = texts({
   'ledger.title': ['Public ledger', 'Livro-razão público'],
   'ledger.lead': [
-    'Every company keeps its own copy of the ledger. New entries are added in blocks, by vote.',
-    'Cada empresa mantém sua própria cópia do livro-razão. Novas entradas são adicionadas em '
-      + 'blocos, por votação.',
+    'Every company keeps its own copy of the ledger. They agree on each new block by '
+      + 'Byzantine Paxos, a voting protocol.',
+    'Cada empresa mantém sua própria cópia do livro-razão. Elas decidem cada novo bloco por '
+      + 'Paxos bizantino, um protocolo de votação.',
   ],
   'ledger.height': ['Latest block', 'Último bloco'],
   'ledger.entries': ['Log entries', 'Entradas no log'],
@@ -73,12 +74,12 @@ export const t = texts({
     'Cabeçalho do bloco, assinado pelas empresas',
   ],
   'block.ballotNote': [
-    'Decided in the first round of voting.',
-    'Decidido na primeira rodada de votação.',
+    'Decided by Byzantine Paxos in the first round of voting.',
+    'Decidido por Paxos bizantino na primeira rodada de votação.',
   ],
   'block.ballotLater': [
-    'Decided after {n|# failed round|# failed rounds} of voting.',
-    'Decidido após {n|# rodada|# rodadas} de votação sem resultado.',
+    'Decided by Byzantine Paxos after {n|# failed round|# failed rounds} of voting.',
+    'Decidido por Paxos bizantino após {n|# rodada|# rodadas} de votação sem resultado.',
   ],
 
   'transaction.title': ['Transaction', 'Transação'],
@@ -163,12 +164,12 @@ export const t = texts({
   'consensus.voted': ['Latest vote', 'Último voto'],
   'consensus.signed': ['Latest checkpoint', 'Último checkpoint'],
   'consensus.how': [
-    'Each block needs the votes of {q} of the {n} companies. A company misses a vote if it is '
-      + 'offline or slow. The companies also sign checkpoints, so that past blocks cannot be '
-      + 'changed unnoticed.',
-    'Cada bloco precisa dos votos de {q} das {n} empresas. Uma empresa perde um voto se '
-      + 'estiver offline ou lenta. As empresas também assinam checkpoints, para que ninguém '
-      + 'altere blocos antigos sem ser notado.',
+    'In Byzantine Paxos, one company proposes a block, and {q} of the {n} must vote for it. '
+      + 'A company misses a vote if it is offline or slow. The companies also sign checkpoints, '
+      + 'so that past blocks cannot be changed unnoticed.',
+    'No Paxos bizantino, uma empresa propõe um bloco, e {q} das {n} precisam votar nele. Uma '
+      + 'empresa perde um voto se estiver offline ou lenta. As empresas também assinam '
+      + 'checkpoints, para que ninguém altere blocos antigos sem ser notado.',
   ],
   'took.title': ['Confirmation time', 'Tempo de confirmação'],
   'took.text': [
@@ -184,13 +185,6 @@ export const t = texts({
   'took.half': ['Median', 'Mediana'],
   'took.most': ['95% within', '95% em até'],
   'took.nearlyAll': ['99% within', '99% em até'],
-  'took.over': ['Slower than {time}', 'Acima de {time}'],
-  'took.lines': [
-    'The lines mark the target for 95% of transactions: {two} with all companies online, and '
-      + '{three} with one offline.',
-    'As linhas marcam a meta para 95% das transações: {two} com todas as empresas online e '
-      + '{three} com uma offline.',
-  ],
 
   'evidence.title': ['Evidence of misconduct', 'Prova de irregularidade'],
   'evidence.intro': [

@@ -156,12 +156,24 @@
     margin: 0;
   }
 
+  /* On a phone, all tiles have one height, so that new blocks do not move the rest of the page. */
+  @media (max-width: 640px) {
+    .content {
+      min-height: 5.6em;
+    }
+
+    .sentence:not(:last-child) {
+      -webkit-line-clamp: 3;
+      line-clamp: 3;
+    }
+  }
+
   @container (min-width: 34rem) {
     ol {
       --columns: 2;
     }
 
-    /* Room for the longest content, so that new blocks do not move the rest of the page. */
+    /* Room for four lines and the count of other transactions. */
     .content {
       min-height: 7em;
     }

@@ -1,11 +1,11 @@
 <script lang="ts">
-  // Locations on a map that fills its parent. The map's script loads after the page is shown.
+  // Locations on a map that fills its parent.
   import type { Rest, View } from '../../../shared/map/locationQuery';
   import { go, link } from '../../../shared/router';
   import { statusName } from '../../../shared/station';
-  import Lazy from '../../../shared/ui/Lazy.svelte';
   import { signs, type SiteNow } from '../sites';
   import { language, t } from '../world';
+  import MapFrame from './MapFrame.svelte';
 
   interface Props {
     sites: readonly SiteNow[];
@@ -15,7 +15,6 @@
   }
   const { sites, rest, moved }: Props = $props();
 
-  const script = () => import('../../../shared/map/Map.svelte');
   const points = $derived(sites.flatMap(({ id, at, name, state }) =>
     at ? [{ id, at, name: `${name}: ${statusName(state, $language)}`, ...signs[state] }] : []));
   const available = $derived(
@@ -31,33 +30,12 @@
   });
 </script>
 
-<div>
-  <Lazy {script}>
-    {#snippet children(Map)}
-      <Map
-        points={[...points, ...rest?.points ?? []]}
-        extent={rest?.extent}
-        {moved}
-        {groupOf}
-        gather
-        label={$t('stations.map')}
-        choose={(id: string) => go(link(['sites', id]))}
-      />
-    {/snippet}
-  </Lazy>
-</div>
-
-<style>
-  div {
-    height: 100%;
-    overflow: hidden;
-    border: 1px solid var(--line);
-    border-radius: var(--radius);
-    background: var(--faint);
-    isolation: isolate;
-  }
-
-  div > :global(p) {
-    padding: 1rem;
-  }
-</style>
+<MapFrame
+  points={[...points, ...rest?.points ?? []]}
+  extent={rest?.extent}
+  {moved}
+  {groupOf}
+  gather
+  label={$t('stations.map')}
+  choose={(id: string) => go(link(['sites', id]))}
+/>

@@ -5,10 +5,9 @@
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Company from '../parts/Company.svelte';
-  import DecisionChart from '../parts/DecisionChart.svelte';
   import Result from '../parts/Result.svelte';
   import { link } from '../../../shared/router';
-  import { duration, isMute, over, promisesMs, standingOf } from '../standing';
+  import { duration, isMute, standingOf } from '../standing';
   import { api, language, live, nameOf, t, wallMs, when } from '../world';
 
   const loaded = load(
@@ -107,36 +106,14 @@
                 n: decisions.count, minutes: decisions.minutes,
               })}
             </p>
-            <div class="both">
-              <DecisionChart took={decisions.took} />
-              <table>
-                <tbody>
-                  <tr>
-                    <th scope="row">{$t('took.half')}</th>
-                    <td class="number">{said(decisions.p50Ms)}</td>
-                  </tr>
-                  <tr>
-                    <th scope="row">{$t('took.most')}</th>
-                    <td class="number">{said(decisions.p95Ms)}</td>
-                  </tr>
-                  <tr>
-                    <th scope="row">{$t('took.nearlyAll')}</th>
-                    <td class="number">{said(decisions.p99Ms)}</td>
-                  </tr>
-                  {#each promisesMs as ms (ms)}
-                    <tr>
-                      <th scope="row">{$t('took.over', { time: duration(ms, $language) })}</th>
-                      <td class="number">{integer(over(decisions.took, ms), $language)}</td>
-                    </tr>
-                  {/each}
-                </tbody>
-              </table>
-            </div>
-            <p class="soft small">
-              {$t('took.lines', {
-                two: duration(promisesMs[0], $language), three: duration(promisesMs[1], $language),
-              })}
-            </p>
+            <dl class="facts hint">
+              <dt>{$t('took.half')}</dt>
+              <dd>{said(decisions.p50Ms)}</dd>
+              <dt>{$t('took.most')}</dt>
+              <dd>{said(decisions.p95Ms)}</dd>
+              <dt>{$t('took.nearlyAll')}</dt>
+              <dd>{said(decisions.p99Ms)}</dd>
+            </dl>
           {/if}
         </section>
       {/snippet}
@@ -178,28 +155,5 @@
   .hint {
     max-width: 46rem;
     margin-top: 0.7rem;
-  }
-
-  .both {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(15rem, 20rem);
-    align-items: end;
-    gap: 1rem 2.5rem;
-    margin: 0.4rem 0 0.8rem;
-  }
-
-  tbody th {
-    font-size: inherit;
-    border-bottom-color: var(--faint);
-  }
-
-  tbody tr:last-child th {
-    border: 0;
-  }
-
-  @media (max-width: 700px) {
-    .both {
-      grid-template-columns: minmax(0, 1fr);
-    }
   }
 </style>

@@ -6,10 +6,10 @@
   import { integer } from '../../../shared/format';
   import { evidenceList } from '../lists';
   import { loadList } from '../load.svelte';
-  import BlockTiles from '../parts/BlockTiles.svelte';
   import ChainStrip from '../parts/ChainStrip.svelte';
   import CheckpointCard from '../parts/CheckpointCard.svelte';
   import Company from '../parts/Company.svelte';
+  import LiveBlocks from '../parts/LiveBlocks.svelte';
   import Misconduct from '../parts/Misconduct.svelte';
   import Hash from '../parts/Hash.svelte';
   import { language, ledgerMs, live, t, wallMs, when } from '../world';
@@ -57,7 +57,7 @@
       <a href="#/blocks">{$t('list.all')}</a>
     </div>
     {#if $live.blocks.length > 0}
-      <BlockTiles />
+      <LiveBlocks count={4} />
       <div class="row spread">
         <h3>{$t('ledger.chain')}</h3>
         <span class="soft small">

@@ -6,21 +6,21 @@
   import Tag from '@lucide/svelte/icons/tag';
   import Zap from '@lucide/svelte/icons/zap';
   import { energy, integer } from '../../../shared/format';
-  import DayChart from '../../../shared/ui/DayChart.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import { Limits } from '../limits';
   import { keys } from '../lists';
   import { load, readCompanies, readTariffs } from '../load.svelte';
-  import { energyOf, filled, percent, totals, uptimeOf } from '../numbers';
-  import BlockTiles from '../parts/BlockTiles.svelte';
+  import { percent, totals, uptimeOf } from '../numbers';
   import CdrTable from '../parts/CdrTable.svelte';
   import CompanyTable from '../parts/CompanyTable.svelte';
+  import LiveBlocks from '../parts/LiveBlocks.svelte';
   import Result from '../parts/Result.svelte';
   import SiteMap from '../parts/SiteMap.svelte';
+  import TripRows from '../parts/TripRows.svelte';
   import { loadSiteMap } from '../siteMap.svelte';
   import { anySite, countStatuses, endsOf, lastEnd, sitesNow } from '../sites';
   import { energyPrices } from '../tariffs';
-  import { api, language, ledgerMs, live, t, today } from '../world';
+  import { api, language, ledgerMs, live, t } from '../world';
 
   // Otherwise the map's script is requested only after the locations have arrived.
   import('../../../shared/map/Map.svelte').catch(() => {});
@@ -36,6 +36,8 @@
   const statistics = load(() => keys.statistics(days), (signal) => api.statistics(days, signal), {
     ...slowly, everyMs: Limits.overviewEveryMs,
   });
+  const trips = load(
+    () => keys.latestTrips, (signal) => api.trips({ limit: 4 }, signal), { follow: true });
   const cdrs = load(() => keys.latestCdrs, (signal) => api.cdrs({ limit: 5 }, signal), slowly);
 
   const network = $derived($live.network);
@@ -63,6 +65,17 @@
       <a class="button" href="/drive"><Smartphone aria-hidden="true" />{$t('overview.drive')}</a>
     {/if}
   </div>
+</section>
+
+<section class="card stack" aria-labelledby="ledger">
+  <div class="row spread">
+    <div>
+      <h2 id="ledger">{$t('ledger.newest')}</h2>
+      <p class="soft small">{$t('overview.ledgerNote')}</p>
+    </div>
+    <a href="#/ledger">{$t('overview.explore')}</a>
+  </div>
+  <LiveBlocks count={4} />
 </section>
 
 <div class="grid" style:--column="9.5rem">
@@ -118,21 +131,17 @@
       {:else}<p class="card soft">{$t('stations.empty')}</p>{/if}
     </Result>
   </div>
-  <div class="stack">
-    <Result from={statistics}>
-      {#snippet children(figures)}
-        <DayChart
-          title={$t('numbers.byDay')}
-          note={$t('numbers.scope')}
-          bars={filled(figures.days, energyOf, { today: $today, days })}
-          whole={$t('numbers.energy')}
-          part={$t('numbers.others')}
-          rest={$t('numbers.own')}
-          show={(wh: number) => energy(wh, $language)}
-        />
+  <section class="card stack trips" aria-labelledby="trips">
+    <div class="row spread">
+      <h2 id="trips">{$t('overview.trips')}</h2>
+      <a href="#/trips">{$t('list.all')}</a>
+    </div>
+    <Result from={trips}>
+      {#snippet children({ items })}
+        <TripRows trips={items} label={$t('overview.trips')} />
       {/snippet}
     </Result>
-  </div>
+  </section>
 </div>
 
 <section class="card stack" aria-labelledby="companies">
@@ -164,39 +173,42 @@
     {/snippet}
   </Result>
 </section>
-
-<section class="card stack" aria-labelledby="ledger">
-  <div class="row spread">
-    <div>
-      <h2 id="ledger">{$t('overview.ledger')}</h2>
-      <p class="soft small">{$t('overview.ledgerNote')}</p>
-    </div>
-    <a href="#/ledger">{$t('overview.explore')}</a>
-  </div>
-  <BlockTiles />
-</section>
 <p class="soft small">{$t('overview.unverified')}</p>
 
 <style>
   .hero {
     display: grid;
     gap: 0.7rem;
-    padding: 0.8rem 0 0.6rem;
+  }
+
+  @media (min-width: 1000px) {
+    .hero {
+      grid-template-columns: minmax(0, 1fr) auto;
+      gap: 0.4rem 2rem;
+    }
+
+    .hero .actions {
+      grid-area: 1 / 2 / 3;
+      align-self: center;
+    }
   }
 
   h1 {
-    font-size: clamp(1.6rem, 4vw, 2.2rem);
+    font-size: clamp(1.5rem, 4vw, 1.9rem);
     letter-spacing: -0.025em;
   }
 
   .hero p {
     max-width: 52rem;
-    font-size: 1.05rem;
+  }
+
+  .trips {
+    align-content: start;
   }
 
   .map {
     position: relative;
-    min-height: 20rem;
+    min-height: 22rem;
   }
 
   .map > :global(div) {

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { visible } from '../../../shared/format';
   import { load } from '../load.svelte';
   import Result from '../parts/Result.svelte';
@@ -27,9 +26,6 @@
 </script>
 
 <div class="stack">
-  <PageHeader
-    title={text === '' ? $t('search.label') : $t('search.title', { text: visible(text) })}
-  />
   <SearchField />
   <Result from={found}>
     {#snippet children(hits)}

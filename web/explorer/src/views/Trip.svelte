@@ -18,6 +18,8 @@
   import Proven from '../parts/Proven.svelte';
   import Result from '../parts/Result.svelte';
   import Time from '../parts/Time.svelte';
+  import TripMap from '../parts/TripMap.svelte';
+  import TripSteps from '../parts/TripSteps.svelte';
   import { link } from '../../../shared/router';
   import { sentenceOf } from '../sentences/sentence';
   import { Telling } from '../sentences/telling';
@@ -97,44 +99,39 @@
           again={loaded.again}
         />
       {/if}
-      <section class="card">
-        <dl class="facts">
-          <dt>{$t('trip.state')}</dt>
-          <dd>
-            <State
-              state={trip.state}
-              text={trip.state === 'PARTIAL' && !trip.legs.some((leg) => leg.cdr) ? $t('trip.notCompleted') : undefined}
-            />
-            {#if trip.reason}<span class="bad reason">{why(trip.reason)}</span>{/if}
-          </dd>
-          <dt>{$t('trip.home')}</dt>
-          <dd><Company id={trip.home} /></dd>
-          <dt>{$t('trip.proposed')}</dt>
-          <dd><Time value={trip.proposedAt} /></dd>
-          {#if trip.decideBy}<dt>{$t('trip.decideBy')}</dt>
-            <dd><Time value={trip.decideBy} /></dd>{/if}
-          {#if trip.transaction !== ''}
-            <dt>{$t('transaction.title')}</dt>
-            <dd>
-              <Hash
-                value={trip.transaction}
-                what={$t('transaction.title')}
-                href={link(['transactions', trip.transaction])}
-                whole
-              />
-            </dd>
-          {/if}
-          {#if total}<dt>{$t('trip.total')}</dt>
-            <dd>{total}</dd>{/if}
-        </dl>
-      </section>
+      <div class="grid" style:--column="24rem">
+        <TripMap legs={trip.legs} locations={locations.data ?? []} />
+        <div class="stack">
+          <section class="card">
+            <dl class="facts">
+              <dt>{$t('trip.state')}</dt>
+              <dd>
+                <State
+                  state={trip.state}
+                  text={trip.state === 'PARTIAL' && !trip.legs.some((leg) => leg.cdr) ? $t('trip.notCompleted') : undefined}
+                />
+                {#if trip.reason}<span class="bad reason">{why(trip.reason)}</span>{/if}
+              </dd>
+              <dt>{$t('trip.home')}</dt>
+              <dd><Company id={trip.home} /></dd>
+              <dt>{$t('trip.proposed')}</dt>
+              <dd><Time value={trip.proposedAt} /></dd>
+              {#if trip.decideBy}<dt>{$t('trip.decideBy')}</dt>
+                <dd><Time value={trip.decideBy} /></dd>{/if}
+              <dt>{$t('transaction.id')}</dt>
+              <dd><Hash value={trip.id} what={$t('transaction.id')} /></dd>
+              {#if total}<dt>{$t('trip.total')}</dt>
+                <dd>{total}</dd>{/if}
+            </dl>
+          </section>
+          <section class="card" aria-labelledby="timeline">
+            <h2 id="timeline">{$t('trip.timeline')}</h2>
+            <LegTimeline legs={trip.legs} />
+          </section>
+        </div>
+      </div>
 
-      <section class="card" aria-labelledby="timeline">
-        <h2 id="timeline">{$t('trip.timeline')}</h2>
-        <LegTimeline legs={trip.legs} />
-      </section>
-
-      <ol class="stack legs">
+      <ol class="grid legs" style:--column="22rem">
         {#each trip.legs as leg (leg.number)}
           <li class="card">
             <div class="row spread">
@@ -176,11 +173,6 @@
                     />{/if}
                   {#if session.energyWh !== null}<span>{energy(session.energyWh, $language)}</span
                     >{/if}
-                  {#if session.transaction}<Hash
-                      value={session.transaction}
-                      what={$t('trip.session')}
-                      href={link(['transactions', session.transaction])}
-                    />{/if}
                 </dd>
               {/if}
               {#if leg.cdr}
@@ -198,20 +190,11 @@
                 <dt>{$t(leg.fee.kind === 'NO_SHOW' ? 'items.NO_SHOW' : 'items.PENALTY')}</dt>
                 <dd><strong><Owed charge={leg.fee} /></strong></dd>
               {/if}
-              {#if leg.transactions.length > 0}
-                <dt>{$t('trip.concerning')}</dt>
-                <dd class="row">
-                  {#each leg.transactions as each (each)}<Hash
-                      value={each}
-                      what={$t('transaction.title')}
-                      href={link(['transactions', each])}
-                    />{/each}
-                </dd>
-              {/if}
             </dl>
           </li>
         {/each}
       </ol>
+      {#key trip.id}<TripSteps {trip} />{/key}
       {#each trip.legs.filter(owesPenalty) as { number } (number)}
         <Dispute id="{id}/{number}" title={$t('dispute.ofLeg', { number })} />
       {/each}
