@@ -66,9 +66,9 @@ async function watchTraffic(page: Page): Promise<void> {
 
 async function useChargers(page: Page): Promise<void> {
   await press(page, 'Race for a charger', /Paxos put \w+ first, so \w+ was rejected/);
-  await button(page, 'Break a charger').click();
-  await expect(page.getByRole('img', { name: /: Out of order/ }).first()).toBeVisible();
-  await expect(result(page)).toHaveText(/reported a fault over MQTT, so .+ moved/);
+  await press(page, 'Break a charger', /reported a fault over MQTT, so .+ moved/);
+  const [, town = '?'] = /in (.+) reported/.exec(await result(page).innerText()) ?? [];
+  await expect(page.getByRole('img', { name: new RegExp(`^${town}.+Out of order`) })).toBeVisible();
   await useLanguage(page, 'pt-BR');
   await expect(result(page)).toHaveText(/informou uma falha por MQTT/);
   await looksWellNow(page, 'the live page');

@@ -93,7 +93,7 @@
         </div>
         <section class="card blocks" aria-label={$t('blocks')}>
           <h2>{$t('blocks')}</h2>
-          <LiveBlocks count={4} explorer="/" />
+          <LiveBlocks count={5} explorer="/" />
         </section>
         <Trips cars={demo.cars} />
       </div>

@@ -74,7 +74,7 @@
 
   .map {
     position: relative;
-    min-height: 31rem;
+    min-height: 35rem;
   }
 
   .map :global(.tomada-map .route) {

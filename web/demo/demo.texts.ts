@@ -54,8 +54,8 @@ export const t = texts({
   actions: ['Try it', 'Experimente'],
   results: ['Results', 'Resultados'],
   hint: [
-    'Stop the leader, and watch the other two carry on.',
-    'Pare a líder e veja as outras duas continuarem.',
+    'The companies take turns as the leader. Stop any of them, and watch the other two carry on.',
+    'As empresas se revezam na liderança. Pare qualquer uma e veja as outras duas continuarem.',
   ],
   'action.stop': ['Stop', 'Parar'],
   'action.start': ['Start', 'Iniciar'],

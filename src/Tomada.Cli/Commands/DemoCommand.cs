@@ -11,8 +11,11 @@ internal static class DemoCommand
         Run a three-company network and check one trip from end to end.
 
         Starts three nodes with simulated charging stations and cars on this machine. A car reserves
-        a trip across all three companies and charges at each. The companies settle the bill, and an
-        auditor replays the ledger. Afterwards the network stays up until you press Ctrl-C.
+        a trip across all three companies and charges at each. The companies settle the bill. The
+        Paxos leader is killed, the other two carry on, and an auditor replays the ledger.
+
+        The network then stays up until you press Ctrl-C. The printed link opens a live page, where
+        you can watch it, stop a company, and use the driver and staff apps.
 
         On a slow machine the demo takes longer. It fails if a check fails or a process exits. With
         --once, it also fails after 10 minutes without any progress.
@@ -32,11 +35,14 @@ internal static class DemoCommand
         Option<string?> kill = new("--kill")
         {
             HelpName = "letter",
-            Description = "Kill the third company's node during a reservation, then restart it.",
+            Description = "Also kill the third company's node in the middle of a reservation.",
         };
         kill.AcceptOnlyFromAmong("C");
-        Option<FileInfo?> json =
-            new("--json") { Description = "Also write the results to this file as JSON." };
+        Option<FileInfo?> json = new("--json")
+        {
+            Description = "Also time 20 more trips, check a bank's mistakes, and write the results "
+                + "to this file as JSON.",
+        };
         Option<int> factor = Ranges.Between(
             DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
             {
@@ -56,7 +62,7 @@ internal static class DemoCommand
         };
         Option<bool> strict = new("--strict")
         {
-            Description = "Also fail if a speed target is missed.",
+            Description = "Run the checks of --json, and also fail if a speed target is missed.",
         };
         Command command = new("demo", Help) { once, kill, json, factor, keep, ocpp, ocpi, strict };
         command.Validators.Add(given =>

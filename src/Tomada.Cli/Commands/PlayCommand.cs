@@ -12,8 +12,9 @@ internal static class PlayCommand
 
         Runs three companies with simulated charging stations and customers on a fast clock, and
         opens the car shell. Type 'plan salvador recife', 'reserve 1' and 'drive'. Type 'quit' or
-        press Ctrl-C to stop everything. It prints links to the web apps, and each company's data
-        directory for use with other commands, such as 'tomada company money --data DIR'.
+        press Ctrl-C to stop everything. It prints links to the demo's live page and the web apps.
+        It also prints each company's data directory for use with other commands, such as
+        'tomada company money --data DIR'.
 
         Example: tomada play
         """;

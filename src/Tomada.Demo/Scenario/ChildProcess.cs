@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Threading.Channels;
 using Tomada.Common;
 using Tomada.Node.Configuration;
@@ -12,6 +13,8 @@ public sealed class ChildProcess : IAsyncDisposable
 {
     /// <summary>Lines that may wait to be read; the oldest is dropped beyond it.</summary>
     private const int LinesMax = 10_000;
+
+    private const int Sigterm = 15;
 
     private static readonly TimeSpan s_graceful = TimeSpan.FromSeconds(5);
 
@@ -100,7 +103,7 @@ public sealed class ChildProcess : IAsyncDisposable
             {
                 // A car that waits for a command exits when its input ends.
                 _process.StandardInput.Close();
-                Terminate();
+                _ = Signal(_process.Id, Sigterm);
                 await _process.WaitForExitAsync(timeout.Token);
             }
             catch (OperationCanceledException)
@@ -113,12 +116,9 @@ public sealed class ChildProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private void Terminate()
-    {
-        // A stopped process handles SIGTERM only after SIGCONT.
-        Signals.Send(_process.Id, Signals.Continue);
-        Signals.Send(_process.Id, Signals.Terminate);
-    }
+    [DllImport("libc", EntryPoint = "kill", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int Signal(int processId, int signal);
 
     private async Task PumpAsync(ChannelWriter<string> lines, string logFile)
     {

@@ -103,7 +103,7 @@ internal sealed class DemoAudit(DemoWorld world, DemoTrip trip)
             missing,
             0,
             "missing",
-            $"They list the same {first!.Count} transactions, including the {refused} that were "
-            + "rejected."));
+            $"They list the same {first!.Count} transactions, of which the rules rejected "
+            + $"{refused}."));
     }
 }

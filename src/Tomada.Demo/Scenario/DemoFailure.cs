@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Text.Json;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
@@ -122,21 +121,4 @@ internal sealed class DemoFailure(DemoWorld world, DemoTrip trip)
             all => all.Count(each => each.Online) == stations,
             stop);
     }
-}
-
-/// <summary>Sends signals to child processes.</summary>
-internal static class Signals
-{
-    public const int Terminate = 15;
-
-    // macOS and the BSDs number SIGCONT and SIGSTOP differently from Linux.
-    public static int Continue => OperatingSystem.IsLinux() ? 18 : 19;
-
-    public static int Stop => OperatingSystem.IsLinux() ? 19 : 17;
-
-    public static void Send(int processId, int signal) => _ = Kill(processId, signal);
-
-    [DllImport("libc", EntryPoint = "kill", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Kill(int processId, int signal);
 }

@@ -19,11 +19,12 @@ internal sealed class DemoStations(DemoWorld world)
     {
         await Task.WhenAll(world.Data.TariffsOf(company.Id)
             .Select(each => company.SubmitAsync(each, world.Decisions, stop)));
-        ImmutableArray<StationConfig> stations =
-        [
-            .. await Task.WhenAll(
-                world.Data.SitesOf(company.Id).Select(site => EnrolAsync(company, site, stop))),
-        ];
+        ImmutableArray<StationConfig> stations = [];
+        foreach (ChargingSite site in world.Data.SitesOf(company.Id))
+        {
+            stations = stations.Add(await EnrolAsync(company, site, stop));
+        }
+
         if (hasOcpp)
         {
             world.Stations.Follow(
