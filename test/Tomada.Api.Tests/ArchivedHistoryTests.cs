@@ -75,7 +75,7 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
         Seal seal = missed.Seal;
         store.Chain.Adopt(
             new(seal.Height, seal.FirstIndex, Block.Codec.Encode(missed.Block), [1], []), []);
-        MemoryCalls calls = new(TimeProvider.System);
+        MemoryCalls calls = new(new StallProofClock());
         ArchiveExchange own = Exchange(A, store, calls);
         calls.Join(B).Handle(
             BatchRequest.Call, (_, _, _) => Task.FromResult(new BatchReply([[1, 2, 3]])));

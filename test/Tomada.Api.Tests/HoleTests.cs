@@ -57,7 +57,7 @@ public sealed class HoleTests(OneCompany company) : IDisposable
         using NodeStore empty = NodeStore.Open(_directory);
         await using PublicApiHost host = await PublicApiHost.StartAsync(
             new IPEndPoint(IPAddress.Loopback, 0), company.Desk, empty, company.Log,
-            company.Metrics, TimeProvider.System, NullLogger.Instance,
+            company.Metrics, new StallProofClock(), NullLogger.Instance,
             stop: TestContext.Current.CancellationToken);
         using ApiClient client = new(host.Endpoint);
         Assert.All(

@@ -55,7 +55,7 @@ internal sealed class ReleasedNode : IAsyncDisposable
             metrics);
         PublicApiHost host = await PublicApiHost.StartAsync(
             new IPEndPoint(IPAddress.Loopback, 0), loop.Desk, store, loop.Log, metrics,
-            TimeProvider.System, NullLogger.Instance,
+            new StallProofClock(), NullLogger.Instance,
             rate: new AddressRate(100_000, 100_000, TimeSpan.FromSeconds(1)));
         return new ReleasedNode(keys, store, metrics, loop, host);
     }

@@ -24,7 +24,7 @@ public sealed class WaitTests(OneCompany company)
         TransactionId id = new(Digest.Of("waiting"u8));
         company.Store.Write(new StoreBatch { PendingAdded = [new PendingTransaction(id, [1])] });
         await using PublicApiHost host =
-            await company.StartHostAsync(AddressRate.Default, wall: TimeProvider.System);
+            await company.StartHostAsync(AddressRate.Default, wall: new StallProofClock());
         using ApiClient client = new(host.Endpoint);
         ApiAnswer answer = await client.GetAsync($"/v1/transactions/{id}?wait=1s");
         company.Store.Write(new StoreBatch { PendingRemoved = [id] });

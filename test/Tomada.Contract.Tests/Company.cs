@@ -35,7 +35,7 @@ internal sealed class Company : IAsyncDisposable
 
     private Company(Rules rules, TimeProvider? wall)
     {
-        _wall = wall ?? TimeProvider.System;
+        _wall = wall ?? new StallProofClock();
         Ledger = new LocalLedger(Id, rules);
         _store = NodeStore.Open(_folder, DeviceStore.Extension);
     }

@@ -177,7 +177,7 @@ public class AdHocSessionTests
     [Fact]
     public async Task A_card_is_rejected_if_the_node_does_not_respond()
     {
-        await using AdHocWorld world = await AdHocWorld.StartAsync(TimeProvider.System);
+        await using AdHocWorld world = await AdHocWorld.StartAsync(new StallProofClock());
         CardAnswer answer =
             await world.Station.AuthorizeAsync(Card, null, TestContext.Current.CancellationToken);
         Assert.Equal("the node did not respond", answer.Why);

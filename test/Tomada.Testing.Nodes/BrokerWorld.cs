@@ -76,7 +76,7 @@ internal sealed class BrokerWorld : IAsyncDisposable
 
         world.Broker = await EmbeddedBroker.StartAsync(
             new BrokerListeners(s_free, s_free, s_free, [OutsideName]), registry, log,
-            node ?? (() => Node), wall ?? TimeProvider.System,
+            node ?? (() => Node), wall ?? new StallProofClock(),
             TestContext.Current.CancellationToken);
         return world;
     }

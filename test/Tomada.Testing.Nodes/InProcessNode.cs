@@ -37,9 +37,9 @@ internal class InProcessNode(string data, TimeProvider? clock = null) : TestNode
         _services = null;
         _stop = new CancellationTokenSource();
         CancellationToken stop = _stop.Token;
+        TimeProvider wall = clock ?? new StallProofClock();
         _running = Task.Run(
-            () => NodeHost.RunAsync(Data, false, clock ?? TimeProvider.System, OnStarted, stop),
-            CancellationToken.None);
+            () => NodeHost.RunAsync(Data, false, wall, OnStarted, stop), CancellationToken.None);
     }
 
     /// <summary>Stops the node. If it has failed, this throws its exception once.</summary>
@@ -61,6 +61,9 @@ internal class InProcessNode(string data, TimeProvider? clock = null) : TestNode
     {
         Ledger = services.GetRequiredService<LedgerClient>();
         Tasks = services.GetRequiredService<Supervisor>();
+
+        // The node turns this on only for the machine's clock, because others may stand still.
+        Ledger.SharesBlocks |= clock is null;
         _services = services;
     }
 }

@@ -29,7 +29,7 @@ internal sealed class LocalLedger : IDisposable
     public LocalLedger(
         CompanyId company, Rules rules, TimeProvider? wall = null, CompanyId? other = null)
     {
-        _wall = wall ?? TimeProvider.System;
+        _wall = wall ?? new StallProofClock();
         using Ed25519Key voting = new(Digest.Of([2]).ToArray());
         MemberRecord member = new(company, "One", _identity.Public, voting.Public, Digest.Of([3]));
         List<(MemberRecord Member, Ed25519Key Key)> founders = [(member, _identity)];

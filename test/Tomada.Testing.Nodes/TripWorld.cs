@@ -82,7 +82,7 @@ internal sealed class TripWorld : IAsyncDisposable
             File.Copy(key, Path.Combine(world.Keys, Path.GetFileName(key)));
         }
 
-        await world.StartNodeAsync(nodeClock ?? TimeProvider.System);
+        await world.StartNodeAsync(nodeClock ?? new StallProofClock());
         StationOptions station = new()
         {
             Link = world.Link(DeviceKind.Station),
@@ -267,13 +267,13 @@ internal sealed class TripWorld : IAsyncDisposable
 
     private async Task StartNodeAsync(TimeProvider wall)
     {
-        LocalCalls calls = new(s_company, TimeProvider.System, NullLogger.Instance, _stop.Token);
+        LocalCalls calls = new(s_company, new StallProofClock(), NullLogger.Instance, _stop.Token);
         FakeCards cards = new(s_company);
         DeviceStore devices = new(_store);
         _emsp = new EmspService(
             _folder, Ledger.Desk, calls, cards, Ledger.Sign,
             leg => DriverLegs.Find(devices, s_company, leg), new SessionsConfig(), () => false,
-            TimeProvider.System, NullLogger.Instance);
+            new StallProofClock(), NullLogger.Instance);
         _desks = await DeviceHandlers.StartAsync(
             new DeviceHandlersOptions
             {

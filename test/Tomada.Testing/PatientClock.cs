@@ -5,7 +5,7 @@ namespace Tomada.Testing;
 /// the code under test gives a response only a few seconds, which a busy machine can miss. Only
 /// timers that cancel a token are extended, so delays and periodic work keep their speed.
 /// </summary>
-public class PatientClock : TimeProvider
+public class PatientClock : StallProofClock
 {
     private static readonly TimeSpan s_shortMax = TimeSpan.FromSeconds(5);
 

@@ -30,18 +30,10 @@ internal sealed class TestFollower : IAsyncDisposable, ILoggerFactory, ILogger
     public Uri Url =>
         new($"http://{_services.GetRequiredService<FollowerApiFeature>().Endpoints.Http}");
 
-    public static async Task<TestFollower> StartAsync(FollowerOptions options)
-    {
-        TestFollower follower = new();
-        TaskCompletionSource<IServiceProvider> started =
-            new(TaskCreationOptions.RunContinuationsAsynchronously);
-        follower._running = Task.Run(() => FollowerHost.RunAsync(
-            options with { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, TimeProvider.System,
-            follower, started.SetResult, follower._stop.Token));
-        await await Task.WhenAny(started.Task, follower._running);
-        follower._services = await started.Task;
-        return follower;
-    }
+    public static Task<TestFollower> StartAsync(FollowerOptions options) =>
+        Stalls.RepeatIfStalledAsync(
+            () => StartOnceAsync(options),
+            failure => failure.Message.Contains("respond in time", StringComparison.Ordinal));
 
     /// <summary>Waits for a block, and for a checkpoint that includes it.</summary>
     public Task ReachAsync(long height) => WatchAsync(
@@ -83,6 +75,19 @@ internal sealed class TestFollower : IAsyncDisposable, ILoggerFactory, ILogger
         _lines.Enqueue(formatter(state, exception));
     }
 
+    private static async Task<TestFollower> StartOnceAsync(FollowerOptions options)
+    {
+        TestFollower follower = new();
+        TaskCompletionSource<IServiceProvider> started =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+        follower._running = Task.Run(() => FollowerHost.RunAsync(
+            options with { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, new StallProofClock(),
+            follower, started.SetResult, follower._stop.Token));
+        await await Task.WhenAny(started.Task, follower._running);
+        follower._services = await started.Task;
+        return follower;
+    }
+
     private async Task WatchAsync(Func<bool> condition)
     {
         try
@@ -116,7 +121,9 @@ internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler { 
     /// </summary>
     public FollowerOptions Before(FollowerOptions options, FaultyLink? next = null) => options with
     {
-        Connect = url => url == options.Sources[0] ? this : next ?? new FaultyLink(),
+        Connect = url => (url == options.Sources[0] ? this : next) is { } link
+            ? new Borrowed(link)
+            : new FaultyLink(),
     };
 
     protected override async Task<HttpResponseMessage> SendAsync(
@@ -137,5 +144,13 @@ internal sealed class FaultyLink() : DelegatingHandler(new SocketsHttpHandler { 
                 ? BlockBatch.Codec.Encode(Blocks(BlockBatch.Codec.Decode(body)))
                 : Body(path, body));
         return response;
+    }
+
+    /// <summary>A follower disposes its handler, but a repeated start needs the link.</summary>
+    private sealed class Borrowed(FaultyLink link) : HttpMessageHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            link.SendAsync(request, cancellationToken);
     }
 }

@@ -82,14 +82,14 @@ internal sealed class TestPeer : IAsyncDisposable
         Store = NodeStore.Open(_directory.Path);
         Keys = NodeKeys.LoadOrCreate(_directory.Path, Company, TimeProvider.System);
         Network = await PeerNetwork.StartAsync(
-            config, Keys, Store, TimeProvider.System, NullLogger<PeerNetwork>.Instance, stop);
+            config, Keys, Store, new StallProofClock(), NullLogger<PeerNetwork>.Instance, stop);
         Founding = FoundingService.Start(
             new FoundingPlan(
                 config.Network.Name,
                 config.Network.Founders,
                 Rules.Default,
                 config.Network.Simulated),
-            Network, Keys, Store, TimeProvider.System, NullLogger<FoundingService>.Instance);
+            Network, Keys, Store, new StallProofClock(), NullLogger<FoundingService>.Instance);
     }
 
     public async Task StopAsync()

@@ -122,7 +122,7 @@ internal sealed class LoneNode : IPeerChannel, ILogger, IAsyncDisposable
     /// <summary>The public API of the running node.</summary>
     public Task<PublicApiHost> ServeAsync(FollowSide? follow = null) => PublicApiHost.StartAsync(
         new IPEndPoint(IPAddress.Loopback, 0), Desk, Store, Published, _metrics,
-        TimeProvider.System, NullLogger.Instance, follow: follow);
+        new StallProofClock(), NullLogger.Instance, follow: follow);
 
     public async Task StopAsync()
     {

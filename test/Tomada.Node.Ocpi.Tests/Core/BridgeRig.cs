@@ -61,7 +61,7 @@ internal sealed class BridgeRig(TimeProvider? clock = null, HttpMessageHandler? 
     {
         await StopAsync();
         Tasks?.Dispose();
-        Tasks = new Supervisor(clock ?? TimeProvider.System, Log, CancellationToken.None);
+        Tasks = new Supervisor(clock ?? new StallProofClock(), Log, CancellationToken.None);
         OcpiContext context = new(OcpiDatabase.Open(_directory.FullName), null!, Tasks, Log, http);
         Prepare(context);
         Bridge = new OcpiBridge(context, [], () => false, Configured);

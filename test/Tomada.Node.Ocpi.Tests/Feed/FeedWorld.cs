@@ -220,7 +220,7 @@ internal sealed class FeedWorld : IAsyncDisposable
 
     // The timeouts use the real clock, so that the fake one cannot outrun a call.
     private sealed class Calls(FeedWorld world, CompanyId company)
-        : LocalCalls(company, TimeProvider.System, NullLogger.Instance, CancellationToken.None)
+        : LocalCalls(company, new StallProofClock(), NullLogger.Instance, CancellationToken.None)
     {
         protected override async Task<byte[]?> SendAsync(
             CompanyId to, int kind, byte[] request, CancellationToken ct)

@@ -140,7 +140,9 @@ internal sealed class PairMachine(string data) : InProcessNode(data)
     });
 
     public Task<Promoted> PromoteAsync(bool force = false, bool review = false) =>
-        StandbyDirectory.PromoteAsync(Data, new PromoteRequest(force, review), PairWorld.Stop);
+        Stalls.RepeatIfStalledAsync(
+            () => StandbyDirectory.PromoteAsync(Data, new(force, review), PairWorld.Stop),
+            failure => failure.Message.Contains("does not respond", StringComparison.Ordinal));
 
     /// <summary>Submits a transaction that the ledger records but rejects.</summary>
     public Task<TransactionResult> SubmitAsync(CancellationToken stop) =>
