@@ -14,7 +14,7 @@ public sealed class CardKillTests : IAsyncDisposable
     private const int Seed = 20_261_226;
     private const int CentsPerKwh = 209;
 
-    private readonly OutsideNetwork _network = new();
+    private readonly OutsideNetwork _network = new() { IsSimulated = true };
     private readonly List<(string Evse, CardReader Reader)> _chargers = [];
     private readonly ConcurrentBag<(string Evse, long EnergyWh, long Cents)> _charged = [];
     private OutsideProcess? _gateway;

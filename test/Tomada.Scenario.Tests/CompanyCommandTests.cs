@@ -12,7 +12,7 @@ public sealed class CompanyCommandTests : IAsyncDisposable
     private const int Rejected = 1;
     private const int Usage = 2;
 
-    private readonly OutsideNetwork _network = new() { IsInProcess = true };
+    private readonly OutsideNetwork _network = new() { IsSimulated = true, IsInProcess = true };
     private readonly string _folder;
 
     public CompanyCommandTests()

@@ -8,7 +8,7 @@ namespace Tomada.Scenario.Tests;
 [FullCheck]
 public sealed class DishonestChargeTests : IAsyncDisposable
 {
-    private readonly OutsideNetwork _network = new() { IsInProcess = true };
+    private readonly OutsideNetwork _network = new() { IsSimulated = true, IsInProcess = true };
 
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 

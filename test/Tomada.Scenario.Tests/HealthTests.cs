@@ -130,6 +130,7 @@ public sealed class HealthTests : IAsyncDisposable
     public async Task Stopped_members_and_an_overdue_payment_are_reported()
     {
         CheckLevel.RequireLong();
+        _network.IsSimulated = true;
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         JsonNode rules = (await A.ControlAsync("/control/v1/rules", null, stop)).Json["rules"]!;

@@ -153,7 +153,7 @@ function largeList(query: URLSearchParams) {
   const evses = locations.flatMap(({ id }, i) => [1, 2].map((n) => ({
     id: `${id}-${n}`, location: id, label: `${i}*${n}`, connectors: ['IEC_62196_T2_COMBO'],
     maxPowerW: 150_000, status: i % 500 === 7 ? 'OFFLINE' : 'AVAILABLE', since: null,
-    offer: 'OPEN', offerUntil: '2030-01-01T00:00:00.000Z', reservations: 0, uptimePermille: 990,
+    offer: 'OPEN', offerUntil: '2099-01-01T00:00:00.000Z', reservations: 0, uptimePermille: 990,
   })));
   const found = locations.filter((_, i) => (!query.has('text') || i === 9507)
     && (!query.has('status') || i % 500 === 7));

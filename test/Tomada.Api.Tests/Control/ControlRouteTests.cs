@@ -374,7 +374,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
 
     private async Task UseCardsAsync()
     {
-        await _node.CallAsync("POST /cards", """{"id":"04A22B7A","expires":"2030-12-31"}""");
+        await _node.CallAsync("POST /cards", """{"id":"04A22B7A","expires":"2099-12-31"}""");
         await _node.CallAsync("POST /cards/import?replace=true", "id,label\n04A22B7A,1001\n");
         await _node.CallAsync("POST /cards/blocked", """{"label":"1001"}""");
         await _node.CallAsync("POST /cards/search", """{"cards":{"number":1}}""");

@@ -94,12 +94,13 @@ internal sealed class AskedTrip : IDisposable
 
     public void Dispose() => _key.Dispose();
 
+    /// <summary>At the end of a month, an accepted CDR is settled at once.</summary>
     private static TripStep StepOf(JsonNode? trip)
     {
         JsonNode[] legs = [.. (trip?["legs"]?.AsArray() ?? []).Select(leg => leg!)];
         string?[] states = [.. legs.Select(leg => (string?)leg["state"])];
         return legs.Length == 0 ? TripStep.None
-            : (string?)legs[0]["cdr"]?["state"] == "ACCEPTED" ? TripStep.Accepted
+            : (string?)legs[0]["cdr"]?["state"] is "ACCEPTED" or "SETTLED" ? TripStep.Accepted
             : states.Contains("FULFILLED") ? TripStep.Ended
             : states.Contains("CHARGING") ? TripStep.Charging
             : states.Contains("CONFIRMED") ? TripStep.Confirmed

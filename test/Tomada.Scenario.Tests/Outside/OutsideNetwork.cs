@@ -26,8 +26,11 @@ public sealed class OutsideNetwork : IAsyncLifetime
         _up = new Lazy<Task>(StartAsync);
     }
 
-    /// <summary>Whether its ledger clock may run faster than the world's.</summary>
-    internal bool IsSimulated { get; init; }
+    /// <summary>
+    /// Whether its ledger clock may run faster than the world's. Set it also if the test needs its
+    /// CDRs in an open period, because any other network closes the period at the end of a month.
+    /// </summary>
+    internal bool IsSimulated { get; set; }
 
     /// <summary>
     /// Runs the nodes in the test process, which saves about two CPU seconds each. Use it unless
