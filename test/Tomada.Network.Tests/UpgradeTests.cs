@@ -15,7 +15,11 @@ public sealed class UpgradeTests
     private const int Seed = 41;
 
     [Fact]
-    public Task One_company_upgrades_without_losing_a_request_or_a_connection() => RunAsync(3, 1);
+    public Task One_company_upgrades_without_losing_a_request_or_a_connection()
+    {
+        CheckLevel.RequireLong();
+        return RunAsync(3, 1);
+    }
 
     [Fact]
     public Task All_companies_upgrade_in_turn_without_losing_a_request_or_a_connection()

@@ -12,13 +12,14 @@ namespace Tomada.Ocpp.Tests;
 public class KillTests
 {
     private const int Chargers = 20;
-    private const int Kills = 20;
     private const int Seed = 23;
+
+    private static int Kills => CheckLevel.IsLong ? 20 : 6;
 
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Twenty_kills_during_twenty_sessions_lose_none_and_count_none_twice()
+    public async Task Kills_during_twenty_sessions_lose_none_and_count_none_twice()
     {
         await using GatewayWorld world = await GatewayWorld.StartAsync(Chargers);
         using CancellationTokenSource stop = new();

@@ -15,6 +15,7 @@ public sealed class BackupTests
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_busy_node_loses_its_disk_and_its_charging_station_works_after_a_restore()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         (Company emsp, Company cpo) = (network.A, network.C);

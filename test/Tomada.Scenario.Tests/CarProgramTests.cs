@@ -128,6 +128,7 @@ public sealed class CarProgramTests(CarProgramTests.Drivers drivers)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_car_whose_node_is_killed_comes_back_by_itself()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         DriverCar car = await DriverCar.EnrolAsync(_network, _network.A, "patient", stop);

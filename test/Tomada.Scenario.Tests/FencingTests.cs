@@ -12,6 +12,7 @@ public sealed class FencingTests
     [Fact(Timeout = Waiting.TestMs)]
     public async Task The_old_directory_of_a_moved_node_stops_until_it_is_told_to_take_over()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork network = new();
         (Company peer, Company old) = (network.A, network.B);

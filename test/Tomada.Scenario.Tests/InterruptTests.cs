@@ -45,6 +45,7 @@ public sealed class InterruptTests(OutsideNetwork network)
     public async Task What_starts_processes_ends_at_Ctrl_C_with_every_one_and_every_file(
         int stepsMax, params string[] words)
     {
+        CheckLevel.RequireLong(unless: words[0] == "demo");
         CancellationToken stop = TestContext.Current.CancellationToken;
         string temporary = network.NewFolder();
         int steps = CheckLevel.IsLong ? RandomNumberGenerator.GetInt32(1, stepsMax + 1) : stepsMax;

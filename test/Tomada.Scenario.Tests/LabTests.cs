@@ -64,6 +64,7 @@ public sealed class LabTests(OutsideNetwork network)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_closing_is_measured_beside_what_it_saves()
     {
+        CheckLevel.RequireLong();
         Ended ended = await OutsideProcess.RunAsync(
             TestContext.Current.CancellationToken, "bench", "clearing", "--charges", "1000");
 
@@ -116,6 +117,7 @@ public sealed class LabTests(OutsideNetwork network)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Journeys_are_measured_on_made_up_roads_unless_places_are_named()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         Ended usual = await OutsideProcess.RunAsync(stop, "bench", "planner", "--only", "none");
         Assert.True(usual.ExitCode == 0, usual.ToString());

@@ -114,6 +114,7 @@ public sealed class PlanTests(OutsideNetwork network)
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_node_with_a_road_graph_in_its_data_directory_plans_on_it()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await network.UpAsync();
         DriverCar car = await DriverCar.EnrolAsync(network, network.A, "on-other-roads", stop);

@@ -68,6 +68,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task Without_events_nothing_spends_money_until_the_operator_confirms_it()
     {
+        CheckLevel.RequireLong();
         SkipUnlessLong();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await OpenAsync(s_other, B);
@@ -120,6 +121,7 @@ public sealed class RestoreTests : IAsyncDisposable
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_charge_that_ends_during_the_outage_is_billed_once_after_the_restore()
     {
+        CheckLevel.RequireLong();
         SkipUnlessLong();
         await StartAsync(_network.All, TestContext.Current.CancellationToken);
         await RunAsync("backup", "--out", _backup);

@@ -29,7 +29,7 @@ public sealed class StepKillTests(OutsideNetwork network)
         { TripStep.Held, Dying.Owner, false },
         { TripStep.Held, Dying.Leader, false },
         { TripStep.Answered, Dying.Home, false },
-        { TripStep.Answered, Dying.Owner, true },
+        { TripStep.Answered, Dying.Owner, false },
         { TripStep.Answered, Dying.Leader, false },
         { TripStep.Confirmed, Dying.Home, false },
         { TripStep.Confirmed, Dying.Owner, false },

@@ -12,6 +12,7 @@ public sealed class StoreTests
     [Fact(Timeout = Waiting.TestMs)]
     public async Task A_rebuild_that_is_killed_again_and_again_loses_nothing()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await using OutsideNetwork options = new();
         await using Company company = new("br-aaa", options.NewFolder());

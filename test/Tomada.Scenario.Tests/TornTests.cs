@@ -79,6 +79,7 @@ public sealed class TornTests : IAsyncDisposable
     [Fact(Timeout = TestMs)]
     public async Task An_old_copy_of_the_whole_directory_votes_with_a_fresh_key()
     {
+        CheckLevel.RequireLong();
         CancellationToken stop = TestContext.Current.CancellationToken;
         await _network.UpAsync();
         await SubmitAsync(stop);

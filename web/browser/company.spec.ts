@@ -4,7 +4,7 @@ import { ask, tomada } from './control';
 import { annotate, scriptBytes } from './measure';
 import type { Company } from './network';
 import { startOperator } from './operator';
-import { expect, glance, hasNoViolation, isLong, looksWell, test } from './test';
+import { expect, glance, hasNoViolation, isLong, looksWell, requireLong, test } from './test';
 
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -168,6 +168,7 @@ function largeList(query: URLSearchParams) {
 }
 
 test('staff finds a problem among 10,000 locations', async ({ page, companies }) => {
+  requireLong();
   await page.route('**/control/v1/evses?*', (route) =>
     route.fulfill({ json: largeList(new URL(route.request().url()).searchParams) }));
   await signIn(page, companies[0], 'look');

@@ -6,7 +6,7 @@ import type { Company } from './network';
 import {
   button, choose, code, dialog, fact, heading, next, review, states, tab, viewport,
 } from './phone';
-import { expect, glance, isLong, test, useLanguage } from './test';
+import { expect, glance, requireLong, test, useLanguage } from './test';
 import { untilCaughtUp } from './wait';
 
 test.use({ viewport });
@@ -189,6 +189,7 @@ test('a lost stop is replaced, extended and missed', async ({ page, companies })
 test('a changed trip is checked and planned again, and one charger is reserved', async ({
   page, companies: [company],
 }) => {
+  requireLong();
   const arrival = page.getByText(/^Arrival .+ with \d+%$/);
   await signIn(page, company, 'trip-7');
   await fill(page, 'Salvador', 'Recife');
@@ -264,7 +265,7 @@ test('a changed trip is checked and planned again, and one charger is reserved',
 test('a driver sees that a stop is only promised, and where it was moved', async ({
   page, companies,
 }) => {
-  test.skip(!isLong, './check --long runs it.');
+  requireLong();
   const [company] = companies;
   await signIn(page, company, 'trip-moved');
   await fill(page, 'Recife', 'Salvador');
@@ -303,6 +304,7 @@ test('a driver sees that a stop is only promised, and where it was moved', async
 test('the second driver sees the other route first, or waits', async ({
   page, browser, companies: [company],
 }) => {
+  requireLong();
   const first = await another(browser);
   await Promise.all([signIn(first, company, 'trip-4'), signIn(page, company, 'trip-5')]);
   const { ledgerNow } = await ask(company, '/status') as { ledgerNow: string };

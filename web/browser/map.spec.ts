@@ -12,7 +12,7 @@ import { annotate } from './measure';
 import { root } from './network';
 import { initNode } from './node';
 import { waterArchive } from './pmtiles';
-import { expect, glance, test } from './test';
+import { expect, glance, requireLong, test } from './test';
 
 const frameOf = (page: Page) => page.locator('.tomada-map').getByRole('group');
 const scaleOf = (page: Page) => page.locator('.leaflet-control-scale-line');
@@ -109,6 +109,7 @@ test('10,000 locations are clustered, and those at one spot can be chosen', asyn
 test('the explorer loads only the part of 50,000 locations that it shows', async ({
   page, companies: [{ address }],
 }) => {
+  requireLong();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const requests = await serveManyLocations(page);
   await page.goto(`${address}/#/stations`);
@@ -172,6 +173,7 @@ const town = `<osm version="0.6">
 </osm>`;
 
 test('an operator adds imported roads, a PMTiles file or a tile server', async ({ page }) => {
+  requireLong();
   const folder = await mkdtemp(join(tmpdir(), 'tomada-map-'));
   const node = await initNode(folder, 'Aratu', 0, '--founders', '1');
   const { address, data } = node.company;

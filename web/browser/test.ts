@@ -57,6 +57,11 @@ export type Ready = (page: Page) => Promise<void>;
 /** A long check looks at everything; a short one leaves out what takes its time. */
 export const isLong = process.env.TOMADA_LONG !== undefined;
 
+/** Skips the running test outside a long check. */
+export function requireLong(): void {
+  test.skip(!isLong, './check --long runs it.');
+}
+
 const looks = [['en', 'light'], ['pt-BR', 'dark']] as const;
 
 /**
