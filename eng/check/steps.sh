@@ -37,7 +37,9 @@ step_build() {
   install_npm_packages &
   installing=$!
   exec 9>&-
-  if [ ${#built[@]} -gt 0 ]; then
+  if [ -n "$analyzes" ]; then
+    build_with_analyzers || return
+  elif [ ${#built[@]} -gt 0 ] && ! is_analyzed; then
     paths=$(printf '%s\n' "${built[@]}" | sort -u \
       | sed 's|.*|"test/Tomada.&.Tests/Tomada.&.Tests.csproj"|' | paste -sd ,)
     echo "{ \"solution\": { \"path\": \"../Tomada.slnx\", \"projects\": [$paths] } }" > "$filter"
@@ -50,6 +52,15 @@ step_build() {
     eng/check/precompile.sh "${built[@]}"
   fi
 }
+
+# The full check compiles everything once, for both the analyzers and the tests.
+build_with_analyzers() {
+  echo "Compiling every project with the analyzers"
+  node eng/build-pages.mjs > /dev/null &
+  eng/build.sh Tomada.slnx && touch "$results/analyzed"
+}
+
+is_analyzed() { [ -e "$results/analyzed" ]; }
 
 install_npm_packages() {
   local folder
@@ -74,6 +85,10 @@ step_browser() {
 
 # Compiles every project into another folder, so that the tests can run meanwhile.
 step_analyzers() {
+  if is_analyzed; then
+    echo "The build has run the analyzers."
+    return
+  fi
   eng/build.sh Tomada.slnx --artifacts-path "$root/artifacts/analyzed" -p:SkipPages=true \
     -p:CopyLocalLockFileAssemblies=false -p:DebugType=none -p:Optimize=false
 }
