@@ -192,6 +192,26 @@ public sealed record ClockAnchor(Timestamp Ledger, Timestamp Wall, int Factor)
     public Timestamp ToWall(Timestamp ledger) =>
         new(Wall.UnixMs + ((ledger.UnixMs - Ledger.UnixMs) / Factor));
 
+    /// <summary>
+    /// Returns the earliest wall time at which the ledger clock can have shown a time. Before the
+    /// anchor it ran with other factors, so <see cref="ToWall"/> can be wrong in either direction.
+    /// The result is exact from the anchor on, and in every network that is not simulated.
+    /// </summary>
+    /// <param name="ledger">The ledger time.</param>
+    /// <param name="genesis">The time of the genesis, at which both clocks were equal.</param>
+    public Timestamp ToEarliestWall(Timestamp ledger, Timestamp genesis)
+    {
+        if (ledger >= Ledger)
+        {
+            return ToWall(ledger);
+        }
+
+        long ifSlowestSince = Wall.UnixMs - (Ledger.UnixMs - ledger.UnixMs);
+        long ifFastestBefore =
+            genesis.UnixMs + ((ledger.UnixMs - genesis.UnixMs) / LedgerLimits.ClockFactorMax);
+        return ledger < genesis ? ledger : new(Math.Max(ifSlowestSince, ifFastestBefore));
+    }
+
     /// <summary>The clock that runs with another factor from this ledger time on.</summary>
     public ClockAnchor ChangeAt(Timestamp ledger, int factor) =>
         new(ledger, ToWall(ledger), factor);

@@ -159,7 +159,7 @@ internal sealed class BankService(
                 PartnerName = state.Members.GetValueOrDefault(own.Partner)?.Name,
                 IsReportedAgain = state.Of(Tables.PaymentContests)
                     .GetValueOrDefault(own.Id)?.ReportedAgainAt is not null,
-                RestoredAtMs = state.Clock.ToWall(period.Until!.Value).UnixMs < restoredMs
+                RestoredAtMs = state.MayPrecede(period.Until!.Value, restoredMs)
                     ? restoredMs
                     : null,
             },

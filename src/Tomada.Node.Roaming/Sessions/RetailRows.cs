@@ -73,7 +73,7 @@ internal sealed class RetailRows(SessionSources sources)
             ? row.StartedAt
             : sources.History.Trip(leg.Trip)?.Trip.ProposedAt
                 ?? new(Math.Max(0, row.StartedAt.UnixMs - state.Rules.HorizonMs));
-        return state.Clock.ToWall(pinnedAt).UnixMs < sources.LostBeforeMs;
+        return state.MayPrecede(pinnedAt, sources.LostBeforeMs);
     }
 
     /// <summary>Returns null if the history lacks what the price depends on.</summary>

@@ -144,7 +144,7 @@ internal sealed class InvoiceEndpoints(
         {
             OpenSumsAsync = stop => OpenAsync(statements.OpenSumsAsync(period, stop)),
             MayLackInvoices = ended =>
-                state.Clock.ToWall(ended.Until!.Value).UnixMs < store.Holds.LostBeforeMs,
+                state.MayPrecede(ended.Until!.Value, store.Holds.LostBeforeMs),
             IsNotIssued = isConfirmed,
             Rebates = rebates.AgreedIn(period),
         };

@@ -177,6 +177,29 @@ public sealed class AgreementTests : IAsyncDisposable
         }
     }
 
+    [Fact]
+    [FullCheck]
+    public async Task After_a_faster_clock_only_a_node_that_lost_data_holds_its_invoices()
+    {
+        await StartAsync();
+        await WriteDetailsAsync();
+        await ChargeAsync();
+        await SubmitAsync(_network, _cpo, new ClosePeriod(1));
+        string backup = Path.Combine(_network.Folder, "backup");
+        new BackupMaker(_cpo.Data, BackupSite.Silent, TimeProvider.System).Run(backup, null);
+        await SetClockFactorAsync(60);
+        await _network.AdvanceAsync(TimeSpan.FromSeconds(20));
+        await SetClockFactorAsync(1);
+
+        JsonNode issued = await CallAsync(_cpo, "invoices/1/issued", "{}");
+        Assert.NotNull(issued["items"]![0]!["issuedOn"]);
+
+        await RestoreAsync(_cpo, backup);
+        JsonNode held =
+            await CallAsync(_cpo, "invoices/1/issued", "{}", HttpStatusCode.UnprocessableEntity);
+        Assert.Contains("restored or lost data", (string)held["detail"]!);
+    }
+
     private static long AmountOf(JsonNode? money) => (long)money!["amount"]!;
 
     private static string Proposal(string rule) =>
@@ -291,9 +314,8 @@ public sealed class AgreementTests : IAsyncDisposable
         return report.Session;
     }
 
-    private async Task AssertCreditNoteAsync(string reference)
-    {
-        await File.WriteAllTextAsync(
+    private Task WriteDetailsAsync() =>
+        File.WriteAllTextAsync(
             Path.Combine(_cpo.Data, "accounts.json"),
             """
             {"accounts": [
@@ -304,6 +326,18 @@ public sealed class AgreementTests : IAsyncDisposable
                "pixKey": "pix@example.com"}]}
             """,
             Stop);
+
+    private async Task SetClockFactorAsync(int factor)
+    {
+        Rules rules = _cpo.Ledger.State.Rules;
+        SetRules vote = new(rules with { Version = rules.Version + 1, ClockFactor = factor });
+        await SubmitAsync(_network, _cpo, vote);
+        await SubmitAsync(_network, _emsp, vote);
+    }
+
+    private async Task AssertCreditNoteAsync(string reference)
+    {
+        await WriteDetailsAsync();
         JsonArray issued = (await CallAsync(_cpo, "invoices/1/issued", "{}"))["items"]!.AsArray();
         Assert.Equal(
             [(7_020, 1_020, false), (-1_053, -153, true)],
