@@ -4,6 +4,7 @@ using Tomada.Cli.Commands;
 using Tomada.Cli.Help;
 using Tomada.Common;
 
+CommandFailure.ReportUnhandled();
 if (EmbeddedLibraries.Exist)
 {
     UseEmbeddedLibraries();

@@ -31,6 +31,11 @@ public static class ExitCodes
     /// </summary>
     public const int Disk = 5;
 
+    /// <summary>
+    /// Tomada has a bug. Run the command again with TOMADA_STACK_TRACE=1, and report the output.
+    /// </summary>
+    public const int Internal = 70;
+
     /// <summary>The command was interrupted, for example with Ctrl-C.</summary>
     public const int Interrupted = 130;
 }

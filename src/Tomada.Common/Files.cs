@@ -3,6 +3,10 @@ namespace Tomada.Common;
 /// <summary>Reads files that a user names, and words the errors of such files.</summary>
 public static class Files
 {
+    // On Unix, an IOException's HResult is errno: EIO, ENOSPC, and EDQUOT of macOS and of Linux.
+    // The last number is ERROR_DISK_FULL of Windows.
+    private static readonly int[] s_diskErrors = [5, 28, 69, 122, unchecked((int)0x80070070)];
+
     /// <summary>Reads a whole file of at most <paramref name="bytesMax"/> bytes.</summary>
     /// <exception cref="UserException">The file is too large or cannot be read.</exception>
     public static byte[] ReadAll(FileInfo file, long bytesMax)
@@ -53,6 +57,10 @@ public static class Files
     /// <summary>Returns whether an exception comes from the file system.</summary>
     public static bool IsFailure(Exception failure) =>
         failure is IOException or UnauthorizedAccessException;
+
+    /// <summary>Returns whether an exception means that a disk is full or failing.</summary>
+    public static bool IsDiskFailure(Exception failure) =>
+        failure is IOException && s_diskErrors.Contains(failure.HResult);
 
     /// <summary>Builds the error for an output file that cannot be written.</summary>
     public static UserException CannotWrite(

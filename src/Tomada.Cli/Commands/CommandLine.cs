@@ -1,9 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using Tomada.Common;
-using Tomada.Ledger;
-using Tomada.Node.Common;
-using Tomada.Node.Sqlite;
 
 namespace Tomada.Cli.Commands;
 
@@ -30,21 +27,9 @@ internal static class CommandLine
                     ProcessTerminationTimeout = TimeSpan.FromSeconds(20),
                 });
         }
-        catch (UserException refused)
+        catch (Exception failure) when (CommandFailure.Explain(failure) is { } error)
         {
-            await Console.Error.WriteLineAsync($"tomada: {refused.Message}");
-            return refused.ExitCode;
-        }
-        catch (StoreFailedException failed)
-        {
-            await Console.Error.WriteLineAsync($"tomada: {failed.Message}");
-            return ExitCodes.Disk;
-        }
-        catch (Exception refused) when (refused
-            is DataDirectoryException or StoreCorruptException or LaterEditionException)
-        {
-            await Console.Error.WriteLineAsync($"tomada: {refused.Message}");
-            return ExitCodes.Configuration;
+            return CommandFailure.Report(error, failure);
         }
         catch (OperationCanceledException)
         {

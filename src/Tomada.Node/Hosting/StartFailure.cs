@@ -12,10 +12,6 @@ namespace Tomada.Node.Hosting;
 /// </summary>
 public static class StartFailure
 {
-    // On Unix, an IOException's HResult is errno: EIO, ENOSPC, and EDQUOT of macOS and of Linux.
-    // The last number is ERROR_DISK_FULL of Windows.
-    private static readonly int[] s_diskErrors = [5, 28, 69, 122, unchecked((int)0x80070070)];
-
     /// <summary>Returns the error to report, or null if the failure is of another kind.</summary>
     public static UserException? AsTemporary(Exception failure, string dataDirectory)
     {
@@ -58,7 +54,6 @@ public static class StartFailure
         // SQLite does not report why it cannot create a file.
         SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CANTOPEN } =>
             new DriveInfo(dataDirectory).AvailableFreeSpace == 0,
-        IOException => s_diskErrors.Contains(cause.HResult),
-        _ => false,
+        _ => Files.IsDiskFailure(cause),
     };
 }
