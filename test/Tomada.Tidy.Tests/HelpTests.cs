@@ -8,7 +8,7 @@ namespace Tomada.Tidy.Tests;
 /// <summary>The help fits a terminal, and completion offers what the help lists.</summary>
 public class HelpTests
 {
-    private const int OverviewLinesMax = 54;
+    private const int OverviewLinesMax = 55;
     private const int SummaryColumnsMax = 76;
 
     [Fact]
@@ -18,6 +18,16 @@ public class HelpTests
         Assert.Equal(0, CommandTree.Create().Parse("--help").Invoke(new() { Output = output }));
         Assert.InRange(output.ToString().Count(each => each == '\n'), 30, OverviewLinesMax);
         Assert.Contains("Operate a node:\n  init ", output.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_overview_starts_with_demo_and_start_and_ends_with_the_exit_codes()
+    {
+        string help = HelpText.Of(CommandTree.Create());
+        Assert.Equal(
+            ["demo", "start"],
+            help.Split("\n  ").Skip(1).Take(2).Select(row => row.Split(' ')[0]));
+        Assert.StartsWith("Exit codes: 0 ", help.Split("\n\n")[^1], StringComparison.Ordinal);
     }
 
     [Fact]

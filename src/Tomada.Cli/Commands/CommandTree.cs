@@ -14,10 +14,11 @@ internal static class CommandTree
     public static RootCommand Create() => HelpText.AddTo(VersionLines.AddTo(new(
         """
         Tomada is an EV roaming network in which competing charging companies share one ledger.
-        Exit codes: 0 success, 1 a check failed or a transaction was rejected, 2 wrong usage,
-        3 bad configuration or file, 4 node unreachable, 5 disk full or failing, 130 interrupted.
 
-        Example: tomada demo --once
+        Example: tomada demo
+
+        Exit codes: 0 success, 1 check failed or transaction rejected, 2 wrong usage, 3 bad file or
+        configuration, 4 node unreachable, 5 disk full or failing, 70 bug, 130 interrupted.
         """)
     {
         DemoCommand.Create(),

@@ -15,13 +15,13 @@ internal static class CommandGroups
     {
         ["tomada"] =
         [
-            ("Try Tomada", "demo play"),
+            ("Get started", "demo start"),
             ("Operate a node",
-                "init node start network keys doctor backup recover restore standby promote staff "
+                "init node network keys doctor backup recover restore standby promote staff "
                 + "token rebuild broker completion"),
             ("Run a charging business", "company ocpi ocpp device card meter session import price"),
             ("Simulate and inspect (sim and bench need the source)",
-                "car cars plan station fleet trip audit sim bench"),
+                "play car cars plan station fleet trip audit sim bench"),
         ],
         ["tomada ocpp"] =
         [
