@@ -1,6 +1,9 @@
 using System.Net;
+using System.Threading.Channels;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
 using Tomada.Node.PublicApi;
 using Tomada.Node.PublicApi.Http;
 using Tomada.Node.Storage;
@@ -49,6 +52,24 @@ public sealed class HoleTests(OneCompany company) : IDisposable
             () => chronicle.EventAsync(1, reads, TestContext.Current.CancellationToken).AsTask());
         Assert.Null(chronicle.Block(long.MaxValue));
         Assert.Null(chronicle.BlockOfEntry(long.MaxValue));
+    }
+
+    [Fact]
+    public async Task Before_the_first_block_the_lists_are_empty_and_not_gone()
+    {
+        using NodeStore empty = NodeStore.Open(_directory);
+        LedgerClient founded = new(
+            company.Desk.Self, _ => [], Channel.CreateBounded<OwnInput>(1).Writer, _wall,
+            LedgerState.FromGenesis(company.Desk.State.Genesis), lastNumber: 0);
+        await using PublicApiHost host = await PublicApiHost.StartAsync(
+            new IPEndPoint(IPAddress.Loopback, 0), founded, empty, company.Log, company.Metrics,
+            new StallProofClock(), NullLogger.Instance,
+            stop: TestContext.Current.CancellationToken);
+        using ApiClient client = new(host.Endpoint);
+
+        Assert.Empty(await client.WalkAsync("/v1/blocks?limit=5"));
+        Assert.Empty(await client.WalkAsync("/v1/transactions?limit=5"));
+        Assert.Empty(await client.WalkAsync("/v1/trips?limit=5"));
     }
 
     [Fact]

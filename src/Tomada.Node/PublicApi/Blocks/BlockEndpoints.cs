@@ -27,7 +27,9 @@ internal sealed class BlockEndpoints(LedgerClient desk, PublicHistory chronicle,
         LedgerState state = desk.State;
         long newest = Math.Min(cursor ?? long.MaxValue, state.Height + 1) - 1;
         long oldest = Math.Max(newest - limit + 1, chronicle.KeptHeight);
-        chronicle.RequireKept(newest);
+
+        // Before the first block, the list is empty and nothing has been pruned.
+        chronicle.RequireKept(Math.Max(newest, 1));
         List<BlockSummaryAnswer> items = [];
         for (long height = newest; height >= oldest; height--)
         {
