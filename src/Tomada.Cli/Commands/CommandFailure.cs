@@ -12,22 +12,31 @@ internal static class CommandFailure
 {
     private const string TraceVariable = "TOMADA_STACK_TRACE";
 
+    /// <summary>
+    /// Whether this process runs a node. A service manager must restart it after an unexpected
+    /// failure, and nobody can run it again to get the details.
+    /// </summary>
+    public static bool IsNode { get; set; }
+
     /// <summary>Returns the error to report, or null if the failure is a bug.</summary>
-    public static UserException? Explain(Exception failure) => failure switch
+    public static UserException? Explain(Exception failure, bool isNode) => failure switch
     {
         UserException known => known,
         StoreFailedException => new(ExitCodes.Disk, failure.Message),
         DataDirectoryException or StoreCorruptException or LaterEditionException =>
             UserException.Configuration(failure.Message),
         AggregateException or TypeInitializationException when failure.InnerException is { } one =>
-            Explain(one),
+            Explain(one, isNode),
         SocketException or HttpRequestException or HttpIOException
             or IOException { InnerException: SocketException } => UserException.Unreachable(
                 $"{SentenceOf(failure)} Check the address and the connection, then retry."),
         _ when IsDisk(failure) => new(
             ExitCodes.Disk,
             $"{SentenceOf(failure)} Free some space or replace the disk, then retry."),
-        _ when Files.IsFailure(failure) => UserException.Configuration(
+
+        // systemd does not restart a node after a configuration error.
+        _ when Files.IsFailure(failure) => new(
+            isNode ? ExitCodes.Disk : ExitCodes.Configuration,
             $"{SentenceOf(failure)} Check the path and its permissions."),
         _ => null,
     };
@@ -48,11 +57,13 @@ internal static class CommandFailure
     {
         try
         {
-            Console.Error.WriteLine($"tomada: {error.Message}");
-            if (Environment.GetEnvironmentVariable(TraceVariable) == "1")
+            bool isCrash = IsNode && error.ExitCode == ExitCodes.Internal;
+            if (isCrash || Environment.GetEnvironmentVariable(TraceVariable) == "1")
             {
                 Console.Error.WriteLine(cause);
             }
+
+            Console.Error.WriteLine($"tomada: {error.Message}");
         }
         catch (Exception failure) when (Files.IsFailure(failure))
         {
@@ -66,7 +77,7 @@ internal static class CommandFailure
     public static void ReportUnhandled() => AppDomain.CurrentDomain.UnhandledException += (_, e) =>
     {
         Exception failure = (Exception)e.ExceptionObject;
-        Environment.Exit(Report(Explain(failure) ?? DescribeBug(failure), failure));
+        Environment.Exit(Report(Explain(failure, IsNode) ?? DescribeBug(failure), failure));
     };
 
     private static bool IsDisk(Exception failure) => Files.IsDiskFailure(failure)

@@ -27,7 +27,8 @@ internal static class CommandLine
                     ProcessTerminationTimeout = TimeSpan.FromSeconds(20),
                 });
         }
-        catch (Exception failure) when (CommandFailure.Explain(failure) is { } error)
+        catch (Exception failure)
+            when (CommandFailure.Explain(failure, CommandFailure.IsNode) is { } error)
         {
             return CommandFailure.Report(error, failure);
         }

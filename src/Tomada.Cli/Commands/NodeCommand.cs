@@ -52,6 +52,7 @@ internal static class NodeCommand
         string directory, Func<Task> run, CancellationToken stop)
     {
         PrivateFiles.MakeDefault();
+        CommandFailure.IsNode = true;
         await using IAsyncDisposable heap = HeapWatch.Start();
         try
         {

@@ -32,13 +32,18 @@ public class CommandFailureTests
     }
 
     [Fact]
+    public void A_file_error_ends_a_node_with_a_code_after_which_it_is_restarted() => Assert.Equal(
+        ExitCodes.Disk,
+        CommandFailure.Explain(new IOException("Too many open files", 24), isNode: true)?.ExitCode);
+
+    [Fact]
     public void A_bug_is_one_line_that_names_its_method()
     {
         Exception bug = Assert.Throws<InvalidOperationException>(Fail);
 
         UserException error = CommandFailure.DescribeBug(bug);
 
-        Assert.Null(CommandFailure.Explain(bug));
+        Assert.Null(CommandFailure.Explain(bug, isNode: false));
         Assert.Equal(ExitCodes.Internal, error.ExitCode);
         Assert.Matches(
             @"^Internal error \(InvalidOperationException in \S+\.Fail\): two lines\. .*$",
