@@ -8,7 +8,8 @@ import { button, choose, dialog, heading, review, tab } from './phone';
 import { expect as usualExpect, looksWellNow, test, useLanguage } from './test';
 
 // An action of the demo may take two minutes before it reports a failure.
-const expect = usualExpect.configure({ timeout: 150_000 });
+const actionLimitMs = 150_000;
+const expect = usualExpect.configure({ timeout: actionLimitMs });
 
 /** Programs look these results up in the file of --json. */
 const releasedChecks = [
@@ -125,6 +126,7 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
   page, complaints,
 }, info) => {
   test.setTimeout(2 * startLimitMs);
+  page.context().setDefaultTimeout(actionLimitMs);
   await mkdir(info.outputDir, { recursive: true });
   const file = info.outputPath('results.json');
   const demo = spawn(executable, [...prefix, 'demo', '--json', file], {
@@ -174,6 +176,7 @@ test('a visitor watches the demo, presses every button, and finishes her jobs', 
   }
   expect(demo.exitCode).toBe(0);
 
-  // The browser logs each request that a stopped node did not finish.
-  expect(complaints.splice(0).filter((each) => !each.includes('net::ERR_'))).toEqual([]);
+  // The browser logs each request that a stopped node did not finish. Afterwards the page may learn
+  // of a block from one node before the node that it reads from has it, and asks again.
+  expect(complaints.splice(0).filter((each) => !/net::ERR_|status of 404/.test(each))).toEqual([]);
 });

@@ -50,7 +50,8 @@
   }
 
   button {
-    padding-inline: 0.5rem;
+    gap: 0.3rem;
+    padding-inline: 0.3rem;
   }
 
   .results {

@@ -12,11 +12,8 @@
   import Cdrs from './views/Cdrs.svelte';
   import Companies from './views/Companies.svelte';
   import Evidence from './views/Evidence.svelte';
-  import Evidences from './views/Evidences.svelte';
-  import Ledger from './views/Ledger.svelte';
   import Overview from './views/Overview.svelte';
   import Settlement from './views/Settlement.svelte';
-  import Settlements from './views/Settlements.svelte';
   import Site from './views/Site.svelte';
   import Stations from './views/Stations.svelte';
   import Transaction from './views/Transaction.svelte';
@@ -25,12 +22,15 @@
   import Trips from './views/Trips.svelte';
   import { locked, route, t } from './world';
 
-  type OnDemand = [title: Key, script: () => Promise<{ default: Component }>];
+  type OnDemand = [title: Key, script: () => Promise<{ default: Component }>, subtitle?: Key];
   const onDemand = {
     consensus: ['consensus.title', () => import('./views/Consensus.svelte')],
+    evidences: ['nav.evidence', () => import('./views/Evidences.svelte'), 'evidence.intro'],
     governance: ['nav.governance', () => import('./views/Governance.svelte')],
+    ledger: ['ledger.title', () => import('./views/Ledger.svelte'), 'ledger.lead'],
     numbers: ['nav.numbers', () => import('./views/Numbers.svelte')],
     prices: ['nav.prices', () => import('./views/Prices.svelte')],
+    settlements: ['nav.settlements', () => import('./views/Settlements.svelte'), 'settlements.lead'],
     waiting: ['nav.waiting', () => import('./views/Waiting.svelte')],
   } satisfies Record<string, OnDemand>;
   const search = () => import('./views/Search.svelte');
@@ -40,7 +40,6 @@
 {#if $locked && needsToken($route.view)}
   <Lazy script={signIn}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
 {:else if $route.view === 'overview'}<Overview />
-{:else if $route.view === 'ledger'}<Ledger />
 {:else if $route.view === 'blocks'}<Blocks />
 {:else if $route.view === 'block'}<Block height={$route.height} />
 {:else if $route.view === 'transactions'}
@@ -60,9 +59,7 @@
 {:else if $route.view === 'site'}<Site id={$route.id} />
 {:else if $route.view === 'trips'}<Trips />
 {:else if $route.view === 'trip'}<Trip id={$route.id} />
-{:else if $route.view === 'settlements'}<Settlements />
 {:else if $route.view === 'settlement'}<Settlement period={$route.period} />
-{:else if $route.view === 'evidences'}<Evidences />
 {:else if $route.view === 'evidence'}<Evidence id={$route.id} />
 {:else if $route.view === 'unknown'}
   <PageHeader
@@ -73,8 +70,8 @@
   </PageHeader>
 {:else}
   {#key $route.view}
-    {@const [title, script] = onDemand[$route.view] as OnDemand}
-    <PageHeader title={$t(title)} />
+    {@const [title, script, subtitle] = onDemand[$route.view] as OnDemand}
+    <PageHeader title={$t(title)} subtitle={subtitle && $t(subtitle)} />
     <Lazy {script}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
   {/key}
 {/if}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { link } from '../../../shared/router';
   import { evidenceList } from '../lists';
   import { loadList } from '../load.svelte';
@@ -12,7 +11,6 @@
 </script>
 
 <div class="stack">
-  <PageHeader title={$t('nav.evidence')} subtitle={$t('evidence.intro')} />
   <Result from={list}>
     {#snippet children(items)}
       {#each items as item (item.id)}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import type { Settlement } from '../api';
   import { sumsOf, visible } from '../../../shared/format';
   import { settlementList } from '../lists';
@@ -17,7 +16,6 @@
 </script>
 
 <div class="stack">
-  <PageHeader title={$t('nav.settlements')} subtitle={$t('settlements.lead')} />
   <Result from={list}>
     {#snippet children(settlements)}
       <section class="card">
