@@ -74,6 +74,7 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
     }
 
     [Fact]
+    [FullCheck]
     public void Other_companies_and_periods_cost_an_export_nothing()
     {
         AdHocBilling billing = new(OfFive(Rules.Default));
@@ -95,6 +96,7 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
     }
 
     [Fact]
+    [FullCheck]
     public void A_page_costs_the_same_however_many_follow_and_they_have_no_gap()
     {
         AdHocBilling billing = new(OfFive(Rules.Default));

@@ -54,7 +54,7 @@ public sealed class PeriodCoverageTests(OneCompany company) : IDisposable
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [FullCheckData(true)]
     public async Task A_snapshot_costs_only_the_periods_whose_records_it_skips(bool fillsCharges)
     {
         int kept = ClosePeriodWithCharges();
@@ -84,6 +84,7 @@ public sealed class PeriodCoverageTests(OneCompany company) : IDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_charge_table_that_was_filled_after_a_loss_does_not_show_the_loss()
     {
         SessionId refunded = _billing.Bill(C, B).Session;

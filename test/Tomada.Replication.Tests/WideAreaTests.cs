@@ -68,6 +68,7 @@ public sealed class WideAreaTests(ITestOutputHelper log)
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(50, 250)]
     [InlineData(10, 50)]
     public void Ten_members_with_a_backlog_keep_their_leader_and_use_its_uplink(
@@ -128,6 +129,7 @@ public sealed class WideAreaTests(ITestOutputHelper log)
     }
 
     [Fact]
+    [FullCheck]
     public void A_delay_that_does_not_depend_on_size_shrinks_blocks_only_for_a_while()
     {
         int roundTripMs = 100;

@@ -14,6 +14,18 @@ public static class CheckLevel
     public static void RequireLong(bool unless = false) =>
         Assert.SkipUnless(IsLong || unless, "./check --long runs it.");
 
+    /// <summary>Leaves a row of <c>MemberData</c> to <c>./check --full</c>.</summary>
+    public static T InFullCheck<T>(this T row, bool unless = false)
+        where T : TheoryDataRowBase
+    {
+        if (!unless)
+        {
+            row.Traits[FullCheckAttribute.Trait] = [FullCheckAttribute.Value];
+        }
+
+        return row;
+    }
+
     /// <summary>Skips the test if a tool that <c>eng/setup</c> installs is missing.</summary>
     public static void RequireTool(string package, [DoesNotReturnIf(false)] bool isInstalled) =>
         Require(isInstalled, $"{package} is not installed. Run eng/setup.");

@@ -212,6 +212,10 @@ public sealed record ClockAnchor(Timestamp Ledger, Timestamp Wall, int Factor)
         return ledger < genesis ? ledger : new(Math.Max(ifSlowestSince, ifFastestBefore));
     }
 
+    /// <summary>The upper bound to <see cref="ToEarliestWall"/>, exact in the same cases.</summary>
+    public Timestamp ToLatestWall(Timestamp ledger) =>
+        ledger >= Ledger ? ToWall(ledger) : new(Math.Min(ledger.UnixMs, Wall.UnixMs));
+
     /// <summary>The clock that runs with another factor from this ledger time on.</summary>
     public ClockAnchor ChangeAt(Timestamp ledger, int factor) =>
         new(ledger, ToWall(ledger), factor);

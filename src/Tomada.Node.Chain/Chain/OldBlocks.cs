@@ -108,7 +108,7 @@ internal sealed partial class OldBlocks(
                 return store.Chain.KeptHeight;
             }
 
-            (low, high) = clock.ToWall(seal.Time).ToDateTimeOffset() < oldest
+            (low, high) = clock.ToLatestWall(seal.Time).ToDateTimeOffset() < oldest
                 ? (middle + 1, high)
                 : (low, middle);
         }

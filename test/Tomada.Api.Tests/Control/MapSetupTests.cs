@@ -120,6 +120,7 @@ public sealed class MapSetupTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task Imported_roads_are_used_at_once_and_survive_a_bad_extract_and_a_restart()
     {
         await StartAsync();
@@ -153,6 +154,7 @@ public sealed class MapSetupTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task An_extract_that_needs_too_much_memory_changes_nothing()
     {
         // The importer keeps 16 bytes for each node, and copies them when its arrays grow.
@@ -177,6 +179,7 @@ public sealed class MapSetupTests : IAsyncDisposable
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(-23_900_000, 1)]
     [InlineData(-10_000_000, 2)]
     public async Task A_location_on_the_outskirts_does_not_add_its_city_again(

@@ -83,6 +83,7 @@ public sealed class ParquetTests : IDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_damaged_file_is_a_finding_wherever_it_ends()
     {
         byte[] file = await WriteAsync(Rows());

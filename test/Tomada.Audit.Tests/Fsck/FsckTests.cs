@@ -20,10 +20,10 @@ public class FsckTests
 
     [Theory]
     [InlineData(1)]
-    [InlineData(7)]
-    [InlineData(9)]
-    [InlineData(10)]
-    [InlineData(15)]
+    [FullCheckData(7)]
+    [FullCheckData(9)]
+    [FullCheckData(10)]
+    [FullCheckData(15)]
     public void The_log_of_whatever_happens_passes_and_replays(ulong seed)
     {
         using TestMirror mirror = TestMirror.Of(ClusterChain.Run(seed));

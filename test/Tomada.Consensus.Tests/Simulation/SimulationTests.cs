@@ -7,23 +7,28 @@ namespace Tomada.Consensus.Tests.Simulation;
 public class SimulationTests
 {
     /// <summary>
-    /// Histories of one test run, a quarter of what a long check runs; SEEDS=n explores more, from
-    /// SEED on.
+    /// Histories of one test run, or more in a long check. SEEDS=n explores others, from SEED on.
     /// </summary>
     private static int Count { get; } = int.Parse(
         Environment.GetEnvironmentVariable("SEEDS")
-            ?? (CheckLevel.IsLong ? "12000" : "3000"),
+            ?? (CheckLevel.IsLong ? "12000" : "2000"),
         null);
 
     private static ulong First { get; } =
         ulong.Parse(Environment.GetEnvironmentVariable("SEED") ?? "1", null);
 
     [Fact]
-    public void No_history_breaks_a_rule_and_all_recover()
+    public void The_first_histories_break_no_rule_and_recover() => Simulate(200);
+
+    [Fact]
+    [FullCheck]
+    public void No_history_breaks_a_rule_and_all_recover() => Simulate(Count);
+
+    private static void Simulate(int count)
     {
-        ConsensusHistory[] histories = new ConsensusHistory[Count];
+        ConsensusHistory[] histories = new ConsensusHistory[count];
         Parallel.For(
-            0, Count, i => histories[i] = ConsensusSimulation.Run(First + (ulong)i));
+            0, count, i => histories[i] = ConsensusSimulation.Run(First + (ulong)i));
         foreach (ConsensusHistory history in histories)
         {
             Assert.True(
@@ -37,7 +42,7 @@ public class SimulationTests
             met.Add(history.Faults);
         }
 
-        if (Count >= 2_000)
+        if (count >= 2_000)
         {
             Assert.All(ConsensusFaults.Kinds, kind => Assert.True(
                 met.Counts.ContainsKey(kind), $"no history met: {kind}"));
@@ -45,7 +50,7 @@ public class SimulationTests
 
         Assert.True(histories.All(history => history.Heights >= 2), "every history decides");
         Assert.True(
-            Count < 100 || histories.Max(history => history.HighestBallot) >= 3,
+            count < 100 || histories.Max(history => history.HighestBallot) >= 3,
             "ballots are really changed");
     }
 

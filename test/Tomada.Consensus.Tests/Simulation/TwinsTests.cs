@@ -8,17 +8,20 @@ public class TwinsTests
 {
     private const int Ballots = 3;
 
-    [Fact]
-    public void Every_cut_of_every_ballot_with_one_twin_of_four_agrees_and_decides()
+    [Theory]
+    [InlineData(Ballots - 1)]
+    [FullCheckData(Ballots)]
+    public void Every_cut_of_every_ballot_with_one_twin_of_four_agrees_and_decides(int ballots)
     {
-        string?[] violations = new string?[TwinsSchedules.Count(Ballots)];
+        string?[] violations = new string?[TwinsSchedules.Count(ballots)];
         Parallel.For(
-            0, violations.Length, i => violations[i] = TwinsSchedules.Run(i, Ballots));
+            0, violations.Length, i => violations[i] = TwinsSchedules.Run(i, ballots));
         int first = Array.FindIndex(violations, each => each is not null);
         Assert.True(first < 0, first < 0 ? "" : $"schedule {first}: {violations[first]}");
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("QuorumLessOne")]
     [InlineData("EndorseTwice")]
     [InlineData("SkipPromiseCheck")]

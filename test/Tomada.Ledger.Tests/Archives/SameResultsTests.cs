@@ -14,13 +14,26 @@ public class SameResultsTests
     private const int LongSeeds = 198;
 
     [Fact]
-    public void Archiving_changes_no_outcome_balance_payment_or_record()
+    public void Archiving_changes_nothing_in_the_first_history() => Compare(1);
+
+    [Fact]
+    [FullCheck]
+    public void Archiving_changes_no_outcome_balance_payment_or_record() => Assert.Superset(
+        new HashSet<string>
+        {
+            "expired batch", "replacement", "restored session", "restored trip",
+            "unnetted credit", "unnetted fee",
+        },
+        Compare(CheckLevel.IsLong ? LongSeeds : Seeds));
+
+    /// <summary>Returns the cases that the histories reached.</summary>
+    private static HashSet<string> Compare(int seeds)
     {
         string? asked = Environment.GetEnvironmentVariable(DriverTests.SeedVariable);
         long first = asked is null ? FirstSeed : long.Parse(asked, CultureInfo.InvariantCulture);
         HashSet<string> reached = [];
         List<string> failures = [];
-        for (long seed = first; seed < first + (CheckLevel.IsLong ? LongSeeds : Seeds); seed++)
+        for (long seed = first; seed < first + seeds; seed++)
         {
             ArchivingTwin twin = new();
             if (new HistoryRun(History.Of(seed), twin.Check).Run() is { } failure)
@@ -32,12 +45,6 @@ public class SameResultsTests
         }
 
         Assert.True(failures.Count == 0, string.Join('\n', failures));
-        Assert.Superset(
-            new HashSet<string>
-            {
-                "expired batch", "replacement", "restored session", "restored trip",
-                "unnetted credit", "unnetted fee",
-            },
-            reached);
+        return reached;
     }
 }

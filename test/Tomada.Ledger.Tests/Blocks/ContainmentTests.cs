@@ -29,6 +29,7 @@ public class ContainmentTests
             Throwing.Of<Func<int, byte[]>>(Attempted)((int)kind));
 
     [Fact]
+    [FullCheck]
     public void A_deadline_that_only_breaks_an_invariant_is_parked() => Assert.Equal(
         Block.Codec.Encode(DueWork.Of(TimerKind.Deadline).Parking().Block),
         KeepingHolds.Of<Func<int, byte[]>>(Attempted)((int)TimerKind.Deadline));
@@ -84,6 +85,7 @@ public class ContainmentTests
     }
 
     [Fact]
+    [FullCheck]
     public void Many_failing_deadlines_are_parked_a_few_at_a_time_and_again_after_a_vote() =>
         Throwing.Of<Action>(ParkMany)();
 

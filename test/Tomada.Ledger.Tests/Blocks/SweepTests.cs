@@ -15,6 +15,7 @@ public class SweepTests
         LedgerWorld.WithStations(Rules.Default with { Edition = 2 });
 
     [Fact]
+    [FullCheck]
     public void What_makes_long_entries_is_swept_by_several_blocks()
     {
         SessionId[] sessions = ChargeForTwoDays();

@@ -78,7 +78,7 @@ public class ClearingHistoryTests
                     Assert.Equal(id.Kind == AccountKind.Paid ? Earned(world, id) : 0, balance);
                 }
             },
-            iter: 25);
+            iter: CheckLevel.IsLong ? 100 : 8);
 
     private static void Do(LedgerWorld world, Deed deed)
     {

@@ -15,7 +15,7 @@ public class RepeatedBillingTests
     private const long FullPrice = 4_000;
     private const long DayMs = 24 * 60 * 60 * 1_000;
 
-    private static readonly int s_seeds = CheckLevel.IsLong ? 1_000 : 60;
+    private static readonly int s_seeds = CheckLevel.IsLong ? 1_000 : 8;
 
     [Theory]
     [InlineData(false)]
@@ -169,6 +169,7 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    [FullCheck]
     public void No_step_of_netting_ends_between_a_refund_and_the_next_attempt()
     {
         LedgerWorld world = WithStations();
@@ -198,6 +199,7 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_refund_is_not_paid_while_its_period_is_still_being_netted()
     {
         const int Count = 5 * ClearingLimits.NettingStepMax;
@@ -276,7 +278,7 @@ public class RepeatedBillingTests
             refunded += billing.Sum(each => each.From == B) > 0 ? 1 : 0;
         }
 
-        Assert.InRange(refunded, s_seeds / 20, s_seeds);
+        Assert.InRange(refunded, Math.Max(1, s_seeds / 20), s_seeds);
     }
 
     [Fact]
@@ -299,9 +301,9 @@ public class RepeatedBillingTests
 
     [Theory]
     [InlineData("raise")]
-    [InlineData("lower")]
-    [InlineData("revoke")]
-    [InlineData("credit")]
+    [FullCheckData("lower")]
+    [FullCheckData("revoke")]
+    [FullCheckData("credit")]
     public void No_charge_is_corrected_between_two_steps_of_netting(string kind)
     {
         LedgerWorld world = WithStations();
@@ -342,6 +344,7 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_dispute_that_fails_in_the_block_of_a_cut_off_returns_nothing()
     {
         LedgerWorld world = WithStations();
@@ -367,6 +370,7 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_failed_dispute_frees_no_credit_between_two_steps_of_netting()
     {
         LedgerWorld world = WithStations();
@@ -386,6 +390,7 @@ public class RepeatedBillingTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_late_report_between_two_steps_of_netting_does_not_prevent_a_set_off()
     {
         LedgerWorld world = WithStations(Rules.Default with { PaymentMs = DayMs });

@@ -96,6 +96,7 @@ public class SelfishMemberTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(3, ClearingLimits.DisputesByDefaultMax, DisputeState.Credited)]
     [InlineData(3, ClearingLimits.DisputesByDefaultMax + 1, DisputeState.Upheld)]
     [InlineData(2, ClearingLimits.DisputesByDefaultMax + 1, DisputeState.Credited)]

@@ -26,7 +26,14 @@ public class DriverTests(ITestOutputHelper output)
     public static TheoryData<int> Parts =>
         [.. Enumerable.Range(1, CheckLevel.IsLong ? LongParts : 1)];
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_history_passes_every_check(long seed) => Assert.True(Run(History.Of(seed)) > 0);
+
     [Fact]
+    [FullCheck]
     public void Fixed_histories_pass_every_check_and_reach_every_kind()
     {
         Coverage coverage = new();
@@ -81,6 +88,7 @@ public class DriverTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [FullCheck]
     public void A_failure_shrinks_to_the_steps_that_cause_it()
     {
         (History history, Failure? failure) = Enumerable.Range(2, FixedHistories)

@@ -9,6 +9,7 @@ public class GuaranteeTests
     private const int SeedsMax = 30;
 
     [Theory]
+    [FullCheck]
     [InlineData("ChooseWhoLoses", 1)]
     [InlineData("DefaultAfterRemoval", 1)]
     [InlineData("ExceedOwnLimit", 1)]
@@ -39,6 +40,7 @@ public class GuaranteeTests
     }
 
     [Fact]
+    [FullCheck]
     public void Ordinary_business_breaks_no_guarantee_in_edition_3()
     {
         for (int seed = 1; seed <= 3; seed++)

@@ -51,7 +51,7 @@ public class TripHistoryTests
                 AssertReplays(world);
                 Snapshots.AssertComesBack(world);
             },
-            iter: 60);
+            iter: CheckLevel.IsLong ? 200 : 15);
 
     private static void AssertReplays(LedgerWorld world)
     {

@@ -30,7 +30,7 @@ public class TripModelTests
             Gen.Int[0, 3], Gen.Bool, (evse, on) => (TripStep)new TripStep.Offer(evse, on))));
 
     private static int Histories { get; } =
-        CheckLevel.IsLong ? 3_000 : 60;
+        CheckLevel.IsLong ? 3_000 : 30;
 
     [Fact]
     public void Trips_become_what_the_plainest_reference_makes_of_them()

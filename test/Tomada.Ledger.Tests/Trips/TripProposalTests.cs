@@ -29,6 +29,7 @@ public class TripProposalTests
     }
 
     [Fact]
+    [FullCheck]
     public void In_edition_2_many_expired_holds_are_swept_before_their_time_is_given_away()
     {
         _world = LedgerWorld.WithStations(Rules.Default with { Edition = 2 });

@@ -20,6 +20,7 @@ public class WaitingCrowdTests
         Evses.Length * LedgerWorld.Companies.Length * LedgerLimits.WaitingPerCompanyMax;
 
     [Fact]
+    [FullCheck]
     public void What_one_block_cannot_serve_the_next_one_does()
     {
         (LedgerWorld world, SignedTransaction[] cancels) = Crowded(Rules.Default);

@@ -330,6 +330,7 @@ public sealed class FollowerTests(Members members) : IClassFixture<Members>
     }
 
     [Fact]
+    [FullCheck]
     public async Task It_prunes_below_its_own_snapshots_and_restarts_from_them()
     {
         // With several members, the kept blocks would have to span the end of a leader's term.

@@ -24,6 +24,7 @@ public sealed class GovernanceTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _members.DisposeAsync();
 
     [Fact]
+    [FullCheck]
     public async Task It_follows_new_keys_and_a_member_that_leaves()
     {
         await using TestFollower live = await TestFollower.StartAsync(Options());

@@ -75,6 +75,7 @@ public sealed class RestrictionTests : IAsyncLifetime
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_follower_without_a_token_closes_until_it_gets_one_even_after_a_restart()
     {
         string? token = null;

@@ -71,10 +71,10 @@ public sealed class FoundingMachineTests
     public void Nobody_founds_twice_under_any_fault_and_all_know_their_network_when_faults_end(
         int candidates, int founders, bool wrongAtFirst)
     {
-        for (int seed = 0; seed < 150; seed++)
+        for (int seed = 0; seed < (CheckLevel.IsLong ? 600 : 30); seed++)
         {
             FoundingSimulation simulation = new(seed, candidates, founders, wrongAtFirst);
-            simulation.Run(1 + (seed * 7 % 600), faults: true);
+            simulation.Run(1 + (seed * 37 % 600), faults: true);
             bool founded = simulation.RunUntilFounded(400);
             string statuses = string.Join("; ", simulation.Statuses);
             Assert.True(

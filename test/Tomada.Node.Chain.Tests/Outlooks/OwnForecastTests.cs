@@ -19,6 +19,7 @@ public sealed class OwnForecastTests
     private long _nowMs;
 
     [Fact]
+    [FullCheck]
     public void Twenty_thousand_EVSEs_stay_known_for_ten_minutes_without_bursts()
     {
         Publish(20_000);

@@ -15,6 +15,7 @@ public sealed class PrunedJoinTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullCheck]
     public async Task A_new_node_joins_restarts_and_lets_the_next_one_join()
     {
         using TempDirectory first = new();

@@ -28,6 +28,7 @@ public class BookingTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Only_the_newest_rejected_bookings_are_kept()
     {
         await using BookingNode node = await StartAsync();

@@ -23,6 +23,7 @@ public sealed class RestoreTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Fact]
+    [FullCheck]
     public async Task Events_restore_a_connection_and_a_backup_alone_suspends_it()
     {
         await using OcpiWorld world =

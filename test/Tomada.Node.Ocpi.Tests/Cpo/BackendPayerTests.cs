@@ -25,6 +25,7 @@ public class BackendPayerTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Card_IDs_are_pruned_after_the_last_connection_is_removed()
     {
         await using ChargingWorld world = await ChargingWorld.StartAsync();

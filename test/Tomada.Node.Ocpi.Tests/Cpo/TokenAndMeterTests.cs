@@ -15,6 +15,7 @@ namespace Tomada.Node.Ocpi.Tests.Cpo;
 public class TokenAndMeterTests
 {
     [Fact]
+    [FullCheck]
     public async Task A_token_becomes_invalid_when_its_type_changes_or_its_eMSP_is_left_out()
     {
         await using ChargingWorld world = await ChargingWorld.StartAsync();
@@ -71,6 +72,7 @@ public class TokenAndMeterTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_changed_byte_of_OCMF_is_held_and_then_disputed_if_staff_bill_it()
     {
         await using ChargingWorld world = await ChargingWorld.StartAsync();

@@ -79,6 +79,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task The_CDRs_add_up_to_the_listed_amount_after_any_two_decisions()
     {
         DriverSession session = await HoldAsync();
@@ -111,6 +112,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task Another_payer_needs_a_write_off_and_the_guest_then_owes_nothing()
     {
         await HoldAsync();
@@ -130,6 +132,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task After_a_restore_the_provider_gets_the_reverted_plan_with_a_later_time()
     {
         using TempDirectory folder = new();
@@ -155,6 +158,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task Staff_are_asked_to_compare_a_CDR_that_may_repeat_one_that_a_restore_lost()
     {
         using TempDirectory folder = new();
@@ -178,6 +182,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_provider_reaches_no_other_CPO_and_has_no_cards_or_reservations()
     {
         await ConnectAsync("2.3.0");
@@ -213,6 +218,7 @@ public sealed class PaymentProviderTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_plan_that_gives_no_exact_tariff_is_rejected_or_stops_the_starts()
     {
         await ConnectAsync("2.2.1");

@@ -22,6 +22,7 @@ public class BackendReservationTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_promised_leg_moves_and_is_broken_only_without_an_evse()
     {
         await using ReservingWorld world = await ReservingWorld.StartAsync(
@@ -34,6 +35,7 @@ public class BackendReservationTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_booking_holds_the_window_where_the_backend_offers_bookings()
     {
         await using ReservingWorld world = await ReservingWorld.StartAsync(
@@ -72,6 +74,7 @@ public class BackendReservationTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_driver_who_charges_where_the_leg_cannot_move_pays_no_no_show_fee()
     {
         await using ReservingWorld world =

@@ -43,6 +43,7 @@ public class RestrictedAuditTests
     private static CancellationToken Stop => OcpiWorld.Stop;
 
     [Fact]
+    [FullCheck]
     public async Task No_route_reveals_an_entry_without_a_credential()
     {
         await using RestrictedWorld world = new(
@@ -74,6 +75,7 @@ public class RestrictedAuditTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_former_member_reads_only_its_own_node_and_gets_no_more_blocks()
     {
         await using OcpiWorld world = await OcpiWorld.StartAsync(3);
@@ -114,6 +116,7 @@ public class RestrictedAuditTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_former_member_catches_up_with_the_block_that_ends_its_last_debt()
     {
         await using RestrictedWorld world = new(await OcpiWorld.StartAsync());

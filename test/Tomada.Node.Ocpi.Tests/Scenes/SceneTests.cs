@@ -34,8 +34,14 @@ public class SceneTests
         ["moved and not used"] = new(new(Penalty: 200), FailMoveAndCancelAsync) { HasSpare = true },
     };
 
-    public static MatrixTheoryData<string, string> Cases =>
-        new(s_scenes.Keys, ["MQTT", "OCPP", "OCPI"]);
+    private static readonly string[] s_protocols = ["MQTT", "OCPP", "OCPI"];
+
+    /// <summary>The scenes take turns with the protocol that the default check uses.</summary>
+    public static IEnumerable<TheoryDataRow<string, string>> Cases =>
+        from scene in s_scenes.Keys.Index()
+        from protocol in s_protocols.Index()
+        select new TheoryDataRow<string, string>(scene.Item, protocol.Item)
+            .InFullCheck(unless: scene.Index % s_protocols.Length == protocol.Index);
 
     [Theory]
     [MemberData(nameof(Cases))]

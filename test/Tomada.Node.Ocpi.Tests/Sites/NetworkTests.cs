@@ -72,6 +72,7 @@ public sealed class NetworkTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_connection_that_is_added_again_publishes_without_a_delay()
     {
         await using OcpiWorld world = await StartAsync();

@@ -27,6 +27,7 @@ public class VersionPairTests
                 select (cpo, emsp, isHub));
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(Pairs))]
     public async Task Backends_roam_across_versions(
         string cpoVersion, string emspVersion, bool isHub)

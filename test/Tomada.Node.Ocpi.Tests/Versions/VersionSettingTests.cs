@@ -41,6 +41,7 @@ public class VersionSettingTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_hub_lists_its_members_and_reports_those_that_it_cannot_reach()
     {
         await using OcpiWorld world = await OcpiWorld.StartAsync(

@@ -107,6 +107,7 @@ public sealed class DataCheckTests : IAsyncDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task Recovery_notices_a_rollback_and_a_backup_needs_every_database()
     {
         InProcessNode node = _network.Add();

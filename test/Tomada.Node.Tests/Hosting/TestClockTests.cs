@@ -25,6 +25,7 @@ public sealed class TestClockTests
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
+    [FullCheck]
     public async Task Three_members_close_a_period_with_a_charge_when_it_ends_and_not_before()
     {
         await using TestNetwork network = new(founders: 3, _clock);

@@ -52,7 +52,7 @@ public sealed class LostFileTests
                     Array.ForEach(steps, step => site.Do(step.Item1, step.Item2, step.Item3));
                     site.Do(Act.Run, 0, 0);
                 },
-                iter: 6);
+                iter: CheckLevel.IsLong ? 30 : 2);
 
     [Fact]
     public void The_bank_journal_rejects_a_file_that_was_deleted_while_the_node_runs()

@@ -31,7 +31,7 @@ public class ClusterSimulationTests
     private const int ServedWithinMs = 2_000;
 
     [Fact]
-    public void The_first_histories_keep_all_rules_and_come_to_their_end() => Simulate(30);
+    public void The_first_histories_keep_all_rules_and_come_to_their_end() => Simulate(8);
 
     [Fact]
     [FullCheck]
@@ -64,10 +64,11 @@ public class ClusterSimulationTests
 
     [Theory]
     [InlineData(3)]
-    [InlineData(4)]
-    [InlineData(7)]
+    [FullCheckData(4)]
+    [FullCheckData(7)]
     public void A_leader_that_ignores_a_company_under_load_is_replaced(int members)
     {
+        CheckLevel.RequireLong(unless: members < 7);
         ClusterHistory history = ClusterSimulation.Run(1, Censoring(members));
         Assert.Null(history.Violation);
         Assert.True(history.Faults.Counts.ContainsKey(ClusterFaults.CensorReplaced));
@@ -90,7 +91,7 @@ public class ClusterSimulationTests
     public void While_one_of_three_is_down_nobody_joins_but_the_dead_one_goes(
         ClusterChangeKind later, string kind, int lossPerMillion)
     {
-        for (ulong seed = 1; seed <= 3; seed++)
+        for (ulong seed = 1; seed <= (CheckLevel.IsLong ? 3UL : 1); seed++)
         {
             ClusterHistory history = ClusterSimulation.Run(
                 seed,
@@ -108,7 +109,7 @@ public class ClusterSimulationTests
 
     [Theory]
     [InlineData(4)]
-    [InlineData(7)]
+    [FullCheckData(7)]
     public void Who_cosigns_two_logs_is_convicted_by_everybody_and_ends_on_the_ledger(int members)
     {
         ClusterHistory history = ClusterSimulation.Run(
@@ -127,7 +128,7 @@ public class ClusterSimulationTests
     /// <summary>A long check lets 5,000 drivers of ten companies contend for 200 EVSEs.</summary>
     [Theory]
     [InlineData(3, 30, 2)]
-    [InlineData(4, 20, 2)]
+    [FullCheckData(4, 20, 2)]
     [InlineData(10, 500, 20)]
     public void When_all_want_the_same_plugs_every_trip_is_whole_and_comes_to_an_end(
         int members, int drivers, int evses)
@@ -146,6 +147,7 @@ public class ClusterSimulationTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_seed_replays_the_same_history()
     {
         Assert.Equal(

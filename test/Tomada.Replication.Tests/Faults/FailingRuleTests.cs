@@ -54,6 +54,7 @@ public class FailingRuleTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_flood_of_failing_transactions_delays_no_other_company() =>
         Faulty.Of<Action>(Flood)();
 
@@ -218,9 +219,9 @@ public class FailingRuleTests
 
     [Theory]
     [InlineData(1, ClusterLies.FailingTransaction, "rule fault Proposal")]
-    [InlineData(2, ClusterLies.FailingTransaction, "rule fault Proposal")]
-    [InlineData(3, ClusterLies.ParkedWork, "rule rejected block.parks-healthy-work")]
-    [InlineData(4, ClusterLies.ParkedWork, "rule rejected block.parks-healthy-work")]
+    [FullCheckData(2, ClusterLies.FailingTransaction, "rule fault Proposal")]
+    [FullCheckData(3, ClusterLies.ParkedWork, "rule rejected block.parks-healthy-work")]
+    [FullCheckData(4, ClusterLies.ParkedWork, "rule rejected block.parks-healthy-work")]
     public void A_simulated_network_outlives_failing_rules_and_a_lying_leader(
         ulong seed, ClusterLies lie, string rejection)
     {

@@ -24,10 +24,16 @@ public class RecoverySimulationTests
         ulong.Parse(Environment.GetEnvironmentVariable("SEED") ?? "1", null);
 
     [Fact]
-    public void No_recovery_loses_or_replaces_a_block_that_a_survivor_knows()
+    public void The_first_recoveries_keep_every_block() => Simulate(15);
+
+    [Fact]
+    [FullCheck]
+    public void No_recovery_loses_or_replaces_a_block_that_a_survivor_knows() => Simulate(Count);
+
+    private static void Simulate(int count)
     {
-        RecoveryHistory[] histories = new RecoveryHistory[Count];
-        Parallel.For(0, Count, i => histories[i] = RecoverySimulation.Run(First + (ulong)i));
+        RecoveryHistory[] histories = new RecoveryHistory[count];
+        Parallel.For(0, count, i => histories[i] = RecoverySimulation.Run(First + (ulong)i));
 
         string[] violations =
         [
@@ -38,7 +44,7 @@ public class RecoverySimulationTests
         string[] missing =
         [
             .. RecoverySimulation.Kinds.Where(kind =>
-                Count >= Usual && !histories.Any(each => each.Faults.Counts.ContainsKey(kind))),
+                count >= Usual && !histories.Any(each => each.Faults.Counts.ContainsKey(kind))),
         ];
         Assert.True(missing.Length == 0, $"no history met: {string.Join(", ", missing)}");
     }

@@ -240,8 +240,8 @@ internal sealed class SessionFollower(
     private void WarnIfRestored(SqliteConnection db, DriverSession session)
     {
         bool isOffLedger = session.Voucher is not null && session.Owner == context.Ledger.Self;
-        Timestamp began = context.Ledger.State().Clock.ToWall(session.CreatedAt);
-        if (!isOffLedger || !(began.UnixMs < context.RestoredAtMs))
+        bool mayBeLost = context.Ledger.State().MayPrecede(session.CreatedAt, context.RestoredAtMs);
+        if (!isOffLedger || !mayBeLost)
         {
             return;
         }
