@@ -8,7 +8,8 @@ namespace Tomada.Billing.Tests;
 /// <remarks>The tests share the only thread, so they must stay in one class.</remarks>
 public sealed class BillingSimulationTests
 {
-    private const int Stories = 12;
+    private const int Stories = 3;
+    private const int FixedParts = 4;
     private const int StoriesPerLongPart = 600;
     private const int LongParts = 10;
     private const int StoriesPerProgress = 250;
@@ -21,8 +22,9 @@ public sealed class BillingSimulationTests
 
     public static TheoryData<string> Known => [.. KnownStories.All.Keys];
 
-    public static TheoryData<int> Parts =>
-        [.. Enumerable.Range(0, CheckLevel.IsLong && s_seed is null ? LongParts : 1)];
+    public static IEnumerable<TheoryDataRow<int>> Parts => Enumerable
+        .Range(0, s_seed is not null ? 1 : CheckLevel.IsLong ? LongParts : FixedParts)
+        .Select(part => new TheoryDataRow<int>(part).InFullCheck(unless: part == 0));
 
     [Theory]
     [MemberData(nameof(Known))]
@@ -36,7 +38,8 @@ public sealed class BillingSimulationTests
     [MemberData(nameof(Parts))]
     public async Task Every_session_is_billed_at_its_true_price_or_held(int part)
     {
-        long first = s_seed ?? (CheckLevel.IsLong ? Random.Shared.NextInt64(1L << 40) : part);
+        long first =
+            s_seed ?? (CheckLevel.IsLong ? Random.Shared.NextInt64(1L << 40) : part * Stories);
         long count = ReadSetting("TOMADA_BILLING_STORIES")
             ?? (s_seed is not null ? 1 : CheckLevel.IsLong ? StoriesPerLongPart : Stories);
         List<(Protocol Protocol, StoryResult Result)> results = [];

@@ -14,6 +14,7 @@ public class ContractTests
         Path.Combine(s_root, "test", "Tomada.Contract.Tests", "npm");
 
     [Fact]
+    [FullCheck]
     public Task The_document_is_AsyncAPI_3_and_every_sample_fits_its_schema() =>
         NodeAgreesAsync("document.mjs");
 
@@ -43,6 +44,7 @@ public class ContractTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(Company.Embedded, "ws")]
     [InlineData(Company.Embedded, "mqtts")]
     [FullCheckData(Company.External, "mqtts")]

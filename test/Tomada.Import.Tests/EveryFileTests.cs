@@ -50,6 +50,7 @@ public class EveryFileTests
     }
 
     [Fact]
+    [FullCheck]
     public void Every_shared_file_is_read_by_its_importer_and_refused_or_counted_by_the_others()
     {
         foreach ((string name, byte[] bytes) in

@@ -45,6 +45,7 @@ public sealed class BrokerWorkerTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task More_announcements_than_the_queue_holds_all_arrive_and_delay_no_reply()
     {
         const int Devices = BrokerLimits.InboxMax + 1;

@@ -32,6 +32,7 @@ public class ForeignChargerTests
     }
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
     public async Task Everything_that_is_sent_fits_the_official_schemas(string version)
     {

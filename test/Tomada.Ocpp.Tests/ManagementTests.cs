@@ -63,6 +63,7 @@ public class ManagementTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("ocpp1.6", "DiagnosticsStatusNotification", """{"fileName":"a.log"}""")]
     [InlineData(
         "ocpp2.0.1", "LogStatusNotification", """{"status":"Accepted","filename":"a.log"}""")]

@@ -14,6 +14,7 @@ public class PowerLimitTests
     private static CancellationToken Ct => TestContext.Current.CancellationToken;
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(SpokenCharger.Versions), MemberType = typeof(SpokenCharger))]
     public async Task A_limit_is_shared_survives_a_restart_and_is_removed(string version)
     {

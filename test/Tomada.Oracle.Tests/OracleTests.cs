@@ -27,10 +27,12 @@ public class OracleTests
         Oracle.GoAgreesAsync(new Cases { Consistencies = SmallConsistencies() });
 
     [Fact]
+    [FullCheck]
     public Task Node_agrees_on_every_inclusion_proof_of_every_small_log() =>
         Oracle.NodeAgreesAsync(new Cases { Inclusions = SmallInclusions() });
 
     [Fact]
+    [FullCheck]
     public Task Node_agrees_on_every_consistency_proof_of_every_small_log() =>
         Oracle.NodeAgreesAsync(new Cases
         {

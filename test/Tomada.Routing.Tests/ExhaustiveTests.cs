@@ -77,6 +77,7 @@ public class ExhaustiveTests
     /// 2.5 % beside all that the planner tries.
     /// </summary>
     [Fact]
+    [FullCheck]
     public void The_gap_to_the_optimum_is_small_on_average_and_at_worst()
     {
         List<double> gaps = [];

@@ -181,7 +181,9 @@ public sealed class TamperTests : IDisposable
     private void FlipEach(string file, Action<int, AuditReport> judge)
     {
         byte[] sound = File.ReadAllBytes(file);
-        for (int i = 0; i < sound.Length; i++)
+
+        // An odd step reaches every bit position.
+        for (int i = 0; i < sound.Length; i += CheckLevel.IsLong ? 1 : 7)
         {
             byte[] bytes = [.. sound];
             bytes[i] ^= (byte)(1 << (i % 8));

@@ -36,6 +36,7 @@ public class ScriptTests
     }
 
     [Fact]
+    [FullCheck]
     public void Counting_accepts_of_two_ballots_together_forks_three_members()
     {
         string script = File.ReadAllText(Path.Combine(Folder(), "mixed-accepts.txt"));
@@ -44,6 +45,7 @@ public class ScriptTests
     }
 
     [Fact]
+    [FullCheck]
     public void Proposing_any_lock_instead_of_the_highest_forks_three_members()
     {
         string script = File.ReadAllText(Path.Combine(Folder(), "highest-lock.txt"));
@@ -52,6 +54,7 @@ public class ScriptTests
     }
 
     [Fact]
+    [FullCheck]
     public void A_clock_that_judges_a_locked_value_halts_the_chain_after_a_power_cut()
     {
         string script = File.ReadAllText(Path.Combine(Folder(), "power-cut.txt"));

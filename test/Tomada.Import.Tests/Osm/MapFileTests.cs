@@ -45,6 +45,7 @@ public class MapFileTests
 
     /// <summary>Every bend of every way as a node, and Dijkstra without any bound.</summary>
     [Theory]
+    [FullCheck]
     [InlineData(TownMap.Text, true)]
     [InlineData(TownMap.Packed, true)]
     [InlineData(TownMap.Turns, false)]

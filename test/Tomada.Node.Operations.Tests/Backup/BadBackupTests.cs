@@ -19,6 +19,7 @@ public sealed class BadBackupTests : IDisposable
     public void Dispose() => _site.Dispose();
 
     [Theory]
+    [FullCheck]
     [InlineData(false)]
     [InlineData(true)]
     public void A_backup_that_is_cut_or_changed_anywhere_is_rejected(bool isEncrypted)

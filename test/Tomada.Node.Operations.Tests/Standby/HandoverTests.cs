@@ -87,6 +87,7 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Votes_and_pending_transactions_survive_a_lost_response_and_restarts()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 2);
@@ -126,6 +127,7 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_forced_takeover_retires_the_voting_key_and_fences_the_old_node()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 3);
@@ -162,6 +164,7 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_released_node_takes_over_again_only_by_force_and_without_its_key()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 2);
@@ -216,6 +219,7 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_standby_with_blocks_that_the_active_node_abandoned_is_not_ready()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 1);
