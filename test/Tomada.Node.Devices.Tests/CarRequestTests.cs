@@ -151,8 +151,11 @@ public class CarRequestTests
                 off.Cancel();
             }
         };
+
+        // At the usual speed, a stall of one second would complete the charge.
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => world.DriveAsync(reserved, off.Token));
+            () => world.DriveAsync(reserved, off.Token, factor: 20));
+        world.Hurry();
 
         CarEvent.CutOff cut = await world.CarEventAsync<CarEvent.CutOff>();
         Assert.Equal((TripWorld.Evse, world.Car.SocPermille), (cut.Evse, cut.SocPermille));

@@ -173,12 +173,12 @@ internal sealed class TripWorld : IAsyncDisposable
     public void SlowDown() => SetClock(1);
 
     /// <summary>Skips to just before a window, and speeds up the clocks of both devices.</summary>
-    public async Task ApproachAsync(TimeWindow window)
+    public async Task ApproachAsync(TimeWindow window, int factor = DriveFactor)
     {
         await PassUntilAsync(window.From.Plus(TimeSpan.FromMinutes(-2)));
-        Hurry();
+        SetClock(factor);
         await Eventually.UntilAsync(
-            () => Car.Clock.Factor == DriveFactor && Station.Clock.Factor == DriveFactor);
+            () => Car.Clock.Factor == factor && Station.Clock.Factor == factor);
     }
 
     /// <summary>Time passes at once, also for the car and the station.</summary>
@@ -193,10 +193,12 @@ internal sealed class TripWorld : IAsyncDisposable
 
     /// <param name="reserved">What is driven.</param>
     /// <param name="stop">Switches the car off; default: with the test.</param>
-    public async Task DriveAsync(ReserveReply reserved, CancellationToken? stop = null)
+    /// <param name="factor">The speed of the clock.</param>
+    public async Task DriveAsync(
+        ReserveReply reserved, CancellationToken? stop = null, int factor = DriveFactor)
     {
         ReservedLegBody leg = reserved.Legs!.Value[0];
-        await ApproachAsync(leg.Window);
+        await ApproachAsync(leg.Window, factor);
         Timestamp now = Car.Clock.Now;
         DriveBody drive = new("here", "there", [new EdgeBody("there", "BR-101", 1_000, 60)]);
         StopBody charge = new(
