@@ -26,6 +26,10 @@ internal static class StartupHook
             (ShiftVariable, seconds.ToString(CultureInfo.InvariantCulture)),
         ];
 
+        /// <summary>Returns a clock that shows this time now.</summary>
+        public static ShiftedClock StartAt(DateTimeOffset time) =>
+            new((long)(time - DateTimeOffset.UtcNow).TotalSeconds);
+
         public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(seconds);
     }
 }

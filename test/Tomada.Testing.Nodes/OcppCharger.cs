@@ -9,11 +9,14 @@ using Tomada.Primitives;
 namespace Tomada.Testing.Nodes;
 
 /// <summary>
-/// A minimal OCPP 1.6 charging station that accepts every request of the gateway. The maker and
-/// the golden tests share it.
+/// A minimal charging station that accepts every request of the gateway. The maker and the golden
+/// tests share it. Its messages are those of OCPP 1.6, unless a member names 2.0.1.
 /// </summary>
 internal sealed class OcppCharger : IAsyncDisposable
 {
+    public const string Version16 = "ocpp1.6";
+    public const string Version201 = "ocpp2.0.1";
+
     private const int Call = 2;
     private const int Result = 3;
 
@@ -23,15 +26,25 @@ internal sealed class OcppCharger : IAsyncDisposable
     private Task _reading = Task.CompletedTask;
     private int _calls;
 
-    public static string Now =>
-        new Timestamp(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds()).ToString();
+    public static string Now => $"{TimeOf(null)}";
+
+    /// <summary>The clock that dates a stop; null for the system's.</summary>
+    public TimeProvider? Clock { get; set; }
+
+    public static Timestamp TimeOf(TimeProvider? clock) =>
+        new((clock ?? TimeProvider.System).GetUtcNow().ToUnixTimeMilliseconds());
 
     /// <summary>Connects and boots. Returns null if the gateway rejects the connection.</summary>
+    public static Task<OcppCharger?> ConnectAsync(
+        Uri gateway, string name, string password, CancellationToken stop) =>
+        ConnectAsync(gateway, name, password, Version16, stop);
+
+    /// <summary>The same for OCPP 1.6 or 2.0.1.</summary>
     public static async Task<OcppCharger?> ConnectAsync(
-        Uri gateway, string name, string password, CancellationToken stop)
+        Uri gateway, string name, string password, string version, CancellationToken stop)
     {
         OcppCharger charger = new();
-        charger._socket.Options.AddSubProtocol("ocpp1.6");
+        charger._socket.Options.AddSubProtocol(version);
         charger._socket.Options.SetRequestHeader(
             "Authorization",
             "Basic " + Convert.ToBase64String(Encoding.ASCII.GetBytes($"{name}:{password}")));
@@ -46,10 +59,14 @@ internal sealed class OcppCharger : IAsyncDisposable
         }
 
         charger._reading = charger.ReadAsync();
-        await charger.CallAsync(
-            "BootNotification",
-            new JsonObject { ["chargePointVendor"] = "Golden", ["chargePointModel"] = "One" },
-            stop);
+        JsonObject boot = version == Version16
+            ? new() { ["chargePointVendor"] = "Golden", ["chargePointModel"] = "One" }
+            : new()
+            {
+                ["reason"] = "PowerUp",
+                ["chargingStation"] = new JsonObject { ["vendorName"] = "Golden", ["model"] = "2" },
+            };
+        await charger.CallAsync("BootNotification", boot, stop);
         return charger;
     }
 
@@ -57,9 +74,10 @@ internal sealed class OcppCharger : IAsyncDisposable
     public static string NewCode() => PlugCode.Of(RandomNumberGenerator.GetBytes(PlugCode.Length));
 
     /// <summary>Returns a trip that starts in the current minute and that the code opens.</summary>
-    public static ProposeTrip TripNow(EvseId evse, Digest tariff, string code, int minutes)
+    public static ProposeTrip TripNow(
+        EvseId evse, Digest tariff, string code, int minutes, TimeProvider? clock = null)
     {
-        long now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+        long now = TimeOf(clock).UnixMs;
         Timestamp from = new(now - (now % 60_000));
         LegRequest leg = new(
             evse,
@@ -72,12 +90,35 @@ internal sealed class OcppCharger : IAsyncDisposable
     }
 
     /// <summary>Returns the payload of a StartTransaction that happens now.</summary>
-    public static JsonObject Start(int connector, string code, long meterWh) => new()
+    public static JsonObject Start(
+        int connector, string code, long meterWh, TimeProvider? clock = null) =>
+        new()
+        {
+            ["connectorId"] = connector,
+            ["idTag"] = code,
+            ["meterStart"] = meterWh,
+            ["timestamp"] = $"{TimeOf(clock)}",
+        };
+
+    /// <summary>Returns a TransactionEvent of OCPP 2.0.1 for the station's one transaction.
+    /// </summary>
+    public static JsonObject Event(string type, int number, long meterWh, string time) => new()
     {
-        ["connectorId"] = connector,
-        ["idTag"] = code,
-        ["meterStart"] = meterWh,
-        ["timestamp"] = Now,
+        ["eventType"] = type,
+        ["timestamp"] = time,
+        ["triggerReason"] = "ChargingStateChanged",
+        ["seqNo"] = number,
+        ["evse"] = new JsonObject { ["id"] = 1, ["connectorId"] = 1 },
+        ["transactionInfo"] = new JsonObject
+        {
+            ["transactionId"] = "golden-1",
+            ["chargingState"] = type == "Ended" ? "Idle" : "Charging",
+        },
+        ["meterValue"] = new JsonArray(new JsonObject
+        {
+            ["timestamp"] = time,
+            ["sampledValue"] = new JsonArray(new JsonObject { ["value"] = meterWh }),
+        }),
     };
 
     public Task ReportAsync(int connector, string status, CancellationToken stop) => CallAsync(
@@ -104,7 +145,7 @@ internal sealed class OcppCharger : IAsyncDisposable
         {
             ["transactionId"] = transaction,
             ["meterStop"] = meterWh,
-            ["timestamp"] = Now,
+            ["timestamp"] = $"{TimeOf(Clock)}",
         },
         stop);
 

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Makes the golden data of a release: test/golden/make.sh COMMIT [PART ...]
-# The parts are chains, network, answers, ocpp, companies and contracts; the default is all of them.
+# The parts are chains, network, answers, ocpp, companies, billing and contracts (default: all).
 # The script builds maker/ and recorder/ among the sources of that commit. It never overwrites a
 # file that is already stored.
 set -eu
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 commit=$(git -C "$here" rev-parse "${1:?usage: test/golden/make.sh COMMIT [PART ...]}^{commit}")
 shift
-[ $# -gt 0 ] || set -- chains network answers ocpp companies contracts
+[ $# -gt 0 ] || set -- chains network answers ocpp companies billing contracts
 target=$here/${commit:0:8}
 
 work=$(mktemp -d)
@@ -28,10 +28,10 @@ record() {
   local class classes=() folder=$source/test/golden/recorder
   rm -rf "$folder"
   cp -r "$source/test/Tomada.Ledger.Tests" "$folder"
-  rm "$folder"/*.csproj
-  cp "$here"/recorder/* "$source"/test/Tomada.Simulation/Defects/{ChangedProduct,FaultyLedger}.cs \
-    "$folder"
-  sed -i -f "$folder/LedgerWorld.sed" "$folder/LedgerWorld.cs"
+  cp -r "$source/test/Tomada.Testing" "$folder/Testing"
+  rm "$folder"/*.csproj "$folder"/Testing/*.csproj
+  cp "$here"/recorder/* "$folder"
+  sed -i -f "$folder/LedgerWorld.sed" "$folder"/Testing/{LedgerWorld,Driver/OutageMoves}.cs
   build test/golden/recorder -p:BuildProjectReferences=false
   while read -r class; do classes+=(-class "*.$class"); done < "$folder/classes.txt"
   mkdir "$work/chains"
@@ -57,8 +57,8 @@ answers() {
 rm -rf "$source/test/golden/maker"
 cp -r "$here/maker" "$source/test/golden/maker"
 cp "$here"/../Tomada.Testing.Nodes/{CommandList,OcppCharger}.cs "$source/test/golden/maker"
-cp "$here/../Tomada.Testing/Eventually.cs" "$here/../Tomada.Golden.Tests/StartupHook.cs" \
-  "$source/test/golden/maker"
+cp "$source"/test/Tomada.Testing/{Eventually,CheckLevel,FullCheckAttribute}.cs \
+  "$here/../Tomada.Golden.Tests/StartupHook.cs" "$source/test/golden/maker"
 build test/golden/maker -p:BuildProjectReferences=false
 for part in "$@"; do
   case $part in
@@ -69,8 +69,8 @@ for part in "$@"; do
       ;;
     # This data is older than the retention of sessions from its first day. So a test that depends
     # on the real date fails at once.
-    companies)
-      DOTNET_STARTUP_HOOKS=$maker GOLDEN_CLOCK_SHIFT_SECONDS=$((-500 * 86400)) make_part companies
+    companies | billing)
+      DOTNET_STARTUP_HOOKS=$maker GOLDEN_CLOCK_SHIFT_SECONDS=$((-500 * 86400)) make_part "$part"
       ;;
     *) make_part "$part" ;;
   esac

@@ -19,6 +19,8 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
     private const int CpoPort = 17_401;
     private const int EmspPort = 17_403;
 
+    private readonly List<OcppCharger> _chargers = [];
+
     /// <summary>In Maceió, so that the planner finds it on the way to Recife.</summary>
     public static PutLocation Site { get; } = Location(A, "America/Maceio") with
     {
@@ -31,6 +33,8 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
 
     public RunningNode Emsp { get; private set; } = null!;
 
+    public RunningNode[] Nodes => [Cpo, Emsp];
+
     public SimulatedBackend CpoBackend { get; private set; } = null!;
 
     public SimulatedBackend EmspBackend { get; private set; } = null!;
@@ -41,35 +45,119 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
 
     public string this[string name] => Path.Combine(folder, name);
 
-    public async Task StartAsync()
+    /// <summary>Starts the nodes, and publishes the CPO's location and tariff.</summary>
+    /// <param name="rules">The network's rules.</param>
+    /// <param name="limits">The eMSP's setting <c>sessions</c>, as JSON.</param>
+    public async Task FoundAsync(Rules rules, string? limits = null)
     {
-        string events = Directory.CreateDirectory(this["events"]).FullName;
-        // A variable keeps the path out of tomada.json and the backup.
-        Cpo = new RunningNode(await InitAsync(A), ("TOMADA_BACKUP_SHIP_TO", events));
-        Emsp = new RunningNode(await InitAsync(B));
-        foreach (RunningNode node in (RunningNode[])[Cpo, Emsp])
+        await Task.WhenAll(InitAsync(A), InitAsync(B));
+        if (limits is not null)
         {
-            await Eventually.UntilAsync(node.StatusAsync, status => status is not null);
-            await node.ApplyAsync(
-                new SetRules(Rules.Default with { Version = 2, GridMs = 60_000 }));
+            string file = this[$"{B}/tomada.json"];
+            JsonNode config = JsonNode.Parse(await File.ReadAllTextAsync(file))!;
+            config["sessions"] = JsonNode.Parse(limits);
+            await File.WriteAllTextAsync(file, $"{config}\n");
         }
 
+        await LaunchAsync();
+        foreach (RunningNode node in Nodes)
+        {
+            await node.ApplyAsync(new SetRules(rules with { Version = 2, GridMs = 60_000 }));
+        }
+
+        await Cpo.ApplyAsync(Site);
+        await Cpo.ApplyAsync(new PutTariff(TariffOf(A), PerKwh(2_000_000)));
+    }
+
+    /// <summary>Connects both backends and the OCPP 1.6 station.</summary>
+    public async Task ConnectAsync()
+    {
         CpoBackend = await ConnectAsync(Cpo, BackendRoles.Cpo, CpoPort);
         EmspBackend = await ConnectAsync(Emsp, BackendRoles.Emsp, EmspPort);
-        await AddChargerAsync();
+        await PublishAsync(Evse(A), Evse(A, 2));
+        await Cpo.ControlAsync("ocpp/gateway", new { listen = $"127.0.0.1:{GatewayPort}" });
+        (Charger, ChargerPassword) =
+            await AddChargerAsync(ChargerName, OcppCharger.Version16, Evse(A), Evse(A, 2));
+        await Charger.ReportAsync(1, "Available", default);
+        await Charger.ReportAsync(2, "Available", default);
+    }
+
+    public async Task PublishAsync(params EvseId[] evses)
+    {
+        Timestamp until = Timestamp.Parse(OcppCharger.Now).Plus(TimeSpan.FromDays(20));
+        foreach (EvseId evse in evses)
+        {
+            await Cpo.ApplyAsync(Plug(evse));
+            await Cpo.ApplyAsync(new SetEvseAvailability(evse, Availability.Available, until));
+        }
+    }
+
+    public async Task<(OcppCharger Charger, string Password)> AddChargerAsync(
+        string name, string version, params EvseId[] evses)
+    {
+        string password = (await Cpo.RunAsync(
+            ["ocpp", "add", name, .. evses.Select(each => $"--evse={each}")]))
+            .Trim().Split(' ')[^1];
+        await Eventually.UntilAsync(
+            () => Cpo.ControlAsync("ocpp/gateway"), gateway => (bool)gateway["isListening"]!);
+        _chargers.Add((await Eventually.UntilAsync(
+            () => OcppCharger.ConnectAsync(
+                new Uri($"ws://127.0.0.1:{GatewayPort}/"), name, password, version, default),
+            charger => charger is not null))!);
+        return (_chargers[^1], password);
+    }
+
+    /// <summary>Restarts the nodes at a later time. The backends must not exist yet.</summary>
+    public async Task RestartAsync(TimeSpan later)
+    {
+        await Task.WhenAll(Nodes.Select(each => each.StopAsync()));
+        Array.ForEach(Nodes, each => each.Dispose());
+        TimeSpan shift = TimeProvider.System.GetUtcNow() + later - DateTimeOffset.UtcNow;
+        foreach ((string name, string value) in
+            new StartupHook.ShiftedClock((long)Math.Round(shift.TotalSeconds)).Variables)
+        {
+            Environment.SetEnvironmentVariable(name, value);
+        }
+
+        StartupHook.Initialize();
+        await LaunchAsync();
+
+        // A decision proves that the nodes have found each other.
+        await Cpo.ApplyAsync(Site);
+    }
+
+    public async Task BackUpAsync()
+    {
+        await File.WriteAllTextAsync(this["passphrase.txt"], "the passphrase of golden data\n");
+        await Cpo.RunAsync(
+            "backup", "--out", this["br-aaa.backup"], "--passphrase-file", this["passphrase.txt"]);
+    }
+
+    /// <summary>Stops the eMSP, kills the CPO after its last shipment, and returns the time.
+    /// </summary>
+    public async Task<DateTimeOffset> StopAsync()
+    {
+        DateTimeOffset recorded = TimeProvider.System.GetUtcNow();
+        await Eventually.UntilAsync(
+            () => Cpo.ControlAsync("shipping"),
+            shipping => (DateTimeOffset?)shipping["shippedUntil"] > recorded);
+        await Emsp.StopAsync();
+        await Cpo.KillAsync();
+        return TimeProvider.System.GetUtcNow();
     }
 
     public async ValueTask DisposeAsync()
     {
         Cpo?.Dispose();
         Emsp?.Dispose();
-        foreach (IAsyncDisposable? each in (IAsyncDisposable?[])[Charger, CpoBackend, EmspBackend])
+        foreach (IAsyncDisposable? each in
+            (IAsyncDisposable?[])[.. _chargers, CpoBackend, EmspBackend])
         {
             await (each?.DisposeAsync() ?? ValueTask.CompletedTask);
         }
     }
 
-    private async Task<string> InitAsync(CompanyId company)
+    private async Task InitAsync(CompanyId company)
     {
         const string AnyPort = "127.0.0.1:0";
         await ReleasedProgram.RunAsync(
@@ -78,7 +166,6 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
             "--code", "golden-companies-invitation-code", "--founders", "2", "--interface", "lo",
             "--group", "239.255.77.8", "--port", "27708",
             "--peer", AnyPort, "--mqtt", AnyPort, "--http", AnyPort, "--control", AnyPort);
-        return this[company.Value];
     }
 
     private async Task<SimulatedBackend> ConnectAsync(RunningNode node, BackendRoles role, int port)
@@ -102,28 +189,16 @@ internal sealed class CompanyNetwork(string folder) : IAsyncDisposable
         return backend;
     }
 
-    private async Task AddChargerAsync()
+    private async Task LaunchAsync()
     {
-        Timestamp until = Timestamp.Parse(OcppCharger.Now).Plus(TimeSpan.FromDays(20));
-        await Cpo.ApplyAsync(Site);
-        await Cpo.ApplyAsync(new PutTariff(TariffOf(A), PerKwh(2_000_000)));
-        foreach (EvseId evse in (EvseId[])[Evse(A), Evse(A, 2)])
+        string events = Directory.CreateDirectory(this["events"]).FullName;
+        // A variable keeps the path out of tomada.json and the backup.
+        Cpo = new RunningNode(this[A.Value], ("TOMADA_BACKUP_SHIP_TO", events));
+        Emsp = new RunningNode(this[B.Value]);
+        foreach (RunningNode node in Nodes)
         {
-            await Cpo.ApplyAsync(Plug(evse));
-            await Cpo.ApplyAsync(new SetEvseAvailability(evse, Availability.Available, until));
+            await Eventually.UntilAsync(
+                node.StatusAsync, status => status?["reachable"]!.AsArray().Count == 1);
         }
-
-        await Cpo.ControlAsync("ocpp/gateway", new { listen = $"127.0.0.1:{GatewayPort}" });
-        ChargerPassword = (await Cpo.RunAsync(
-            "ocpp", "add", ChargerName, "--evse", $"{Evse(A)}", "--evse", $"{Evse(A, 2)}"))
-            .Trim().Split(' ')[^1];
-        await Eventually.UntilAsync(
-            () => Cpo.ControlAsync("ocpp/gateway"), gateway => (bool)gateway["isListening"]!);
-        Charger = (await Eventually.UntilAsync(
-            () => OcppCharger.ConnectAsync(
-                new Uri($"ws://127.0.0.1:{GatewayPort}/"), ChargerName, ChargerPassword, default),
-            charger => charger is not null))!;
-        await Charger.ReportAsync(1, "Available", default);
-        await Charger.ReportAsync(2, "Available", default);
     }
 }

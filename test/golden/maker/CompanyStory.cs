@@ -41,15 +41,14 @@ internal sealed class CompanyStory(CompanyNetwork network)
 
     public async Task RunAsync()
     {
+        await network.FoundAsync(Rules.Default);
+        await network.ConnectAsync();
         string driver = await AddDriversAsync();
         await Cpo.RunAsync("staff", "invite", "eva@aratu.example", "--role", "operate");
         await network.Charger.StopAsync(await TapAsync(RoamingCard, 50_000), 50_100, default);
         await ChargeAtBackendAsync(1, 0.4m);
         await AcceptedAsync(2);
-        await File.WriteAllTextAsync(network["passphrase.txt"], "the passphrase of golden data\n");
-        await Cpo.RunAsync(
-            "backup", "--out", network["br-aaa.backup"],
-            "--passphrase-file", network["passphrase.txt"]);
+        await network.BackUpAsync();
 
         // A restore gets everything that follows only from the shipped events.
         await Cpo.ControlAsync("cards", new { id = "04A2B3C4D5E683", label = "after the backup" });
@@ -66,7 +65,7 @@ internal sealed class CompanyStory(CompanyNetwork network)
         await SettleAsync();
         SimulatedSession open = await LeaveWorkOpenAsync();
         await new ResponseRecorder(network).StoreAsync(driver);
-        await StopAsync();
+        _facts["stoppedAt"] = await network.StopAsync();
 
         await open.ChargeAsync(2.7m, TimeSpan.FromMinutes(4));
         _facts["backendCdr"] = await open.StopAsync(sendCdr: false);
@@ -178,17 +177,6 @@ internal sealed class CompanyStory(CompanyNetwork network)
 
         static async Task<int> UnsentAsync(RunningNode node) =>
             (int)(await node.ControlAsync("ocpi"))["connections"]![0]!["unsent"]!;
-    }
-
-    private async Task StopAsync()
-    {
-        DateTimeOffset recorded = Now;
-        await Eventually.UntilAsync(
-            () => Cpo.ControlAsync("shipping"),
-            shipping => (DateTimeOffset?)shipping["shippedUntil"] > recorded);
-        await Emsp.StopAsync();
-        await Cpo.KillAsync();
-        _facts["stoppedAt"] = Now;
     }
 
     /// <summary>Starts a session at the charging station, and returns its transaction ID.</summary>

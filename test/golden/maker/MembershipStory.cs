@@ -42,8 +42,8 @@ internal static class MembershipStory
                 new MemberChange.Admit(chain[A].Signed(stranger)),
                 "member: not signed by its own identity key"),
             (
-                new MemberChange.Admit(chain[Stranger].Signed(
-                    stranger with { TlsKeyHash = known.TlsKeyHash })),
+                new MemberChange.Admit(chain[A].Signed(
+                    stranger with { IdentityKey = known.IdentityKey })),
                 "member: br-aaa has the same identity or TLS key"),
             (
                 new MemberChange.Admit(chain[Stranger].Signed(

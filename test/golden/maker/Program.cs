@@ -1,6 +1,7 @@
 using Tomada.Golden;
 using Tomada.Ledger;
 using Tomada.Primitives;
+using Archive = Tomada.Golden.Archive;
 
 // make.sh passes the folder for the golden data, a work folder, the part to make, and the sources
 // of the release. The work folder of the part "chains" holds the recordings; the others are empty.
@@ -12,6 +13,7 @@ return args[2] switch
     "network" => await MakeNetworkAsync(),
     "ocpp" => await MakeGatewayAsync(),
     "companies" => await MakeCompaniesAsync(),
+    "billing" => await MakeBillingAsync(),
     "contracts" => MakeContracts(),
     _ => throw new ArgumentException($"Unknown part '{args[2]}'."),
 };
@@ -25,6 +27,7 @@ int MakeChains()
     [
         ("reservations", ReservationStory.Tell),
         ("disputes", DisputeStory.Tell),
+        ("credits", CreditStory.Tell),
         ("netting", NettingStory.Tell),
         ("parking", ParkingStory.Tell),
         ("upgrade", UpgradeStory.Tell),
@@ -99,7 +102,6 @@ async Task<int> MakeCompaniesAsync()
 {
     await using (CompanyNetwork network = new(work))
     {
-        await network.StartAsync();
         await new CompanyStory(network).RunAsync();
     }
 
@@ -107,6 +109,17 @@ async Task<int> MakeCompaniesAsync()
 
     // This comes after the archive, because opening a database merges its write-ahead log.
     Texts.WriteSchemas(Path.Combine(target, "schemas.txt"), Path.Combine(work, World.A.Value));
+    return 0;
+}
+
+async Task<int> MakeBillingAsync()
+{
+    await using (CompanyNetwork network = new(work))
+    {
+        await new BillingStory(network).RunAsync();
+    }
+
+    Archive.PackFolder(work, Path.Combine(target, "billing.tar.br"));
     return 0;
 }
 

@@ -55,6 +55,20 @@ internal sealed class ResponseRecorder(CompanyNetwork network)
         await File.WriteAllTextAsync(network["responses.json"], $"{_responses}\n");
     }
 
+    /// <summary>Stores only these routes of both companies' control APIs.</summary>
+    public async Task StoreControlAsync(params string[] paths)
+    {
+        foreach (RunningNode node in network.Nodes)
+        {
+            foreach (string path in paths)
+            {
+                await RecordAsync(node, "control", $"/control/v1/{path}", 200, node.Token);
+            }
+        }
+
+        await File.WriteAllTextAsync(network["responses.json"], $"{_responses}\n");
+    }
+
     private async Task RecordControlAsync(RunningNode node)
     {
         string token = (string)(await node.ControlAsync(

@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using Tomada.Ledger;
+using Tomada.OcpiSimulator;
 using Tomada.Primitives;
 
 namespace Tomada.Golden;
@@ -79,6 +80,15 @@ internal sealed class RunningNode : IDisposable
     public Task<JsonNode> DriveAsync(string credential, string path, object body) =>
         CallAsync("http", $"/drive/api/{path}", credential, body);
 
+    /// <summary>Waits until a list of the control API has a matching item, and returns it.
+    /// </summary>
+    public async Task<JsonNode> FindAsync(string path, string list, Func<JsonNode, bool> matches)
+    {
+        JsonNode response = await Eventually.UntilAsync(
+            () => ControlAsync(path), each => each.Items(list).Any(matches), $"an item of {path}");
+        return response.Items(list).First(matches);
+    }
+
     /// <summary>Runs a command on this node's data directory.</summary>
     public Task<string> RunAsync(params string[] command) =>
         ReleasedProgram.RunAsync([.. command, "--data", _folder]);
@@ -89,6 +99,8 @@ internal sealed class RunningNode : IDisposable
 
     /// <summary>Where anybody may ask it.</summary>
     public string Public => Endpoints!["http"]!.ToString();
+
+    public string Broker => Endpoints!["mqtt"]!.ToString();
 
     public Task<string> GetAsync(string path) =>
         _http.GetStringAsync(new Uri($"http://{Public}{path}"));

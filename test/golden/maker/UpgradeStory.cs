@@ -4,7 +4,7 @@ using static Tomada.Golden.World;
 
 namespace Tomada.Golden;
 
-/// <summary>A network of edition 2 raises its edition while every kind of work is open.</summary>
+/// <summary>A network of edition 2 moves to edition 4 while every kind of work is open.</summary>
 internal static class UpgradeStory
 {
     public static Chain Tell()
@@ -37,6 +37,10 @@ internal static class UpgradeStory
 
         MembershipStory.Change(chain, chain.State.Rules with { Edition = 3 });
         chain.Apply(C, new AcceptLegs([new LegId(held, 1)]));
+        SetRules fourth = new(chain.State.Rules with { Version = 3, Edition = 4 });
+        chain.Ok(A, fourth);
+        chain.Apply(B, fourth);
+        chain.Expect(chain.State.Edition.Number == 4, "the edition is raised");
         chain.At(window.Until);
         chain.Ok(A, running.End(1, window.Until, 18_000));
         chain.Ok(A, new AcknowledgeCdr(issued));

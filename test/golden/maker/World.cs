@@ -117,6 +117,9 @@ internal static class World
         currency ?? Currency.Brl,
         [new TariffElement([new PriceComponent(TariffDimension.Energy, priceMicros, 1)])]);
 
+    public static Timestamp MinutesAgo(int minutes) =>
+        new(TimeProvider.System.GetUtcNow().AddMinutes(-minutes).ToUnixTimeMilliseconds());
+
     public static Money Brl(long cents) => new(cents, Currency.Brl);
 
     public static byte[] Secret(TimeWindow window) => Company.Seed($"secret {window.From}");

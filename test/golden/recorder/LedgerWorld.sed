@@ -4,3 +4,4 @@ s/new(Digest.Tagged("stand-in key", .*/Recorder.CreateKey(name);/
 s/return \[.. half, .. half\];/return Recorder.Sign(key, message);/
 s/Blocks.Add(repeated);/& Recorder.Append(this, repeated);/
 s/signature.SequenceEqual(Sign(key, message));/Node.Keys.Ed25519.Verify(key, message, signature);/
+s/new PublicKey(turn.Dice.Digest())/Recorder.CreateKey($"{turn.Dice.Digest()}")/

@@ -2,12 +2,13 @@ using System.Buffers.Binary;
 using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
-using Tomada.Ledger.Tests.Driver;
+using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
+using Tomada.Testing.Driver;
 using Xunit;
 
-namespace Tomada.Ledger.Tests;
+namespace Tomada.Testing;
 
 /// <summary>
 /// Writes the chains that a release's ledger tests build into the folder that TOMADA_RECORDINGS
@@ -21,8 +22,8 @@ public class Recorder
     /// <summary>Records the first histories of the random driver that start in an edition.
     /// </summary>
     [Theory]
-    [InlineData(2, 2)]
-    [InlineData(3, 4)]
+    [InlineData(3, 1)]
+    [InlineData(4, 4)]
     public void Record_random_histories(int edition, int count)
     {
         foreach (History history in Enumerable.Range(2, 100).Select(seed => History.Of(seed))
