@@ -6,7 +6,7 @@ namespace Tomada.Golden.Tests;
 /// <summary>Today's nodes continue with the company databases that a release stored.</summary>
 public class CompanyTests
 {
-    public static TheoryData<string> Releases => Release.With(Archive);
+    public static TheoryData<string> Releases => ReleaseRows.With(Archive);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -35,6 +35,7 @@ public class CompanyTests
     }
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(Releases))]
     public async Task A_backup_and_the_shipped_events_restore_every_record(string release)
     {
@@ -54,6 +55,7 @@ public class CompanyTests
     }
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(Releases))]
     public async Task A_backup_alone_restores_the_records_of_its_time(string release)
     {
@@ -101,8 +103,8 @@ public class CompanyTests
         StoredCompanies stored, SimulatedBackend backend)
     {
         await using OcppCharger charger = await stored.ConnectChargerAsync();
-        await StopAsync("cardTransaction", 50_150 + 5_000);
-        await StopAsync("reservedTransaction", 50_000 + 7_000);
+        await stored.StopAsync(charger, "cardTransaction", 50_150 + 5_000);
+        await stored.StopAsync(charger, "reservedTransaction", 50_000 + 7_000);
         OcpiReply reply = await backend.Cpo.SendCdrAsync(stored.Facts["backendCdr"]!.AsObject());
         Assert.True(reply.IsSuccess, $"{reply}");
 
@@ -111,17 +113,6 @@ public class CompanyTests
             [(100, 20), (400, 80), (500, 100), (3_000, 600), (5_000, 1_000), (7_000, 1_400)];
         Assert.Equal(expected, await Eventually.UntilAsync(
             () => ReadCdrsAsync(stored.Emsp), accepted => accepted.Length >= expected.Length));
-
-        Task StopAsync(string transaction, int meterWh) => charger.CallAsync(
-            "StopTransaction",
-            new JsonObject
-            {
-                ["transactionId"] = (int)stored.Facts[transaction]!,
-                ["meterStop"] = meterWh,
-                ["timestamp"] = stored.Clock.GetUtcNow(),
-                ["reason"] = "EVDisconnected",
-            },
-            Stop);
     }
 
     /// <summary>The issued invoice outlasts the details from which it was made.</summary>

@@ -13,7 +13,7 @@ namespace Tomada.Golden.Tests;
 /// <summary>A network that an older program left goes on with this one.</summary>
 public class ContinueTests
 {
-    public static TheoryData<string> Releases => Release.Names;
+    public static TheoryData<string> Releases => ReleaseRows.All;
 
     [Theory]
     [MemberData(nameof(Releases))]
@@ -55,7 +55,8 @@ public class ContinueTests
         using Unpacked unpacked = release.Unpack();
         using CancellationTokenSource patience = new(3 * Waiting.TestMs);
         CancellationToken stop = patience.Token;
-        Company[] all = StoredNodes.Prepare(unpacked);
+        DateTimeOffset nextDay = release.Network[^1].After.Time.ToDateTimeOffset().AddDays(1);
+        Company[] all = StoredNodes.Prepare(unpacked, StartupHook.ShiftedClock.StartAt(nextDay));
         try
         {
             await TestNetwork.StartAsync(all, stop);
@@ -143,7 +144,9 @@ public class ContinueTests
             ["mirror", $"http://{all[2].Endpoints!["http"]}", "--out", mirror],
             ["replay", mirror]])
         {
-            Ended ended = await OutsideProcess.RunAsync(stop, ["audit", .. line]);
+            await using OutsideProcess audit =
+                OutsideProcess.Start(all[2].Program, ["audit", .. line], all[2].Variables);
+            Ended ended = await audit.EndAsync(stop);
             Assert.True(ended.ExitCode == 0, $"{line[0]}: {ended}");
         }
     }

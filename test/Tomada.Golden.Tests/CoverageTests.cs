@@ -14,15 +14,10 @@ public class CoverageTests
     /// What no released program could write: the name of a transaction or effect, or a value such
     /// as "DeadlineKind.Snooze". A new reason code needs no entry here.
     /// </summary>
-    private static readonly string[] s_sinceTheLastRelease =
-    [
-        "Heartbeat", "OutageRecorded", "DeadlineExtended", "PaymentSetOff", "RestoreRecord",
-        "DeadlineKind.RulesVote", "DeadlineKind.PublicAudit",
-        "PaymentState.SetOff", "PaymentKind.Direct",
-    ];
+    private static readonly string[] s_sinceTheLastRelease = [];
 
     private static readonly AppliedBlock[] s_blocks =
-        [.. Release.All.SelectMany(each => each.Blocks)];
+        [.. Release.Of(ReleasedProgram.Latest).Blocks];
 
     /// <summary>Reason codes that no chain can contain, and why.</summary>
     private static readonly Dictionary<ReasonCode, string> s_unreachable = new()
@@ -31,10 +26,10 @@ public class CoverageTests
         [ReasonCode.LastPeriod] = "the millionth period opens after 114 years at the earliest",
     };
 
-    public static TheoryData<string> Releases => Release.Names;
+    public static TheoryData<string> Releases => ReleaseRows.All;
 
     /// <summary>The first release wrote its rejections as text, so it has no codes.</summary>
-    public static TheoryData<string> ReleasesWithCodes => Release.With("reasons.txt");
+    public static TheoryData<string> ReleasesWithCodes => ReleaseRows.With("reasons.txt");
 
     private static IEnumerable<Body> Bodies => s_blocks
         .SelectMany(each => each.Entries.Zip(each.Transactions))
@@ -44,7 +39,8 @@ public class CoverageTests
     private static IEnumerable<Effect> Effects => EffectsOf(s_blocks);
 
     /// <summary>The rejections of edition 1, which are stored as text.</summary>
-    private static Outcome[] Refused => [.. OutcomesOf(s_blocks).Where(x => x.Text is not null)];
+    private static Outcome[] Refused =>
+        [.. OutcomesOf(Release.All.SelectMany(each => each.Blocks)).Where(x => x.Text is not null)];
 
     [Fact]
     public void Every_kind_of_transaction_is_there() => AssertWhole(Body.Kinds, Bodies);
@@ -134,6 +130,7 @@ public class CoverageTests
     }
 
     [Fact]
+    [FullCheck]
     public void Every_way_to_be_refused_is_there_or_has_a_reason()
     {
         Outcome[] refused = Refused;
@@ -146,6 +143,7 @@ public class CoverageTests
     }
 
     [Fact]
+    [FullCheck]
     public void Every_refusal_has_one_known_text() => Assert.All(
         Refused, outcome => Assert.Single(Refusals.All, each => each.IsOf(outcome)));
 

@@ -5,6 +5,7 @@ namespace Tomada.Golden.Tests;
 
 /// <summary>Raises states that release 96e8ce3a made to edition 4, with their open matters.
 /// </summary>
+[FullCheck]
 public class EditionUpgradeTests
 {
     private const int StatesMax = 5;

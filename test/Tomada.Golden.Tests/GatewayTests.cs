@@ -6,6 +6,7 @@ using Tomada.Primitives;
 namespace Tomada.Golden.Tests;
 
 /// <summary>Today's OCPP gateway continues with the folder that a release stored.</summary>
+[FullCheck]
 public partial class GatewayTests
 {
     private const string Archive = "ocpp.tar.br";
@@ -29,7 +30,9 @@ public partial class GatewayTests
         using Unpacked unpacked = Release.Of(name).Unpack(Archive);
         JsonNode known = JsonNode.Parse(
             await File.ReadAllTextAsync(unpacked["charger.json"], stop))!;
-        await using Company company = Assert.Single(StoredNodes.Prepare(unpacked));
+        StartupHook.ShiftedClock clock = StartupHook.ShiftedClock.StartAt(
+            ((DateTimeOffset)known["openStart"]!["timestamp"]!).AddDays(2));
+        await using Company company = Assert.Single(StoredNodes.Prepare(unpacked, clock));
         company.Launch();
         await company.RunningAsync(stop);
         await Eventually.UntilAsync(
@@ -40,6 +43,7 @@ public partial class GatewayTests
         await using OcppCharger? charger = await OcppCharger.ConnectAsync(
             gateway, (string)known["name"]!, (string)known["password"]!, stop);
         Assert.NotNull(charger);
+        charger.Clock = clock;
 
         // The gateway recognizes a repeated start only if it has read its stored transactions.
         int open = (int)known["openTransaction"]!;
@@ -49,12 +53,12 @@ public partial class GatewayTests
         await charger.ReportAsync(2, "Available", stop);
 
         string code = OcppCharger.NewCode();
-        string session = $"{await ReserveAsync(company, code, stop)}/1/1";
+        string session = $"{await ReserveAsync(company, code, clock, stop)}/1/1";
         await Eventually.UntilAsync(
             () => charger.IsAuthorizedAsync(code, stop),
             isAuthorized => isAuthorized,
             "the station to know the reservation");
-        int next = await charger.StartAsync(OcppCharger.Start(1, code, RegisterWh), stop);
+        int next = await charger.StartAsync(OcppCharger.Start(1, code, RegisterWh, clock), stop);
         Assert.Equal(open + 1, next);
         await charger.StopAsync(next, RegisterWh + NewWh, stop);
 
@@ -70,9 +74,9 @@ public partial class GatewayTests
 
     /// <summary>Reserves the EVSE from now on, and returns the ID of the trip.</summary>
     private static async Task<string> ReserveAsync(
-        Company company, string code, CancellationToken stop)
+        Company company, string code, TimeProvider clock, CancellationToken stop)
     {
-        Timestamp tomorrow = Timestamp.Parse(OcppCharger.Now).Plus(TimeSpan.FromDays(1));
+        Timestamp tomorrow = OcppCharger.TimeOf(clock).Plus(TimeSpan.FromDays(1));
         await SubmitAsync(
             company, new SetEvseAvailability(s_evse, Availability.Available, tomorrow), stop);
         Digest tariff = Digest.Parse(
@@ -86,7 +90,7 @@ public partial class GatewayTests
         async Task<JsonNode> ProposeAsync()
         {
             JsonNode proposed = await SubmitAsync(
-                company, OcppCharger.TripNow(s_evse, tariff, code, minutes: 60), stop);
+                company, OcppCharger.TripNow(s_evse, tariff, code, minutes: 60, clock), stop);
             return (string?)proposed["outcome"] != "Applied" ? proposed
                 : await Eventually.UntilAsync(
                     async () => (await company.GetAsync($"/v1/trips/{proposed["id"]}", stop)).Json,

@@ -7,6 +7,7 @@ namespace Tomada.Golden.Tests;
 /// <summary>
 /// Chains of edition 2 in which restarts did or did not remove an orphaned tariff content.
 /// </summary>
+[FullCheck]
 public class OrphanTests
 {
     private static readonly Release s_release = Release.Of("80d72838");

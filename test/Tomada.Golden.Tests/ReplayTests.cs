@@ -10,10 +10,14 @@ namespace Tomada.Golden.Tests;
 /// <summary>What a company stored is what today's rules make, to the last byte.</summary>
 public class ReplayTests
 {
-    public static TheoryData<string> Releases => Release.Names;
+    public static TheoryData<string> Releases => ReleaseRows.All;
 
     public static TheoryData<string, string> Chains =>
-        [.. Release.All.SelectMany(each => each.ChainNames, (each, chain) => (each.Name, chain))];
+    [
+        .. from each in Release.All
+           from chain in each.ChainNames
+           select ReleaseRows.AtLevelOf(each, new TheoryDataRow<string, string>(each.Name, chain)),
+    ];
 
     [Theory]
     [MemberData(nameof(Chains))]

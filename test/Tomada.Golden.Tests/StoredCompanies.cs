@@ -23,19 +23,17 @@ internal sealed class StoredCompanies : IAsyncDisposable
     // can use those ports while other tests run.
     private readonly IPAddress _host = new([127, 77, .. RandomNumberGenerator.GetBytes(2)]);
 
-    public StoredCompanies(string release)
+    public StoredCompanies(string release, string archive = Archive)
     {
-        _files = Release.Of(release).Unpack(Archive);
+        _files = Release.Of(release).Unpack(archive);
         Facts = JsonNode.Parse(File.ReadAllText(this["facts.json"]))!;
         DateTimeOffset resumed = ((DateTimeOffset)Facts["stoppedAt"]!).AddMinutes(10);
-        Clock = new((long)(resumed - DateTimeOffset.UtcNow).TotalSeconds);
-        Company[] both = StoredNodes.Prepare(_files);
+        Clock = StartupHook.ShiftedClock.StartAt(resumed);
+        Company[] both = StoredNodes.Prepare(_files, Clock);
         (Cpo, Emsp) = (both[0], both[1]);
         string multicast = $"{JsonNode.Parse(File.ReadAllText(Cpo.Configuration))!["multicast"]}";
         foreach (Company company in both)
         {
-            // A native executable ignores the hook that shifts the clock.
-            company.Program = Path.Combine(AppContext.BaseDirectory, "tomada.dll");
             company.Variables = [.. Clock.Variables, ("TOMADA_MULTICAST", multicast)];
         }
     }
@@ -108,14 +106,29 @@ internal sealed class StoredCompanies : IAsyncDisposable
     }
 
     /// <summary>Logs the charging station in with its stored password.</summary>
-    public async Task<OcppCharger> ConnectChargerAsync()
+    public Task<OcppCharger> ConnectChargerAsync() =>
+        ConnectChargerAsync($"{Facts["charger"]}", $"{Facts["password"]}", OcppCharger.Version16);
+
+    public async Task<OcppCharger> ConnectChargerAsync(string name, string password, string version)
     {
         JsonNode gateway = await Eventually.UntilAsync(
             () => ControlAsync(Cpo, "ocpp/gateway"), gateway => (bool)gateway["isListening"]!);
         return Assert.IsType<OcppCharger>(await OcppCharger.ConnectAsync(
-            new Uri($"ws://{gateway["listen"]}/"), $"{Facts["charger"]}", $"{Facts["password"]}",
-            Stop));
+            new Uri($"ws://{gateway["listen"]}/"), name, password, version, Stop));
     }
+
+    /// <summary>Ends the OCPP 1.6 transaction that has this name in the facts.</summary>
+    public Task StopAsync(OcppCharger charger, string transaction, int meterWh) =>
+        charger.CallAsync(
+            "StopTransaction",
+            new JsonObject
+            {
+                ["transactionId"] = (int)Facts[transaction]!,
+                ["meterStop"] = meterWh,
+                ["timestamp"] = Clock.GetUtcNow(),
+                ["reason"] = "EVDisconnected",
+            },
+            Stop);
 
     public async ValueTask DisposeAsync()
     {

@@ -6,8 +6,8 @@ namespace Tomada.Golden.Tests;
 /// <summary>Prepares stored data directories for processes of today's program.</summary>
 internal static class StoredNodes
 {
-    /// <summary>Returns the companies of an archive, ready to start.</summary>
-    public static Company[] Prepare(Unpacked unpacked)
+    /// <summary>Returns the companies of an archive, ready to start on a clock.</summary>
+    public static Company[] Prepare(Unpacked unpacked, StartupHook.ShiftedClock clock)
     {
         // A multicast group of their own keeps them apart from other runs of the same test.
         string group = new IPAddress([239, 255, .. RandomNumberGenerator.GetBytes(2)]).ToString();
@@ -23,6 +23,10 @@ internal static class StoredNodes
             config["ocpp"]?["listen"] = "127.0.0.1:0";
             File.WriteAllText(company.Configuration, config.ToJsonString());
             company.ChangePorts();
+
+            // A native executable ignores the hook that shifts the clock.
+            company.Program = Path.Combine(AppContext.BaseDirectory, "tomada.dll");
+            company.Variables = clock.Variables;
         }
 
         return all;

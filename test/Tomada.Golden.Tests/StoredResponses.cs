@@ -17,14 +17,17 @@ internal static class StoredResponses
     /// <summary>An error keeps these fields, but their text can change.</summary>
     private static readonly string[] s_text = ["detail", "title", "status_message", "timestamp"];
 
-    /// <summary>Asserts that every released field has its value, and every file its bytes.
-    /// </summary>
-    public static async Task AssertSameAsync(StoredCompanies stored, Company company)
+    /// <summary>Asserts that every released field has its value, and every file its bytes. If
+    /// routes of the control API are named, it checks only those.</summary>
+    public static async Task AssertSameAsync(
+        StoredCompanies stored, Company company, params string[] routes)
     {
         JsonNode[] all =
         [
             .. JsonNode.Parse(File.ReadAllText(stored["responses.json"]))!.AsArray()
-                .OfType<JsonNode>().Where(each => (string?)each["company"] == company.Id),
+                .OfType<JsonNode>().Where(each => (string?)each["company"] == company.Id)
+                .Where(each => routes is []
+                    || routes.Any(route => (string?)each["path"] == $"/control/v1/{route}")),
         ];
         Assert.NotEmpty(all);
         using HttpClient http = new();

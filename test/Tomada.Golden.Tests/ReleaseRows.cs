@@ -1,0 +1,25 @@
+namespace Tomada.Golden.Tests;
+
+/// <summary>Theory rows that leave all releases but the latest to the full check.</summary>
+internal static class ReleaseRows
+{
+    public static TheoryData<string> All => With("network.tar.br");
+
+    /// <summary>Returns the names of the releases that stored a file.</summary>
+    public static TheoryData<string> With(string file) =>
+    [
+        .. Release.All.Where(each => each.Has(file))
+            .Select(each => AtLevelOf(each, new TheoryDataRow<string>(each.Name))),
+    ];
+
+    public static T AtLevelOf<T>(Release release, T row)
+        where T : TheoryDataRowBase
+    {
+        if (release.Name != ReleasedProgram.Latest)
+        {
+            row.Traits[FullCheckAttribute.Trait] = [FullCheckAttribute.Value];
+        }
+
+        return row;
+    }
+}
