@@ -4,7 +4,7 @@ import { ask, tomada } from './control';
 import { annotate, scriptBytes } from './measure';
 import type { Company } from './network';
 import { startOperator } from './operator';
-import { expect, glance, hasNoViolation, isLong, looksWell, test } from './test';
+import { expect, glance, hasNoViolation, isLong, looksWell, requireLong, test } from './test';
 
 const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -153,7 +153,7 @@ function largeList(query: URLSearchParams) {
   const evses = locations.flatMap(({ id }, i) => [1, 2].map((n) => ({
     id: `${id}-${n}`, location: id, label: `${i}*${n}`, connectors: ['IEC_62196_T2_COMBO'],
     maxPowerW: 150_000, status: i % 500 === 7 ? 'OFFLINE' : 'AVAILABLE', since: null,
-    offer: 'OPEN', offerUntil: '2030-01-01T00:00:00.000Z', reservations: 0, uptimePermille: 990,
+    offer: 'OPEN', offerUntil: '2099-01-01T00:00:00.000Z', reservations: 0, uptimePermille: 990,
   })));
   const found = locations.filter((_, i) => (!query.has('text') || i === 9507)
     && (!query.has('status') || i % 500 === 7));
@@ -168,6 +168,7 @@ function largeList(query: URLSearchParams) {
 }
 
 test('staff finds a problem among 10,000 locations', async ({ page, companies }) => {
+  requireLong();
   await page.route('**/control/v1/evses?*', (route) =>
     route.fulfill({ json: largeList(new URL(route.request().url()).searchParams) }));
   await signIn(page, companies[0], 'look');
