@@ -4,9 +4,10 @@ using static Tomada.Golden.Tests.StoredCompanies;
 namespace Tomada.Golden.Tests;
 
 /// <summary>Today's nodes continue with the company databases that a release stored.</summary>
+[FullCheck]
 public class CompanyTests
 {
-    public static TheoryData<string> Releases => ReleaseRows.With(Archive);
+    public static TheoryData<string> Releases => Release.With(Archive);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -35,7 +36,6 @@ public class CompanyTests
     }
 
     [Theory]
-    [FullCheck]
     [MemberData(nameof(Releases))]
     public async Task A_backup_and_the_shipped_events_restore_every_record(string release)
     {
@@ -55,7 +55,6 @@ public class CompanyTests
     }
 
     [Theory]
-    [FullCheck]
     [MemberData(nameof(Releases))]
     public async Task A_backup_alone_restores_the_records_of_its_time(string release)
     {

@@ -48,6 +48,7 @@ public class ContinueTests
     }
 
     [Theory]
+    [FullCheck]
     [MemberData(nameof(Releases))]
     public async Task Its_nodes_open_decide_export_and_raise_the_edition(string name)
     {
