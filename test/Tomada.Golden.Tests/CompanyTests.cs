@@ -4,6 +4,7 @@ using static Tomada.Golden.Tests.StoredCompanies;
 namespace Tomada.Golden.Tests;
 
 /// <summary>Today's nodes continue with the company databases that a release stored.</summary>
+[FullCheck]
 public class CompanyTests
 {
     public static TheoryData<string> Releases => Release.With(Archive);
@@ -101,8 +102,8 @@ public class CompanyTests
         StoredCompanies stored, SimulatedBackend backend)
     {
         await using OcppCharger charger = await stored.ConnectChargerAsync();
-        await StopAsync("cardTransaction", 50_150 + 5_000);
-        await StopAsync("reservedTransaction", 50_000 + 7_000);
+        await stored.StopAsync(charger, "cardTransaction", 50_150 + 5_000);
+        await stored.StopAsync(charger, "reservedTransaction", 50_000 + 7_000);
         OcpiReply reply = await backend.Cpo.SendCdrAsync(stored.Facts["backendCdr"]!.AsObject());
         Assert.True(reply.IsSuccess, $"{reply}");
 
@@ -111,17 +112,6 @@ public class CompanyTests
             [(100, 20), (400, 80), (500, 100), (3_000, 600), (5_000, 1_000), (7_000, 1_400)];
         Assert.Equal(expected, await Eventually.UntilAsync(
             () => ReadCdrsAsync(stored.Emsp), accepted => accepted.Length >= expected.Length));
-
-        Task StopAsync(string transaction, int meterWh) => charger.CallAsync(
-            "StopTransaction",
-            new JsonObject
-            {
-                ["transactionId"] = (int)stored.Facts[transaction]!,
-                ["meterStop"] = meterWh,
-                ["timestamp"] = stored.Clock.GetUtcNow(),
-                ["reason"] = "EVDisconnected",
-            },
-            Stop);
     }
 
     /// <summary>The issued invoice outlasts the details from which it was made.</summary>
