@@ -156,10 +156,10 @@ public class BillingTests
         Outcome rejected = Outcome.Refused(ReasonCode.LegUnknown);
 
         Assert.Null(BillingPolicy.FindResult(state, ended, deadline));
-        Assert.Equal(
-            CpoState.Held,
-            BillingPolicy.FindResult(state, ended, deadline.Plus(TimeSpan.FromSeconds(1)))?.State);
-        Assert.Equal(CpoState.Held, BillingPolicy.FindResult(state, state, ended, rejected)?.State);
+        Assert.True(BillingPolicy.FindResult(state, ended, deadline.Plus(TimeSpan.FromSeconds(1)))
+            is CpoEvent.Blocked { Cause.Code: HoldCode.VoucherExpired });
+        Assert.True(BillingPolicy.FindResult(state, state, ended, rejected)
+            is CpoEvent.Blocked { Cause.Code: HoldCode.LedgerRejected });
 
         // An earlier submission of the same report got into a block first.
         Settle(_site, ended);
@@ -218,11 +218,12 @@ public class BillingTests
         CpoSession second = first with { Id = Digest.Of([2]) };
         second = scene switch
         {
-            "has another doubt" => second with { State = CpoState.Held, Review = "a doubt" },
+            "has another doubt" =>
+                second.Apply(new CpoEvent.Blocked(new HoldCause(HoldCode.EnergyInDoubt))),
             "has no CDR" => second with { Backend = new(BackendStage.Overdue) },
             _ => second,
         };
-        CpoSession held = EndPolicy.HoldIfOverlapping(second, () => [first], 1);
+        CpoSession held = second.Apply(new CpoEvent.TimesKnown(new Neighbors(() => [first], 1)));
         CpoSession other = scene switch
         {
             "moved" => first with { Report = first.Report with { StartedAt = At(60) } },
@@ -233,12 +234,13 @@ public class BillingTests
         };
 
         Assert.Equal(CpoState.Held, held.State);
-        Assert.Equal(
-            isReleased ? CpoState.Charging : null, EndPolicy.Release(held, other, 1)?.State);
+        CpoSession after = held.Apply(new CpoEvent.NeighborChanged(other, new(() => [other], 1)));
+        Assert.Equal(isReleased ? CpoState.Charging : CpoState.Held, after.State);
+        Assert.Equal(isReleased ? 0 : 1, after.Causes.Length);
     }
 
     private static CpoSession End(Site site, CpoSession session, EndChecks? checks = null) =>
-        EndPolicy.Decide(site.State, Cpo, session, checks ?? s_passing, At(30));
+        session.Apply(new CpoEvent.Ended(site.State, Cpo, checks ?? s_passing, At(30)));
 
     /// <summary>Submits what the policy asks for: at most a revocation and a report.</summary>
     private static CpoSession Settle(Site site, CpoSession session)
@@ -248,6 +250,6 @@ public class BillingTests
             site.Apply(BillingPolicy.CreateTransaction(site.State, session, site), minute: 31);
         }
 
-        return BillingPolicy.FindResult(site.State, session, At(31))!.ApplyTo(session);
+        return session.Apply(BillingPolicy.FindResult(site.State, session, At(31))!);
     }
 }

@@ -29,7 +29,7 @@ public class TotalTests
             asked is null
                 ? null
                 : $"the ledger would bill 20.00 BRL, but the backend's CDR asks for {asked}",
-            BillingPolicy.WhyHeld(session, _site));
+            BillingPolicy.WhyHeld(session, _site)?.ToString());
         Assert.Null(BillingPolicy.WhyHeld(session with { Decided = session.Last }, _site));
         Assert.Equal(terms, BackendFacts.Codec.Decode(
             BackendFacts.Codec.Encode(session.Backend!)).Terms);
@@ -71,7 +71,8 @@ public class TotalTests
             WhyHeld(hours: 24));
 
         string? WhyHeld(int hours) => TotalPolicy.WhyHeld(
-            dated.Priced(Reporting(new(null, ClockDoubtMs: hours * 3_600_000L))), dated);
+            dated.Priced(Reporting(new(null, ClockDoubtMs: hours * 3_600_000L))), dated)
+            ?.ToString();
     }
 
     [Theory]
@@ -101,7 +102,7 @@ public class TotalTests
 
         // The other tariff was itself replaced before the CDR arrived.
         Offer other = session.Offer! with { Connector = otherPrice };
-        string? why = TotalPolicy.WhyHeld(
+        HoldCause? why = TotalPolicy.WhyHeld(
             session, costs, new(_ => other, () => [other, other with { Connector = 3_000 }]));
 
         Assert.Equal((Brl(2_000), isHeld), (session.Cost, why is not null));

@@ -140,7 +140,7 @@ async function askToAccept(page: Page, charger: Charger, company: Company, partn
   await page.getByLabel('Card ID').fill('04B1B2B3');
   await glance(page, 'billing a session');
   await confirm(page, 'Bill session');
-  await expect(page.getByText('it waits for the staff of br-bbb to accept 1.25 BRL')).toBeVisible();
+  await expect(page.getByText(/It waits for the staff of .+ to accept R\$1\.25/)).toBeVisible();
 
   await expect.poll(() => ask(partner, '/session-requests')).toMatchObject({ items: [{}] });
   const other = await page.context().newPage();

@@ -26,6 +26,7 @@ namespace Tomada.Api.Control;
 /// <param name="Review">Why staff must look at it. Absent if they need not.</param>
 /// <param name="Note">The latest note of staff.</param>
 /// <param name="Remaining">What remains of its CDR after credits. Absent without a credit.</param>
+/// <param name="Hold">The same as `review`, for programs. Absent if it needs no review.</param>
 public sealed record CpoSessionAnswer(
     string Id,
     string State,
@@ -46,7 +47,37 @@ public sealed record CpoSessionAnswer(
     string? StopReason,
     string? Review,
     string? Note,
-    Money? Remaining = null);
+    Money? Remaining = null,
+    SessionHoldAnswer? Hold = null);
+
+/// <summary>Why a session needs review, for how much and until when.</summary>
+/// <param name="Causes">The causes, the main one first.</param>
+/// <param name="Amount">The proposed amount: the cost, lowered to the cap and to each cause's
+/// limit. It assumes that the energy is right and not billed elsewhere. Absent if the session is
+/// closed or has no tariff.</param>
+/// <param name="Deadline">The last time to bill or correct it. Without a usable voucher, the last
+/// time to ask an eMSP. Absent if there is none.</param>
+public sealed record SessionHoldAnswer(
+    HoldCauseAnswer[] Causes, Money? Amount, Timestamp? Deadline);
+
+/// <summary>One cause of a review. Its code determines which arguments it has.</summary>
+/// <param name="Code">A code from the guide to reviewing sessions, such as `no-payer`. Later
+/// releases add codes.</param>
+/// <param name="Text">The cause in English.</param>
+/// <param name="Company">The eMSP.</param>
+/// <param name="Cost">The price in question.</param>
+/// <param name="Limit">The most that this cause supports, such as a cap or the backend's total
+/// with taxes.</param>
+/// <param name="Total">The total as the backend states it, which may lack the taxes.</param>
+/// <param name="EnergyWh">The reported energy, in Wh.</param>
+/// <param name="MostWh">The most energy that is possible, in Wh.</param>
+/// <param name="Number">A connector, an edition or a count.</param>
+/// <param name="At">The time in question.</param>
+/// <param name="Id">Another session, a CDR or an EVSE.</param>
+/// <param name="Detail">Free text, as from a station, an eMSP or the ledger.</param>
+public sealed record HoldCauseAnswer(
+    string Code, string Text, string? Company, Money? Cost, Money? Limit, Money? Total,
+    long? EnergyWh, long? MostWh, long? Number, Timestamp? At, string? Id, string? Detail);
 
 /// <summary>A page of sessions at this company's EVSEs.</summary>
 /// <param name="Items">The sessions, the most recently opened first.</param>

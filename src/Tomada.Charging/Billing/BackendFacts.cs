@@ -55,14 +55,22 @@ public sealed record LegClaim(LegSecret Key, Timestamp At, Grant? Fallback)
 /// <param name="Details">Its texts for the eMSP.</param>
 public sealed record CdrTerms(
     Money? Total, bool IsBeforeTaxes = false, bool IsBinding = false, long ClockDoubtMs = 0,
-    string? Doubt = null, CdrDetails? Details = null)
+    HoldCause? Doubt = null, CdrDetails? Details = null)
 {
+    // The field keeps its released form, in which a fixed sentence stands for each code.
+    private static readonly Codec<HoldCause> s_doubt = Codecs.Text(1, 1_024).Convert(
+        text => Array.Find<HoldCause>(
+            [new(HoldCode.OtherCard), new(HoldCode.CdrReissued)],
+            each => HoldSentences.TemplateOf(each.Code) == text)
+            ?? new(HoldCode.Other, Detail: text),
+        cause => cause.Detail ?? HoldSentences.TemplateOf(cause.Code));
+
     public static Codec<CdrTerms> Codec { get; } = RecordCodec<CdrTerms>.Part()
         .OptionalValue(1, "total", x => x.Total, Money.Codec)
         .Field(2, "isBeforeTaxes", x => x.IsBeforeTaxes, Codecs.Bool)
         .Field(3, "isBinding", x => x.IsBinding, Codecs.Bool)
         .Field(4, "clockDoubtMs", x => x.ClockDoubtMs, Codecs.Long(-long.MaxValue, long.MaxValue))
-        .Optional(5, "doubt", x => x.Doubt, Codecs.Text(1, 1_024))
+        .Optional(5, "doubt", x => x.Doubt, s_doubt)
         .Optional(6, "details", x => x.Details, CdrDetails.Codec);
 }
 

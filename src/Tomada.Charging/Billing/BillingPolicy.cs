@@ -1,4 +1,3 @@
-using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
 
@@ -26,25 +25,6 @@ public enum SessionTask
 
     /// <summary>Send the final cost to the eMSP, then report or revoke the CDR.</summary>
     Settle,
-}
-
-/// <summary>The state in which the reporting or revoking of a session ends.</summary>
-/// <param name="State">The state.</param>
-/// <param name="Review">Why it is held.</param>
-/// <param name="Cdr">The CDR that bills it.</param>
-public sealed record BillingResult(CpoState State, string? Review = null, Cdr? Cdr = null)
-{
-    public CpoSession ApplyTo(CpoSession session) => Cdr is not { } cdr
-        ? session with { State = State, Review = Review ?? session.Review }
-        : session with
-        {
-            State = State,
-            Cdr = cdr.Session,
-            Cost = session.Leg is null ? session.Cost : cdr.DriverTotal,
-            Review = session.Leg is null && cdr.DriverTotal.Amount < session.Cost?.Amount
-                ? $"it cost {session.Cost}, but {cdr.Home} capped its voucher at {cdr.DriverTotal}"
-                : session.Review,
-        };
 }
 
 /// <summary>
@@ -77,10 +57,10 @@ public static class BillingPolicy
             : (null, false);
 
     /// <summary>
-    /// Completes a station's session from a CDR that the stored session does not know, as after a
+    /// Finds a CDR of a station's session that the stored session does not know, as after a
     /// restore from a backup that was made while it ran. Returns null if there is no such CDR.
     /// </summary>
-    public static CpoSession? TakeFromLedger(LedgerState state, CpoSession session)
+    public static CpoEvent? FindUnknownCdr(LedgerState state, CpoSession session)
     {
         if (session is not { Backend: null, Decided: null, Cdr: null })
         {
@@ -95,37 +75,7 @@ public static class BillingPolicy
         bool isOutdated = session.State == CpoState.Charging
             || (session.State is CpoState.Held or CpoState.Reporting
                 && cdr.EnergyWh != session.Last.EnergyWh);
-        if (!isOutdated)
-        {
-            return null;
-        }
-
-        EnergyReading end = new(cdr.Period.Until, cdr.EnergyWh);
-        return session with
-        {
-            Report = session.Report with
-            {
-                Readings =
-                [
-                    .. session.Report.Readings
-                        .Where(each => each.At < end.At && each.EnergyWh <= end.EnergyWh)
-                        .Take(DeviceLimits.ReadingsMax - 1),
-                    end,
-                ],
-                Reason = session.Report.Reason ?? SessionEndReason.Unknown,
-                PowerW = null,
-                Doubt = null,
-                TimeDoubt = null,
-                SignedValues = null,
-            },
-            State = isLive ? CpoState.Billed : CpoState.WrittenOff,
-            Cdr = cdr.Session,
-            Attempt = cdr.Session.Attempt,
-            Cost = cdr.DriverTotal,
-            IsEndSent = true,
-            Stop = null,
-            Review = null,
-        };
+        return isOutdated ? new CpoEvent.CdrRecovered(cdr, isLive) : null;
     }
 
     /// <summary>Returns the last ledger time at which the session can be reported.</summary>
@@ -184,26 +134,30 @@ public static class BillingPolicy
     }
 
     /// <summary>Returns the result if the session needs no further transaction, or null.</summary>
-    public static BillingResult? FindResult(LedgerState state, CpoSession session, Timestamp now)
+    public static CpoEvent? FindResult(LedgerState state, CpoSession session, Timestamp now)
     {
         (Cdr? cdr, bool isLive) = FindCdr(state, session);
         Timestamp? deadline = DeadlineOf(state, session);
         return session.State switch
         {
             CpoState.Reporting when cdr?.Session.Attempt >= session.Attempt =>
-                new(CpoState.Billed, Cdr: cdr),
-            CpoState.Revoking when cdr is not null && !isLive => new(CpoState.WrittenOff),
-            CpoState.Reporting when !session.IsBillable => new(CpoState.Recorded),
-            _ when state.DecidedTime(now) > deadline => new(
-                CpoState.Held,
-                $"its {(session.Leg is null ? "voucher" : "reservation")} expired at {deadline}; "
-                    + "check with 'tomada company cdrs' whether it has a CDR"),
+                new CpoEvent.CdrCreated(cdr),
+            CpoState.Revoking when cdr is not null && !isLive => new CpoEvent.CdrRevoked(),
+            CpoState.Reporting when !session.IsBillable => new CpoEvent.NothingToBill(),
+            _ when state.DecidedTime(now) > deadline => new CpoEvent.Blocked(new HoldCause(
+                session.Leg is null ? HoldCode.VoucherExpired : HoldCode.ReservationExpired,
+                At: deadline)),
             _ => null,
         };
     }
 
+    /// <summary>Returns why the price of a session may not go to the ledger, or null.</summary>
+    public static HoldCause? CheckPrice(
+        LedgerState state, CpoSession session, SessionCosts costs, OtherOffers? others) =>
+        WhyHeld(session, costs, others) ?? WhyEditionBillsMore(state, session, costs);
+
     /// <inheritdoc cref="TotalPolicy.WhyHeld"/>
-    public static string? WhyHeld(
+    public static HoldCause? WhyHeld(
         CpoSession session, SessionCosts costs, OtherOffers? others = null)
     {
         if (session.State == CpoState.Reporting
@@ -222,15 +176,14 @@ public static class BillingPolicy
         if (grant.IsLate == true && !session.HasAgreedCap && cap.Amount < cost.Amount
             && cap.Amount < costs.OfflineLimit(session).Amount)
         {
-            return $"it started offline and cost {cost}, but {grant.Home} signed only for {cap}";
+            return new(HoldCode.CapTooLow, grant.Home, cost, cap);
         }
 
         if (grant.StartOffer is { } first
             && costs.Priced(session with { Offer = first }).Cost is { } due
             && due != cost && (due.Currency != cost.Currency || due.Amount < cost.Amount))
         {
-            return $"the tariff at its start gives {due}, but {grant.Home} signed only for a later "
-                + $"one, which gives {cost}";
+            return new(HoldCode.VoucherForLaterTariff, grant.Home, cost, due);
         }
 
         return null;
@@ -240,7 +193,7 @@ public static class BillingPolicy
     /// Returns why the network's edition would bill more than a session costs, or null. Before
     /// edition 4, a report has no unbilled time and no lowered amount.
     /// </summary>
-    public static string? WhyEditionBillsMore(
+    public static HoldCause? WhyEditionBillsMore(
         LedgerState state, CpoSession session, SessionCosts costs)
     {
         if (state.Edition.CorrectsCharges
@@ -251,7 +204,7 @@ public static class BillingPolicy
 
         Money price = PriceIn(state, session, costs);
         return price.Amount > cost.Amount
-            ? $"it cost {cost}, but {state.Edition} of the ledger rules would bill {price}"
+            ? new(HoldCode.EditionBillsMore, Cost: price, Limit: cost, Number: state.Edition.Number)
             : null;
     }
 
@@ -333,14 +286,15 @@ public static class BillingPolicy
 
     /// <summary>Returns the result after an outcome that is not temporary, or null to go on. A
     /// rejection counts only if no earlier submission has got into a block first.</summary>
-    public static BillingResult? FindResult(
+    public static CpoEvent? FindResult(
         LedgerState before, LedgerState after, CpoSession session, Outcome outcome)
     {
         (Cdr? old, bool wasLive) = FindCdr(before, session);
         (Cdr? cdr, bool isLive) = FindCdr(after, session);
         return outcome.IsApplied || cdr?.Session != old?.Session || isLive != wasLive
             ? null
-            : new(CpoState.Held, $"the ledger rejects it: {ReasonMessages.Of(outcome)}");
+            : new CpoEvent.Blocked(
+                new HoldCause(HoldCode.LedgerRejected, Detail: ReasonMessages.Of(outcome)));
     }
 
     private static ReportedPeriods PeriodsOf(LedgerState state, CpoSession session)

@@ -11,8 +11,6 @@ public sealed record Objection(string Why, string Portuguese);
 /// <summary>Checks the values with which staff bill a session.</summary>
 public static class CorrectionPolicy
 {
-    public const string NotAccepted = "did not accept it";
-
     /// <summary>Checks that a session's times and energy can be priced.</summary>
     public static Objection? CheckRange(CpoSession session, Timestamp now)
     {
@@ -117,30 +115,6 @@ public static class CorrectionPolicy
     /// <summary>Returns the last time at which the ledger accepts a requested session.</summary>
     public static Timestamp DeadlineOf(LedgerState state, Timestamp start) =>
         new(start.UnixMs + VoucherLimits.ExtraReportMs + state.Rules.ReportTimeMs);
-
-    /// <summary>Returns the session under the voucher that the eMSP's staff signed.</summary>
-    public static CpoSession Accept(
-        LedgerState state, CompanyId self, CpoSession session, Grant grant) => session with
-        {
-            State = grant.Home == self ? CpoState.Recorded : CpoState.Reporting,
-            Grant = grant,
-            Home = grant.Home,
-            Offer = grant.Offers[0],
-            TimeZone = grant.TimeZone,
-            Attempt = (Vouchers.CdrOf(state, grant.Voucher!.Voucher.Leg)?.Session.Attempt ?? 0) + 1,
-            Cdr = grant.Id == session.Grant?.Id ? session.Cdr : null,
-            Correction = session.Correction! with { Request = null },
-            Review = null,
-            IsEndSent = false,
-        };
-
-    /// <summary>Returns the session as it was reported, held with the eMSP's reason.</summary>
-    public static CpoSession Reject(CpoSession session, string why) => session with
-    {
-        Decided = null,
-        Correction = null,
-        Review = $"{session.Request!.Home} {NotAccepted}: {why}",
-    };
 
     private static Objection? CheckAmount(LedgerState state, CpoSession session, Money amount)
     {

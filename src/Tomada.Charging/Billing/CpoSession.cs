@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Text;
 using System.Text.Json;
-using System.Text.Unicode;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Primitives;
@@ -41,14 +39,14 @@ public enum CpoState
 /// <summary>A session at one of this company's EVSEs, as the node stores it.</summary>
 /// <param name="Id">Derived from the EVSE and the station's id of the session.</param>
 /// <param name="Report">The station's newest report.</param>
-/// <param name="State">The state.</param>
+/// <param name="State">The state. Only <see cref="SessionLifecycle"/> sets it.</param>
 /// <param name="HeardAt">The wall time of the newest report.</param>
 /// <param name="Grant">The authorization, if somebody pays.</param>
 /// <param name="Offer">The connector and its pinned tariff, if the EVSE is published.</param>
 /// <param name="TimeZone">The time zone in which the tariff is applied.</param>
 /// <param name="Cost">The price, before any cap.</param>
 /// <param name="Stop">If present, the session must stop. This is the reason.</param>
-/// <param name="Review">If present, staff must look at it. This is the reason.</param>
+/// <param name="LegacyReview">An earlier release's hold, until it is converted.</param>
 /// <param name="Decided">The end and energy that staff chose to bill.</param>
 /// <param name="Note">The latest note of staff.</param>
 /// <param name="Attempt">The attempt that is, or shall be, its CDR on the ledger.</param>
@@ -59,6 +57,10 @@ public enum CpoState
 /// <param name="Backend">Present if the company's backend reports it.</param>
 /// <param name="Next">A report of the backend that waits for a transaction to finish.</param>
 /// <param name="Correction">What else staff decided. It counts only with a decided end.</param>
+/// <param name="Hold">If present, staff must look at it. Unless its state is
+/// <see cref="CpoState.Held"/>, this is only a notice.</param>
+/// <param name="EmspWait">If present, the eMSP has put off its voucher or cap. This is the reason.
+/// </param>
 public sealed record CpoSession(
     Digest Id,
     ReportRequest Report,
@@ -69,7 +71,7 @@ public sealed record CpoSession(
     string TimeZone = "UTC",
     Money? Cost = null,
     string? Stop = null,
-    string? Review = null,
+    string? LegacyReview = null,
     EnergyReading? Decided = null,
     string? Note = null,
     int Attempt = 1,
@@ -79,16 +81,10 @@ public sealed record CpoSession(
     CompanyId? Home = null,
     BackendFacts? Backend = null,
     BackendReport? Next = null,
-    Correction? Correction = null)
+    Correction? Correction = null,
+    SessionHold? Hold = null,
+    string? EmspWait = null)
 {
-    // Reasons quote what stations send, so any character must be storable.
-    private static readonly Codec<string> s_text = Codecs.Bytes(0, 1 << 20).Convert(
-        bytes => Utf8.IsValid(bytes)
-            ? Encoding.UTF8.GetString(bytes)
-            : throw new FormatException("The text is not UTF-8."),
-        Encoding.UTF8.GetBytes,
-        "text");
-
     private static readonly Codec<ReportRequest> s_report = Codecs.Bytes(1, 1 << 20).Convert(
         ReadReport,
         report => JsonSerializer.SerializeToUtf8Bytes(report, ReportRequest.Json),
@@ -112,12 +108,12 @@ public sealed record CpoSession(
         .Field(4, "heardAt", x => x.HeardAt, Timestamp.Codec)
         .Optional(5, "grant", x => x.Grant, Grant.Codec)
         .Optional(6, "offer", x => x.Offer, Offer.Codec)
-        .Field(7, "timeZone", x => x.TimeZone, s_text)
+        .Field(7, "timeZone", x => x.TimeZone, HoldCause.AnyText)
         .OptionalValue(8, "cost", x => x.Cost, Money.Codec)
-        .Optional(9, "stop", x => x.Stop, s_text)
-        .Optional(10, "review", x => x.Review, s_text)
+        .Optional(9, "stop", x => x.Stop, HoldCause.AnyText)
+        .Optional(10, "review", x => x.LegacyReview, HoldCause.AnyText)
         .Optional(11, "decided", x => x.Decided, s_reading)
-        .Optional(12, "note", x => x.Note, s_text)
+        .Optional(12, "note", x => x.Note, HoldCause.AnyText)
         .Field(13, "attempt", x => x.Attempt, Codecs.Int(1, SessionId.AttemptMax))
         .Field(14, "isEndSent", x => x.IsEndSent, Codecs.Bool)
         .OptionalValue(15, "cdr", x => x.Cdr, SessionId.Codec)
@@ -125,7 +121,36 @@ public sealed record CpoSession(
         .OptionalValue(17, "home", x => x.Home, CompanyId.Codec)
         .Optional(18, "backend", x => x.Backend, BackendFacts.Codec)
         .Optional(19, "next", x => x.Next, s_next)
-        .Optional(20, "correction", x => x.Correction, Correction.Codec);
+        .Optional(20, "correction", x => x.Correction, Correction.Codec)
+        .Optional(21, "hold", x => x.Hold, SessionHold.Codec)
+        .Optional(22, "emspWait", x => x.EmspWait, HoldCause.AnyText);
+
+    public CpoState State { get; internal init; } = State;
+
+    public string? LegacyReview { get; internal init; } = LegacyReview;
+
+    public SessionHold? Hold { get; internal init; } = Hold;
+
+    public string? EmspWait { get; internal init; } = EmspWait;
+
+    /// <summary>Whether it is on the review list.</summary>
+    public bool NeedsReview => Hold is not null || EmspWait is not null;
+
+    /// <summary>Why it is on the review list. Empty if it is not.</summary>
+    public ImmutableArray<HoldCause> Causes => EmspWait is null
+        ? Hold?.Causes ?? []
+        : [.. Hold?.Causes ?? [], new(HoldCode.AwaitsEmsp, Detail: EmspWait)];
+
+    /// <summary>The causes in English, only for display.</summary>
+    public string? Review => NeedsReview ? HoldSentences.Render(Causes) : null;
+
+    /// <summary>Whether staff may bill it or write it off.</summary>
+    public bool AllowsDecision => State switch
+    {
+        CpoState.Reserved => false,
+        CpoState.Charging => NeedsReview || Stop is not null,
+        _ => !IsSubmitting || EmspWait is not null,
+    };
 
     /// <summary>The reservation that pays for a backend's session.</summary>
     public LegId? Leg => Backend?.Claim?.Key.Leg;
@@ -196,13 +221,7 @@ public sealed record CpoSession(
     /// <summary>Returns whether it is an ad hoc session of the CPO's own driver.</summary>
     public bool IsOffLedger(CompanyId self) => Home == self && Leg is null;
 
-    /// <summary>Lists it for review because of news that staff lacked. A request that waits for
-    /// the eMSP is withdrawn, because its values may be wrong.</summary>
-    public CpoSession Revisit(string why) => this with
-    {
-        Review = why,
-        Correction = Corrected is { } known ? known with { Request = null } : null,
-    };
+    public bool HasCause(HoldCode code) => Causes.Any(each => each.Code == code);
 
     /// <summary>Returns the name that staff see.</summary>
     public static string NameOf(CpoState state) =>

@@ -17,6 +17,10 @@ public sealed record EndChecks(
     /// <summary>Returns whether an earlier start could have given it another tariff.</summary>
     public Func<bool> HadOtherTariff { get; init; } = () => false;
 
+    /// <summary>Returns whether its CDR could be in a part of the archive that the node lacks.
+    /// </summary>
+    public Func<bool> LacksArchive { get; init; } = () => false;
+
     /// <summary>Returns whether other times could give the session another price.</summary>
     public bool DependsOnTime(CpoSession session) => FindTariff?.Invoke(session.Offer!) switch
     {
@@ -38,82 +42,31 @@ public sealed record EndChecks(
 /// <summary>Decides whether an ended session is billed, only recorded, or held for staff.</summary>
 public static class EndPolicy
 {
-    private const string Also = "; also, ";
-
-    /// <summary>Returns the session in the state that it enters with its final report.</summary>
-    public static CpoSession Decide(
-        LedgerState state, CompanyId self, CpoSession session, EndChecks checks, Timestamp now)
-    {
-        bool isFree = session is { Grant: null, Report.Free: true };
-        bool isEmpty = session is { IsBillable: false, Report.Doubt: null }
-            && session.Report.Readings.All(each => each.EnergyWh == 0);
-        if (isFree || isEmpty)
-        {
-            // A reservation is marked as used even then, so that the driver pays no no-show fee.
-            CpoState free = session switch
-            {
-                { Leg: not null, Reservation: null } => CpoState.Reporting,
-                _ when BillingPolicy.FindCdr(state, session).IsLive => CpoState.Revoking,
-                _ => CpoState.Recorded,
-            };
-            return session with { State = free, Review = null };
-        }
-
-        string? why = WhyHeld(state, session, checks, now);
-        CpoState billed = session.IsOffLedger(self) ? CpoState.Recorded : CpoState.Reporting;
-        return session with { State = why is null ? billed : CpoState.Held, Review = why };
-    }
-
-    /// <summary>Holds an ended session if it overlaps one that is billed, and tells staff so.
-    /// </summary>
-    /// <param name="session">The session.</param>
-    /// <param name="others">Lists the sessions at its EVSE that started before its end.</param>
-    /// <param name="clockFactor">The speed of the ledger clock.</param>
-    public static CpoSession HoldIfOverlapping(
-        CpoSession session, Func<IEnumerable<CpoSession>> others, int clockFactor)
-    {
-        bool isHeld = session.State == CpoState.Held;
-        if (!(isHeld || IsPaid(session)) || session.Decided is not null
-            || WhyOverlaps(session, others(), clockFactor) is not { } why)
-        {
-            return session;
-        }
-
-        return session with
-        {
-            State = CpoState.Held,
-            Review = isHeld ? $"{session.Review}{Also}{why}" : why,
-        };
-    }
+    /// <summary>Returns whether the operator waived the price, or nothing was delivered.</summary>
+    public static bool IsFree(CpoSession session) => session is { Grant: null, Report.Free: true }
+        || (session is { IsBillable: false, Report.Doubt: null }
+            && session.Report.Readings.All(each => each.EnergyWh == 0));
 
     /// <summary>Names a billed session that overlaps this one, or returns null.</summary>
-    public static string? WhyOverlaps(
-        CpoSession session, IEnumerable<CpoSession> others, int clockFactor) =>
-        others.FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
-            && Overlaps.Conflict(each.Period, session.Period, clockFactor)) is { Id: var id }
-            ? NameOverlap($"session {id.ToShortString()}")
+    public static HoldCause? WhyOverlaps(CpoSession session, Neighbors others) =>
+        others.List().FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
+            && Overlaps.Conflict(each.Period, session.Period, others.ClockFactor)) is { Id: var id }
+            ? new(HoldCode.OverlapsSession, Id: id.ToShortString())
             : null;
 
     /// <summary>
-    /// Returns a held session to its final checks if it waited only because of another one, which
-    /// the backend has since credited or moved. Otherwise it returns null. A write-off by staff
-    /// releases nothing, because they may have meant to waive the charge that both sessions report.
+    /// Returns whether a cause is an overlap with a session that the backend has since credited or
+    /// moved. A write-off by staff ends no overlap, because they may have meant to waive the charge
+    /// that both sessions report.
     /// </summary>
-    public static CpoSession? Release(CpoSession held, CpoSession other, int clockFactor)
+    public static bool EndsOverlap(
+        CpoSession held, HoldCause cause, CpoSession other, int clockFactor)
     {
-        if (held is not { State: CpoState.Held, Decided: null, Backend.Stage: BackendStage.Final })
-        {
-            return null;
-        }
-
+        bool isNamed = (cause.Code, cause.Id) == (HoldCode.OverlapsCdr, $"{other.Cdr}")
+            || (cause.Code, cause.Id) == (HoldCode.OverlapsSession, other.Id.ToShortString());
         bool isGone = other.State == CpoState.WrittenOff
             || (IsPaid(other) && !Overlaps.Conflict(other.Period, held.Period, clockFactor));
-        bool isOnlyCause = held.Review?.Split(Also).All(each =>
-            each == NameOverlap($"session {other.Id.ToShortString()}")
-            || each == NameOverlap($"CDR {other.Cdr}")) == true;
-        return isGone && isOnlyCause && other.Decided is null
-            ? held with { State = CpoState.Charging, Review = null, IsEndSent = false }
-            : null;
+        return isNamed && isGone && other.Decided is null;
     }
 
     /// <summary>
@@ -166,17 +119,14 @@ public static class EndPolicy
         && (session.Grant?.Offers ?? Offer.At(state, offer.Evse))
             .All(each => each.Evse != offer.Evse || each.Connector != used);
 
-    private static string NameOverlap(string other) =>
-        $"{other} overlaps it at this EVSE, so it may be billed already";
-
     // The times of a backend's session are not final until its CDR arrives.
-    private static bool IsPaid(CpoSession session) => session is
+    internal static bool IsPaid(CpoSession session) => session is
     {
         State: CpoState.Reporting or CpoState.Billed or CpoState.Recorded,
         AwaitsCdr: false, HasPayer: true, Cost.Amount: > 0,
     };
 
-    private static string? WhyHeld(
+    internal static HoldCause? WhyHeld(
         LedgerState state, CpoSession session, EndChecks checks, Timestamp now)
     {
         long energyWh = session.Last.EnergyWh;
@@ -185,49 +135,48 @@ public static class EndPolicy
             string? cause = session is { Last.EnergyWh: 0, Report.Doubt: { } only }
                 ? only.Why
                 : session.Stop;
-            return $"nobody pays: {cause ?? "it has no authorization"}";
+            return new(HoldCode.NoPayer, Detail: cause ?? "it has no authorization");
         }
 
         if (session.Report.Doubt is { } doubt)
         {
-            return $"the energy is in doubt: {doubt.Why}";
+            return new(HoldCode.EnergyInDoubt, Detail: doubt.Why);
         }
 
         if (session.Report.Readings.Any(each => each.EnergyWh > energyWh))
         {
-            return $"the energy is in doubt: the readings fall to {energyWh} Wh";
+            return new(HoldCode.ReadingsFall, EnergyWh: energyWh);
         }
 
         if (session.Report.TimeDoubt is { } time
             && (checks.DependsOnTime(session) || checks.HadOtherTariff()))
         {
-            return $"the time is in doubt: {time}";
+            return new(HoldCode.TimeInDoubt, Detail: time);
         }
 
         if (HasTariffOfOtherConnector(state, session))
         {
-            return $"connector {session.Report.Connector} had no tariff for this session, so its "
-                + "price comes from another connector";
+            return new(HoldCode.NoConnectorTariff, Number: session.Report.Connector);
         }
 
         if (session.Last.At > now.Plus(ChargingLimits.ClockAheadMax * state.Clock.Factor))
         {
-            return $"its end {session.Last.At} is in the future";
+            return new(HoldCode.EndInFuture, At: session.Last.At);
         }
 
         if (checks.FindEarlierCdr() is { } earlier)
         {
-            return NameOverlap($"CDR {earlier}");
+            return new(HoldCode.OverlapsCdr, Id: $"{earlier}");
         }
 
         if (MostWh(state, session, session.Last.At) is var mostWh && energyWh > mostWh)
         {
-            return $"the EVSE delivers at most {mostWh} Wh in that time, not {energyWh} Wh";
+            return new(HoldCode.ImpossibleEnergy, EnergyWh: energyWh, MostWh: mostWh);
         }
 
         return session.Report.SignedValues is { IsEmpty: false } values
             && checks.CheckSigned(session.Report.Evse, energyWh, values) is { } why
-                ? $"the signed meter values fail: {why}"
+                ? new(HoldCode.SignedValuesFail, Detail: why)
                 : null;
     }
 }

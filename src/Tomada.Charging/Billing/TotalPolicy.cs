@@ -17,7 +17,7 @@ public static class TotalPolicy
     /// <param name="session">The session.</param>
     /// <param name="costs">Its prices.</param>
     /// <param name="others">The connector's offers at other times, if they are known.</param>
-    public static string? WhyHeld(
+    public static HoldCause? WhyHeld(
         CpoSession session, SessionCosts costs, OtherOffers? others = null)
     {
         if (session is not { Backend.Terms: { } terms, Decided: null, CappedCost: { } billed })
@@ -33,14 +33,15 @@ public static class TotalPolicy
         Money? asked = FindAsked(session, costs);
         if (asked is { } limit && Exceeds(billed, limit))
         {
-            return $"the ledger would bill {billed}, but the backend's CDR asks for {terms.Total}"
-                + (asked == terms.Total ? "" : $" before taxes, which is {asked}");
+            return asked == terms.Total
+                ? new(HoldCode.AboveBackendTotal, Cost: billed, Limit: limit)
+                : new(
+                    HoldCode.AboveBackendNetTotal, Cost: billed, Limit: limit, Total: terms.Total);
         }
 
         if (asked is { } lower && FitsLaterTariff(session, costs, lower, others))
         {
-            return $"it costs {billed} by the charging station's clock, but the backend's total of "
-                + $"{terms.Total} fits a later tariff better";
+            return new(HoldCode.FitsLaterTariff, Cost: billed, Limit: lower, Total: terms.Total);
         }
 
         if (terms.ClockDoubtMs == 0)
@@ -59,10 +60,7 @@ public static class TotalPolicy
             isLower = Exceeds(billed, other);
         }
 
-        return isLower
-            ? $"it costs {billed} by the charging station's clock, but {other} if it started "
-                + "when it was authorized"
-            : null;
+        return isLower ? new(HoldCode.ClockChangesPrice, Cost: billed, Limit: other) : null;
     }
 
     /// <summary>Returns the session with its cost, which a binding total limits.</summary>

@@ -72,6 +72,9 @@ internal static class SessionText
         Field(text, session.State == "reporting" ? "Replaces" : "CDR", session.Cdr);
         Field(text, "Stopped", session.StopReason);
         Field(text, "Review", session.Review);
+        Field(
+            text, "Cause",
+            session.Hold is { } hold ? string.Join(", ", hold.Causes.Select(x => x.Code)) : null);
         Field(text, "Note", session.Note);
         return text.ToString();
     }

@@ -183,5 +183,16 @@ internal sealed class CpoSessionEndpoints(CpoService cpo, NodeConfig config)
         session.Stop,
         session.Review,
         session.Note,
-        SessionDescriber.FindRemaining(cpo.History, session));
+        SessionDescriber.FindRemaining(cpo.History, session),
+        session.NeedsReview ? HoldOf(session) : null);
+
+    private SessionHoldAnswer HoldOf(CpoSession session) => new(
+        [
+            .. session.Causes.Select(each => new HoldCauseAnswer(
+                HoldCause.NameOf(each.Code), each.ToString(), each.Company?.ToString(), each.Cost,
+                each.Limit, each.Total, each.EnergyWh, each.MostWh, each.Number, each.At, each.Id,
+                each.Detail)),
+        ],
+        SessionHold.ProposeAmount(session),
+        cpo.Review.HoldDeadlineOf(session));
 }

@@ -92,7 +92,7 @@ internal sealed class Staff(IReadOnlyList<WorkloadSite> sites, Journal journal)
                 CpoSessionPageAnswer held =
                     await control.CpoSessionsAsync([("state", "held")], late);
                 CpoSessionAnswer[] future = [.. held.Items.Where(each =>
-                    each.Review?.EndsWith("is in the future", StringComparison.Ordinal) == true)];
+                    each.Hold?.Causes is [{ Code: "end-in-future" }])];
                 foreach (CpoSessionAnswer session in future)
                 {
                     await control.BillSessionAsync(session.Id, new BillSessionRequest(), late);

@@ -72,6 +72,17 @@ public sealed class SessionRouteTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_hold_has_a_code_an_amount_and_a_deadline()
+    {
+        CpoSessionPageAnswer page = await _control.CpoSessionsAsync([], Stop);
+
+        CpoSessionAnswer held = Assert.Single(page.Items, each => each.Hold is not null);
+        HoldCauseAnswer cause = Assert.Single(held.Hold!.Causes);
+        Assert.Equal(("energy-in-doubt", held.Review), (cause.Code, cause.Text));
+        Assert.Equal((held.Cost, held.ReportBy), (held.Hold.Amount, held.Hold.Deadline));
+    }
+
+    [Fact]
     public async Task The_list_shows_what_remains_after_a_partial_credit()
     {
         SessionId cdr = _world.Reports[0].Session;

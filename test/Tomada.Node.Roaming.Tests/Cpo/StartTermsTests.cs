@@ -71,7 +71,7 @@ public sealed class StartTermsTests : IAsyncDisposable
     {
         ReportRequest report = await ChargeOfflineAsync();
         (Emsp.Cap, Emsp.Raises, Emsp.Stops, Emsp.IsReachable) = (500, false, "costMax", true);
-        Digest id = (await _world.UntilAsync(report, EmspCalls.IsWaiting)).Id;
+        Digest id = (await _world.UntilAsync(report, x => x.EmspWait is not null)).Id;
 
         ReviewResult result = await (state == CpoState.Billed
             ? _world.Cpo.Review.BillAsync(id, null, null, null)

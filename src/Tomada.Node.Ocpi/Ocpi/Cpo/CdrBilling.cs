@@ -29,7 +29,7 @@ internal sealed class CdrBilling(
     /// <summary>Bills the first CDR of a session that was not credited, or else nothing.</summary>
     /// <returns>Why it must be retried, or null.</returns>
     public async Task<string?> ApplyAsync(
-        Charge charge, string? whyNobody, CancellationToken ct, string? doubt = null)
+        Charge charge, string? whyNobody, CancellationToken ct, HoldCause? doubt = null)
     {
         List<CdrStanding> all = context.Database.Read(db => CdrStanding.ListOf(db, charge));
         if (all.Count == 0)
@@ -64,7 +64,7 @@ internal sealed class CdrBilling(
         CdrTerms terms = new(
             isUnpriced ? null : left.ToMoney(), left.AfterTaxes is null,
             IsBinding: isCorrection || charge.MayRepeat || left != given.Total,
-            Doubt: isOtherCard ? "the backend's CDR names another card than its session" : doubt);
+            Doubt: isOtherCard ? new(HoldCode.OtherCard) : doubt);
         CpoSession? session =
             await _reports.SendAsync(charge, given, BackendStage.Final, whyNobody, terms);
         string? difference = FindDifference(session, left, terms);

@@ -25,7 +25,7 @@ internal sealed class BackendIntake(
     ReportIntake reports, LegUse legs)
 {
     /// <summary>A new CDR must not undo a write-off or a correction by staff.</summary>
-    public const string Reissued = "the backend sent a new CDR after staff had closed the session";
+    public static HoldCause Reissued { get; } = new(HoldCode.CdrReissued);
 
     /// <summary>Stores a report. The same report again changes nothing.</summary>
     /// <returns>Null if too many sessions are open, or if an unknown session is void.</returns>
@@ -65,31 +65,23 @@ internal sealed class BackendIntake(
         (Cdr? cdr, bool isLive) = BillingPolicy.FindCdr(ledger.StateWith(known.LedgerId), known);
         if (next.Stage == BackendStage.Void && known.State == CpoState.Billed && cdr is null)
         {
-            return session with
-            {
-                Report = known.Report,
-                Review = $"the backend credited it too late to revoke CDR {known.Cdr}; refund "
-                    + $"{known.Home} directly",
-            };
+            return Revisit(
+                session with { Report = known.Report },
+                new HoldCause(HoldCode.CreditTooLate, known.Home, Id: $"{known.Cdr}"));
         }
 
         if (next.Stage == BackendStage.Void)
         {
-            return session with
+            return session.Apply(new CpoEvent.BackendVoided(isLive)) with
             {
                 Report = known.Report with { Reason = SessionEndReason.Driver },
-                State = isLive ? CpoState.Revoking : CpoState.WrittenOff,
-                Review = null,
                 Note = "The backend credited its CDR or declared the session invalid.",
-                IsEndSent = false,
             };
         }
 
         if (known.Decided is not null && next.Cdr is not null && next.Cdr == known.Backend!.Cdr)
         {
-            return session.Revisit(
-                $"the backend lowered its CDR to {next.Terms?.Total} after staff had closed the "
-                + "session");
+            return Revisit(session, new HoldCause(HoldCode.CdrLowered, Total: next.Terms?.Total));
         }
 
         if (known is { Decided: not null, Backend.Stage: >= BackendStage.Final })
@@ -115,7 +107,8 @@ internal sealed class BackendIntake(
         int factor = ledger.State().Clock.Factor;
         foreach (Digest id in book.ListOpenOrHeldAt(closed.Report.Evse))
         {
-            await book.UpdateAsync(id, now => EndPolicy.Release(now!, closed, factor));
+            await book.ApplyAsync(
+                id, now => new CpoEvent.NeighborChanged(closed, book.NeighborsOf(now, factor)));
         }
     }
 
@@ -123,10 +116,12 @@ internal sealed class BackendIntake(
     /// Lists a session again that staff may have written off as the duplicate of a credited one.
     /// </summary>
     public Task RevisitDuplicateAsync(Digest id) => book.UpdateAsync(id, known =>
-        known is { State: CpoState.WrittenOff, Decided: not null, Review: null }
-            ? known.Revisit(
-                "the backend credited an overlapping CDR after staff had closed the session")
+        known is { State: CpoState.WrittenOff, Decided: not null, NeedsReview: false }
+            ? Revisit(known, new HoldCause(HoldCode.OverlapCredited))
             : null);
+
+    private static CpoSession Revisit(CpoSession session, params HoldCause?[] causes) =>
+        session.Apply(new CpoEvent.LateNews([.. causes.OfType<HoldCause>()]));
 
     /// <summary>Some backends end a session first, and send its last energy afterwards.</summary>
     private static bool CompletesEnd(CpoSession known, BackendReport given) =>
@@ -142,26 +137,22 @@ internal sealed class BackendIntake(
     {
         if (session.Last.EnergyWh != session.Total.EnergyWh)
         {
-            return session.Revisit(
-                $"the backend's CDR has {session.Last.EnergyWh} Wh, and came after staff had "
-                + "closed the session");
+            return Revisit(
+                session, new HoldCause(HoldCode.LateCdrEnergy, EnergyWh: session.Last.EnergyWh));
         }
 
         bool isOwed = session.State is not (CpoState.Revoking or CpoState.WrittenOff);
-        string? why = TotalPolicy.WhyHeld(session with { Decided = null }, pricing);
+        HoldCause? why = TotalPolicy.WhyHeld(session with { Decided = null }, pricing);
         if (!isOwed && wasInDoubt && session.Backend!.Stage == BackendStage.Final)
         {
             // Staff may have written it off as a duplicate of a CDR that this one replaces.
-            string?[] reasons =
-            [
-                "the backend's CDR came after staff had closed the session",
-                session.Report.Doubt?.Why, why,
-            ];
-            return session.Revisit(string.Join("; also, ", reasons.OfType<string>()));
+            HoldCause? doubt =
+                session.Report.Doubt?.Why is { } text ? new(HoldCode.Other, Detail: text) : null;
+            return Revisit(session, new(HoldCode.CdrAfterWriteOff), doubt, why);
         }
 
         return isOwed && why is not null
-            ? session.Revisit($"{why}; that CDR came after staff had closed the session")
+            ? Revisit(session, why, new(HoldCode.CdrAfterBilling))
             : session;
     }
 
@@ -243,21 +234,10 @@ internal sealed class BackendIntake(
             return session;
         }
 
-        return attempt > SessionId.AttemptMax
-            ? session with
-            {
-                State = CpoState.Held,
-                Review = $"it was already reported {SessionId.AttemptMax} times, which is the "
-                    + "limit",
-            }
-            : session with
-            {
-                State = CpoState.Charging,
-                Attempt = attempt,
-                Review = null,
-                Note = known.Backend!.Stage == BackendStage.Void ? null : known.Note,
-                IsEndSent = false,
-            };
+        return session.Apply(new CpoEvent.BackendCorrected(attempt)) with
+        {
+            Note = known.Backend!.Stage == BackendStage.Void ? null : known.Note,
+        };
     }
 
     private CpoSession Pay(CpoSession session, BackendPayer payer)

@@ -110,4 +110,8 @@ internal static class CpoLimits
     /// may contain its CDR. After that it is held for review.
     /// </summary>
     public static readonly TimeSpan ArchiveWait = TimeSpan.FromHours(1);
+
+    /// <summary>How soon a new edition or a complete archive releases the sessions held for it.
+    /// </summary>
+    public static TimeSpan HoldCheckInterval { get; } = TimeSpan.FromMinutes(15);
 }

@@ -23,6 +23,7 @@ internal sealed class CpoService
     private readonly SessionBook _book;
     private readonly StationRouter _stations = new();
     private readonly LostSessions _lost;
+    private readonly SessionBilling _billing;
     private readonly Func<Digest, SessionWorker> _createWorker;
 
     /// <summary>Opens the sessions in a database that has <see cref="CpoStore.Extension"/>.
@@ -42,7 +43,7 @@ internal sealed class CpoService
         EmspCalls emsp = new(ledger, calls, wall, _book, pricing, checks);
         LedgerSubmitter submitter = new(ledger);
         LegUse legs = new(ledger, _book, pricing, submitter);
-        SessionBilling billing = new(
+        _billing = new(
             ledger, checkSigned ?? ((_, _, _) => null), keepSigned ?? ((_, _, _, _, _) => null),
             _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
         RemoteOrders orders =
@@ -53,7 +54,7 @@ internal sealed class CpoService
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
         _lost = new LostSessions(ledger, wall, _book, emsp, Reports);
         _createWorker = id => new SessionWorker(
-            id, ledger, wall, _book, pricing, emsp, billing, BackendReports, _stations);
+            id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);
         Review = new SessionReview(ledger, _book, pricing, cards, checks);
         calls.Handle(RoamingCalls.Standing, (home, signed, _) => covers.ReceiveAsync(home, signed));
@@ -121,6 +122,7 @@ internal sealed class CpoService
                 CancellationToken.None)
                 ? CpoLimits.RetryMin
                 : CpoLimits.PruneInterval)));
+        tasks.Add(_billing.CreateHoldWorker());
         tasks.Add(Worker.Reader("CPO sessions", _book.Opened, (id, _) =>
         {
             tasks.Add(new Worker($"CPO session {id.ToShortString()}", _createWorker(id).StepAsync));

@@ -38,6 +38,10 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
     private const string Tariffs = "cpo_tariffs";
     private const string Standing = "cpo_standing";
 
+    // Backups and shipped events also bring rows of earlier releases, so each read converts them.
+    private readonly Codec<CpoSession> _session =
+        CpoSession.Codec.Convert(stored => stored.Apply(new CpoEvent.Loaded()), same => same);
+
     private readonly WriteQueue _writes = new(store.Database);
     private readonly TaskCompletionSource _failed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -100,7 +104,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             + "ON CONFLICT (id) DO UPDATE SET grant_id = ?2, state = ?3, is_open = ?4, "
             + "needs_review = ?5, home = ?6, started_ms = ?8, changed_ms = ?9, bytes = ?10, "
             + "sha256 = ?11, recorded_day = ?12, energy_wh = ?13, currency = ?14, amount = ?15",
-            id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.Review is null ? 0 : 1,
+            id, grant, (int)session.State, session.IsOpen ? 1 : 0, session.NeedsReview ? 1 : 0,
             $"{session.Home}", session.Report.Evse.ToString(),
             (session.Corrected?.Start ?? session.Report.StartedAt).UnixMs,
             wall.GetUtcNow().ToUnixTimeMilliseconds(), bytes, RowHash.Of(Sessions, id, bytes),
@@ -159,20 +163,20 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         Read(Grants, Grant.Codec, "id = ?1", id.ToString()).FirstOrDefault();
 
     public CpoSession? Find(Digest id) =>
-        Read(Sessions, CpoSession.Codec, "id = ?1", id.ToString()).FirstOrDefault();
+        Read(Sessions, _session, "id = ?1", id.ToString()).FirstOrDefault();
 
     public CpoSession? FindByGrant(Digest grant) =>
-        Read(Sessions, CpoSession.Codec, "grant_id = ?1", grant.ToString()).FirstOrDefault();
+        Read(Sessions, _session, "grant_id = ?1", grant.ToString()).FirstOrDefault();
 
     /// <summary>Finds the session that started last at an EVSE.</summary>
     public CpoSession? FindLatest(EvseId evse) => Read(
-        Sessions, CpoSession.Codec, "evse = ?1 ORDER BY started_ms DESC LIMIT 1", evse.ToString())
+        Sessions, _session, "evse = ?1 ORDER BY started_ms DESC LIMIT 1", evse.ToString())
         .FirstOrDefault();
 
     /// <summary>Reads the last sessions that started at an EVSE before a time, and are paid.
     /// </summary>
     public List<CpoSession> ListBefore(EvseId evse, Timestamp before) => Read(
-        Sessions, CpoSession.Codec,
+        Sessions, _session,
         "evse = ?1 AND started_ms < ?2 AND (state = ?3 OR amount > 0 AND state = ?4) "
             + "ORDER BY started_ms DESC LIMIT ?5",
         evse.ToString(), before.UnixMs, (int)CpoState.Billed, (int)CpoState.Recorded,
@@ -180,10 +184,10 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
 
     /// <summary>Finds up to two sessions whose id starts with these hexadecimal digits.</summary>
     public List<CpoSession> FindByPrefix(string prefix) =>
-        Read(Sessions, CpoSession.Codec, "id >= ?1 AND id < ?2 LIMIT 2", prefix, prefix + "g");
+        Read(Sessions, _session, "id >= ?1 AND id < ?2 LIMIT 2", prefix, prefix + "g");
 
     public List<CpoSession> ReadOpen() =>
-        Read(Sessions, CpoSession.Codec, "is_open = 1 ORDER BY sequence");
+        Read(Sessions, _session, "is_open = 1 ORDER BY sequence");
 
     /// <summary>Lists the sessions that wait for review, the newest first.</summary>
     public List<Digest> ListInReview() => store.Read(connection => connection.Select(
@@ -219,7 +223,7 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
             sequence,
             connection.Select(
                 "SELECT id, bytes, sha256 FROM cpo_sessions WHERE sequence = ?1",
-                row => Decode(Sessions, CpoSession.Codec, row), sequence)[0])));
+                row => Decode(Sessions, _session, row), sequence)[0])));
 
     /// <summary>Removes one batch of expired records. Returns whether there may be more.</summary>
     public bool Prune(Timestamp ledgerNow) => store.Write(connection =>

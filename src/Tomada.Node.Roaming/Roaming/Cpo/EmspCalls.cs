@@ -13,20 +13,8 @@ internal sealed class EmspCalls(
     HandlerLedger ledger, IPeerCalls calls, TimeProvider wall, SessionBook book,
     SessionPricing pricing, VoucherChecks checks)
 {
-    private const string Waiting = "it waits for its eMSP: ";
-
     // One eMSP that does not respond must not delay the calls to another.
     private readonly ConcurrentDictionary<CompanyId, SemaphoreSlim> _slots = [];
-
-    /// <summary>Returns whether the eMSP has put off an ended session's voucher or cap.</summary>
-    public static bool IsWaiting(CpoSession session) =>
-        session.Review?.StartsWith(Waiting, StringComparison.Ordinal) == true;
-
-    /// <summary>Shows staff why an ended session waits for its eMSP; null ends that.</summary>
-    public static CpoSession NoteWait(CpoSession session, string? why) =>
-        session.State == CpoState.Reporting && (why is not null || IsWaiting(session))
-            ? session with { Review = why is null ? null : Waiting + why }
-            : session;
 
     /// <summary>Requests the voucher of a session that was authorized offline.</summary>
     /// <returns>The updated session, or null if the request must be repeated.</returns>
@@ -36,7 +24,7 @@ internal sealed class EmspCalls(
         ReportRequest report = session.Report;
         if (ledger.State().TimeLessOutages(ledger.Now()) > grant.ReportBy)
         {
-            string last = IsWaiting(session) ? session.Review![Waiting.Length..] : "no response";
+            string last = session.EmspWait ?? "no response";
             return await RejectAsync(session, $"{grant.Home} never signed for it: {last}");
         }
 
@@ -45,7 +33,7 @@ internal sealed class EmspCalls(
         {
             if (result?.Why is { } cause)
             {
-                await book.UpdateAsync(session.Id, now => Changed(now!, NoteWait(now!, cause)));
+                await book.ApplyAsync(session.Id, _ => new CpoEvent.EmspDeferred(cause));
             }
 
             return null;
@@ -74,7 +62,7 @@ internal sealed class EmspCalls(
 
         grant = grant with { Voucher = voucher, Alias = null, IsLate = true };
         string? noCredit = WhyNoCredit(session, grant);
-        return await book.UpdateAsync(session.Id, now => pricing.Priced(NoteWait(now!, null) with
+        return await book.UpdateAsync(session.Id, now => pricing.Priced(EndWait(now!) with
         {
             Grant = grant,
             Offer = Offer.Pick(grant.Offers, report.Evse, now!.Report.Connector),
@@ -107,9 +95,9 @@ internal sealed class EmspCalls(
         }
 
         await book.UpdateAsync(session.Id, now => now!.Request?.Hash() == request.Hash()
-            ? pricing.Priced(why is null
-                ? CorrectionPolicy.Accept(state, ledger.Self, now, grant)
-                : CorrectionPolicy.Reject(now, why))
+            ? pricing.Priced(now.Apply(why is null
+                ? new CpoEvent.RequestAccepted(state, ledger.Self, grant)
+                : new CpoEvent.RequestRejected(why)))
             : null);
         return true;
     }
@@ -124,7 +112,7 @@ internal sealed class EmspCalls(
         }
 
         await book.UpdateAsync(
-            session.Id, now => ReferenceEquals(now, session) ? NoteWait(next, null) : null);
+            session.Id, now => ReferenceEquals(now, session) ? EndWait(next) : null);
         return true;
     }
 
@@ -178,7 +166,10 @@ internal sealed class EmspCalls(
             };
             bool isShort = isEnded && result.Voucher is not null && next.CappedCost != next.Cost
                 && next is { Decided: null, HasAgreedCap: false };
-            return Changed(now, NoteWait(next, isShort ? result.Stop : null));
+            next = isShort && result.Stop is { } why
+                ? next.Apply(new CpoEvent.EmspDeferred(why))
+                : EndWait(next);
+            return next == now ? null : next;
         });
     }
 
@@ -210,8 +201,8 @@ internal sealed class EmspCalls(
         }
     }
 
-    private static CpoSession? Changed(CpoSession before, CpoSession after) =>
-        after == before ? null : after;
+    private static CpoSession EndWait(CpoSession session) =>
+        session.Apply(new CpoEvent.WaitEnded());
 
     /// <summary>
     /// Checks the credit for a running session's new cap. The voucher is kept even without credit,
@@ -261,11 +252,10 @@ internal sealed class EmspCalls(
             };
             if (StandingPolicy.Adopt(ledger.State(), rejected, pricing) is { } covered)
             {
-                return NoteWait(covered, null);
+                return EndWait(covered);
             }
 
-            return now.State == CpoState.Reporting
-                ? rejected with { State = CpoState.Held, Review = $"nobody pays: {why}" }
-                : rejected;
+            HoldCause cause = new(HoldCode.NoPayer, Detail: why);
+            return rejected.Apply(new CpoEvent.Blocked(cause));
         });
 }

@@ -70,10 +70,11 @@ internal sealed class LegUse(
             return false;
         }
 
-        string why = outcome is null
-            ? $"the reservation is for {before!.Request.Evse}"
-            : $"its reservation cannot be used: {ReasonMessages.Of(outcome)}";
-        await book.UpdateAsync(session.Id, now => WithoutLeg(now!, claim.Fallback, why));
+        HoldCause why = outcome is null
+            ? new(HoldCode.ReservedElsewhere, Id: $"{before!.Request.Evse}")
+            : new(HoldCode.ReservationUnusable, Detail: ReasonMessages.Of(outcome));
+        await book.UpdateAsync(session.Id, now =>
+            WithoutLeg(now!.Apply(new CpoEvent.LegLost(why)), claim.Fallback, $"{why}"));
         return true;
     }
 
@@ -88,13 +89,6 @@ internal sealed class LegUse(
     private CpoSession WithoutLeg(CpoSession session, Grant? fallback, string why)
     {
         session = session with { Backend = session.Backend! with { Claim = null } };
-        if (session.State == CpoState.Reporting)
-        {
-            session = session.Total.EnergyWh == 0
-                ? session with { State = CpoState.Recorded }
-                : session with { State = CpoState.Held, Review = why };
-        }
-
         if (fallback is null || session.State == CpoState.Recorded
             || book.FindByGrant(fallback.Id) is not null)
         {

@@ -64,13 +64,7 @@ internal sealed class LostSessions(
             Reason: SessionEndReason.Unknown));
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
         await book.UpdateAsync(id, known => known is null && reports.Create(id, report) is { } lost
-            ? lost with
-            {
-                State = CpoState.Held,
-                Home = home,
-                Review = $"this node lost it in a restore, and {home} has no CDR for it. Unless "
-                    + $"the station has reported it since, bill it with {home} as payer",
-            }
+            ? lost.Apply(new CpoEvent.ListedByEmsp(home))
             : null);
     }
 }

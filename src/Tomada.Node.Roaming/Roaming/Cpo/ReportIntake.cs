@@ -24,16 +24,9 @@ internal sealed class ReportIntake(
         if (stored is { Grant: null, Leg: null } && report.Authorization is { } lost)
         {
             // The station's own report replaces the session that its eMSP listed after a restore.
-            await book.UpdateAsync(
+            await book.ApplyAsync(
                 CpoSession.IdOf(report.Evse, LostSessions.NameOf(lost).ToString()),
-                listed => listed is { State: CpoState.Held, Decided: null }
-                    ? listed with
-                    {
-                        State = CpoState.WrittenOff,
-                        Decided = listed.Total,
-                        Review = null,
-                    }
-                    : null);
+                _ => new CpoEvent.Superseded());
         }
 
         return stored is null ? null : new ReportReply(report.Reason is null ? stored.Stop : null);
@@ -74,7 +67,7 @@ internal sealed class ReportIntake(
         }
 
         LedgerState state = ledger.State();
-        CpoSession session = new(id, report, CpoState.Charging, wall.Now())
+        CpoSession session = SessionLifecycle.Open(id, report, wall.Now()) with
         {
             Offer = Offer.Pick(
                 pricing.Pin(state, report.Evse, report.StartedAt), report.Evse, report.Connector),
@@ -93,13 +86,8 @@ internal sealed class ReportIntake(
         }
 
         CpoSession session = isNewer
-            ? known with { Report = report, HeardAt = wall.Now() }
+            ? known.Apply(new CpoEvent.Reported()) with { Report = report, HeardAt = wall.Now() }
             : known;
-        if (isNewer && known.State == CpoState.Charging)
-        {
-            session = session with { Review = null };
-        }
-
         if (known is { Grant: null, Leg: null })
         {
             session = Authorize(session, report.Authorization);
@@ -122,8 +110,8 @@ internal sealed class ReportIntake(
         long energyWh = CpoSession.LastOf(report).EnergyWh;
         bool differs = report.Reason is not null && energyWh != known.Total.EnergyWh;
         known = known with { Report = report, HeardAt = wall.Now() };
-        string why = $"the station reported {energyWh} Wh after staff had closed the session";
-        return differs ? known.Revisit(why) : known;
+        HoldCause why = new(HoldCode.LateReport, EnergyWh: energyWh);
+        return differs ? known.Apply(new CpoEvent.LateNews([why])) : known;
     }
 
     /// <summary>Gives a session the authorization that it names, or stops it.</summary>
@@ -155,15 +143,13 @@ internal sealed class ReportIntake(
             return Stopped(session, $"its authorization expired at {grant.StartBy}");
         }
 
-        return session with
+        return session.Apply(new CpoEvent.Authorized()) with
         {
             Grant = grant with { Offers = [.. grant.Offers.Where(x => x.Evse == report.Evse)] },
             Home = grant.Home,
             Offer = offer,
             TimeZone = grant.TimeZone,
-            State = CpoState.Charging,
             Stop = grant.Stop,
-            Review = null,
         };
     }
 

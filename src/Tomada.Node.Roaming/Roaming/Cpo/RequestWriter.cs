@@ -58,21 +58,15 @@ internal sealed class RequestWriter(
             return (null, wrong);
         }
 
-        string? overlap = WhyOverlaps(state, priced, offer.Evse);
+        HoldCause? overlap = WhyOverlaps(state, priced);
         PaymentRequest request = new(
             keepsId ? own!.Id : NewId(session), home, offer, location, zone,
             pricing.TariffOf(offer), priced.Period, priced.Total.EnergyWh,
             BillingPolicy.PriceIn(state, priced, pricing),
             ledger.Now(), card?.Alias ?? own?.Alias ?? own?.RejectedAlias,
-            OrderResult.Brief(overlap ?? cause));
-        return (session with
-        {
-            State = CpoState.Held,
-            Cost = request.Amount,
-            Correction = priced.Correction! with { Start = session.Start, Request = request },
-            Review = $"it waits for the staff of {home} to accept {request.Amount}"
-                + (overlap is null ? "" : $"; {overlap}"),
-        }, null);
+            OrderResult.Brief(overlap?.ToString() ?? cause));
+        session = session with { Correction = priced.Correction };
+        return (session.Apply(new CpoEvent.PaymentRequested(request, overlap)), null);
     }
 
     private static Objection? WhyCdrStays(LedgerState state, CpoSession session) =>
@@ -109,10 +103,10 @@ internal sealed class RequestWriter(
 
     /// <summary>A restore can lose an earlier request for this session, which had another ID. So
     /// the ledger's CDRs count too.</summary>
-    private string? WhyOverlaps(LedgerState state, CpoSession session, EvseId evse) =>
-        EndPolicy.WhyOverlaps(session, book.ListAt(evse, session.Period.Until), state.Clock.Factor)
+    private HoldCause? WhyOverlaps(LedgerState state, CpoSession session) =>
+        EndPolicy.WhyOverlaps(session, book.NeighborsOf(session, state.Clock.Factor))
         ?? (_earlier.Find(state, session) is { } cdr
-            ? $"it may be billed already, with CDR {cdr}"
+            ? new(HoldCode.MayRepeatCdr, Id: $"{cdr}")
             : null);
 
     private Digest NewId(CpoSession session) => Digest.Tagged(

@@ -102,14 +102,14 @@ internal sealed class ReservedSessions(
         ReportRequest report = new(
             message, end.Evse, (start ?? end).At, [new(end.At, certainWh)], Reason: end.Reason,
             Doubt: end.Doubt);
+        CpoEvent ended = new CpoEvent.EndedReserved(end.Doubt!.Why);
         return book.UpdateAsync(id, known => known is not null
             ? null
-            : new CpoSession(id, report, CpoState.Reserved, wall.Now())
+            : SessionLifecycle.Open(id, report, wall.Now()).Apply(ended) with
             {
                 Reservation = end.Session,
                 Home = ledger.StateWith(end.Session.Leg)
                     .Trips.GetValueOrDefault(end.Session.Leg.Trip)?.Home,
-                Review = $"only the certain energy is billed: {end.Doubt!.Why}",
             });
     }
 

@@ -3,6 +3,7 @@ using Tomada.Charging;
 using Tomada.DeviceApi;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common.Work;
 using Tomada.Node.Keys;
 using Tomada.Primitives;
 
@@ -36,13 +37,13 @@ internal sealed class SessionBilling(
     public async Task<bool> TryTakeFromLedgerAsync(CpoSession session)
     {
         if (_earlier.UptimeSince(session) is null
-            || BillingPolicy.TakeFromLedger(ledger.StateWith(session.LedgerId), session)
-                is not { } ended)
+            || BillingPolicy.FindUnknownCdr(ledger.StateWith(session.LedgerId), session)
+                is not { } found)
         {
             return false;
         }
 
-        await book.UpdateAsync(session.Id, now => ReferenceEquals(now, session) ? ended : null);
+        await book.ApplyAsync(session.Id, now => ReferenceEquals(now, session) ? found : null);
         return true;
     }
 
@@ -65,18 +66,10 @@ internal sealed class SessionBilling(
             {
                 HadOtherTariff = () => FindOffer(state, session, oldest) is { } earlier
                     && earlier.Tariff != session.Offer!.Tariff,
+                LacksArchive = () => _earlier.MayMiss(session),
             };
         CpoSession ended =
-            EndPolicy.Decide(state, ledger.Self, session, checks, ledger.Now());
-        if (ended is { State: CpoState.Reporting, Cdr: null } && _earlier.MayMiss(session))
-        {
-            ended = ended with
-            {
-                State = CpoState.Held,
-                Review = "this node lacks part of the archive, so it may be billed already",
-            };
-        }
-
+            session.Apply(new CpoEvent.Ended(state, ledger.Self, checks, ledger.Now()));
         if (ended.State != CpoState.Reporting && ended.Report.SignedValues is { } values)
         {
             // It has no CDR, so 'tomada meter show' finds the values by the session's own id.
@@ -92,9 +85,40 @@ internal sealed class SessionBilling(
     /// Holds a session that overlaps another. Call it within the book's update, so that of two
     /// sessions that end together, the second sees the first.
     /// </summary>
-    public CpoSession HoldIfOverlapping(CpoSession session) => EndPolicy.HoldIfOverlapping(
-        session, () => book.ListAt(session.Report.Evse, session.Period.Until),
-        ledger.State().Clock.Factor);
+    public CpoSession HoldIfOverlapping(CpoSession session) => session.Apply(
+        new CpoEvent.TimesKnown(book.NeighborsOf(session, ledger.State().Clock.Factor)));
+
+    /// <summary>Gathers the present facts, with which a hold is evaluated again.</summary>
+    public CpoEvent ReadFacts(CpoSession session)
+    {
+        LedgerState state = ledger.State();
+        bool lacksArchive =
+            session.HasCause(HoldCode.ArchiveIncomplete) && ledger.Archive.HasGaps(state);
+        return new CpoEvent.FactsChanged(state, pricing, OthersOf(state, session), lacksArchive);
+    }
+
+    /// <summary>
+    /// Evaluates the holds again after the edition or the archive has changed. A start alone is no
+    /// such change, so an upgrade bills none of the stored holds.
+    /// </summary>
+    public Worker CreateHoldWorker()
+    {
+        (int Edition, bool HasGaps)? seen = null;
+        return new("CPO holds", async stop =>
+        {
+            LedgerState state = ledger.State();
+            (int, bool) facts = (state.Edition.Number, ledger.Archive.HasGaps(state));
+            foreach (Digest id in seen is null || seen == facts ? [] : book.InReview)
+            {
+                stop.ThrowIfCancellationRequested();
+                await book.ApplyAsync(id, now => now.HasCause(HoldCode.EditionBillsMore)
+                    || now.HasCause(HoldCode.ArchiveIncomplete) ? ReadFacts(now) : null);
+            }
+
+            seen = facts;
+            return Due.In(CpoLimits.HoldCheckInterval);
+        });
+    }
 
     /// <summary>Takes the next step on the ledger. Returns false if it must be retried.</summary>
     public async Task<bool> SubmitAsync(CpoSession session, CancellationToken ct)
@@ -128,10 +152,9 @@ internal sealed class SessionBilling(
             return await FinishAsync(session, result);
         }
 
-        if ((BillingPolicy.WhyHeld(session, pricing, OthersOf(state, session))
-            ?? BillingPolicy.WhyEditionBillsMore(state, session, pricing)) is { } why)
+        if (BillingPolicy.CheckPrice(state, session, pricing, OthersOf(state, session)) is { } why)
         {
-            return await FinishAsync(session, new BillingResult(CpoState.Held, why));
+            return await FinishAsync(session, new CpoEvent.Blocked(why));
         }
 
         // The network may be in an outage, and its next block then extends the deadline.
@@ -169,9 +192,8 @@ internal sealed class SessionBilling(
         // The eMSP has not responded yet, and its own voucher can replace the standing one.
         if (outcome.Reason?.Code == ReasonCode.StandingVoucherUsedUp && !session.IsEndSent)
         {
-            await book.UpdateAsync(session.Id, now => EmspCalls.IsWaiting(now!)
-                ? null
-                : EmspCalls.NoteWait(now!, "its offline budget is used up"));
+            await book.ApplyAsync(session.Id, now =>
+                new CpoEvent.EmspDeferred(now.EmspWait ?? "its offline budget is used up"));
             return false;
         }
 
@@ -182,8 +204,7 @@ internal sealed class SessionBilling(
     /// <summary>Ends a wait in which staff may decide. Returns false if they just did.</summary>
     private async Task<bool> ClaimAsync(CpoSession session)
     {
-        CpoSession? stored = await book.UpdateAsync(
-            session.Id, now => EmspCalls.IsWaiting(now!) ? EmspCalls.NoteWait(now!, null) : null);
+        CpoSession? stored = await book.ApplyAsync(session.Id, _ => new CpoEvent.WaitEnded());
         return (stored!.State, stored.Decided) == (session.State, session.Decided);
     }
 
@@ -195,10 +216,10 @@ internal sealed class SessionBilling(
             : null;
 
     // Nothing else changes the state of a session that is being submitted.
-    private async Task<bool> FinishAsync(CpoSession session, BillingResult result)
+    private async Task<bool> FinishAsync(CpoSession session, CpoEvent result)
     {
         submitter.Forget($"{session.Id}");
-        await book.UpdateAsync(session.Id, now => result.ApplyTo(now!));
+        await book.ApplyAsync(session.Id, _ => result);
         return true;
     }
 }

@@ -90,6 +90,9 @@ internal sealed class SessionBook
         }
     }
 
+    public Neighbors NeighborsOf(CpoSession session, int clockFactor) =>
+        new(() => ListAt(session.Report.Evse, session.Period.Until), clockFactor);
+
     /// <summary>Lists an EVSE's open sessions, and the newest ones that are held.</summary>
     public List<Digest> ListOpenOrHeldAt(EvseId evse)
     {
@@ -128,6 +131,15 @@ internal sealed class SessionBook
         await saved;
         return result;
     }
+
+    /// <summary>Applies an event to a session that exists. Only a change is written.</summary>
+    /// <param name="id">The session.</param>
+    /// <param name="findEvent">Returns the event, or null. It runs under the book's lock.</param>
+    public Task<CpoSession?> ApplyAsync(Digest id, Func<CpoSession, CpoEvent?> findEvent) =>
+        UpdateAsync(id, now => now is not null && findEvent(now) is { } happened
+            && now.Apply(happened) is var next && !ReferenceEquals(next, now)
+                ? next
+                : null);
 
     /// <summary>For its worker: gets a stored session, and a task that ends at its next change.
     /// </summary>
@@ -248,15 +260,15 @@ internal sealed class SessionBook
             CpoMetrics.LogStop(_logger, name, stop);
         }
 
-        if (before?.Review == after.Review)
+        if ((before?.Hold, before?.EmspWait) == (after.Hold, after.EmspWait))
         {
             return;
         }
 
-        if (before?.Review is null || after.Review is null)
+        if ((before?.NeedsReview ?? false) != after.NeedsReview)
         {
             SetInReview(
-                after.Review is null ? _inReview.Remove(after.Id) : _inReview.Insert(0, after.Id));
+                after.NeedsReview ? _inReview.Insert(0, after.Id) : _inReview.Remove(after.Id));
         }
 
         if (after.Review is { } why)

@@ -25,16 +25,16 @@ internal sealed class SessionReview(
     HandlerLedger ledger, SessionBook book, SessionPricing pricing, ICards cards,
     VoucherChecks checks)
 {
-    public const string Closed = "the operator ended the session";
-
-    private const string NotAccepted = CorrectionPolicy.NotAccepted;
-
     private readonly RequestWriter _requests = new(ledger, book, pricing, cards, checks);
 
     /// <summary>Returns the last ledger time at which a roaming session can be billed.</summary>
     public Timestamp? DeadlineOf(CpoSession session) => session.IsOffLedger(ledger.Self)
         ? null
         : BillingPolicy.DeadlineOf(ledger.StateWith(session.Leg), session);
+
+    /// <inheritdoc cref="SessionHold.DeadlineOf"/>
+    public Timestamp? HoldDeadlineOf(CpoSession session) =>
+        SessionHold.DeadlineOf(ledger.StateWith(session.Leg), ledger.Self, session);
 
     /// <summary>Bills a session. If it has a CDR, that is replaced.</summary>
     /// <param name="id">The session.</param>
@@ -59,43 +59,26 @@ internal sealed class SessionReview(
                 rejected = WhyExpired(session) ?? WhyUnpaid(state, session);
             }
 
-            return rejected
-                ?? new(Close(session, isLive ? CpoState.Revoking : CpoState.WrittenOff), null);
+            return rejected ?? new(session.Apply(new CpoEvent.StaffWroteOff(isLive)), null);
         });
 
     /// <summary>Takes a session off the review list, and leaves its CDR as it is.</summary>
     public Task<ReviewResult> DismissAsync(Digest id, string? note) =>
         DecideAsync(id, note, session =>
         {
-            if (session.Review is null)
+            if (!session.NeedsReview)
             {
                 return new(session, "it does not need review", "A sessão não precisa de revisão.");
             }
 
-            if (session.State == CpoState.Held
-                && BillingPolicy.FindCdr(ledger.StateWith(session.LedgerId), session)
-                    is ({ } cdr, true))
-            {
-                // A correction failed, so the earlier CDR stands.
-                CpoSession billed = session with
-                {
-                    State = CpoState.Billed,
-                    Cdr = cdr.Session,
-                    Decided = new(cdr.Period.Until, cdr.EnergyWh),
-                    Correction = new(
-                        cdr.Period.From == session.Report.StartedAt ? null : cdr.Period.From),
-                    Cost = cdr.DriverTotal,
-                    Review = null,
-                    IsEndSent = false,
-                };
-                return new(billed, null);
-            }
-
-            return session.State is CpoState.Held or CpoState.Charging
+            (Cdr? cdr, bool isLive) =
+                BillingPolicy.FindCdr(ledger.StateWith(session.LedgerId), session);
+            CpoSession dismissed = session.Apply(new CpoEvent.StaffDismissed(isLive ? cdr : null));
+            return dismissed.NeedsReview
                 ? new(
                     session, "it is not billed yet. Bill it or write it off",
                     "A sessão ainda não foi faturada. Fature-a ou dê baixa nela.")
-                : new(session with { Review = null }, null);
+                : new(dismissed, null);
         });
 
     /// <summary>Stops a running session. The order is repeated until its station takes it.
@@ -103,33 +86,23 @@ internal sealed class SessionReview(
     public Task<ReviewResult> StopAsync(Digest id, string? note) =>
         DecideAsync(id, note, session =>
             session is { State: CpoState.Charging, Report.Reason: null }
-                ? new(session with { Stop = Closed }, null)
+                ? new(session with { Stop = SessionLifecycle.StoppedByStaff }, null)
                 : new(session, "it has already ended", "A sessão já terminou."));
-
-    private static CpoSession Close(CpoSession session, CpoState state) => session with
-    {
-        State = state,
-        Decided = session.Total,
-        Correction = session.Corrected is { } known ? known with { Request = null } : null,
-        Stop = session.Report.Reason is null ? session.Stop ?? Closed : session.Stop,
-        Review = null,
-        IsEndSent = false,
-    };
 
     private static ReviewResult? WhyUnchangeable(CpoSession session) => session switch
     {
+        { AllowsDecision: true } => null,
         { State: CpoState.Reserved } => new(
             session,
             "the ledger bills a reserved session. Dismiss it, or lower its CDR with "
             + "'tomada company credit-cdr'",
             "Uma sessão com reserva é faturada pela rede. Marque-a como revisada."),
-        { State: CpoState.Charging, Review: null, Stop: null } => new(
+        { State: CpoState.Charging } => new(
             session, "it is still running. Stop it first",
             "A sessão ainda está em andamento. Encerre-a primeiro."),
-        { IsSubmitting: true } when !EmspCalls.IsWaiting(session) => new(
+        _ => new(
             session, "it is on its way to the ledger. Try again when it has arrived",
             "A sessão está sendo enviada à rede. Tente novamente em instantes."),
-        _ => null,
     };
 
     private static ReviewResult? WhyUnpaid(LedgerState state, CpoSession session) =>
@@ -161,7 +134,7 @@ internal sealed class SessionReview(
         bool isPlain = (energyWh, end, changes) == (null, null, new BillChanges());
         Correction? kept = isPlain ? null : session.Corrected;
         var (usualEnd, usualWh, _) = kept is null ? session.Last : session.Total;
-        CpoSession billed = Close(session, isOwn ? CpoState.Recorded : CpoState.Reporting) with
+        CpoSession billed = session.Apply(new CpoEvent.StaffBilled(isOwn)) with
         {
             Decided = new(end ?? usualEnd, energyWh ?? usualWh),
             Correction = new(
@@ -221,7 +194,7 @@ internal sealed class SessionReview(
     {
         { Request.Why: { } earlier } => earlier,
         { State: CpoState.Billed } => "it replaces the CDR that this session has",
-        { Review: { } why } when !why.Contains(NotAccepted, StringComparison.Ordinal) => why,
+        { Review: { } why } when !session.HasCause(HoldCode.NotAccepted) => why,
         _ => "the operator's staff have reviewed the session again",
     };
 

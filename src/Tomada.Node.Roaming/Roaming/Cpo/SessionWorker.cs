@@ -159,7 +159,7 @@ internal sealed class SessionWorker(
         if (_stops.IsDue)
         {
             // A driver cannot end parking by a stop, but staff can.
-            bool? byStaff = why == SessionReview.Closed ? true : null;
+            bool? byStaff = why == SessionLifecycle.StoppedByStaff ? true : null;
             OrderResult result = await (session.Backend is null
                 ? stations.StopAsync(new(session.Report.Evse, why, session.Grant!.Id, byStaff), ct)
                 : stations.StopSessionAsync(session.Report.Session, ct));
@@ -178,10 +178,8 @@ internal sealed class SessionWorker(
             return Min(left, CpoLimits.SilenceMax);
         }
 
-        await book.UpdateAsync(id, now =>
-            now is { State: CpoState.Charging, Review: null } && now.HeardAt == session.HeardAt
-                ? now with { Review = $"the station has sent no report since {now.HeardAt}" }
-                : null);
+        await book.ApplyAsync(
+            id, now => now.HeardAt == session.HeardAt ? new CpoEvent.FellSilent() : null);
         return CpoLimits.SilenceMax;
     }
 
@@ -296,7 +294,7 @@ internal sealed class SessionWorker(
                 return false;
             }
 
-            if (updated.State == CpoState.Reporting && EmspCalls.IsWaiting(updated))
+            if (updated.EmspWait is not null)
             {
                 return false;
             }
@@ -310,11 +308,12 @@ internal sealed class SessionWorker(
         }
 
         // Staff may have decided again during the call, even if they changed only the amount.
+        // Otherwise the cap is now final, and may end a hold.
         _finalRaises = 0;
         await book.UpdateAsync(id, now =>
             now!.State == session.State && now.Total == session.Total
                 && ReferenceEquals(now.Correction, session.Correction)
-                ? now with { IsEndSent = true }
+                ? (now with { IsEndSent = true }).Apply(billing.ReadFacts(now))
                 : null);
         return true;
     }

@@ -4,6 +4,7 @@
   import Action from '../parts/Action.svelte';
   import { control, may, when } from '../world';
   import Bill from './Bill.svelte';
+  import Causes from './Causes.svelte';
   import type { CpoSession } from './history';
   import { t } from './sessions.texts';
 
@@ -14,6 +15,7 @@
   const isHeld = $derived(
     session.state === 'held' || isStopped
     || (['charging', 'reporting'].includes(session.state) && !!session.review));
+  const deadline = $derived(session.hold?.deadline ?? session.reportBy);
   const isChangeable = $derived(isHeld || ['billed', 'recorded'].includes(session.state));
   const hasActions = $derived(
     (session.state === 'charging' && $may('operate')) || (isChangeable && $may('money')));
@@ -31,14 +33,14 @@
 
 {#if session.review ?? session.note ?? hasActions}
   <section class="card stack" aria-label={$t('actions')}>
-    {#if session.review}
+    {#if session.hold}
       <p class="note">
         <strong>{$t('review.title')}.</strong>
-        {$t('review.reason')} <span lang="en">{visible(session.review)}</span>
+        <Causes causes={session.hold.causes} />
       </p>
     {/if}
-    {#if isHeld && session.reportBy}
-      <p>{$t('review.deadline', { time: $when(session.reportBy, 'minute') })}</p>
+    {#if isHeld && deadline}
+      <p>{$t('review.deadline', { time: $when(deadline, 'minute') })}</p>
     {/if}
     {#if session.note}<p>{$t('note', { note: visible(session.note) })}</p>{/if}
     <div class="actions">

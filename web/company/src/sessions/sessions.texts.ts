@@ -177,7 +177,7 @@ export const t = texts({
     'More sessions appear here after you review these.',
     'Outras sessões aparecem aqui depois que você revisar estas.',
   ],
-  'review.reason': ['Reason:', 'Motivo (em inglês):'],
+  'review.detail': ['Details:', 'Mensagem original:'],
   'review.deadline': [
     'You can bill this session until {time}.',
     'Você pode faturar esta sessão até {time}.',

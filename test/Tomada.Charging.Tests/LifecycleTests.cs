@@ -1,0 +1,178 @@
+using CsCheck;
+using Tomada.Ledger;
+using static Tomada.Charging.CpoEvent;
+using static Tomada.Charging.Tests.Site;
+
+namespace Tomada.Charging.Tests;
+
+public class LifecycleTests
+{
+    private static readonly EndChecks s_passing = new(() => null, (_, _, _) => null);
+
+    private readonly Site _site = new(isBackend: true);
+
+    private Ended End => new(_site.State, Cpo, s_passing, At(30));
+
+    private FactsChanged Facts => new(_site.State, _site, null, LacksArchive: false);
+
+    [Fact]
+    public void Any_sequence_of_events_keeps_the_rules_of_a_session()
+    {
+        CpoSession usual = _site.Charge(10_000) with { Backend = new(BackendStage.Final) };
+        CpoSession[] starts =
+        [
+            usual, usual with { Grant = null }, usual with { Home = Cpo }, _site.Charge(0),
+            _site.ChargeReserved(10_000), Offline(cap: 100),
+        ];
+        CpoEvent[] events = ListEvents(usual);
+        HashSet<Type> unused = [.. typeof(CpoEvent).GetNestedTypes()];
+
+        // Random events seldom apply, so each step checks all and takes one that does.
+        Gen.Select(Gen.Int[0, starts.Length - 1], Gen.Int[0, 9_999].Array[12]).Sample(
+            (start, choices) =>
+            {
+                CpoSession session = starts[start];
+                foreach (int choice in choices)
+                {
+                    CpoEvent[] effective = [.. events.Where(each => Changes(session, each))];
+                    unused.ExceptWith(effective.Select(each => each.GetType()));
+                    session = session.Apply(effective[choice % effective.Length]);
+                }
+
+                CpoSession read = CpoSession.Codec.Decode(CpoSession.Codec.Encode(session));
+                Assert.Equal((session.Hold, session.EmspWait), (read.Hold, read.EmspWait));
+            },
+            iter: 200, threads: 1);
+
+        Assert.Equal([typeof(Loaded)], unused);
+    }
+
+    [Theory]
+    [InlineData(100, CpoState.Held)]
+    [InlineData(1_999, CpoState.Held)]
+    [InlineData(2_000, CpoState.Charging)]
+    public void A_hold_for_a_low_cap_follows_the_cap(long cap, CpoState state)
+    {
+        CpoSession ended = Offline(cap: 100).Apply(End);
+        CpoSession held = ended.Apply(new Blocked(BillingPolicy.WhyHeld(ended, _site)!));
+
+        CpoSession after = (held with { Grant = Offline(cap).Grant }).Apply(Facts);
+
+        Assert.Equal((state, Brl(cap)), (after.State, SessionHold.ProposeAmount(after)));
+        Assert.All(after.Causes, each => Assert.Equal(Brl(cap), each.Limit));
+    }
+
+    [Fact]
+    public void A_complete_archive_returns_a_session_to_the_search_for_its_cdr()
+    {
+        CpoSession held = _site.Charge(10_000)
+            .Apply(End with { Checks = s_passing with { LacksArchive = () => true } });
+        EndChecks found = s_passing with { FindEarlierCdr = () => new(_site.Id, 1) };
+
+        Assert.Same(held, held.Apply(Facts with { LacksArchive = true }));
+        Assert.Equal(CpoState.Reporting, held.Apply(Facts).Apply(End).State);
+        Assert.True(
+            held.Apply(Facts).Apply(End with { Checks = found }).HasCause(HoldCode.OverlapsCdr));
+    }
+
+    [Theory]
+    [InlineData(1_500, 1_500)]
+    [InlineData(-1, 2_000)]
+    public void A_hold_proposes_the_backends_lower_total(long total, long proposed)
+    {
+        CpoSession ended = _site.Charge(10_000).Apply(End) with
+        {
+            Backend = new(BackendStage.Final, Terms: new(Brl(total))),
+        };
+        CpoSession held = ended.Apply(new Blocked(BillingPolicy.WhyHeld(ended, _site)!));
+
+        Assert.Equal(Brl(proposed), SessionHold.ProposeAmount(held));
+        Assert.Null(SessionHold.ProposeAmount(held.Apply(new StaffWroteOff(false))));
+    }
+
+    [Fact]
+    public void The_deadline_is_the_vouchers_or_else_the_last_time_to_ask()
+    {
+        (LedgerState state, CpoSession session) = (_site.State, _site.Charge(10_000));
+
+        Assert.Equal(session.Voucher!.ReportBy, SessionHold.DeadlineOf(state, Cpo, session));
+        Assert.Equal(
+            CorrectionPolicy.DeadlineOf(state, At(0)),
+            SessionHold.DeadlineOf(state, Cpo, session with { Grant = null }));
+        Assert.Null(SessionHold.DeadlineOf(state, Cpo, session with { Home = Cpo }));
+    }
+
+    /// <summary>Checks one step, and returns whether it changed the session.</summary>
+    private static bool Changes(CpoSession before, CpoEvent happened)
+    {
+        CpoSession after = before.Apply(happened);
+        if (ReferenceEquals(before, after))
+        {
+            return false;
+        }
+
+        Require(after is not { State: CpoState.Held, Hold: null }, "a held session has a cause");
+        Require(after is not { State: CpoState.Billed, Cdr: null }, "a billed one has a CDR");
+        Require(after is { EmspWait: null } or { State: CpoState.Reporting }, "only reports wait");
+        Require(
+            after.Request is not null == after.HasCause(HoldCode.AwaitsAcceptance),
+            "staff see each open request");
+        Require(
+            before.Decided is null || after.Decided is not null
+                || happened is BackendCorrected or RequestRejected,
+            "a decision stands until the backend or the eMSP overturns it");
+        Require(
+            after.State != CpoState.Reporting || before.State == CpoState.Reporting
+                || happened is Ended or StaffBilled or RequestAccepted,
+            "only the final checks and staff start a report");
+        Require(
+            before.State is not (CpoState.Billed or CpoState.WrittenOff)
+                || after.State == before.State
+                || happened is StaffBilled or StaffWroteOff or BackendCorrected or BackendVoided,
+            "only staff and the backend reopen a closed session");
+        Require(
+            before is not { IsSubmitting: true, EmspWait: null }
+                || happened is not (StaffBilled or StaffWroteOff),
+            "staff do not change a session that is being submitted");
+        Require(after.Apply(happened) == after, "a repeated event changes nothing");
+        return true;
+
+        void Require(bool holds, string rule) => Assert.True(
+            holds, holds ? null : $"{happened.GetType().Name} in {before.State} breaks: {rule}");
+    }
+
+    private CpoSession Offline(long cap)
+    {
+        CpoSession session = _site.Charge(10_000, cap);
+        return session with { Grant = session.Grant! with { IsLate = true } };
+    }
+
+    private CpoEvent[] ListEvents(CpoSession usual)
+    {
+        Ended end = End;
+        CpoSession other = usual.Apply(end) with { Id = default };
+        _site.Apply(BillingPolicy.CreateTransaction(_site.State, other, _site), minute: 31);
+        Cdr cdr = _site.State.Cdrs.Values.Single();
+        PaymentRequest request = new(
+            usual.Grant!.Id, Emsp, usual.Offer!, usual.Voucher!.Location, usual.TimeZone,
+            _site.TariffOf(usual.Offer!), usual.Period, 10_000, Brl(2_000), At(40));
+        return
+        [
+            new Loaded(), new Reported(), new FellSilent(), new Authorized(), end, End,
+            end with { Checks = s_passing with { LacksArchive = () => true } },
+            new EndedReserved("jump"), new TimesKnown(new Neighbors(() => [other], 1)),
+            new NeighborChanged(other.Apply(new BackendVoided(false)), new(() => [], 1)),
+            Facts, new EmspDeferred("later\n"), new WaitEnded(),
+            new Blocked(new HoldCause(HoldCode.CapTooLow, Emsp, Brl(2_000), Brl(1))),
+            new LegLost(new HoldCause(HoldCode.ReservedElsewhere, Id: $"{Spare}")),
+            new CdrCreated(cdr), new CdrRevoked(), new NothingToBill(), new CdrRecovered(cdr, true),
+            new ListedByEmsp(Emsp), new Superseded(), new BackendVoided(true),
+            new BackendCorrected(2), new BackendCorrected(99),
+            new LateNews([new(HoldCode.LateReport, EnergyWh: 5)]), new StaffBilled(false),
+            new StaffBilled(true), new StaffWroteOff(true), new StaffWroteOff(false),
+            new StaffDismissed(cdr), new StaffDismissed(LiveCdr: null),
+            new PaymentRequested(request, null), new RequestAccepted(_site.State, Cpo, usual.Grant),
+            new RequestRejected("no"),
+        ];
+    }
+}
