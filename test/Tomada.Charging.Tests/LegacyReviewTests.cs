@@ -49,10 +49,11 @@ public class LegacyReviewTests
 
     [Fact]
     public void Any_stored_text_is_shown_unchanged() => Gen
-        .OneOfConst([.. s_samples.Select(each => $"{each}")]).Array[1, 12]
-        .Select(Gen.OneOfConst("; also, ", "; ", ""), Gen.Int[0, 3]).Sample((parts, glue, cut) =>
+        .Select(Gen.Int[0, s_samples.Length - 1].Array[1, 12], Gen.Bool, Gen.Int[0, 3])
+        .Sample((parts, isAlso, cut) =>
         {
-            string review = string.Join(glue, parts)[..^cut];
+            string review =
+                string.Join(isAlso ? "; also, " : "; ", parts.Select(at => s_samples[at]))[..^cut];
             Assert.Equal(review, Read(review).Review);
         });
 

@@ -99,8 +99,9 @@ internal sealed class Site : SessionCosts
         SignedVoucher signed = new(
             voucher,
             LedgerWorld.Sign(LedgerWorld.KeyOf(Emsp), voucher.SignedMessage(State.Network)));
+        MessageId id = new(new Guid("00000000-0000-7000-8000-000000000000"));
         ReportRequest report = new(
-            default, Spare, At(0), [new(At(15), energyWh / 2), new(At(30), energyWh)], voucher.Id,
+            id, Spare, At(0), [new(At(15), energyWh / 2), new(At(30), energyWh)], voucher.Id,
             Reason: SessionEndReason.Driver);
         return Priced(new CpoSession(
             Digest.Of([6]), report, CpoState.Charging, At(30),

@@ -12,7 +12,8 @@ public static partial class HoldSentences
 {
     internal const string Also = "; also, ";
 
-    private static readonly Dictionary<HoldCode, string> s_templates = new()
+    // The causes that keep a session off the ledger.
+    private static readonly Dictionary<HoldCode, string> s_holds = new()
     {
         [HoldCode.Other] = "{detail}",
         [HoldCode.NoPayer] = "nobody pays: {detail}",
@@ -66,6 +67,11 @@ public static partial class HoldSentences
         [HoldCode.AwaitsAcceptance] = "it waits for the staff of {company} to accept {cost}",
         [HoldCode.MayRepeatCdr] = "it may be billed already, with CDR {id}",
         [HoldCode.NotAccepted] = "{company} did not accept it: {detail}",
+    };
+
+    // News about a running or closed session.
+    private static readonly Dictionary<HoldCode, string> s_news = new()
+    {
         [HoldCode.StationSilent] = "the station has sent no report since {at}",
         [HoldCode.BilledAtCap] = "it cost {cost}, but {company} capped its voucher at {limit}",
         [HoldCode.CertainEnergyBilled] = "only the certain energy is billed: {detail}",
@@ -85,7 +91,8 @@ public static partial class HoldSentences
     };
 
     /// <summary>Returns a code's sentence, with a {name} for each argument.</summary>
-    public static string TemplateOf(HoldCode code) => s_templates[code];
+    public static string TemplateOf(HoldCode code) =>
+        s_holds.GetValueOrDefault(code) ?? s_news[code];
 
     public static string Render(HoldCause cause) =>
         Argument().Replace(TemplateOf(cause.Code), name => name.Groups[1].Value switch

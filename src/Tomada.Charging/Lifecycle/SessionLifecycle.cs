@@ -34,7 +34,7 @@ public static class SessionLifecycle
         Reported or Ended or EndedReserved or ListedByEmsp => session.State == CpoState.Charging,
         FellSilent => session is { State: CpoState.Charging, Hold: null },
         Authorized => session is { State: CpoState.Charging or CpoState.Held, Decided: null },
-        TimesKnown => session.Decided is null
+        TimesKnown => session is { State: not CpoState.Billed, Decided: null }
             && (session.State == CpoState.Held || EndPolicy.IsPaid(session)),
         FactsChanged or Superseded => session is { State: CpoState.Held, Decided: null },
         NeighborChanged =>

@@ -46,9 +46,11 @@ public class HoldReleaseTests
         Assert.True(held.HasCause(HoldCode.EditionBillsMore));
         await world.SettleAsync();
 
-        SetRules raise = new(world.Ledger.State.Rules with { Edition = 4 });
+        Rules old = world.Ledger.State.Rules;
+        SetRules raise = new(old with { Version = old.Version + 1, Edition = 4 });
         world.Ledger.Submit(raise);
         world.Ledger.Submit(CpoWorld.Home, raise);
+        Assert.Equal(4, world.Ledger.State.Edition.Number);
         world.Pass(CpoLimits.HoldCheckInterval);
 
         await world.UntilAsync(report, x => x.State == CpoState.Billed);

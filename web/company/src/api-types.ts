@@ -4400,6 +4400,8 @@ export interface components {
             note: null | string;
             /** @description What remains of its CDR after credits. Absent without a credit. */
             remaining: null | components["schemas"]["Money"];
+            /** @description The same as `review`, for programs. Absent if it needs no review. */
+            hold: null | components["schemas"]["SessionHold"];
         };
         /** @description A page of sessions at this company's EVSEs. */
         CpoSessionPage: {
@@ -4900,6 +4902,42 @@ export interface components {
             message: string;
             /** @description When it was first reported. */
             since: string;
+        };
+        /** @description One cause of a review. Its code determines which arguments it has. */
+        HoldCause: {
+            /** @description A code from the guide to reviewing sessions, such as `no-payer`. Later releases add codes. */
+            code: string;
+            /** @description The cause in English. */
+            text: string;
+            /** @description The eMSP. */
+            company: null | string;
+            /** @description The price in question. */
+            cost: null | components["schemas"]["Money"];
+            /** @description The most that this cause supports, such as a cap or the backend's total with taxes. */
+            limit: null | components["schemas"]["Money"];
+            /** @description The total as the backend states it, which may lack the taxes. */
+            total: null | components["schemas"]["Money"];
+            /**
+             * Format: int64
+             * @description The reported energy, in Wh.
+             */
+            energyWh: null | number;
+            /**
+             * Format: int64
+             * @description The most energy that is possible, in Wh.
+             */
+            mostWh: null | number;
+            /**
+             * Format: int64
+             * @description A connector, an edition or a count.
+             */
+            number: null | number;
+            /** @description The time in question. */
+            at: null | components["schemas"]["Time"];
+            /** @description Another session, a CDR or an EVSE. */
+            id: null | string;
+            /** @description Free text, as from a station, an eMSP or the ledger. */
+            detail: null | string;
         };
         /** @description Supplies decided blocks that this node lacks. */
         ImportBlocksRequest: {
@@ -7931,6 +7969,15 @@ export interface components {
             complete: boolean;
             /** @description The value of `page` for the next page; null on the last page. */
             next: null | string;
+        };
+        /** @description Why a session needs review, for how much and until when. */
+        SessionHold: {
+            /** @description The causes, the main one first. */
+            causes: components["schemas"]["HoldCause"][];
+            /** @description The proposed amount: the cost, lowered to the cap and to each cause's limit. It assumes that the energy is right and not billed elsewhere. Absent if the session is closed or has no tariff. */
+            amount: null | components["schemas"]["Money"];
+            /** @description The last time to bill or correct it. Without a usable voucher, the last time to ask an eMSP. Absent if there is none. */
+            deadline: null | components["schemas"]["Time"];
         };
         /** @description Stops, writes off, dismisses, accepts or rejects a session. */
         SessionNoteRequest: {
