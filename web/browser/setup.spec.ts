@@ -134,7 +134,11 @@ async function askToAccept(page: Page, charger: Charger, company: Company, partn
   await expect.poll(() => ask(company, '/cpo-sessions?review=true'))
     .toMatchObject({ items: [{ state: 'held', energyWh: 80 }] });
   await open(page, '#/sessions');
-  await follow(page, 'Review');
+  await page.getByRole('combobox', { name: 'Show' }).selectOption('Needs review');
+  const held = page.getByRole('table', { name: 'Needs review' });
+  await expect(held).toContainText('No company has authorized this session.');
+  await glance(page, 'the sessions to review');
+  await held.getByRole('link').click();
   await button(page, 'Bill session').click();
   await page.getByLabel(/^Amount \(/).fill('1,25');
   await page.getByLabel('Card ID').fill('04B1B2B3');

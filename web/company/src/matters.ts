@@ -53,7 +53,7 @@ function ofNode({ status, network, ocpi }: Facts): Matter[] {
     texts.push({ tone: 'wait', text: 'behind', values: { n }, at });
   }
   if (status.health.some((each) => each.code === 'session-held')) {
-    texts.push({ tone: 'wait', text: 'held', values: {}, at: '#/sessions' });
+    texts.push({ tone: 'wait', text: 'held', values: {}, at: '#/sessions?show=review' });
   }
   const silent = status.members.filter(
     (each) => each !== network.self && !status.reachable.includes(each));

@@ -86,3 +86,20 @@ export async function loadPages(
   }
   return { ...page, items: [...new Map(rows.map((row) => [row.id, row])).values()] };
 }
+
+/** Reads every page, because the most urgent sessions are on the last one. */
+export async function loadReviews(
+  read: (from: { before?: number }) => Promise<components['schemas']['CpoSessionPage']>,
+): Promise<CpoSession[]> {
+  let page = await read({});
+  const rows = [...page.items];
+  while (page.before !== null) {
+    page = await read({ before: page.before });
+    rows.push(...page.items);
+  }
+  return rows.reverse();
+}
+
+/** The key that sorts by urgency. A session without a deadline comes last. */
+export const deadlineMs = ({ hold }: CpoSession): number =>
+  (hold?.deadline ? Date.parse(hold.deadline) : Number.MAX_SAFE_INTEGER);

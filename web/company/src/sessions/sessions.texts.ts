@@ -172,11 +172,14 @@ export const t = texts({
 
   actions: ['Operator actions', 'Ações da operadora'],
   'review.title': ['Needs review', 'Precisa de revisão'],
+  show: ['Show', 'Mostrar'],
+  'show.all': ['All sessions', 'Todas as sessões'],
   'review.open': ['Review', 'Revisar'],
-  'review.more': [
-    'More sessions appear here after you review these.',
-    'Outras sessões aparecem aqui depois que você revisar estas.',
-  ],
+  'review.some': ['Some sessions need your review.', 'Há sessões que precisam da sua revisão.'],
+  'review.none': ['No session needs review', 'Nenhuma sessão precisa de revisão'],
+  'review.cause': ['Cause', 'Motivo'],
+  'review.amount': ['Proposed amount', 'Valor proposto'],
+  'review.by': ['Deadline', 'Prazo'],
   'review.detail': ['Details:', 'Mensagem original:'],
   'review.deadline': [
     'You can bill this session until {time}.',
