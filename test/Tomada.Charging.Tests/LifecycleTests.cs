@@ -13,7 +13,8 @@ public class LifecycleTests
 
     private Ended End => new(_site.State, Cpo, s_passing, At(30));
 
-    private FactsChanged Facts => new(_site.State, _site, null, LacksArchive: false);
+    private FactsChanged Facts =>
+        new(_site.State, _site, null, LacksArchive: false, new(() => [], 1), LostBeforeMs: null);
 
     [Fact]
     public void Any_sequence_of_events_keeps_the_rules_of_a_session()
@@ -42,7 +43,7 @@ public class LifecycleTests
                 CpoSession read = CpoSession.Codec.Decode(CpoSession.Codec.Encode(session));
                 Assert.Equal((session.Hold, session.EmspWait), (read.Hold, read.EmspWait));
             },
-            iter: 100, threads: 1);
+            iter: 100);
 
         Assert.Equal([typeof(Loaded)], unused);
     }
@@ -73,6 +74,33 @@ public class LifecycleTests
         Assert.Equal(CpoState.Reporting, held.Apply(Facts).Apply(End).State);
         Assert.True(
             held.Apply(Facts).Apply(End with { Checks = found }).HasCause(HoldCode.OverlapsCdr));
+    }
+
+    [Fact]
+    public void A_hold_stays_if_staff_may_have_decided_about_its_charge()
+    {
+        CpoSession held = _site.Charge(10_000)
+            .Apply(End with { Checks = s_passing with { LacksArchive = () => true } });
+        CpoSession twin = held with { Id = default };
+        CpoSession waived = twin.Apply(new StaffWroteOff(false));
+
+        Assert.NotSame(held, held.Apply(Facts with { Neighbors = new(() => [twin], 1) }));
+        Assert.Same(held, held.Apply(Facts with { Neighbors = new(() => [waived], 1) }));
+        Assert.NotSame(held, held.Apply(Facts with { LostBeforeMs = held.HeardAt.UnixMs }));
+        Assert.Same(held, held.Apply(Facts with { LostBeforeMs = held.HeardAt.UnixMs + 1 }));
+    }
+
+    [Fact]
+    public void A_duplicate_of_a_session_that_awaits_acceptance_is_held()
+    {
+        CpoSession duplicate = _site.Charge(10_000).Apply(End);
+        CpoSession asked = (duplicate with { Id = default, Decided = duplicate.Total })
+            .Apply(new PaymentRequested(RequestFor(duplicate), null));
+
+        CpoSession after = duplicate.Apply(new TimesKnown(new Neighbors(() => [asked], 1)));
+
+        Assert.Equal(CpoState.Held, asked.State);
+        Assert.True(after.HasCause(HoldCode.OverlapsSession));
     }
 
     [Theory]
@@ -147,15 +175,17 @@ public class LifecycleTests
         return session with { Grant = session.Grant! with { IsLate = true } };
     }
 
+    private PaymentRequest RequestFor(CpoSession session) => new(
+        session.Grant!.Id, Emsp, session.Offer!, session.Voucher!.Location, session.TimeZone,
+        _site.TariffOf(session.Offer!), session.Period, 10_000, Brl(2_000), At(40));
+
     private CpoEvent[] ListEvents(CpoSession usual)
     {
         Ended end = End;
         CpoSession other = usual.Apply(end) with { Id = default };
         _site.Apply(BillingPolicy.CreateTransaction(_site.State, other, _site), minute: 31);
         Cdr cdr = _site.State.Cdrs.Values.Single();
-        PaymentRequest request = new(
-            usual.Grant!.Id, Emsp, usual.Offer!, usual.Voucher!.Location, usual.TimeZone,
-            _site.TariffOf(usual.Offer!), usual.Period, 10_000, Brl(2_000), At(40));
+        PaymentRequest request = RequestFor(usual);
         return
         [
             new Loaded(), new Reported(), new FellSilent(), new Authorized(), end, End,

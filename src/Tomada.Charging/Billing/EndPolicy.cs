@@ -47,10 +47,13 @@ public static class EndPolicy
         || (session is { IsBillable: false, Report.Doubt: null }
             && session.Report.Readings.All(each => each.EnergyWh == 0));
 
-    /// <summary>Names a billed session that overlaps this one, or returns null.</summary>
+    /// <summary>
+    /// Names an overlapping session that is billed, or will be once its eMSP accepts it. Returns
+    /// null if there is none.
+    /// </summary>
     public static HoldCause? WhyOverlaps(CpoSession session, Neighbors others) =>
-        others.List().FirstOrDefault(each => each.Id != session.Id && IsPaid(each)
-            && Overlaps.Conflict(each.Period, session.Period, others.ClockFactor)) is { Id: var id }
+        ListOverlapping(session, others)
+            .FirstOrDefault(each => IsPaid(each) || each.Request is not null) is { Id: var id }
             ? new(HoldCode.OverlapsSession, Id: id.ToShortString())
             : null;
 
@@ -118,6 +121,10 @@ public static class EndPolicy
         && offer.Connector != used
         && (session.Grant?.Offers ?? Offer.At(state, offer.Evse))
             .All(each => each.Evse != offer.Evse || each.Connector != used);
+
+    internal static IEnumerable<CpoSession> ListOverlapping(CpoSession session, Neighbors others) =>
+        others.List().Where(each => each.Id != session.Id
+            && Overlaps.Conflict(each.Period, session.Period, others.ClockFactor));
 
     // The times of a backend's session are not final until its CDR arrives.
     internal static bool IsPaid(CpoSession session) => session is

@@ -46,7 +46,8 @@ public abstract record CpoEvent
 
     /// <summary>Its cap, the network's edition or the node's archive may have changed.</summary>
     public sealed record FactsChanged(
-        LedgerState Ledger, SessionCosts Costs, OtherOffers? Others, bool LacksArchive) : CpoEvent;
+        LedgerState Ledger, SessionCosts Costs, OtherOffers? Others, bool LacksArchive,
+        Neighbors Neighbors, long? LostBeforeMs) : CpoEvent;
 
     /// <summary>The eMSP put off its voucher or a higher cap.</summary>
     public sealed record EmspDeferred(string Why) : CpoEvent;

@@ -36,7 +36,8 @@ public static class SessionLifecycle
         Authorized => session is { State: CpoState.Charging or CpoState.Held, Decided: null },
         TimesKnown => session is { State: not CpoState.Billed, Decided: null }
             && (session.State == CpoState.Held || EndPolicy.IsPaid(session)),
-        FactsChanged or Superseded => session is { State: CpoState.Held, Decided: null },
+        FactsChanged facts => session.State == CpoState.Held && !MayBeDecided(session, facts),
+        Superseded => session is { State: CpoState.Held, Decided: null },
         NeighborChanged =>
             session is { State: CpoState.Held, Decided: null, Backend.Stage: BackendStage.Final },
         EmspDeferred or WaitEnded or LegLost or CdrCreated or NothingToBill =>
@@ -93,6 +94,25 @@ public static class SessionLifecycle
             [new(HoldCode.NotAccepted, session.Request!.Home, Detail: why)]),
         _ => throw new UnreachableException(happened.GetType().Name),
     };
+
+    /// <summary>Returns whether staff may have billed or waived the session's charge.</summary>
+    private static bool MayBeDecided(CpoSession session, FactsChanged facts)
+    {
+        if (session.Decided is not null)
+        {
+            return true;
+        }
+
+        // A restore may have lost their decision.
+        if (session.HeardAt.UnixMs < facts.LostBeforeMs)
+        {
+            return true;
+        }
+
+        // They may have decided about another report of the same charge.
+        return EndPolicy.ListOverlapping(session, facts.Neighbors)
+            .Any(each => each.Decided is not null);
+    }
 
     /// <summary>Enters a state with nothing to review.</summary>
     private static CpoSession Enter(CpoSession session, CpoState state) =>

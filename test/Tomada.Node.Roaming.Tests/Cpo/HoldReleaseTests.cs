@@ -31,8 +31,10 @@ public class HoldReleaseTests
         Assert.Equal(1_000, world.Ledger.State.Cdrs.Values.Single().Total.Amount);
     }
 
-    [Fact]
-    public async Task A_new_edition_bills_the_session_that_the_old_one_would_overcharge()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_new_edition_bills_what_the_old_one_would_overcharge(bool restarts)
     {
         await using CpoWorld world = new(Rules.Default with { Edition = 3 });
         world.Ledger.Submit(new PutTariff(
@@ -51,6 +53,7 @@ public class HoldReleaseTests
         world.Ledger.Submit(raise);
         world.Ledger.Submit(CpoWorld.Home, raise);
         Assert.Equal(4, world.Ledger.State.Edition.Number);
+        await (restarts ? world.RestartAsync() : Task.CompletedTask);
         world.Pass(CpoLimits.HoldCheckInterval);
 
         await world.UntilAsync(report, x => x.State == CpoState.Billed);

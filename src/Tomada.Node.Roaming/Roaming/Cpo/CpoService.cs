@@ -45,7 +45,8 @@ internal sealed class CpoService
         LegUse legs = new(ledger, _book, pricing, submitter);
         _billing = new(
             ledger, checkSigned ?? ((_, _, _) => null), keepSigned ?? ((_, _, _, _, _) => null),
-            _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax));
+            _book, pricing, legs, submitter, new(CpoLimits.SubmissionsMax),
+            database.Holds.LostBeforeMs);
         RemoteOrders orders =
             new(ledger, _stations, wall, unusedPerEmspMax, Store, _book, pricing, checks);
         StandingCovers covers = new(ledger, Store, _book, pricing, checks);

@@ -88,6 +88,9 @@ internal sealed class CpoStore(NodeStore store, TimeProvider wall)
         CREATE INDEX cpo_sessions_home ON cpo_sessions (home);
         CREATE INDEX cpo_sessions_day ON cpo_sessions (started_ms / 86400000);
         """,
+
+        // Sessions have typed holds from here on, so earlier releases must reject the file.
+        "SELECT 1;",
     ]);
 
     /// <summary>Stores a session, and removes its authorization from the unused ones.</summary>

@@ -23,7 +23,7 @@ internal delegate Digest? KeepSignedValues(
 internal sealed class SessionBilling(
     HandlerLedger ledger, CheckSignedValues checkSigned, KeepSignedValues keepSigned,
     SessionBook book, SessionPricing pricing, LegUse legs, LedgerSubmitter submitter,
-    SemaphoreSlim slots)
+    SemaphoreSlim slots, long? lostBeforeMs)
 {
     private readonly EarlierReports _earlier = new(ledger);
 
@@ -94,31 +94,23 @@ internal sealed class SessionBilling(
         LedgerState state = ledger.State();
         bool lacksArchive =
             session.HasCause(HoldCode.ArchiveIncomplete) && ledger.Archive.HasGaps(state);
-        return new CpoEvent.FactsChanged(state, pricing, OthersOf(state, session), lacksArchive);
+        return new CpoEvent.FactsChanged(
+            state, pricing, OthersOf(state, session), lacksArchive,
+            book.NeighborsOf(session, state.Clock.Factor), lostBeforeMs);
     }
 
-    /// <summary>
-    /// Evaluates the holds again after the edition or the archive has changed. A start alone is no
-    /// such change, so an upgrade bills none of the stored holds.
-    /// </summary>
-    public Worker CreateHoldWorker()
+    /// <summary>Regularly evaluates the holds that depend on the edition or the archive.</summary>
+    public Worker CreateHoldWorker() => new("CPO holds", async stop =>
     {
-        (int Edition, bool HasGaps)? seen = null;
-        return new("CPO holds", async stop =>
+        foreach (Digest id in book.InReview)
         {
-            LedgerState state = ledger.State();
-            (int, bool) facts = (state.Edition.Number, ledger.Archive.HasGaps(state));
-            foreach (Digest id in seen is null || seen == facts ? [] : book.InReview)
-            {
-                stop.ThrowIfCancellationRequested();
-                await book.ApplyAsync(id, now => now.HasCause(HoldCode.EditionBillsMore)
-                    || now.HasCause(HoldCode.ArchiveIncomplete) ? ReadFacts(now) : null);
-            }
+            stop.ThrowIfCancellationRequested();
+            await book.ApplyAsync(id, now => now.HasCause(HoldCode.EditionBillsMore)
+                || now.HasCause(HoldCode.ArchiveIncomplete) ? ReadFacts(now) : null);
+        }
 
-            seen = facts;
-            return Due.In(CpoLimits.HoldCheckInterval);
-        });
-    }
+        return Due.In(CpoLimits.HoldCheckInterval);
+    });
 
     /// <summary>Takes the next step on the ledger. Returns false if it must be retried.</summary>
     public async Task<bool> SubmitAsync(CpoSession session, CancellationToken ct)
