@@ -14,7 +14,7 @@ public sealed class ReleasedAnswersTests
     private const string File = "answers.json.br";
     private const string Exports = "/v1/export/transactions";
 
-    public static TheoryData<string> Releases => Release.Names;
+    public static TheoryData<string> Releases => ReleaseRows.All;
 
     [Theory]
     [MemberData(nameof(Releases))]

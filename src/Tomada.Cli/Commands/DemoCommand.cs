@@ -26,6 +26,9 @@ internal static class DemoCommand
           tomada demo --once --kill C --json results.json
         """;
 
+    private const string JsonHelp = "Also time 20 more trips, check a bank's mistakes, and write "
+        + "the results to this file as JSON.";
+
     public static Command Create()
     {
         Option<bool> once = new("--once")
@@ -38,11 +41,7 @@ internal static class DemoCommand
             Description = "Also kill the third company's node in the middle of a reservation.",
         };
         kill.AcceptOnlyFromAmong("C");
-        Option<FileInfo?> json = new("--json")
-        {
-            Description = "Also time 20 more trips, check a bank's mistakes, and write the results "
-                + "to this file as JSON.",
-        };
+        Option<FileInfo?> json = new("--json") { Description = JsonHelp };
         Option<int> factor = Ranges.Between(
             DemoOptions.ClockFactorMin, LedgerLimits.ClockFactorMax, new Option<int>("--factor")
             {

@@ -1,4 +1,6 @@
-namespace Tomada.Golden.Tests;
+using Tomada.Testing.Nodes.Outside;
+
+namespace Tomada.Testing.Nodes;
 
 /// <summary>Theory rows that leave all releases but the latest to the full check.</summary>
 internal static class ReleaseRows
@@ -13,13 +15,6 @@ internal static class ReleaseRows
     ];
 
     public static T AtLevelOf<T>(Release release, T row)
-        where T : TheoryDataRowBase
-    {
-        if (release.Name != ReleasedProgram.Latest)
-        {
-            row.Traits[FullCheckAttribute.Trait] = [FullCheckAttribute.Value];
-        }
-
-        return row;
-    }
+        where T : TheoryDataRowBase =>
+        row.InFullCheck(unless: release.Name == ReleasedProgram.Latest);
 }
