@@ -12,6 +12,10 @@ export const t = texts({
     'The demo is not responding. If it has ended, start it again and open its new link.',
     'A demonstração não responde. Se ela terminou, inicie-a de novo e abra o novo link.',
   ],
+  homeDown: [
+    '{company} serves the driver app, so start it again to drive.',
+    'O app do motorista é da {company}, então inicie-a de novo para dirigir.',
+  ],
   'open.driver': ['Open the driver app', 'Abrir o app do motorista'],
   'open.explorer': ['Explorer', 'Explorador'],
   'open.staff': ['Staff app', 'App da equipe'],
@@ -40,8 +44,8 @@ export const t = texts({
     'Você chegou. Toque em Iniciar recarga no app do motorista, e a demonstração conecta seu carro.',
   ],
   'mode.Charging': [
-    'Your car is charging. The driver app shows the cost, and then your receipt.',
-    'Seu carro está carregando. O app do motorista mostra o custo e, depois, o recibo.',
+    'Your car charges up to its reserved maximum, unless you stop it. The driver app then shows your receipt.',
+    'Seu carro carrega até o máximo reservado, a menos que você pare antes. Depois, o app mostra o recibo.',
   ],
 
   companies: ['Companies', 'Empresas'],

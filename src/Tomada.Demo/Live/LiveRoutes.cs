@@ -59,6 +59,10 @@ internal sealed class LiveRoutes(
         {
             await route(context);
         }
+        catch (UserException error) when (error.ExitCode == ExitCodes.Unreachable)
+        {
+            await RespondAsync(context, 503, "This company is down. Start it on the demo's page.");
+        }
         catch (UserException error)
         {
             await RespondAsync(context, 503, error.Message);

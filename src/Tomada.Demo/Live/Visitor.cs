@@ -14,7 +14,9 @@ namespace Tomada.Demo.Live;
 internal sealed class Visitor(DemoWorld world, LiveTasks tasks, Traffic traffic)
 {
     private const string Car = "ana";
-    private const long AdHocWh = 15_000;
+
+    /// <summary>Without a reservation, the session's own limit or the visitor ends it.</summary>
+    private const long AdHocWh = 120_000;
 
     /// <summary>How many of her newest trips are followed.</summary>
     private const int TripsMax = 8;
