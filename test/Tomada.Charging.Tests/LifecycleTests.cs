@@ -42,7 +42,7 @@ public class LifecycleTests
                 CpoSession read = CpoSession.Codec.Decode(CpoSession.Codec.Encode(session));
                 Assert.Equal((session.Hold, session.EmspWait), (read.Hold, read.EmspWait));
             },
-            iter: 100, threads: 1);
+            iter: 100);
 
         Assert.Equal([typeof(Loaded)], unused);
     }

@@ -35,7 +35,7 @@
             </div>
             {#if request.why}
               <div class="soft small">
-                {$t('review.reason')} <span lang="en">{visible(request.why)}</span>
+                {$t('review.detail')} <span lang="en">{visible(request.why)}</span>
               </div>
             {/if}
           </div>
