@@ -79,7 +79,8 @@ public static class SessionLifecycle
         ListedByEmsp(var home) =>
             Hold(session with { Home = home }, [new(HoldCode.LostInRestore, home)]),
         Superseded => Enter(session with { Decided = session.Total }, CpoState.WrittenOff),
-        BackendVoided(var isLive) => Enter(session with { IsEndSent = false }, Voided(isLive)),
+        BackendVoided(var isLive) =>
+            Enter(WithoutRequest(session) with { IsEndSent = false }, Voided(isLive)),
         BackendCorrected(var attempt) => Correct(session with { Decided = null }, attempt),
         LateNews(var causes) => Notify(WithoutRequest(session), causes),
         StaffBilled(var isOffLedger) => Decide(session, Payable(isOffLedger)),
