@@ -201,8 +201,8 @@ public class LifecycleTests
             new LateNews([new(HoldCode.LateReport, EnergyWh: 5)]), new StaffBilled(false),
             new StaffBilled(true), new StaffWroteOff(true), new StaffWroteOff(false),
             new StaffDismissed(cdr), new StaffDismissed(LiveCdr: null),
-            new PaymentRequested(request, null), new RequestAccepted(_site.State, Cpo, usual.Grant),
-            new RequestRejected("no"),
+            new PaymentRequested(request, null),
+            new RequestAccepted(_site.State, Cpo, usual.Grant!), new RequestRejected("no"),
         ];
     }
 }
