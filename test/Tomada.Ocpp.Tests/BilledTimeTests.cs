@@ -23,7 +23,7 @@ public class BilledTimeTests
         await charger.StartAsync(told);
 
         // The clock is set right before the stop.
-        await charger.StopAsync(told, 50, QuirkCharger.Format(world.Wall.GetUtcNow()));
+        await charger.StopAsync(told, 50, world.Now);
         Assert.InRange(MinutesOf(Assert.Single(await world.AdHocAsync(1))), 0, 1);
     }
 
@@ -154,9 +154,9 @@ public class BilledTimeTests
             Path.Combine(world.ChargerFolder, PowerState.FileName), """{"heldW":0}"""));
         await using SpokenCharger charger = await SpokenCharger.ReadyAsync(world, Older);
         using IDisposable pause = world.Wall.Pause();
-        Told told = Told.Now("ANYBODY");
+        Told told = new("ANYBODY", 0, world.Now);
         await charger.StartAsync(told);
-        await charger.StopAsync(told, 5);
+        await charger.StopAsync(told, 5, world.Now);
         Assert.Equal(TimeUse.Unbilled, Assert.Single(await world.AdHocAsync(1)).Last.Time);
     }
 

@@ -63,7 +63,7 @@ public class EvidenceTests
         await using SpokenCharger charger = await SpokenCharger.ConnectAsync(world, "ocpp1.6");
         using IDisposable pause = world.Wall.Pause();
         await charger.Line.CallAsync("StopTransaction", $$"""
-            {"transactionId":{{told.Id}},"meterStop":70100,"timestamp":"{{QuirkCharger.Now}}",
+            {"transactionId":{{told.Id}},"meterStop":70100,"timestamp":"{{world.Now}}",
              "transactionData":{{(isAfterStop ? "[]" : Values(signed[1]))}}}
             """);
         if (isAfterStop)
@@ -76,7 +76,7 @@ public class EvidenceTests
         Assert.Equal(signed, report.SignedValues?.Select(each => each.Data));
 
         static string Values(string data) => $$"""
-            [{"timestamp":"{{QuirkCharger.Now}}","sampledValue":
+            [{"timestamp":"{{world.Now}}","sampledValue":
               [{"format":"SignedData","value":{{JsonValue.Create(data).ToJsonString()}}}]}]
             """;
     }

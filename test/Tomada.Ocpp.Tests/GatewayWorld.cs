@@ -212,6 +212,9 @@ internal sealed class GatewayWorld : IAsyncDisposable
     public void SwitchOff() => Assert.Equal(Outcome.Applied, Ledger.Submit(new SetEvseAvailability(
         Evse, Availability.Inoperative, Ledger.Now().Plus(TimeSpan.FromDays(9)))).Outcome);
 
+    /// <summary>A charger's time that also stands still while the clock is paused.</summary>
+    public string Now => QuirkCharger.Format(Wall.GetUtcNow());
+
     /// <summary>A ledger time as the clock of a charger has it.</summary>
     public string WallOf(Timestamp time) => QuirkCharger.Format(ToWall(time));
 

@@ -41,7 +41,7 @@ public class ReservationTests
             Assert.Equal("Invalid", (await charger.AuthorizeAsync($"CARD-{i}")).Status);
         }
 
-        Told told = Told.Now("CARD");
+        Told told = new("CARD", 0, world.Now);
         Assert.Equal("Invalid", await charger.StartAsync(told));
         Assert.Equal(told.Id, await charger.ToldToStopAsync());
     }

@@ -79,7 +79,7 @@ public class SessionTests
 
         Task<string> told = charger.ToldToStartAsync();
         Assert.Same(told, await Task.WhenAny(told, shown));
-        Assert.Equal("Accepted", await charger.StartAsync(Told.Now(await told)));
+        Assert.Equal("Accepted", await charger.StartAsync(new(await told, 0, world.Now)));
         Assert.NotEqual("REFUSED", (await shown)["state"]!.GetValue<string>());
     }
 

@@ -97,7 +97,8 @@ internal sealed class TestCharger : IAsyncDisposable
     {
         while (true)
         {
-            (string called, JsonObject payload) = await _calls.Reader.ReadAsync(Ct);
+            (string called, JsonObject payload) =
+                await _calls.Reader.ReadAsync(Ct).AsTask().WaitAsync(Eventually.Timeout, Ct);
             if (called == action)
             {
                 return payload;

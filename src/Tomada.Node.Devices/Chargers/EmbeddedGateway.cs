@@ -14,9 +14,11 @@ namespace Tomada.Node.Chargers;
 /// <param name="configured">The address from <c>ocpp.listen</c> in <c>tomada.json</c>. If it is
 /// null, the gateway follows <see cref="GatewaySwitch"/>.</param>
 /// <param name="mqtt">The settings of the broker.</param>
+/// <param name="wall">The node's clock.</param>
 /// <param name="logger">Receives the events that an operator needs.</param>
 internal sealed partial class EmbeddedGateway(
-    string dataDirectory, IPEndPoint? configured, MqttConfig mqtt, ILogger logger)
+    string dataDirectory, IPEndPoint? configured, MqttConfig mqtt, TimeProvider wall,
+    ILogger logger)
     : IProgress<ChargerEvent>
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
@@ -69,6 +71,7 @@ internal sealed partial class EmbeddedGateway(
                 {
                     ConfigFile = file,
                     Listen = listen,
+                    Wall = wall,
                     Broker = external?.Address.ToString() ?? broker,
                     BrokerAuthority = external is null ? null : external.AuthorityFile ?? "",
                 };

@@ -78,7 +78,8 @@ public static class NodeHost
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
         EmbeddedGateway embedded = new(
-            dataDirectory, config.Ocpp?.Listen, config.Mqtt, logs.CreateLogger("Tomada.Node.Ocpp"));
+            dataDirectory, config.Ocpp?.Listen, config.Mqtt, settings.Clock,
+            logs.CreateLogger("Tomada.Node.Ocpp"));
         Task gateway = embedded.RunAsync(ending.Token);
         settings.CheckGateway = embedded.CheckHealth;
         try
