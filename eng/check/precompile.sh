@@ -8,10 +8,10 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 bin=$root/artifacts/bin
 export built=$bin/Tomada.Cli/release out=$root/artifacts/precompiled
 
-# The projects that run nodes. Some of the others rewrite assemblies, and need the originals.
-mapfile -t projects < <(printf '%s\n' "$@" | sort -u \
-  | grep -xE 'Api|Audit|Contract|Devices|Explorer|Golden|Network|Node.*|Ocpp|Scenario')
-[ ${#projects[@]} -gt 0 ] || exit 0
+# It pays only if a project runs nodes. The excluded ones rewrite assemblies, and need the originals.
+printf '%s\n' "$@" | grep -qxE 'Api|Audit|Contract|Devices|Explorer|Golden|Network|Node.*|Ocpp|Scenario' \
+  || exit 0
+mapfile -t projects < <(printf '%s\n' "$@" | sort -u | grep -vxE 'Consensus|Fuzz|Ledger|Replication')
 
 # The assemblies that a process needs to start and serve requests, the largest first.
 names=(Tomada.Node{,.Chain,.Ocpi,.Devices,.Roaming,.Operations,.Finance,.Platform}

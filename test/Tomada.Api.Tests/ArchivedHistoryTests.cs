@@ -27,6 +27,7 @@ public sealed class ArchivedHistoryTests(OneCompany company) : IDisposable
     public void Dispose() => Enumerable.Reverse(_owned).ToList().ForEach(each => each.Dispose());
 
     [Fact]
+    [FullCheck]
     public async Task Statements_with_corrections_are_the_same_with_and_without_archiving()
     {
         LedgerWorld plain = AdHocBilling.CreateCorrections();

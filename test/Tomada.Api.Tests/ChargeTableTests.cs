@@ -32,6 +32,7 @@ public sealed class ChargeTableTests(OneCompany company) : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    [FullCheck]
     public Task Corrected_charges_are_found_after_every_block() => CheckAsync(Corrections, 1_000);
 
     [Theory]

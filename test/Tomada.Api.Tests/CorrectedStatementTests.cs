@@ -69,6 +69,7 @@ public sealed class CorrectedStatementTests(OneCompany company) : IDisposable
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("br-bbb", "br-aaa", 178)]
     [InlineData("br-bbb", "br-ccc", 0)]
     [InlineData("br-ccc", "br-aaa", 178)]

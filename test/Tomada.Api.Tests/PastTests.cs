@@ -45,6 +45,7 @@ public sealed class PastTests : IAsyncLifetime
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("deleted")]
     [InlineData("half-written")]
     [InlineData("flipped")]

@@ -53,8 +53,9 @@ public sealed class PeriodCoverageTests(OneCompany company) : IDisposable
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(false)]
-    [FullCheckData(true)]
+    [InlineData(true)]
     public async Task A_snapshot_costs_only_the_periods_whose_records_it_skips(bool fillsCharges)
     {
         int kept = ClosePeriodWithCharges();

@@ -73,6 +73,7 @@ public class BrokerGuardTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Who_connects_and_never_says_who_it_is_is_cut_off()
     {
         await using BrokerWorld world = await BrokerWorld.StartAsync();

@@ -138,6 +138,7 @@ public class CarRequestTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_car_switched_off_while_it_charges_keeps_what_flowed_and_is_told_so()
     {
         await using TripWorld world = await TripWorld.StartAsync();
@@ -174,6 +175,7 @@ public class CarRequestTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task An_EVSE_that_is_off_on_the_ledger_is_off_and_its_drivers_are_advised()
     {
         await using TripWorld world = await TripWorld.StartAsync();

@@ -11,6 +11,7 @@ namespace Tomada.Replication.Tests;
 public class CutOffTests
 {
     [Fact]
+    [FullCheck]
     public void A_member_cut_off_from_the_leader_alone_is_served()
     {
         SmallNetwork network = new(Companies.Three);

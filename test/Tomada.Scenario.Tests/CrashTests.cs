@@ -12,6 +12,7 @@ public sealed class CrashTests(OutsideNetwork network)
     private const int TripsPerStage = 4;
 
     [Fact(Timeout = Waiting.TestMs)]
+    [FullCheck]
     public async Task A_killed_node_stops_nobody_and_returns_with_nothing_lost_and_nothing_twice()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

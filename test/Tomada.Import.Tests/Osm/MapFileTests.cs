@@ -110,6 +110,7 @@ public class MapFileTests
 
     /// <summary>The battery is so small that it does not reach over the whole map.</summary>
     [Theory]
+    [FullCheck]
     [InlineData(TownMap.Turns, 300)]
     [InlineData("campo-grande.osm.gz", 1_000)]
     [InlineData("andorra.osm.pbf", 3_000)]

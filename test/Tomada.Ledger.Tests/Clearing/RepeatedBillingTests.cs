@@ -229,9 +229,9 @@ public class RepeatedBillingTests
 
     [Theory]
     [InlineData(false, null)]
-    [InlineData(true, null)]
-    [InlineData(false, 2 * DayMs)]
-    [InlineData(true, 2 * DayMs)]
+    [FullCheckData(true, null)]
+    [FullCheckData(false, 2 * DayMs)]
+    [FullCheckData(true, 2 * DayMs)]
     public void No_sequence_of_corrections_collects_more_than_the_price(bool isLeg, long? paymentMs)
     {
         int billedAgain = 0;
@@ -257,7 +257,7 @@ public class RepeatedBillingTests
 
     [Theory]
     [InlineData(false)]
-    [InlineData(true)]
+    [FullCheckData(true)]
     public void No_sequence_of_corrections_returns_more_than_the_CPO_has_received(bool isLeg)
     {
         int refunded = 0;
@@ -300,10 +300,11 @@ public class RepeatedBillingTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("raise")]
-    [FullCheckData("lower")]
-    [FullCheckData("revoke")]
-    [FullCheckData("credit")]
+    [InlineData("lower")]
+    [InlineData("revoke")]
+    [InlineData("credit")]
     public void No_charge_is_corrected_between_two_steps_of_netting(string kind)
     {
         LedgerWorld world = WithStations();

@@ -26,11 +26,8 @@ public class DriverTests(ITestOutputHelper output)
     public static TheoryData<int> Parts =>
         [.. Enumerable.Range(1, CheckLevel.IsLong ? LongParts : 1)];
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    [InlineData(3)]
-    public void A_history_passes_every_check(long seed) => Assert.True(Run(History.Of(seed)) > 0);
+    [Fact]
+    public void The_first_history_passes_every_check() => Assert.True(Run(History.Of(0)) > 0);
 
     [Fact]
     [FullCheck]
@@ -73,6 +70,7 @@ public class DriverTests(ITestOutputHelper output)
         Assert.True(Run(History.Of(seed)) > 0);
 
     [Fact]
+    [FullCheck]
     public void One_history_replays_from_its_seed()
     {
         string? asked = Environment.GetEnvironmentVariable(SeedVariable);

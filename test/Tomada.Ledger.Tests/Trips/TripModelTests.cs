@@ -33,6 +33,7 @@ public class TripModelTests
         CheckLevel.IsLong ? 3_000 : 30;
 
     [Fact]
+    [FullCheck]
     public void Trips_become_what_the_plainest_reference_makes_of_them()
     {
         HashSet<LegState> met = [];

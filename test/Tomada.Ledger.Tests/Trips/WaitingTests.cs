@@ -230,6 +230,7 @@ public class WaitingTests
     /// time is free has it.
     /// </summary>
     [Fact]
+    [FullCheck]
     public void Nobody_waits_for_what_is_free() => Gen.Select(
         Gen.Int[0, 2], Gen.Int[0, 1], Gen.Int[2, 5], Gen.Int[2, 5], Gen.Int[0, 3])
         .Array[1, 40].Sample(

@@ -29,6 +29,7 @@ public sealed class BadSourceTests(Members members) : IClassFixture<Members>
         SwitchAsync(link => Break(link, fault), message);
 
     [Fact]
+    [FullCheck]
     public Task It_switches_when_the_source_goes_silent_or_withholds_blocks()
     {
         // Both cases add blocks. A later state could be one that the follower has not reached.

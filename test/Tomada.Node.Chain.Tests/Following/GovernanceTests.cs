@@ -54,6 +54,7 @@ public sealed class GovernanceTests : IAsyncLifetime
     }
 
     [Fact]
+    [FullCheck]
     public async Task It_needs_a_token_in_a_restricted_network_and_consent_for_a_break()
     {
         await VoteAsync(A.Ledger.State.Rules with { RestrictedAudit = true });

@@ -18,6 +18,7 @@ public sealed class FenceTests
     private const int TestMs = 120_000;
 
     [Fact(Timeout = TestMs)]
+    [FullCheck]
     public async Task A_copy_of_a_running_node_stops_and_the_original_keeps_its_link()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
@@ -44,6 +45,7 @@ public sealed class FenceTests
     }
 
     [Fact(Timeout = TestMs)]
+    [FullCheck]
     public async Task A_restored_copy_connects_only_once_its_original_is_gone()
     {
         CancellationToken stop = TestContext.Current.CancellationToken;

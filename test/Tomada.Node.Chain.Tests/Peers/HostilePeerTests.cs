@@ -117,6 +117,7 @@ public sealed class HostilePeerTests : IAsyncLifetime
     /// What is written to it fills the connection for good, so that nothing but its silence tells.
     /// </summary>
     [Theory]
+    [FullCheck]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_member_that_neither_reads_nor_writes_is_soon_unreachable(bool isBare)
@@ -182,6 +183,7 @@ public sealed class HostilePeerTests : IAsyncLifetime
     }
 
     [Fact]
+    [FullCheck]
     public async Task Connections_that_say_nothing_are_few_for_an_address_and_end_in_time()
     {
         List<Socket> silent = [];

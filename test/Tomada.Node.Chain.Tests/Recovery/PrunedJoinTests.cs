@@ -130,6 +130,7 @@ public sealed class PrunedJoinTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData("connects late", 1, false)]
     [InlineData("connects late", ReplicationLimits.SnapshotGapMin, false)]
     [InlineData("misses one timeout", 1, false)]

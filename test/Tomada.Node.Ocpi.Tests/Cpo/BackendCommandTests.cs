@@ -49,6 +49,7 @@ public class BackendCommandTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Cards_and_reservations_start_sessions_and_a_block_stops_one()
     {
         await using ChargingWorld world = await ChargingWorld.StartAsync(("keeps", "promised"));

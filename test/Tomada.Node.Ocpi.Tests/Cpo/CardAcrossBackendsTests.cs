@@ -18,6 +18,7 @@ public class CardAcrossBackendsTests
         CheckLevel.IsLong ? 1_000 : 4;
 
     [Fact]
+    [FullCheck]
     public async Task A_card_of_one_backend_charges_at_another_and_its_ID_stays_private()
     {
         TextWriter console = Console.Out;

@@ -15,6 +15,7 @@ namespace Tomada.Node.Ocpi.Tests.Sites;
 public sealed class NetworkTests
 {
     [Fact]
+    [FullCheck]
     public async Task A_backends_evses_reach_the_network_with_their_statuses()
     {
         int locations = CheckLevel.IsLong ? 2_500 : 3;

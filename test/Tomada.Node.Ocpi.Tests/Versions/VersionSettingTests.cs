@@ -9,6 +9,7 @@ namespace Tomada.Node.Ocpi.Tests.Versions;
 public class VersionSettingTests
 {
     [Fact]
+    [FullCheck]
     public async Task A_CPO_with_211_needs_its_tax_and_a_changed_tax_reaches_the_ledger()
     {
         await using OcpiWorld world = await OcpiWorld.StartAsync(

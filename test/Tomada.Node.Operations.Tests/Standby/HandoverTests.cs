@@ -65,6 +65,7 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task Commands_for_a_standby_with_copied_addresses_do_not_use_the_other_node()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 1);
@@ -186,6 +187,7 @@ public sealed class HandoverTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_standby_never_starts_as_a_voter_and_strangers_get_nothing()
     {
         await using PairWorld world = await PairWorld.StartAsync(companies: 1);

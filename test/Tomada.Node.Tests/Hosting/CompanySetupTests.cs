@@ -58,6 +58,7 @@ public sealed class CompanySetupTests : IDisposable
     }
 
     [Fact]
+    [FullCheck]
     public async Task An_invitation_is_tried_before_anything_is_written()
     {
         await using TestNetwork network = new(founders: 1);

@@ -22,6 +22,7 @@ public sealed class DataCheckTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _network.DisposeAsync();
 
     [Fact]
+    [FullCheck]
     public async Task A_revoked_token_stays_rejected_after_one_file_from_a_backup_comes_back()
     {
         InProcessNode node = _network.Add();

@@ -52,6 +52,7 @@ public sealed class TestClockTests
     }
 
     [Fact]
+    [FullCheck]
     public async Task A_reservation_without_a_car_ends_unused_after_its_window_and_grace()
     {
         await using TestNetwork network = new(founders: 2, _clock);

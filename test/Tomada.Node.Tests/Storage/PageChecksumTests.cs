@@ -21,6 +21,7 @@ public sealed class PageChecksumTests : IDisposable
     public void Dispose() => _data.Dispose();
 
     [Theory]
+    [FullCheck]
     [InlineData("new")]
     [InlineData("of an earlier release")]
     [InlineData("in a backup")]

@@ -108,8 +108,9 @@ public class ClusterSimulationTests
     }
 
     [Theory]
+    [FullCheck]
     [InlineData(4)]
-    [FullCheckData(7)]
+    [InlineData(7)]
     public void Who_cosigns_two_logs_is_convicted_by_everybody_and_ends_on_the_ledger(int members)
     {
         ClusterHistory history = ClusterSimulation.Run(
@@ -127,8 +128,9 @@ public class ClusterSimulationTests
 
     /// <summary>A long check lets 5,000 drivers of ten companies contend for 200 EVSEs.</summary>
     [Theory]
+    [FullCheck]
     [InlineData(3, 30, 2)]
-    [FullCheckData(4, 20, 2)]
+    [InlineData(4, 20, 2)]
     [InlineData(10, 500, 20)]
     public void When_all_want_the_same_plugs_every_trip_is_whole_and_comes_to_an_end(
         int members, int drivers, int evses)

@@ -56,6 +56,7 @@ public class RecoverySimulationTests
         Assert.NotNull(Mutants.Run(defect).CaughtBy);
 
     [Fact]
+    [FullCheck]
     public void A_seed_determines_its_history() => Assert.Equal<string>(
         RecoverySimulation.Run(7, keepsLog: true).Log,
         RecoverySimulation.Run(7, keepsLog: true).Log);

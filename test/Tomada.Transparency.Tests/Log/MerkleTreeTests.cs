@@ -91,6 +91,7 @@ public class MerkleTreeTests
     }
 
     [Fact]
+    [FullCheck]
     public void Every_consistency_proof_holds_for_its_two_sizes_alone()
     {
         Digest[] roots = s_roots;
