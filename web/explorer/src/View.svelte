@@ -6,14 +6,12 @@
   import PageHeader from '../../shared/ui/PageHeader.svelte';
   import { needsToken } from './access';
   import type { Key } from './i18n/translate';
-  import Bill from './views/Bill.svelte';
   import Block from './views/Block.svelte';
   import Blocks from './views/Blocks.svelte';
   import Cdrs from './views/Cdrs.svelte';
   import Companies from './views/Companies.svelte';
-  import Evidence from './views/Evidence.svelte';
+  import Ledger from './views/Ledger.svelte';
   import Overview from './views/Overview.svelte';
-  import Settlement from './views/Settlement.svelte';
   import Site from './views/Site.svelte';
   import Stations from './views/Stations.svelte';
   import Transaction from './views/Transaction.svelte';
@@ -27,12 +25,14 @@
     consensus: ['consensus.title', () => import('./views/Consensus.svelte')],
     evidences: ['nav.evidence', () => import('./views/Evidences.svelte'), 'evidence.intro'],
     governance: ['nav.governance', () => import('./views/Governance.svelte')],
-    ledger: ['ledger.title', () => import('./views/Ledger.svelte'), 'ledger.lead'],
     numbers: ['nav.numbers', () => import('./views/Numbers.svelte')],
     prices: ['nav.prices', () => import('./views/Prices.svelte')],
     settlements: ['nav.settlements', () => import('./views/Settlements.svelte'), 'settlements.lead'],
     waiting: ['nav.waiting', () => import('./views/Waiting.svelte')],
   } satisfies Record<string, OnDemand>;
+  const bill = () => import('./views/Bill.svelte');
+  const evidence = () => import('./views/Evidence.svelte');
+  const settlement = () => import('./views/Settlement.svelte');
   const search = () => import('./views/Search.svelte');
   const signIn = () => import('./views/SignIn.svelte');
 </script>
@@ -40,6 +40,7 @@
 {#if $locked && needsToken($route.view)}
   <Lazy script={signIn}>{#snippet children(Page)}<Page />{/snippet}</Lazy>
 {:else if $route.view === 'overview'}<Overview />
+{:else if $route.view === 'ledger'}<Ledger />
 {:else if $route.view === 'blocks'}<Blocks />
 {:else if $route.view === 'block'}<Block height={$route.height} />
 {:else if $route.view === 'transactions'}
@@ -54,13 +55,22 @@
   <Lazy script={search}>{#snippet children(Page)}<Page {text} />{/snippet}</Lazy>
 {:else if $route.view === 'bills'}<Cdrs />
 {:else if $route.view === 'disputes'}<Cdrs disputed />
-{:else if $route.view === 'bill'}<Bill id={$route.id} />
+{:else if $route.view === 'bill'}
+  {@const id = $route.id}
+  <PageHeader title={$t('bill.title')} />
+  <Lazy script={bill}>{#snippet children(Page)}<Page {id} />{/snippet}</Lazy>
 {:else if $route.view === 'stations'}<Stations wish={$route.wish} />
 {:else if $route.view === 'site'}<Site id={$route.id} />
 {:else if $route.view === 'trips'}<Trips />
 {:else if $route.view === 'trip'}<Trip id={$route.id} />
-{:else if $route.view === 'settlement'}<Settlement period={$route.period} />
-{:else if $route.view === 'evidence'}<Evidence id={$route.id} />
+{:else if $route.view === 'settlement'}
+  {@const period = $route.period}
+  <PageHeader title={$t('settlement.title', { period: visible(period) })} />
+  <Lazy script={settlement}>{#snippet children(Page)}<Page {period} />{/snippet}</Lazy>
+{:else if $route.view === 'evidence'}
+  {@const id = $route.id}
+  <PageHeader title={$t('evidence.title')} />
+  <Lazy script={evidence}>{#snippet children(Page)}<Page {id} />{/snippet}</Lazy>
 {:else if $route.view === 'unknown'}
   <PageHeader
     title={$t('unknown.title')}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { cdrStatus, totalOf, type Line } from '../bill';
   import type { Finding } from '../claims';
   import { exactEnergy, money, unitPrice, visible } from '../../../shared/format';
@@ -55,7 +54,6 @@
 </script>
 
 <div class="stack">
-  <PageHeader title={$t('bill.title')} />
   <Result from={loaded}>
     {#snippet children(bill)}
       {@const { cdr, check, issued } = bill}

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { keys } from '../lists';
   import { load } from '../load.svelte';
   import Command from '../parts/Command.svelte';
@@ -21,7 +20,6 @@
 </script>
 
 <div class="stack">
-  <PageHeader title={$t('evidence.title')} />
   <Result from={loaded}>
     {#snippet children(item)}
       <section class="card">

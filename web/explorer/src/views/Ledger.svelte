@@ -1,4 +1,5 @@
 <script lang="ts">
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Stat from '../../../shared/ui/Stat.svelte';
   import { tolerance } from '../i18n/translate';
   import { evidenceByCompany } from '../evidence';
@@ -28,6 +29,7 @@
   const rate = $derived(watched < 5 ? null : Math.round((arrivals * 60) / watched));
 </script>
 
+<PageHeader title={$t('ledger.title')} subtitle={$t('ledger.lead')} />
 {#if network}
   <div class="grid" style:--column="9.5rem">
     <Stat label={$t('ledger.height')} value={integer(height, $language)} href="#/blocks" />

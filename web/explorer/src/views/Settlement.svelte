@@ -1,5 +1,4 @@
 <script lang="ts">
-  import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { visible } from '../../../shared/format';
   import type { Finding } from '../claims';
   import { keys } from '../lists';
@@ -37,7 +36,6 @@
 </script>
 
 <div class="stack">
-  <PageHeader title={$t('settlement.title', { period: visible(period) })} />
   <Result from={loaded}>
     {#snippet children(settlement)}
       <Proven
