@@ -52,6 +52,8 @@ public class ContinueTests
     [MemberData(nameof(Releases))]
     public async Task Its_nodes_open_decide_export_and_raise_the_edition(string name)
     {
+        // The first release passes through every migration and edition.
+        CheckLevel.RequireLong(unless: name is "1f07707" or ReleasedProgram.Latest);
         Release release = Release.Of(name);
         using Unpacked unpacked = release.Unpack();
         using CancellationTokenSource patience = new(3 * Waiting.TestMs);
