@@ -75,7 +75,7 @@ public class EvidenceTests
         ReportRequest report = Assert.Single(await world.AdHocAsync(1)).Report;
         Assert.Equal(signed, report.SignedValues?.Select(each => each.Data));
 
-        static string Values(string data) => $$"""
+        string Values(string data) => $$"""
             [{"timestamp":"{{world.Now}}","sampledValue":
               [{"format":"SignedData","value":{{JsonValue.Create(data).ToJsonString()}}}]}]
             """;
