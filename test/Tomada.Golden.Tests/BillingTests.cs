@@ -59,7 +59,7 @@ public class BillingTests
     {
         JsonNode[] rebates = await ReadAsync(stored.Cpo);
         Assert.Equal(
-            "OVERDUE PAID REPORTED DUE DUE DUE DUE DUE DUE",
+            "OVERDUE PAID REPORTED DUE WAITING WAITING WAITING WAITING WAITING",
             string.Join(' ', rebates.Select(each => each.Text("state"))));
 
         await ControlAsync(

@@ -64,9 +64,9 @@ internal static class StoredResponses
             rebate.Remove("due");
         }
 
-        if (state is "COMPARING" or "DIFFERS" or "WAITING" or "LAPSED" or "UNCLEAR")
+        if (state is "COMPARING" or "DIFFERS" or "LAPSED" or "UNCLEAR")
         {
-            rebate["state"] = (long)rebate["total"]!["amount"]! == 0 ? "PAID" : "DUE";
+            rebate["state"] = (long)rebate["total"]!["amount"]! == 0 ? "PAID" : "WAITING";
         }
     }
 

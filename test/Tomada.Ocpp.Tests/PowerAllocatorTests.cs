@@ -138,6 +138,19 @@ public class PowerAllocatorTests
     }
 
     [Fact]
+    public void An_excess_on_one_phase_leaves_the_other_phases_their_power()
+    {
+        PowerUser user = new(3_680, 3_680, 1, 1_380, 230, 3_680, true, true);
+        PowerUser[] users =
+        [
+            user with { Load = new(1, GridPhase: 1), ExcessW = 2_000 },
+            user with { Load = new(1, GridPhase: 2) },
+        ];
+
+        Assert.Equal([1_380, 3_680], PowerAllocator.Share(new(default, 22_000, 230, 16), users));
+    }
+
+    [Fact]
     public void The_register_shows_the_power_less_one_step()
     {
         MeterSample first = new(DateTimeOffset.UnixEpoch, new(1_000));

@@ -44,7 +44,7 @@ public sealed record AgreementAnswer(
 /// </param>
 /// <param name="PartnersTotal">The partner's result; null until it has sent one.</param>
 /// <param name="State">`DUE`, which is `OVERDUE` after its time, `REPORTED` by the payer, or
-/// `PAID`.</param>
+/// `PAID`. An unpaid one is listed as `WAITING` while the money for its charges is missing.</param>
 /// <param name="Due">The end of the time to pay.</param>
 /// <param name="Paid">What this company has recorded as transferred, without a sign; null until
 /// then.</param>

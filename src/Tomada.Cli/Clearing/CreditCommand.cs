@@ -88,8 +88,8 @@ internal static class CreditCommand
 
         // A repeated response to a dispute must not give away the admitted amount.
         Money owed = body.Owed ?? throw UserException.Failed(
-            $"This charge has left the ledger, and {charge.Owed} of it remain. State what the "
-            + "debtor still owes with --to, which can be 0.");
+            $"The ledger can no longer lower this charge, and {charge.Owed} of it remain. State "
+            + "what the debtor still owes with --to, which can be 0.");
         (RebateAnswer refund, InvoiceAnswer[] notes, string? failure) =
             await node.Control.AdjustChargeAsync(new(id, owed), node.Stop);
         string invoices = $"tomada company invoices {refund.Period}";

@@ -135,6 +135,9 @@ public sealed class LedgerClient
     /// <summary>Why the node accepts no transactions until its operator acts, or null.</summary>
     internal Func<string?> WhyPaused { get; set; } = () => null;
 
+    /// <summary>Why a transaction contradicts what the company signed elsewhere, or null.</summary>
+    internal Func<Body, string?> FindConflict { get; set; } = _ => null;
+
     /// <summary>Reads the archived records that this node has.</summary>
     internal ArchiveReader Archive { get; set; } = ArchiveReader.None;
 
@@ -218,6 +221,13 @@ public sealed class LedgerClient
         Body body, TimeSpan patience, bool mayWait, Action<TransactionId>? beforeQueued,
         CancellationToken stop)
     {
+        if (FindConflict(body) is { } conflict)
+        {
+            TransactionResult rejected =
+                new(default, TransactionEnd.Refused, null, [], 0, -1, conflict);
+            return Task.FromResult(rejected with { HasFailed = true });
+        }
+
         if (Ledger.Archive.NamedBy(body) is not { } id || !State.Edition.ArchivesRecords)
         {
             return SubmitOneAsync(body, patience, mayWait, beforeQueued, stop);

@@ -41,6 +41,16 @@ internal sealed record OwnAdjustment(Adjustment Debt, PaymentReference Reference
         IsOverdue ? "OVERDUE" : EnumNames.UpperSnake(Debt.State.ToString()), Debt.Due,
         Debt.RecordedBy(Debt.Book.Self), Debt.RecordedBy(Debt.Book.Partner),
         Debt.Credit?.Terms.Charge.ToString());
+
+    /// <summary>A program may pay whatever is listed as due, so a held refund must not be.
+    /// </summary>
+    public RebateAnswer ToAnswer(Func<int, Period?> findPeriod) =>
+        LacksMoney(findPeriod) ? ToAnswer() with { State = "WAITING" } : ToAnswer();
+
+    /// <summary>Returns whether it is unpaid, and would return money that has not arrived.
+    /// </summary>
+    public bool LacksMoney(Func<int, Period?> findPeriod) => Debt.State == AdjustmentState.Due
+        && RefundPolicy.LacksMoney(Debt, findPeriod(Debt.Period)?.Payments ?? []);
 }
 
 /// <summary>Lists the company's adjustments, and records their payments.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Common;
 using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Storage;
@@ -11,8 +12,8 @@ using Tomada.Settlement.Statements;
 namespace Tomada.Node.Agreements;
 
 /// <summary>
-/// Lowers the company's charges that have left the ledger. It rejects all others, so no charge can
-/// be credited in both places at the same time. Thread-safe.
+/// Lowers the company's charges that it can no longer credit on the ledger. It rejects all others,
+/// so no charge is credited in both places. Thread-safe.
 /// </summary>
 internal sealed class CreditIssuer(AgreementStore store, AgreementExchange exchange, NodeStore node)
 {
@@ -22,7 +23,27 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
         PastCharge charge = Require(history, id);
         IssuedCredit? last =
             CreditsOf(store.Of(charge.Line.Buyer).Book, id, charge).LastOrDefault();
-        return new(last?.Terms.To ?? charge.Standing, charge.NettedIn, charge.IsOnLedger);
+        return new(
+            last?.Terms.To ?? charge.Standing, charge.NettedIn,
+            NeedsTransaction(history.State, id, charge));
+    }
+
+    /// <summary>Returns why a transaction would credit an adjusted charge again, or null.</summary>
+    public string? FindRepeatedCredit(Body body)
+    {
+        Func<ChargeId, bool>? changes = body switch
+        {
+            CreditCdr each => id => id == each.Session,
+            RevokeCharge each => id => id.Session == each.Session,
+            ReportCharge { Replaces: true } each => id => id.Leg == each.Session.Leg,
+            ReportLeg { Replaces: true } each => id => id.Leg == each.Session.Leg,
+            _ => null,
+        };
+        return changes is not null
+            && store.Credits.Any(each => each.Seller == store.Self && changes(each.Terms.Charge))
+                ? "this charge has a credit outside the ledger; to lower it further, run "
+                    + "'tomada company credit-cdr'"
+                : null;
     }
 
     /// <summary>Signs a credit. A repeated request returns the credit that it made before.
@@ -34,7 +55,7 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
     public IssuedCredit Issue(HistoryView history, ChargeId id, Money owed)
     {
         PastCharge charge = Require(history, id);
-        Period period = RequirePeriod(history, charge);
+        Period period = RequirePeriod(history, id, charge);
         StatementLine line = charge.Line;
         PriceRule? discount = FindDiscount(history, line, period);
         store.Sign(line.Buyer, (book, step) =>
@@ -80,9 +101,15 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
                 + "'tomada company statement'.",
                 "Este nó não tem uma cobrança da sua empresa a outra com esse identificador.");
 
-    private Period RequirePeriod(HistoryView history, PastCharge charge)
+    /// <summary>The ledger accepts no credit from a former member that has nothing open.</summary>
+    private bool NeedsTransaction(LedgerState state, ChargeId id, PastCharge charge) =>
+        charge.IsOnLedger
+        && (state.Members.ContainsKey(store.Self) || Obligations.Has(state, store.Self))
+        && !CreditsOf(store.Of(charge.Line.Buyer).Book, id, charge).Any();
+
+    private Period RequirePeriod(HistoryView history, ChargeId id, PastCharge charge)
     {
-        if (charge.IsOnLedger)
+        if (NeedsTransaction(history.State, id, charge))
         {
             throw ControlProblem.Unprocessable(
                 "This charge is still on the ledger. Lower it with the transaction CreditCdr.",
@@ -97,6 +124,15 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
         }
 
         CompanyId buyer = charge.Line.Buyer;
+        if (charge.DisputeUntil is { } end)
+        {
+            throw ControlProblem.Unprocessable(
+                $"{buyer} can dispute this charge until {Display.Time(end)}, which would credit it "
+                + "twice. Ask that company to dispute it, or try again after that time.",
+                $"{buyer} pode contestar esta cobrança até {Display.Time(end)}. Peça que a "
+                + "conteste ou tente novamente depois desse prazo.");
+        }
+
         if (history.State.MayPrecede(period.Until!.Value, node.Holds.LostBeforeMs)
             && !exchange.HasFetched(buyer))
         {

@@ -14,6 +14,10 @@ namespace Tomada.Node.Agreements;
 internal sealed record PastCharge(
     StatementLine Line, Money Standing, int? NettedIn, bool IsOnLedger)
 {
+    /// <summary>The end of the debtor's time for a dispute, if a netted charge still has one.
+    /// </summary>
+    public Timestamp? DisputeUntil { get; private init; }
+
     public static PastCharge? Find(HistoryView history, ChargeId id)
     {
         RetiredTrip? trip = history.Trip(id.Leg.Trip);
@@ -29,8 +33,24 @@ internal sealed record PastCharge(
             || (id.Session is { } session
                 ? view.Cdrs.ContainsKey(session)
                 : view.Of(Tables.BrokenLegs).ContainsKey(id.Leg));
-        return new(
-            line, dispute?.Remaining ?? line.Total, line.Period ?? dispute?.ChargedIn, isOnLedger);
+        int? nettedIn = line.Period ?? dispute?.ChargedIn;
+        int? lastNettedIn = new[] { nettedIn, dispute?.SettledIn }.Max();
+        return new(line, dispute?.Remaining ?? line.Total, nettedIn, isOnLedger)
+        {
+            DisputeUntil = isOnLedger ? FindDisputeEnd(history, lastNettedIn) : null,
+        };
+    }
+
+    private static Timestamp? FindDisputeEnd(HistoryView history, int? period)
+    {
+        if (period is not { } number || history.Period(number)?.Until is not { } closed)
+        {
+            return null;
+        }
+
+        Timestamp end =
+            Outages.Extend(history.State, closed, new(closed.UnixMs + LedgerLimits.EndedStaysMs));
+        return history.State.Time < end ? end : null;
     }
 
     private static StatementLine? LineOf(HistoryView history, ChargeSource source, ChargeId id)

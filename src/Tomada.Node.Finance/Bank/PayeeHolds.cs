@@ -1,4 +1,3 @@
-using Tomada.Charging;
 using Tomada.Ledger;
 using Tomada.Node.Agreements;
 using Tomada.Node.Statements;
@@ -19,13 +18,7 @@ internal sealed class PayeeHolds
         Func<int, Period?> findPeriod)
     {
         _notReceived =
-        [
-            .. from each in adjustments
-               where each.Debt.State == AdjustmentState.Due
-               let payments = findPeriod(each.Debt.Period)?.Payments ?? []
-               where RefundPolicy.LacksMoney(each.Debt, payments)
-               select each.Reference,
-        ];
+            [.. adjustments.Where(x => x.LacksMoney(findPeriod)).Select(x => x.Reference)];
         _late =
         [
             .. from each in MoneyForecast.Open(state)

@@ -58,7 +58,8 @@ internal sealed class DriverBills(
 
     /// <summary>
     /// Returns whether a month can have lines that staff have billed already. A restored node books
-    /// the changes that it lost again, and does not know which files were downloaded.
+    /// the changes that it lost again, and does not know which files were downloaded. A new member
+    /// also starts with an empty directory, but has no earlier sessions.
     /// </summary>
     public bool MayRepeat(BillMonth month)
     {
@@ -66,7 +67,8 @@ internal sealed class DriverBills(
         return sources().LostBeforeMs is { } lostMs
             && state.MayPrecede(state.Genesis.Draft.Time, lostMs)
             && month.First <= BillMonth.Of(state, state.Clock.ToLedger(new(lostMs))).First
-            && !IsExported(month);
+            && !IsExported(month)
+            && List(month).Any(each => state.MayPrecede(each.Sale.StartedAt, lostMs));
     }
 
     /// <summary>Reads a month's lines in the order of booking.</summary>

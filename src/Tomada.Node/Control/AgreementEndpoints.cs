@@ -15,7 +15,7 @@ namespace Tomada.Node.Control;
 /// </summary>
 internal sealed class AgreementEndpoints(
     AgreementStore store, AgreementExchange exchange, AdjustmentAccounts rebates,
-    RebateComparison comparison, LedgerClient ledger)
+    RebateComparison comparison, LedgerClient ledger, HistoryReader histories)
 {
     private static readonly ControlParameter s_reference =
         new("reference", typeof(string), "The reference of a rebate's payment.");
@@ -122,7 +122,7 @@ internal sealed class AgreementEndpoints(
                        each.Id, book.Partner.Value, each.Terms, StateOf(each, now), each.Start,
                        each.End, each.Ending?.Signer.Value, each.Ending?.At, notice?.ReceivedAt),
             ],
-            [.. rebates.List().Select(each => each.ToAnswer()).Reverse()],
+            [.. rebates.List().Select(each => each.ToAnswer(histories.Current.Period)).Reverse()],
             [.. store.Books.Select(x => x.Partner).Where(exchange.Unreachable.Contains)
                 .Select(each => each.Value)]);
     }

@@ -68,6 +68,32 @@ public sealed class AdjustmentTests
     }
 
     [Fact]
+    public async Task A_former_member_lowers_a_charge_once_nothing_on_the_ledger_can_do_so_too()
+    {
+        AdHocBilling billing =
+            new(WithStations(Rules.Default with { ReportMs = Rules.ReportMostMs }));
+        (SessionId id, SessionId other) = (billing.Bill(A, B).Session, billing.Bill(A, B).Session);
+        billing.Close();
+        billing.World.Leave(B);
+        await using (TestCompany early = new(billing.World, B))
+        {
+            Assert.Contains(
+                "can dispute",
+                Assert.Throws<ControlProblemException>(() => early.Lower(id, 190)).Message);
+        }
+
+        billing.Pass(TimeSpan.FromDays(8));
+        billing.World.Append();
+        await using TestCompany cpo = new(billing.World, B);
+
+        Assert.Contains(id, billing.World.State.Cdrs.Keys);
+        Assert.Equal(Brl(1_000), cpo.Lower(id, 190).Terms.Total);
+        Assert.False(cpo.MaySubmit(new CreditCdr(id)));
+        Assert.False(cpo.MaySubmit(new RevokeCharge(id)));
+        Assert.True(cpo.MaySubmit(new CreditCdr(other)));
+    }
+
+    [Fact]
     public async Task A_payment_to_a_late_company_is_held_with_a_warning_until_it_is_released()
     {
         SessionId id = _billing.Bill(A, B).Session;

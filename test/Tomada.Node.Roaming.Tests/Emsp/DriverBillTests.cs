@@ -136,17 +136,23 @@ public sealed class DriverBillTests : IAsyncDisposable
     public async Task After_a_restore_its_month_may_repeat_lines_until_it_is_exported()
     {
         Pass(s_day);
-        long restoredMs = _world.Now.UnixMs;
-        DriverBills restored = new(
-            _world.Ledger.Desk, _world.Service.Bills,
-            () => Sources with { LostBeforeMs = restoredMs });
+        DriverBills joined = EmptyAt(_world.Now.UnixMs);
+        Pass(s_day);
+        await ChargeAsync("ana", 8);
+        await FollowAsync();
+        Pass(s_day);
+        DriverBills restored = EmptyAt(_world.Now.UnixMs);
         Pass(35 * s_day);
         Assert.False(Bills.MayRepeat(s_november));
+        Assert.False(joined.MayRepeat(s_november));
         Assert.True(restored.MayRepeat(s_november));
         Assert.False(restored.MayRepeat(s_november.Plus(1)));
 
         await ExportAsync(s_november);
         Assert.False(restored.MayRepeat(s_november));
+
+        DriverBills EmptyAt(long ms) =>
+            new(_world.Ledger.Desk, _world.Service.Bills, () => Sources with { LostBeforeMs = ms });
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public sealed class AgreementTests : IAsyncDisposable
         SessionId session = await ChargeAsync();
         await SubmitAsync(_network, _cpo, new ClosePeriod(1));
 
-        JsonNode rebate = await RebateAsync(_cpo, 1, "DUE");
+        JsonNode rebate = await RebateAsync(_cpo, 1, "WAITING");
         string reference = (string)rebate["reference"]!;
         Assert.Equal((900, 1_053), (AmountOf(rebate["net"]), AmountOf(rebate["total"])));
         Assert.True(PaymentReference.TryFind($"paid {reference} 12", out PaymentReference? found));
@@ -87,7 +87,7 @@ public sealed class AgreementTests : IAsyncDisposable
         // Half of the charge is credited after netting, which leaves a rebate of 5.26.
         await SubmitAsync(_network, _cpo, new CreditCdr(session, new Money(3_510, Currency.Brl)));
         await SubmitAsync(_network, _cpo, new ClosePeriod(2));
-        await RebateAsync(_emsp, 2, "DUE");
+        await RebateAsync(_emsp, 2, "WAITING");
         await SubmitAsync(_network, _emsp, new ConfirmPayment(2, 1, Digest.Zero));
         Assert.Equal(526 - 1_053, AmountOf((await RebateAsync(_emsp, 2, "DUE"))["total"]));
 

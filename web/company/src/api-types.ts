@@ -3849,7 +3849,7 @@ export interface components {
         /** @description Chooses the plan of a driver or of a card without one, or the default plan. */
         AssignPlanRequest: {
             /** @description The plan's name; null for the default plan, or else the list price. */
-            plan?: string;
+            plan: null | string;
             /** @description The driver's ID, or `ocpi:NAME` for the guests of a payment provider. */
             driver?: string;
             /**
@@ -4798,6 +4798,8 @@ export interface components {
              * @description Sessions of this month that are held for review, or whose plan or CDR this node lacks. Each is booked in the month in which it gets a price.
              */
             unpriced: number;
+            /** @description True if the node was restored in or after this month, so that the file can have lines that you have billed already. */
+            mayRepeat: boolean;
         };
         /** @description A driver who needs a sign-in link. */
         DriverLinkRequest: {
@@ -13238,6 +13240,8 @@ export interface operations {
             query?: {
                 /** @description A month such as `2026-12`. Default: the last that has ended. */
                 month?: string;
+                /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
+                restored?: boolean;
             };
             header?: never;
             path?: never;

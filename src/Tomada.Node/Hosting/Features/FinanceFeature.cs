@@ -34,7 +34,7 @@ internal static class FinanceFeature
         .AddStarted(all => ActivatorUtilities.CreateInstance<RebateComparison>(
             all, all.GetRequiredService<PeerNetwork>().Calls))
         .AddStarted(StartAgreements)
-        .AddSingleton<CreditIssuer>()
+        .AddStarted(StartCredits)
         .AddSingleton<BankService>()
         .AddSingleton<InvoiceEndpoints>()
         .AddStarted(StartPayerDuties)
@@ -78,6 +78,13 @@ internal static class FinanceFeature
         node.GetRequiredService<HealthSources>()
             .Add(node.GetRequiredService<AgreementDuties>().Check);
         return exchange;
+    }
+
+    private static CreditIssuer StartCredits(IServiceProvider node)
+    {
+        CreditIssuer issuer = ActivatorUtilities.CreateInstance<CreditIssuer>(node);
+        node.GetRequiredService<LedgerClient>().FindConflict = issuer.FindRepeatedCredit;
+        return issuer;
     }
 
     private static PayerDuties StartPayerDuties(IServiceProvider node)

@@ -116,6 +116,19 @@ internal sealed class MonthsPlayer : IAsyncDisposable
         }
     }
 
+    private Task CorrectAsync(TrueCharge charge)
+    {
+        Member cpo = charge.Cpo;
+        if (cpo.IsActive || Obligations.Has(cpo.State, cpo.Id) || _market.Today.Day > 8)
+        {
+            return OfficeOf(cpo).CorrectAsync(charge);
+        }
+
+        // A former member's node asks its staff to wait until the time for disputes has ended.
+        _events.Add((_day + 1, cpo, () => CorrectAsync(charge)));
+        return Task.CompletedTask;
+    }
+
     private async Task ChargeAsync(Member emsp, Member cpo)
     {
         Currency currency = Market.Currencies[_dice.OneIn(4) ? 1 : 0];
@@ -140,7 +153,7 @@ internal sealed class MonthsPlayer : IAsyncDisposable
         {
             // A late correction finds that the charge has left the ledger.
             int day = Math.Min(_day + _dice.Of(2, 20, 45, 70, 75), ChargingDays + 20);
-            _events.Add((day, cpo, () => OfficeOf(cpo).CorrectAsync(charge)));
+            _events.Add((day, cpo, () => CorrectAsync(charge)));
         }
         else if (hasTrouble)
         {

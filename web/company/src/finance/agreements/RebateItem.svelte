@@ -21,7 +21,7 @@
   const owed = $derived({ ...total, amount: Math.abs(total.amount) });
   const amount = $derived($cash(owed));
   const isLowered = $derived([paid, partnersPaid].some((each) => each !== null && each.amount < owed.amount));
-  const isDue = $derived(stage === 'DUE' || stage === 'OVERDUE');
+  const isDue = $derived(['WAITING', 'DUE', 'OVERDUE'].includes(stage));
   const differs = $derived(partnersTotal !== null && partnersTotal.amount !== total.amount);
   const asksAmount = $derived(!pays && (isLowered || differs));
   const step = $derived(pays ? 'report' : 'confirm');

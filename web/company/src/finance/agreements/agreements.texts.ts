@@ -89,6 +89,7 @@ export const t = texts({
     '{company} recorded a transfer of {amount}.', '{company} registrou uma transferência de {amount}.',
   ],
   'rebate.DUE': ['To be paid', 'A pagar'],
+  'rebate.WAITING': ['Charges not paid yet', 'Cobranças ainda não pagas'],
   'rebate.OVERDUE': ['Overdue', 'Em atraso'],
   'rebate.REPORTED': ['Reported as paid', 'Informada como paga'],
   'rebate.PAID': ['Paid', 'Paga'],
