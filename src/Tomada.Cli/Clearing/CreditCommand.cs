@@ -96,7 +96,7 @@ internal static class CreditCommand
         string[] lines =
         [
             $"You lowered charge {Charges.ShortId(body.Session)} to {owed}, outside the ledger.",
-            refund.State is "DUE" or "OVERDUE"
+            refund.State is "WAITING" or "DUE" or "OVERDUE"
                 ? $"The refund of {refund.Total} is due on {Display.Time(refund.Due!.Value)}, with "
                     + $"the reference {refund.Reference}. See 'tomada company payments'."
                 : $"The refund of {refund.Total} needs no further transfer.",

@@ -29,7 +29,7 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
     }
 
     /// <summary>Returns why a transaction would credit an adjusted charge again, or null.</summary>
-    public string? FindRepeatedCredit(Body body)
+    public string? FindRepeatedCredit(LedgerState state, Body body)
     {
         Func<ChargeId, bool>? changes = body switch
         {
@@ -39,11 +39,23 @@ internal sealed class CreditIssuer(AgreementStore store, AgreementExchange excha
             ReportLeg { Replaces: true } each => id => id.Leg == each.Session.Leg,
             _ => null,
         };
-        return changes is not null
-            && store.Credits.Any(each => each.Seller == store.Self && changes(each.Terms.Charge))
-                ? "this charge has a credit outside the ledger; to lower it further, run "
-                    + "'tomada company credit-cdr'"
-                : null;
+        if (changes is null)
+        {
+            return null;
+        }
+
+        bool mayLackCredits = state.Parties.TryGetValue(store.Self, out Party? former)
+            && state.MayPrecede(former.Since, node.Holds.LostBeforeMs);
+        if (mayLackCredits && !state.Members.Keys.All(exchange.HasFetched))
+        {
+            return "this node was restored and may lack an earlier credit; try again once it has "
+                + "reached every member";
+        }
+
+        return store.Credits.Any(each => each.Seller == store.Self && changes(each.Terms.Charge))
+            ? "this charge has a credit outside the ledger; to lower it further, run "
+                + "'tomada company credit-cdr'"
+            : null;
     }
 
     /// <summary>Signs a credit. A repeated request returns the credit that it made before.

@@ -55,7 +55,8 @@ internal sealed class AdjustmentEndpoints(
         StaffGuard.SetLogSubject(context, $"{id} {request.Owed}");
         IssuedCredit credit = await histories.ReadAsync(
             history => issuer.Issue(history, id, request.Owed), context.RequestAborted);
-        RebateAnswer answer = accounts.List().First(x => x.Debt.Credit?.Id == credit.Id).ToAnswer();
+        RebateAnswer answer = accounts.List().First(x => x.Debt.Credit?.Id == credit.Id)
+            .ToAnswer(histories.Current.Period);
         try
         {
             InvoiceListAnswer list =

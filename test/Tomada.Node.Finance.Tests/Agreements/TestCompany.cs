@@ -59,7 +59,8 @@ internal sealed class TestCompany : IAsyncDisposable
     public IssuedCredit Lower(ChargeId id, long owed) =>
         _issuer.Issue(_chain.Newest, id, AdHocBilling.Brl(owed));
 
-    public bool MaySubmit(Body body) => _issuer.FindRepeatedCredit(body) is null;
+    public bool MaySubmit(Body body) =>
+        _issuer.FindRepeatedCredit(_chain.Newest.State, body) is null;
 
     /// <summary>Lets both companies sign a rebate, and returns its reference.</summary>
     public string Agree(int period, long amount, long? partners = null)

@@ -244,7 +244,7 @@ public sealed class AgreementTests : IAsyncDisposable
 
         // The period's other documents follow, and its invoice still has the first number.
         await SubmitAsync(_network, _emsp, new ClosePeriod(open));
-        await RebateAsync(_cpo, open, "DUE");
+        await RebateAsync(_cpo, open, "WAITING");
         JsonArray all = (await CallAsync(_cpo, $"invoices/{open}"))["items"]!.AsArray();
         Assert.Equal([7_020, -2_983, -1_053], all.Select(x => AmountOf(x!["amounts"]!["total"])));
         Assert.EndsWith("-01", (string)all[0]!["number"]!);

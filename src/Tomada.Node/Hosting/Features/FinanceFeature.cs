@@ -83,7 +83,8 @@ internal static class FinanceFeature
     private static CreditIssuer StartCredits(IServiceProvider node)
     {
         CreditIssuer issuer = ActivatorUtilities.CreateInstance<CreditIssuer>(node);
-        node.GetRequiredService<LedgerClient>().FindConflict = issuer.FindRepeatedCredit;
+        LedgerClient ledger = node.GetRequiredService<LedgerClient>();
+        ledger.FindConflict = body => issuer.FindRepeatedCredit(ledger.State, body);
         return issuer;
     }
 
