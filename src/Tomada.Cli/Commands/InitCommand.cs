@@ -120,11 +120,11 @@ internal static class InitCommand
     private static readonly Option<HostPort[]> s_seeds = new("--seed")
     {
         HelpName = "address",
-        Description = "The peer address (host:port) of another node that multicast does not reach. "
-            + "Repeat the option for several nodes. Default: none.",
+        Description = "The public URL or peer address (host:port) of another node that multicast "
+            + "does not reach. Repeat the option for several nodes. Default: none.",
         CustomParser = result =>
             [.. result.Tokens.Select(
-                each => OptionValue.Parse(result, HostPort.Parse, each.Value)!)],
+                each => OptionValue.Parse(result, HostPort.ParsePeer, each.Value)!)],
     };
 
     private static readonly Option<HostPort?> s_advertise = new("--advertise")
@@ -149,6 +149,15 @@ internal static class InitCommand
         HelpName = "url",
         Description = "The public URL of the web apps behind a reverse proxy, such as "
             + "https://aratu.example. Default: the address of --http.",
+        CustomParser = result => OptionValue.Parse(result, PageOrigin.Parse),
+    };
+
+    private static readonly Option<PageOrigin?> s_publicUrl = new("--public-url")
+    {
+        HelpName = "url",
+        Description = "The one URL for the web apps, other nodes, OCPP and OCPI, such as "
+            + "https://aratu.example. It replaces --page. The node then expects a reverse proxy on "
+            + $"this machine, and --http defaults to {PageAddress.BehindProxy}. Default: none.",
         CustomParser = result => OptionValue.Parse(result, PageOrigin.Parse),
     };
 
@@ -184,7 +193,7 @@ internal static class InitCommand
     public static Option[] NodeOptions =>
     [
         s_hideCode, s_simulated, s_admission, s_group, s_port, s_interface, s_seeds, s_advertise,
-        s_peer, s_mqtt, s_http, s_page, s_proxies, s_control, s_metrics,
+        s_peer, s_mqtt, s_http, s_publicUrl, s_page, s_proxies, s_control, s_metrics,
     ];
 
     public static Command Create()
@@ -284,7 +293,9 @@ internal static class InitCommand
         MulticastConfig? multicast = @interface == NoInterface ? null : new MulticastConfig(
             parsed.GetRequiredValue(s_group), parsed.GetRequiredValue(s_port), @interface);
         HostPort? advertise = parsed.GetValue(s_advertise);
-        return new NodeConfig(
+        PageOrigin? url = parsed.GetValue(s_publicUrl);
+        IPEndPoint http = url is null ? free.Http : PageAddress.BehindProxy;
+        NodeConfig config = new(
             company,
             name,
             new NetworkConfig(
@@ -294,7 +305,7 @@ internal static class InitCommand
             new ListenConfig(
                 parsed.GetValue(s_peer) ?? free.Peer(multicast?.Interface, advertise is not null)),
             new MqttConfig(MqttMode.Embedded, parsed.GetValue(s_mqtt) ?? free.Mqtt),
-            new ListenConfig(parsed.GetValue(s_http) ?? free.Http),
+            new ListenConfig(parsed.GetValue(s_http) ?? http),
             new ListenConfig(parsed.GetValue(s_control) ?? free.Control),
             parsed.GetValue(s_seeds) is { Length: > 0 } some ? [.. some] : null,
             advertise,
@@ -303,6 +314,7 @@ internal static class InitCommand
                 : null,
             Page: parsed.GetValue(s_page),
             Metrics: parsed.GetValue(s_metrics) is { } metrics ? new ListenConfig(metrics) : null);
+        return url is null ? config : config.AtPublicUrl(url);
     }
 
     /// <summary>

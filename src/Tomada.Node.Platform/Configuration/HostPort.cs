@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Tomada.Ledger;
 using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Configuration;
@@ -18,6 +19,28 @@ public sealed record HostPort(string Host, int Port)
 
     public static Codec<HostPort> Codec { get; } =
         Codecs.Text(3, TextMax).Convert(Parse, each => each.ToString(), Allowed);
+
+    /// <summary>The address of another company's node, which may be its public URL.</summary>
+    public static Codec<HostPort> PeerCodec { get; } = Codecs.Text(3, TextMax).Convert(
+        ParsePeer, each => each.ToString(),
+        $"a public URL such as https://aratu.example, or {Allowed}");
+
+    /// <summary>Present if a web server listens here, which passes peers on to a node.</summary>
+    public PageOrigin? Url { get; private init; }
+
+    public static HostPort Of(PageOrigin url)
+    {
+        // Uri rejects some host names that an origin may have.
+        string[] parts = url.ToString().Split(':');
+        int usual = parts[0] == Uri.UriSchemeHttps ? 443 : 80;
+        int port = parts.Length > 2 ? int.Parse(parts[2], CultureInfo.InvariantCulture) : usual;
+        return new(parts[1].TrimStart('/'), port) { Url = url };
+    }
+
+    /// <exception cref="FormatException">It is neither a URL nor a host and a port.</exception>
+    public static HostPort ParsePeer(string text) => text.Contains("://", StringComparison.Ordinal)
+        ? Of(PageOrigin.Parse(text))
+        : Parse(text);
 
     /// <exception cref="FormatException">It is not a host and a port.</exception>
     public static HostPort Parse(string text)
@@ -41,8 +64,8 @@ public sealed record HostPort(string Host, int Port)
                 + "peer.example.org:8443.");
     }
 
-    public override string ToString() => Host.Contains(':', StringComparison.Ordinal)
-        ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
+    public override string ToString() => Url?.ToString()
+        ?? (Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]:{Port}" : $"{Host}:{Port}");
 
     /// <summary>The addresses behind the name now, the resolver's preferred first.</summary>
     /// <param name="timeout">How long the resolver may take.</param>

@@ -25,15 +25,16 @@ namespace Tomada.Node.Configuration;
 /// plain HTTP, so use a reverse proxy for TLS.</param>
 /// <param name="Control">The listener for the control API and the staff app. It serves plain HTTP,
 /// so keep it on a loopback address.</param>
-/// <param name="Seeds">Peer addresses of other nodes, for networks that multicast does not reach.
-/// The list may include this node. Default: none.</param>
-/// <param name="Advertise">The address at which other nodes connect to this one. Set it behind NAT,
-/// or when peer.listen is 0.0.0.0. Default: the address of peer.listen.</param>
+/// <param name="Seeds">Public URLs or peer addresses of other nodes, for networks that multicast
+/// does not reach. The list may include this node. Default: none.</param>
+/// <param name="Advertise">The address at which other nodes connect to peer.listen. Set it behind
+/// NAT, or when peer.listen is 0.0.0.0. Default: page with onePort, or else the address of
+/// peer.listen.</param>
 /// <param name="KeepBlocksFor">How long to keep blocks, measured by block time. Older blocks are
 /// pruned. Default: keep every block.</param>
 /// <param name="Ocpp">The listener of the built-in gateway for OCPP charging stations. Default: the
 /// gateway is off until staff start it in the staff app.</param>
-/// <param name="Page">The public URL of the company's web apps behind a reverse proxy, such as
+/// <param name="Page">The public URL of the company's node behind a reverse proxy, such as
 /// https://aratu.example. The node publishes it on the ledger. Default: the address of http.listen,
 /// if that is a single IPv4 address that other machines can reach.</param>
 /// <param name="Sessions">The most that the company pays for the sessions of its drivers. Default:
@@ -57,6 +58,9 @@ namespace Tomada.Node.Configuration;
 /// active node. Default: none.</param>
 /// <param name="Ocpi">This machine's listener for the company's OCPI backends. Default: the address
 /// that <c>tomada ocpi listen</c> stored, which a standby inherits.</param>
+/// <param name="OnePort">Whether other nodes, OCPP charging stations and OCPI backends connect at
+/// the public URL, so that you need to open no other port. It has no effect without page. Default:
+/// false.</param>
 public sealed record NodeConfig(
     CompanyId Company,
     string Name,
@@ -81,7 +85,8 @@ public sealed record NodeConfig(
     bool? PublicOcpiFeed = null,
     PostgresConfig? Postgres = null,
     StandbyConfig? Standby = null,
-    ListenConfig? Ocpi = null)
+    ListenConfig? Ocpi = null,
+    bool? OnePort = null)
 {
     /// <summary>The maximum number of seeds.</summary>
     public const int SeedsMax = 64;
@@ -100,7 +105,7 @@ public sealed record NodeConfig(
         .Field(7, "http", x => x.Http, ListenConfig.Codec)
         .Field(8, "control", x => x.Control, ListenConfig.Codec)
         .OptionalValue(
-            9, "seeds", x => x.Seeds, Codecs.List(HostPort.Codec, 1, SeedsMax))
+            9, "seeds", x => x.Seeds, Codecs.List(HostPort.PeerCodec, 1, SeedsMax))
         .Optional(10, "advertise", x => x.Advertise, HostPort.Codec)
         .OptionalValue(11, "keepBlocksFor", x => x.KeepBlocksFor, KeepTime.Codec)
         .Optional(12, "ocpp", x => x.Ocpp, ListenConfig.Codec)
@@ -119,7 +124,14 @@ public sealed record NodeConfig(
         .OptionalValue(21, "publicOcpiFeed", x => x.PublicOcpiFeed, Codecs.Bool)
         .Optional(22, "postgres", x => x.Postgres, PostgresConfig.Codec)
         .Optional(23, "standby", x => x.Standby, StandbyConfig.Codec)
-        .Optional(24, "ocpi", x => x.Ocpi, ListenConfig.Codec);
+        .Optional(24, "ocpi", x => x.Ocpi, ListenConfig.Codec)
+        .OptionalValue(25, "onePort", x => x.OnePort, Codecs.Bool);
+
+    /// <summary>The public URL if every protocol is served there, and otherwise null.</summary>
+    public PageOrigin? OnePortUrl => OnePort == true ? Page : null;
+
+    /// <summary>The address that other nodes get; null for that of the peer listener.</summary>
+    public HostPort? Advertised => Advertise ?? (OnePortUrl is { } url ? HostPort.Of(url) : null);
 
     /// <summary>
     /// The names by which devices reach the broker from other machines: the configured names and
@@ -127,6 +139,14 @@ public sealed record NodeConfig(
     /// </summary>
     public IReadOnlyList<string> DeviceNames =>
         [.. Mqtt.Names ?? [], .. Advertise is { } outside ? [outside.Host] : (string[])[]];
+
+    /// <summary>Returns a copy that serves every protocol through a reverse proxy.</summary>
+    public NodeConfig AtPublicUrl(PageOrigin url) => this with
+    {
+        Page = url,
+        OnePort = true,
+        TrustedProxies = TrustedProxies ?? [new IPNetwork(IPAddress.Loopback, 32)],
+    };
 
     /// <summary>Returns a copy with the bound ports, for a restart of the services.</summary>
     public NodeConfig ListeningAt(NodeEndpoints bound) => this with

@@ -7,6 +7,13 @@ namespace Tomada.Node.Configuration;
 /// <summary>Where people see the network: the address of a node's page.</summary>
 public static class PageAddress
 {
+    /// <summary>The address to which the shipped proxy configurations forward.</summary>
+    public static IPEndPoint BehindProxy => new(IPAddress.Loopback, 8080);
+
+    /// <summary>Returns the ws:// or wss:// URL of a path below a public URL.</summary>
+    public static string WebSocketOf(PageOrigin url, string path) =>
+        $"ws{url.ToString()[Uri.UriSchemeHttp.Length..]}{path}";
+
     /// <summary>What a browser of this machine opens.</summary>
     /// <param name="listen">Where the public API listens; 0.0.0.0 is this machine too.</param>
     public static Uri Of(IPEndPoint listen)
