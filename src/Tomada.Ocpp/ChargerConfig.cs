@@ -41,11 +41,12 @@ public sealed record ChargerEvse(EvseId Id, int PowerMaxW, ImmutableArray<int> C
 /// </param>
 /// <param name="CardReader">How its reader changes card IDs. Null if it does not.</param>
 /// <param name="LocalList">True if it gets the company's cards, to accept them offline.</param>
+/// <param name="PublicUrl">True if it got the public URL from a node without onePort.</param>
 public sealed record ChargerConfig(
     string Id, string Station, string Secret, ImmutableArray<ChargerEvse> Evses,
     Digest? PasswordHash = null, int? MeterUnitWh = null, bool? FreeCharging = null,
     LocationId? Location = null, int? Phases = null, long? PhaseMaxW = null, int? GridPhase = null,
-    string? CardReader = null, bool? LocalList = null)
+    string? CardReader = null, bool? LocalList = null, bool? PublicUrl = null)
 {
     /// <summary>Longest name that a charger may have.</summary>
     public const int IdMax = 48;
@@ -74,7 +75,8 @@ public sealed record ChargerConfig(
                 : text,
             text => text,
             CardReaders.Allowed))
-        .OptionalValue(13, "localList", x => x.LocalList, Codecs.Bool);
+        .OptionalValue(13, "localList", x => x.LocalList, Codecs.Bool)
+        .OptionalValue(14, "publicUrl", x => x.PublicUrl, Codecs.Bool);
 
     /// <summary>The power of all its EVSEs together, in W.</summary>
     public long PowerMaxW => Evses.Sum(each => (long)each.PowerMaxW);

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 
 namespace Tomada.Ocpp;
 
@@ -49,6 +50,7 @@ public sealed class Gateway
     private readonly ConcurrentDictionary<string, Running> _chargers =
         new(StringComparer.OrdinalIgnoreCase);
 
+    private volatile Refusals? _refusals;
     private ImmutableArray<PowerLimit> _powerLimits = [];
 
     /// <param name="options">How it runs.</param>
@@ -149,6 +151,20 @@ public sealed class Gateway
         }
     }
 
+    /// <summary>Serves a request that another listener has accepted.</summary>
+    /// <param name="context">A charging station's connection, or a request to /plug.</param>
+    /// <param name="isAllowed">Returns whether that listener serves a charging station.</param>
+    public Task ServeAsync(HttpContext context, Func<ChargerConfig, bool> isAllowed)
+    {
+        if (_refusals is { } refusals && !Stopping.IsCancellationRequested)
+        {
+            return GatewayServer.ServeSharedAsync(context, this, refusals, isAllowed);
+        }
+
+        context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+        return Task.CompletedTask;
+    }
+
     /// <summary>The charger that calls itself so; null when there is none.</summary>
     internal Charger? Find(string id) => _chargers.GetValueOrDefault(id)?.Charger;
 
@@ -198,8 +214,9 @@ public sealed class Gateway
     {
         try
         {
-            return await GatewayServer.StartAsync(listen, certificate, this, ct)
-                .ConfigureAwait(false);
+            (WebApplication app, _refusals) = await GatewayServer
+                .StartAsync(listen, certificate, this, ct).ConfigureAwait(false);
+            return app;
         }
         catch (Exception refused) when (refused is IOException or SocketException)
         {

@@ -30,8 +30,9 @@ public sealed record OwnTariffAnswer(Body Published, int Evses, string? Zone, st
 
 /// <summary>The OCPP gateway of this company.</summary>
 /// <param name="Mode">OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in
-/// tomada.json) or SEPARATE (it has charging stations, but this node does not run it).</param>
-/// <param name="Listen">Its address and port; null while it is off.</param>
+/// tomada.json), PUBLIC (only at the public URL, by `onePort`) or SEPARATE (it has charging
+/// stations, but this node does not run it).</param>
+/// <param name="Listen">Its address and port, or its URL if PUBLIC; null while it is off.</param>
 /// <param name="IsListening">Whether that port is open on this machine.</param>
 public sealed record GatewayAnswer(string Mode, string? Listen, bool IsListening);
 

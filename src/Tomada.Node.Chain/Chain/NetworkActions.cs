@@ -58,7 +58,7 @@ internal sealed class NetworkActions(
             state.Genesis.Draft.Name,
             state.Network,
             new Replication.TrustAnchor(state.Height, state.Tip),
-            config.Advertise is { } advertised ? [advertised]
+            config.Advertised is { } advertised ? [advertised]
                 : peers.EndPoint.Address.Equals(IPAddress.Any)
                     || peers.EndPoint.Address.Equals(IPAddress.IPv6Any) ? []
                 : [HostPort.Parse(peers.EndPoint.ToString())],

@@ -29,12 +29,12 @@ internal sealed record Greeting(Hello Hello, PeerRefusal? Refusal);
 internal static class MemberProbe
 {
     /// <summary>Lists the seeds, the remembered members and the node's own address.</summary>
-    public static HostPort[] ListAddresses(NodeConfig config, byte[]? remembered) =>
+    public static HostPort[] ListAddresses(NodeConfig config, Func<string, byte[]?> readMeta) =>
     [
         .. config.Seeds ?? [],
-        config.Advertise ?? Of(HttpServer.LocalOf(config.Peer.Listen)),
-        .. (remembered is null ? [] : PeerDiscovery.RememberedCodec.Decode(remembered))
-            .Select(each => Of(each.EndPoint)),
+        config.Advertised ?? Of(HttpServer.LocalOf(config.Peer.Listen)),
+        .. KnownEndPoint.Read(readMeta)
+            .Select(each => each.Url is { } url ? HostPort.Of(url) : Of(each.EndPoint)),
     ];
 
     /// <param name="directory">Has the company's keys.</param>
@@ -117,7 +117,8 @@ internal static class MemberProbe
         foreach (IPEndPoint at in resolved.Take(PeerLimits.AddressesPerNameMax))
         {
             await TryAsync(() => PeerDialer.DialAsync(
-                at, keys, async (stream, ended) => reply = await read(stream, ended), limit.Token));
+                at, keys, async (stream, ended) => reply = await read(stream, ended), limit.Token,
+                url: address.Url));
             if (reply is not null)
             {
                 break;

@@ -45,6 +45,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     private readonly PeerConnector _connector;
     private readonly LinkRunner _runner;
     private readonly RejectionLog _refusals;
+    private readonly Admissions _admissions;
     private readonly PeerWatch _watch;
     private readonly ReaderThreads? _readers;
     private readonly Supervisor? _supervisor;
@@ -64,7 +65,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         _multicast = config.Multicast is null ? null : new MulticastSocket(config.Multicast);
         _watch = new PeerWatch(config, _links, wall);
         _discovery = new PeerDiscovery(
-            config.Advertise, Self, keys, invitation, store, _links, _multicast, _watch, wall, log,
+            config.Advertised, Self, keys, invitation, store, _links, _multicast, _watch, wall, log,
             _stopping.Token);
         PeerCalls calls = new(config.Company, _links, wall, log, _stopping.Token);
         Calls = calls;
@@ -74,6 +75,8 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
                 Self, keys, invitation, _links, _refusals, Fence,
                 () => config.KeepBlocksFor is null && store.Chain.HasAllBlocks()),
             _discovery, _incoming, _founding.Writer, calls, Fence, wall, log, _stopping.Token);
+        _admissions = new(wall, _refusals.Connection, _discovery.IsMembers);
+        Tunnel = new(keys, _admissions, _runner.RunAsync);
         _readers = ReaderThreads.TryStart();
         _connector = new PeerConnector(
             config.Company, keys, _links, _runner.RunAsync, _readers, wall, log, _stopping.Token);
@@ -99,6 +102,9 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
 
     /// <summary>Members that do not answer.</summary>
     public ImmutableSortedSet<CompanyId> Silent => [.. _links.Silent.Select(each => each.Company)];
+
+    /// <summary>Serves the peers that connect at the public URL.</summary>
+    internal PeerTunnel Tunnel { get; }
 
     /// <summary>The health checks of the peers.</summary>
     internal PeerWatch Watch => _watch;
@@ -137,7 +143,7 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
         PeerNetwork network = new(config, keys, store, takesOver, wall, log, supervisor);
         try
         {
-            await network.ListenAsync(PeerAddress.Of(config, log), keys, wall, stop)
+            await network.ListenAsync(PeerAddress.Of(config, log), keys, stop)
                 .ConfigureAwait(false);
             network.Begin(config.Seeds ?? []);
             return network;
@@ -228,12 +234,11 @@ public sealed class PeerNetwork : IPeerChannel, IAsyncDisposable
     internal bool TrySendFounding(CompanyId to, ReadOnlyMemory<byte> bytes) =>
         _links.TrySend(to, [PeerFrame.Of(FrameKind.Founding, bytes)]);
 
-    private async Task ListenAsync(
-        IPEndPoint listen, NodeKeys keys, TimeProvider wall, CancellationToken stop) =>
+    private async Task ListenAsync(IPEndPoint listen, NodeKeys keys, CancellationToken stop) =>
         (_server, _discovery.EndPoint) = await PeerServer.StartAsync(
             listen,
             keys,
-            new Admissions(wall, _refusals.Connection, _discovery.IsMembers),
+            _admissions,
             _runner.RunAsync,
             stop,
             readers: _readers).ConfigureAwait(false);

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using System.Net;
-using System.Net.NetworkInformation;
-using System.Net.Sockets;
 using Tomada.Api;
 using Tomada.Api.Control;
 using Tomada.Common;
@@ -20,13 +18,16 @@ namespace Tomada.Node.Chargers;
 
 /// <summary>Adds and removes OCPP charging stations, one request at a time.</summary>
 internal sealed class ChargerAdmission(
-    string dataDirectory, Started<LedgerClient> client, Started<CompanyDevices> devices)
+    string dataDirectory, Started<LedgerClient> client, Started<CompanyDevices> devices,
+    NodeConfig node)
 {
     private const int WhPerKwh = 1_000;
 
-    private static readonly IPEndPoint s_defaultListen = new(IPAddress.Any, 9_000);
+    private static readonly IPEndPoint s_defaultListen = new(IPAddress.Loopback, 9_000);
 
     public string DataDirectory => dataDirectory;
+
+    private StationAddress Address => StationAddress.Read(dataDirectory, node);
 
     /// <exception cref="UserException">The request is rejected. Charging stations that were added
     /// earlier are not affected.</exception>
@@ -76,7 +77,8 @@ internal sealed class ChargerAdmission(
             CardReader: request.CardReader == CardReaders.Standard
                 ? null
                 : request.CardReader ?? known?.CardReader,
-            LocalList: (request.LocalList ?? known?.LocalList) == true ? true : null);
+            LocalList: (request.LocalList ?? known?.LocalList) == true ? true : null,
+            PublicUrl: password is null ? known?.PublicUrl : Address.NewMark);
         GatewayFile.Save(
             dataDirectory, config, [.. others, LocationPower.Locate(charger, ledger.State)]);
         if (!request.KeepPassword)
@@ -84,7 +86,7 @@ internal sealed class ChargerAdmission(
             File.Delete(Path.Combine(FolderOf(station), ChargerPassword.ChangeFileName));
         }
 
-        return new(AddressOf(config, id), id, request.Password is null ? password : null);
+        return new(Address.UrlOf(config, charger), id, request.Password is null ? password : null);
     }
 
     /// <exception cref="UserException">The request is invalid.</exception>
@@ -172,8 +174,13 @@ internal sealed class ChargerAdmission(
     private string FolderOf(string station) =>
         Gateway.FolderOf(Path.GetDirectoryName(GatewayFile.PathOf(dataDirectory))!, station);
 
-    private static void Validate(AddChargerRequest request)
+    private void Validate(AddChargerRequest request)
     {
+        if (request.NoPassword)
+        {
+            Address.RequirePrivatePort(request.Charger);
+        }
+
         if (request.Password is not null && (request.NoPassword || request.KeepPassword))
         {
             throw new UserException(
@@ -222,11 +229,6 @@ internal sealed class ChargerAdmission(
         if (File.Exists(path))
         {
             return GatewayFile.Load(path);
-        }
-
-        if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? node, out string? why))
-        {
-            throw UserException.Configuration(why);
         }
 
         string broker = NodeEndpoints.TryLoad(dataDirectory)?.Mqtt
@@ -290,20 +292,4 @@ internal sealed class ChargerAdmission(
             }
         }
     }
-
-    private static string AddressOf(GatewayConfig config, string id)
-    {
-        IPEndPoint listen = IPEndPoint.Parse(config.Listen);
-        string host = listen.Address.Equals(IPAddress.Any) ? OwnAddress() : $"{listen.Address}";
-        string scheme = config.Tls is null ? "ws" : "wss";
-        return $"{scheme}://{host}:{listen.Port}/ocpp/{Uri.EscapeDataString(id)}";
-    }
-
-    /// <summary>Returns this machine's address on the local network.</summary>
-    private static string OwnAddress() => NetworkInterface.GetAllNetworkInterfaces()
-        .Where(each => each.OperationalStatus == OperationalStatus.Up
-            && each.NetworkInterfaceType != NetworkInterfaceType.Loopback)
-        .SelectMany(each => each.GetIPProperties().UnicastAddresses)
-        .FirstOrDefault(each => each.Address.AddressFamily == AddressFamily.InterNetwork)
-        ?.Address.ToString() ?? Dns.GetHostName();
 }

@@ -11,14 +11,11 @@ namespace Tomada.Node.Chargers;
 /// Runs the OCPP gateway inside the node, which is enough for a few charging stations.
 /// </summary>
 /// <param name="dataDirectory">The node's data directory.</param>
-/// <param name="configured">The address from <c>ocpp.listen</c> in <c>tomada.json</c>. If it is
-/// null, the gateway follows <see cref="GatewaySwitch"/>.</param>
-/// <param name="mqtt">The settings of the broker.</param>
+/// <param name="node">The node's settings.</param>
 /// <param name="wall">The node's clock.</param>
 /// <param name="logger">Receives the events that an operator needs.</param>
 internal sealed partial class EmbeddedGateway(
-    string dataDirectory, IPEndPoint? configured, MqttConfig mqtt, TimeProvider wall,
-    ILogger logger)
+    string dataDirectory, NodeConfig node, TimeProvider wall, ILogger logger)
     : IProgress<ChargerEvent>
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(500);
@@ -66,7 +63,7 @@ internal sealed partial class EmbeddedGateway(
             try
             {
                 // An external broker may have separate listeners for the node and for devices.
-                DeviceListener? external = DeviceListener.Find(dataDirectory, mqtt);
+                DeviceListener? external = DeviceListener.Find(dataDirectory, node.Mqtt);
                 GatewayOptions options = new()
                 {
                     ConfigFile = file,
@@ -89,13 +86,21 @@ internal sealed partial class EmbeddedGateway(
         }
     }
 
+    /// <summary>Serves a request to /ocpp or /plug at the public URL.</summary>
+    public Task ServePublicAsync(HttpContext context) =>
+        _gateway?.ServeAsync(context, station => StationAddress.IsPublic(node, station))
+        ?? TypedResults.StatusCode(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(context);
+
     public void Report(ChargerEvent value)
     {
         switch (value)
         {
             case ChargerEvent.Listening each:
                 _failure = null;
-                LogListening(each.Address);
+                string address = StationAddress.Read(dataDirectory, node).IsOnlyPublic
+                    ? PageAddress.WebSocketOf(node.Page!, StationAddress.Path)
+                    : each.Address;
+                LogListening(address);
                 break;
             case ChargerEvent.Connected each:
                 LogConnected(each.Charger, each.From, each.Version);
@@ -117,7 +122,7 @@ internal sealed partial class EmbeddedGateway(
         }
     }
 
-    private IPEndPoint? ReadListen() => configured ?? GatewaySwitch.Read(dataDirectory);
+    private IPEndPoint? ReadListen() => GatewaySwitch.Find(dataDirectory, node);
 
     /// <summary>Runs the gateway until staff choose another address or switch it off.</summary>
     private async Task ServeAsync(GatewayOptions options, CancellationToken stop)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using Tomada.Common;
+using Tomada.Node.Configuration;
 
 namespace Tomada.Node.Chargers;
 
@@ -10,6 +11,15 @@ namespace Tomada.Node.Chargers;
 /// </summary>
 internal static class GatewaySwitch
 {
+    /// <summary>
+    /// Returns where the node's own gateway listens, or null if it is off. With onePort, it runs
+    /// until staff switch it off, and its own port does not matter.
+    /// </summary>
+    public static IPEndPoint? Find(string dataDirectory, NodeConfig node) => node.Ocpp?.Listen
+        ?? (node.OnePortUrl is null || File.Exists(PathOf(dataDirectory))
+            ? Read(dataDirectory)
+            : new IPEndPoint(IPAddress.Loopback, 0));
+
     /// <summary>Returns the address to listen on, or null if the gateway is off.</summary>
     public static IPEndPoint? Read(string dataDirectory)
     {

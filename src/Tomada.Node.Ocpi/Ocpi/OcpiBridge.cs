@@ -1,4 +1,5 @@
 using System.Net;
+using Tomada.Ledger;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Ocpi.Connections;
 using Tomada.Node.Ocpi.Protocol;
@@ -19,7 +20,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
     /// <summary>Takes ownership of the context and the modules.</summary>
     public OcpiBridge(
         OcpiContext context, List<OcpiModule> modules, Func<bool> areCardsHeld,
-        IPEndPoint? listen = null)
+        IPEndPoint? listen = null, PageOrigin? site = null)
     {
         (Context, _modules) = (context, modules);
         OcpiDispatcher dispatcher = new(Handshake, context.Routes, context.Logger)
@@ -27,7 +28,7 @@ internal sealed class OcpiBridge : IAsyncDisposable
             AreCardsHeld = areCardsHeld,
         };
         _server = new OcpiServer(context.Partners, dispatcher, _stopping.Token);
-        Listener = new OcpiListener(context.Database, context.Partners, _server, listen);
+        Listener = new OcpiListener(context.Database, context.Partners, _server, listen, site);
         context.Partners.Changed += OnChanged;
     }
 

@@ -23,6 +23,9 @@ internal sealed record HttpListenerOptions(
     /// </summary>
     public Func<HttpContext, int, Task>? WriteErrorAsync { get; init; }
 
+    /// <summary>Takes the requests from another listener, instead of binding the address.</summary>
+    public HandlerSlot? Inside { get; init; }
+
     public Action<ListenOptions>? ConfigureConnections { get; init; }
 
     public Action<WebApplicationBuilder>? Configure { get; init; }

@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Serialization;
+using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.ResponseCompression;
 
@@ -10,7 +11,8 @@ namespace Tomada.Node.Common;
 /// <summary>How every HTTP listener of the node is built: slim, quiet, quick to stop.</summary>
 internal static class HttpServer
 {
-    private static readonly TimeSpan s_shutdown = TimeSpan.FromSeconds(2);
+    /// <summary>How long requests may run after a listener begins to stop.</summary>
+    public static TimeSpan ShutdownTimeout { get; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
     /// No listener reads configuration files, so none watches the working directory for them:
@@ -52,8 +54,14 @@ internal static class HttpServer
         // TypedResults.Problem would otherwise need reflection, and no analyzer reports that.
         builder.Services.ConfigureHttpJsonOptions(
             json => json.SerializerOptions.TypeInfoResolver = HttpJson.Default);
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = s_shutdown);
+        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = ShutdownTimeout);
         options.Configure?.Invoke(builder);
+        if (options.Inside is { } slot)
+        {
+            NestedServer nested = new(slot);
+            builder.Services.AddSingleton<IServer>(nested).AddSingleton<IStartupFilter>(nested);
+        }
+
         WebApplication app = builder.Build();
         options.Proxies.ApplyTo(app);
         app.Use(next => new RequestFailures(options, next, app.Lifetime).PassAsync);

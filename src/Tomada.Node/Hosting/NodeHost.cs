@@ -12,6 +12,7 @@ using Tomada.Node.Devices;
 using Tomada.Node.Handlers;
 using Tomada.Node.Hosting.Features;
 using Tomada.Node.Keys;
+using Tomada.Node.PublicApi;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
@@ -78,8 +79,10 @@ public static class NodeHost
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         // The gateway outlives restarts of the features, so charging stations stay connected.
         EmbeddedGateway embedded = new(
-            dataDirectory, config.Ocpp?.Listen, config.Mqtt, settings.Clock,
-            logs.CreateLogger("Tomada.Node.Ocpp"));
+            dataDirectory, config, settings.Clock, logs.CreateLogger("Tomada.Node.Ocpp"));
+        await using PublicPort? port = config.Page is null ? null : new(
+            config, embedded.ServePublicAsync, settings.Clock, logs.CreateLogger<PublicApiHost>());
+        settings.Port = port;
 
         // It listens only once cards can be checked. Until then, stations use their offline rules.
         Task? gateway = null;
@@ -97,6 +100,7 @@ public static class NodeHost
                     SnapshotLook.After(settings.Clock))
                 {
                     CheckGateway = embedded.CheckHealth,
+                    Port = port,
                     HasReplayFailed = settings.HasReplayFailed,
                 };
             }

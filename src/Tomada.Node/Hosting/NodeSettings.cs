@@ -1,6 +1,7 @@
 using Tomada.Node.Chain;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
+using Tomada.Node.PublicApi;
 using Tomada.Replication;
 
 namespace Tomada.Node.Hosting;
@@ -25,6 +26,9 @@ internal sealed record NodeSettings(
 
     /// <summary>Whether the directory of a pair had neither a role nor an instance file.</summary>
     public bool IsFirstOfPair { get; init; }
+
+    /// <summary>The listener behind the public URL; null if the node has no such URL.</summary>
+    public PublicPort? Port { get; set; }
 
     /// <summary>Checks the OCPP gateway, which outlives the features.</summary>
     public Func<IEnumerable<HealthFinding>> CheckGateway { get; set; } = () => [];

@@ -65,6 +65,7 @@ public sealed class PublicApiHost : IAsyncDisposable
     /// need not give way.</param>
     /// <param name="proxies">The trusted reverse proxies; null for none.</param>
     /// <param name="follow">What followers need; null for blocks and checkpoints only.</param>
+    /// <param name="port">The listener to share; null for one of its own.</param>
     /// <param name="stop">Gives up starting.</param>
     public static async Task<PublicApiHost> StartAsync(
         IPEndPoint listen,
@@ -81,9 +82,10 @@ public sealed class PublicApiHost : IAsyncDisposable
         Func<bool>? isDeciding = null,
         TrustedProxies? proxies = null,
         FollowSide? follow = null,
+        PublicPort? port = null,
         CancellationToken stop = default)
     {
-        WebApplication application = Build(listen, proxies ?? TrustedProxies.None, metrics, logger);
+        WebApplication application = Build(listen, proxies, port, metrics, logger);
         ApiGuard guard = new(metrics, rate ?? AddressRate.Default, wall);
         application.Use(next => context => guard.PassAsync(context, next));
         application.Use(new HealthProbes((follow ??= new()).ListNotActive, null).PassAsync);
@@ -119,7 +121,7 @@ public sealed class PublicApiHost : IAsyncDisposable
         application.Use(GiveBackPlaceOfCar);
         drivers?.MapBroker(application.MapGroup("").WithMetadata(Audience.Everyone));
         await application.ListenAsync(follow.ListenSetting ?? "http.listen", stop);
-        return new(application, HttpServer.EndPointOf(application, listen)) { Map = map };
+        return new(application, await BindAsync(application, listen, port, stop)) { Map = map };
     }
 
     /// <summary>Stops listening and ends every stream.</summary>
@@ -128,6 +130,20 @@ public sealed class PublicApiHost : IAsyncDisposable
         await _application.StopAsync();
         await _application.DisposeAsync();
     }
+
+    /// <summary>A shared port has already applied the forwarded headers.</summary>
+    private static WebApplication Build(
+        IPEndPoint listen, TrustedProxies? proxies, PublicPort? port, NodeMetrics metrics,
+        ILogger logger)
+    {
+        TrustedProxies own = (port is null ? proxies : null) ?? TrustedProxies.None;
+        return HttpServer.Build(
+            PublicListener.CreateOptions(listen, own, metrics, logger) with { Inside = port?.Api });
+    }
+
+    private static Task<IPEndPoint> BindAsync(
+        WebApplication application, IPEndPoint listen, PublicPort? port, CancellationToken stop) =>
+        port?.ListenAsync(stop) ?? Task.FromResult(HttpServer.EndPointOf(application, listen));
 
     private static bool IsLongList(HttpContext context) =>
         context.Request.Path.Value is "/v1/locations" or "/v1/statuses" or "/v1/tariffs"
@@ -157,53 +173,5 @@ public sealed class PublicApiHost : IAsyncDisposable
         }
 
         return next(context);
-    }
-
-    private static WebApplication Build(
-        IPEndPoint listen, TrustedProxies proxies, NodeMetrics metrics, ILogger logger)
-    {
-        AddressShares connections = new(
-            PublicApiLimits.ConnectionsMax, PublicApiLimits.ConnectionsPerAddressMax);
-        return HttpServer.Build(new("public API", listen, PublicApiLimits.BodyBytesMax, logger)
-        {
-            ConnectionsMax = PublicApiLimits.ConnectionsMax,
-            Proxies = proxies,
-            WriteErrorAsync =
-                (context, status) => ApiProblem.OfStatus(status).WriteAsync(context, metrics),
-            Configure = Configure,
-            ConfigureConnections = options => options.Use(next => async connection =>
-            {
-                IPAddress? address = (connection.RemoteEndPoint as IPEndPoint)?.Address;
-                if (proxies.Contains(address))
-                {
-                    connection.Features.Set(connections);
-                    await next(connection);
-                    return;
-                }
-
-                using IDisposable? place = connections.TryTake(address);
-                if (place is null)
-                {
-                    metrics.Refused("http", "connections");
-                    connection.Abort();
-                    return;
-                }
-
-                connection.Features.Set(new ReaderPlace(place));
-                await next(connection);
-            }),
-        });
-    }
-
-    private static void Configure(WebApplicationBuilder builder)
-    {
-        builder.ExpectBusyConnections();
-        builder.Services.AddConnections();
-        builder.WebHost.ConfigureKestrel(kestrel =>
-        {
-            kestrel.Limits.MaxRequestLineSize = PublicApiLimits.RequestLineBytesMax;
-            kestrel.Limits.MaxRequestHeadersTotalSize = PublicApiLimits.HeaderBytesMax;
-            kestrel.Limits.MaxConcurrentUpgradedConnections = BrokerLimits.SessionsMax;
-        });
     }
 }

@@ -125,6 +125,12 @@ public static class PublicApiLimits
     /// <summary>Open connections. Further ones are closed immediately.</summary>
     public const int ConnectionsMax = 2_048;
 
+    /// <summary>
+    /// Further connections from a trusted proxy, which readers cannot take. They keep peers,
+    /// charging stations and OCPI backends able to connect at the public URL.
+    /// </summary>
+    public const int ReservedConnections = 2_048;
+
     /// <summary>Open connections per client address. Further ones are closed immediately.</summary>
     public const int ConnectionsPerAddressMax = 256;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.WebSockets;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
@@ -26,7 +26,7 @@ internal static class GatewayServer
     /// <param name="certificate">For wss:// and https://; null: neither.</param>
     /// <param name="gateway">Who is served.</param>
     /// <param name="stop">Gives up starting.</param>
-    public static async Task<WebApplication> StartAsync(
+    public static async Task<(WebApplication App, Refusals Refusals)> StartAsync(
         IPEndPoint listen, GatewayCertificate? certificate, Gateway gateway, CancellationToken stop)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
@@ -51,7 +51,9 @@ internal static class GatewayServer
                 // Chargers know no other, and a WebSocket over HTTP/2 is another thing.
                 options.Protocols = HttpProtocols.Http1;
                 Refusals.Follow(options);
-                options.Use(next => connection => AdmitAsync(next, connection, refusals));
+                options.Use(next => connection => TryAdmitAsync(
+                    () => next(connection), (connection.RemoteEndPoint as IPEndPoint)?.Address,
+                    refusals));
                 if (certificate is not null)
                 {
                     options.UseHttps(new TlsHandshakeCallbackOptions
@@ -63,27 +65,67 @@ internal static class GatewayServer
         });
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = s_shutdown);
         WebApplication app = builder.Build();
-
-        // There are chargers that answer no ping: who is silent is found by what he says.
-        app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = gateway.PingInterval });
-        app.Run(context => context.WebSockets.IsWebSocketRequest
-            ? ServeChargerAsync(context, gateway, refusals)
-            : ServePageAsync(context, gateway, refusals));
+        app.UseWebSockets();
+        app.Run(context => ServeAsync(context, gateway, refusals));
         await app.StartAsync(stop).ConfigureAwait(false);
-        return app;
+        return (app, refusals);
     }
 
+    /// <summary>Applies the gateway's limits to a request of another listener.</summary>
+    public static async Task ServeSharedAsync(
+        HttpContext context, Gateway gateway, Refusals refusals,
+        Func<ChargerConfig, bool> isAllowed)
+    {
+        string path = context.Request.Path.Value ?? "";
+        Charger? atPlug =
+            context.WebSockets.IsWebSocketRequest ? null : gateway.FindEvse(path)?.Charger;
+        if ((atPlug ?? gateway.Find(ChargerAddress.IdOf(path) ?? "")) is { } charger
+            && !isAllowed(charger.Config))
+        {
+            TurnAway(
+                context, refusals, StatusCodes.Status404NotFound, charger.Config.Id,
+                "not served at the public URL; add the station again with a new password");
+            return;
+        }
+
+        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } body)
+        {
+            body.MaxRequestBodySize = OcppLimits.PlugBytesMax;
+        }
+
+        try
+        {
+            if (!await TryAdmitAsync(
+                () => ServeAsync(context, gateway, refusals), context.Connection.RemoteIpAddress,
+                refusals).ConfigureAwait(false))
+            {
+                context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+            }
+        }
+        catch (Exception) when (gateway.Stopping.IsCancellationRequested)
+        {
+            context.Abort();
+        }
+    }
+
+    private static Task ServeAsync(HttpContext context, Gateway gateway, Refusals refusals) =>
+        context.WebSockets.IsWebSocketRequest
+            ? ServeChargerAsync(context, gateway, refusals)
+            : ServePageAsync(context, gateway, refusals);
+
     /// <summary>A charging station needs two open files: one for OCPP and one for MQTT.</summary>
-    private static async Task AdmitAsync(
-        ConnectionDelegate next, ConnectionContext connection, Refusals refusals)
+    private static async Task<bool> TryAdmitAsync(
+        Func<Task> serve, IPAddress? from, Refusals refusals)
     {
         ConnectionBudget budget = ConnectionBudget.OfProcess;
-        if (!await budget.TryServeAsync(files: 2, () => next(connection)).ConfigureAwait(false))
+        if (await budget.TryServeAsync(files: 2, serve).ConfigureAwait(false))
         {
-            refusals.Tell(
-                "", $"{(connection.RemoteEndPoint as IPEndPoint)?.Address}",
-                $"the gateway is near its limit of {budget.OpenFilesMax} open files");
+            return true;
         }
+
+        refusals.Tell(
+            "", $"{from}", $"the gateway is near its limit of {budget.OpenFilesMax} open files");
+        return false;
     }
 
     private static async Task ServePageAsync(
@@ -136,9 +178,15 @@ internal static class GatewayServer
             return;
         }
 
-        // A station that requested no subprotocol disconnects if the response names one.
-        using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync(
-            asked.Count == 0 ? null : version.Subprotocol).ConfigureAwait(false);
+        WebSocketAcceptContext options = new()
+        {
+            // A station that requested no subprotocol disconnects if the response names one.
+            SubProtocol = asked.Count == 0 ? null : version.Subprotocol,
+            // It has no timeout, because some stations respond to no ping.
+            KeepAliveInterval = gateway.PingInterval,
+        };
+        using WebSocket socket =
+            await context.WebSockets.AcceptWebSocketAsync(options).ConfigureAwait(false);
         using OcppSocket charged = new(socket);
         try
         {

@@ -39,7 +39,7 @@ public sealed record JoinInvitation(
         .Field(1, "name", x => x.Name, Codecs.Text(1, Ledger.LedgerLimits.TextMax))
         .Field(2, "network", x => x.Network, Digest.Codec)
         .Field(3, "anchor", x => x.Anchor, TrustAnchor.Codec)
-        .Field(4, "peers", x => x.Peers, Codecs.List(HostPort.Codec, 0, PeersMax))
+        .Field(4, "peers", x => x.Peers, Codecs.List(HostPort.PeerCodec, 0, PeersMax))
         .OptionalValue(5, "breaks", x => x.Breaks, Codecs.List(Digest.Codec, 1, BreaksMax));
 
     /// <summary>Whether it names an address that another machine could reach.</summary>

@@ -14,8 +14,9 @@ namespace Tomada.Node.Peers.Discovery;
 /// <param name="EndPoint">Where its peer endpoint listens; address 0.0.0.0 or :: means the
 /// datagram's source.</param>
 /// <param name="SentAt">Wall time; an older announcement never replaces a newer one.</param>
+/// <param name="Url">The public URL, if peers connect there instead of the endpoint.</param>
 public sealed record Announcement(
-    Digest Tag, SignedMember Member, IPEndPoint EndPoint, Timestamp SentAt)
+    Digest Tag, SignedMember Member, IPEndPoint EndPoint, Timestamp SentAt, PageOrigin? Url = null)
 {
     /// <summary>Why it is not opened when its tag is another one.</summary>
     public const string OtherNetwork = "network";
@@ -31,7 +32,8 @@ public sealed record Announcement(
         .Field(1, "tag", x => x.Tag, Digest.Codec)
         .Field(2, "member", x => x.Member, SignedMember.Codec)
         .Field(3, "endPoint", x => x.EndPoint, AddressCodec.EndPoint)
-        .Field(4, "sentAt", x => x.SentAt, Timestamp.Codec);
+        .Field(4, "sentAt", x => x.SentAt, Timestamp.Codec)
+        .Optional(5, "url", x => x.Url, PageOrigin.Codec);
 
     /// <summary>
     /// The datagram: content, the identity key's signature, and the proof of invitation.

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Peers.Transport;
 using Tomada.Primitives;
 
@@ -34,15 +35,16 @@ internal sealed class KnownPeers(Func<CompanyId, bool> isMember, TimeProvider wa
     /// <param name="source">Who told; null when it is remembered from before.</param>
     /// <param name="datagram">To be passed on; empty when it was only remembered.</param>
     /// <param name="peer">What is known now; null when it was refused.</param>
+    /// <param name="url">Its public URL, if peers connect there.</param>
     public Learnt Learn(
         CompanyId company, IPEndPoint at, Timestamp when, IPAddress? source,
-        ReadOnlyMemory<byte> datagram, out KnownPeer? peer)
+        ReadOnlyMemory<byte> datagram, out KnownPeer? peer, PageOrigin? url = null)
     {
         lock (_gate)
         {
             if (_all.TryGetValue(company, out peer))
             {
-                return peer.Hear(at, when, datagram);
+                return peer.Hear(at, url, when, datagram);
             }
 
             if (!HasRoom_NeedsLock(isMember(company), source))
@@ -50,7 +52,7 @@ internal sealed class KnownPeers(Func<CompanyId, bool> isMember, TimeProvider wa
                 return Learnt.Refused;
             }
 
-            peer = new KnownPeer(company, at, when, source, datagram, wall);
+            peer = new KnownPeer(company, at, url, when, source, datagram, wall);
             _all.Add(company, peer);
             return Learnt.Company;
         }
@@ -104,7 +106,7 @@ internal enum Learnt
 
 /// <summary>One company's whereabouts.</summary>
 internal sealed class KnownPeer(
-    CompanyId company, IPEndPoint at, Timestamp heard, IPAddress? source,
+    CompanyId company, IPEndPoint at, PageOrigin? url, Timestamp heard, IPAddress? source,
     ReadOnlyMemory<byte> datagram, TimeProvider wall)
 {
     private readonly Lock _gate = new();
@@ -112,6 +114,7 @@ internal sealed class KnownPeer(
         new(1 / PeerLimits.MovePeriod.TotalSeconds, PeerLimits.MovesMax, wall);
 
     private volatile bool _isForgotten;
+    private volatile PageOrigin? _url = url;
     private IPEndPoint _at = at;
     private Timestamp _heard = heard;
     private ReadOnlyMemory<byte> _datagram = datagram;
@@ -123,6 +126,9 @@ internal sealed class KnownPeer(
 
     /// <summary>Its place went to a member: nobody dials it any more.</summary>
     public bool IsForgotten => _isForgotten;
+
+    /// <summary>Its public URL, if peers connect there.</summary>
+    public PageOrigin? Url => _url;
 
     private SemaphoreSlim Moved { get; } = new(0);
 
@@ -160,7 +166,8 @@ internal sealed class KnownPeer(
         }
     }
 
-    public Learnt Hear(IPEndPoint newAt, Timestamp when, ReadOnlyMemory<byte> newDatagram)
+    public Learnt Hear(
+        IPEndPoint newAt, PageOrigin? newUrl, Timestamp when, ReadOnlyMemory<byte> newDatagram)
     {
         lock (_gate)
         {
@@ -169,7 +176,7 @@ internal sealed class KnownPeer(
                 return Learnt.Nothing;
             }
 
-            bool moves = !_at.Equals(newAt);
+            bool moves = !_at.Equals(newAt) || _url != newUrl;
             if (moves && !_moves.TryTake())
             {
                 return Learnt.Refused;
@@ -182,7 +189,7 @@ internal sealed class KnownPeer(
                 return Learnt.Nothing;
             }
 
-            _at = newAt;
+            (_at, _url) = (newAt, newUrl);
         }
 
         Moved.Release();

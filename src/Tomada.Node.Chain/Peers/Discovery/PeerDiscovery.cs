@@ -13,7 +13,6 @@ using Tomada.Node.Peers.Transport;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
-using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Peers.Discovery;
 
@@ -45,11 +44,6 @@ internal sealed partial class PeerDiscovery(
     ILogger log,
     CancellationToken stopping)
 {
-    public const string RememberedKey = "peers";
-
-    public static readonly Codec<ImmutableArray<KnownEndPoint>> RememberedCodec =
-        Codecs.List(KnownEndPoint.Codec, 0, PeerLimits.KnownPeersMax);
-
     private readonly KnownPeers _known = new(links.IsOnLedger, wall);
     private readonly Lock _remembering = new();
 
@@ -135,7 +129,7 @@ internal sealed partial class PeerDiscovery(
     }
 
     private byte[] OwnAnnouncement() =>
-        new Announcement(invitation.Tag, self, _advertised ?? EndPoint, Now())
+        new Announcement(invitation.Tag, self, _advertised ?? EndPoint, Now(), advertise?.Url)
             .Seal(keys.SignIdentity, invitation);
 
     /// <summary>Sends one announcement. Returns the error, or an empty string on success.</summary>
@@ -253,8 +247,8 @@ internal sealed partial class PeerDiscovery(
             watch.HearClock(member.Company, heard.SentAt.Since(Now()));
         }
 
-        bool isAny = heard.EndPoint.Address.Equals(IPAddress.Any)
-            || heard.EndPoint.Address.Equals(IPAddress.IPv6Any);
+        bool isAny = heard.Url is null && (heard.EndPoint.Address.Equals(IPAddress.Any)
+            || heard.EndPoint.Address.Equals(IPAddress.IPv6Any));
         if (heard.EndPoint.Port == 0
             || (isAny && link is not null && link.Company != member.Company))
         {
@@ -266,14 +260,15 @@ internal sealed partial class PeerDiscovery(
         IPEndPoint at = isAny ? new IPEndPoint(source, heard.EndPoint.Port) : heard.EndPoint;
         // A clock that once ran ahead must not make its later announcements look stale forever.
         Timestamp when = heard.SentAt < Now() ? heard.SentAt : Now();
-        Learn(member.Company, at, when, source, datagram, link?.Company);
+        Learn(new(member.Company, at, heard.Url), when, source, datagram, link?.Company);
     }
 
     private void Learn(
-        CompanyId company, IPEndPoint at, Timestamp when, IPAddress? source,
+        KnownEndPoint at, Timestamp when, IPAddress? source,
         ReadOnlyMemory<byte> datagram, CompanyId? from)
     {
-        switch (_known.Learn(company, at, when, source, datagram, out KnownPeer? peer))
+        switch (_known.Learn(
+            at.Company, at.EndPoint, when, source, datagram, out KnownPeer? peer, at.Url))
         {
             case Learnt.Nothing:
                 return;
@@ -325,16 +320,10 @@ internal sealed partial class PeerDiscovery(
     /// <summary>Dials the addresses that were stored before the last stop.</summary>
     public void RecallEndPoints()
     {
-        if (Remembered() is not { } bytes)
-        {
-            return;
-        }
-
-        foreach (KnownEndPoint each in RememberedCodec.Decode(bytes))
+        foreach (KnownEndPoint each in KnownEndPoint.Read(Remembered))
         {
             // Anything announced from now on is newer.
-            Learn(
-                each.Company, each.EndPoint, new Timestamp(0), source: null, default, from: null);
+            Learn(each, new Timestamp(0), source: null, default, from: null);
         }
     }
 
@@ -342,11 +331,17 @@ internal sealed partial class PeerDiscovery(
     {
         lock (_remembering)
         {
-            byte[] bytes = RememberedCodec.Encode(
-                [.. _known.All.Select(each => new KnownEndPoint(each.Company, each.EndPoint))]);
-            if (!bytes.AsSpan().SequenceEqual(Remembered()))
+            KnownEndPoint[] all =
+                [.. _known.All.Select(x => new KnownEndPoint(x.Company, x.EndPoint, x.Url))];
+            ImmutableArray<MetaRecord> changed =
+            [
+                .. from each in KnownEndPoint.Encode(all)
+                   where !each.Bytes.AsSpan().SequenceEqual(Remembered(each.Key))
+                   select new MetaRecord(each.Key, each.Bytes),
+            ];
+            if (!changed.IsEmpty)
             {
-                store.Write(new StoreBatch { Meta = [new MetaRecord(RememberedKey, bytes)] });
+                store.Write(new StoreBatch { Meta = changed });
             }
         }
     }
@@ -354,11 +349,11 @@ internal sealed partial class PeerDiscovery(
     /// <summary>
     /// Reads the stored addresses. A damaged record is rewritten, because it is only a cache.
     /// </summary>
-    private byte[]? Remembered()
+    private byte[]? Remembered(string key)
     {
         try
         {
-            return store.ReadMeta(RememberedKey);
+            return store.ReadMeta(key);
         }
         catch (StoreCorruptException)
         {

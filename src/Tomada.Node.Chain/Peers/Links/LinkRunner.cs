@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Net.WebSockets;
 using System.Security.Authentication;
 using System.Threading.Channels;
 using Grpc.Core;
@@ -41,7 +42,8 @@ internal sealed partial class LinkRunner(
     /// </summary>
     public static bool IsBrokenStream(Exception broken) => broken
         is RpcException or IOException or OperationCanceledException or InvalidOperationException
-        or SocketException or HttpRequestException or TimeoutException or AuthenticationException;
+        or SocketException or HttpRequestException or TimeoutException or AuthenticationException
+        or WebSocketException;
 
     public async Task RunAsync(PeerStream stream, CancellationToken callEnded)
     {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Configuration;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Discovery;
@@ -28,6 +29,9 @@ internal sealed partial class PeerConnector(
     ILogger log,
     CancellationToken stopping)
 {
+    private readonly TokenBuckets<HostPort> _warnings =
+        new(1 / PeerLimits.ResolvePeriod.TotalSeconds, 1, wall);
+
     /// <summary>Redials a company until it is forgotten.</summary>
     public async Task KeepConnectedAsync(KnownPeer peer)
     {
@@ -48,7 +52,9 @@ internal sealed partial class PeerConnector(
                 long started = wall.GetTimestamp();
                 if (!links.IsConnected(peer.Company))
                 {
-                    await TryDialAsync(peer.EndPoint, stopping).ConfigureAwait(false);
+                    await (peer.Url is { } url
+                        ? DialNameAsync(HostPort.Of(url), "peer")
+                        : TryDialAsync(peer.EndPoint, null, stopping)).ConfigureAwait(false);
                 }
 
                 pause = NextPause(pause, started);
@@ -76,7 +82,7 @@ internal sealed partial class PeerConnector(
                 long started = wall.GetTimestamp();
                 if (who is not { } company || !links.IsConnected(company))
                 {
-                    who = await DialSeedAsync(seed).ConfigureAwait(false);
+                    who = await DialNameAsync(seed, "seed").ConfigureAwait(false);
                 }
 
                 // A shared seed list includes this node, but the name may point elsewhere later.
@@ -92,18 +98,18 @@ internal sealed partial class PeerConnector(
     }
 
     /// <summary>
-    /// Tries each address of a seed, and returns the first company that identifies itself.
+    /// Tries each address of a name, and returns the first company that identifies itself.
     /// </summary>
-    private async Task<CompanyId?> DialSeedAsync(HostPort seed)
+    private async Task<CompanyId?> DialNameAsync(HostPort name, string kind)
     {
         try
         {
-            IPEndPoint[] all = await seed
+            IPEndPoint[] all = await name
                 .ResolveAsync(PeerLimits.ResolveTimeout, stopping).ConfigureAwait(false);
             foreach (IPEndPoint endPoint in all.Take(PeerLimits.AddressesPerNameMax))
             {
                 CompanyId? who =
-                    await TryDialAsync(endPoint, stopping).ConfigureAwait(false);
+                    await TryDialAsync(endPoint, name.Url, stopping).ConfigureAwait(false);
                 if (who is not null)
                 {
                     return who;
@@ -112,7 +118,10 @@ internal sealed partial class PeerConnector(
         }
         catch (Exception problem) when (problem is SocketException or TimeoutException)
         {
-            LogUnresolved(log, "seed", seed, problem.Message);
+            if (_warnings.TryTake(name))
+            {
+                LogUnresolved(log, kind, name, problem.Message);
+            }
         }
 
         return null;
@@ -121,7 +130,8 @@ internal sealed partial class PeerConnector(
     /// <summary>
     /// Runs one connection to its end. Returns the company that responded, if any.
     /// </summary>
-    private async Task<CompanyId?> TryDialAsync(IPEndPoint endPoint, CancellationToken stop)
+    private async Task<CompanyId?> TryDialAsync(
+        IPEndPoint endPoint, PageOrigin? url, CancellationToken stop)
     {
         CompanyId? who = null;
         try
@@ -141,7 +151,8 @@ internal sealed partial class PeerConnector(
                     }
                 },
                 stop,
-                readers: readers).ConfigureAwait(false);
+                readers: readers,
+                url: url).ConfigureAwait(false);
         }
         catch (Exception broken) when (LinkRunner.IsBrokenStream(broken))
         {

@@ -1,9 +1,11 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Net.WebSockets;
 using System.Security.Cryptography.X509Certificates;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Tomada.Ledger;
 using Tomada.Node.Keys;
 using Tomada.Node.Peers.Links;
 using Tomada.Node.Peers.Wire;
@@ -21,19 +23,25 @@ internal static class PeerDialer
     /// <param name="stop">Ends it.</param>
     /// <param name="offersBare">False: gRPC alone, as the first release speaks.</param>
     /// <param name="readers">Serves the connection; null leaves that to the runtime.</param>
+    /// <param name="url">The public URL, if the endpoint is a web server.</param>
     /// <exception cref="Exception">The connection failed or broke, or somebody listens and says
     /// nothing: what <see cref="LinkRunner.IsBrokenStream"/> names.</exception>
     public static async Task DialAsync(
         IPEndPoint endPoint, NodeKeys keys, Func<PeerStream, CancellationToken, Task> run,
-        CancellationToken stop, bool offersBare = true, ReaderThreads? readers = null)
+        CancellationToken stop, bool offersBare = true, ReaderThreads? readers = null,
+        PageOrigin? url = null)
     {
         using CancellationTokenSource inTime =
             CancellationTokenSource.CreateLinkedTokenSource(stop);
         inTime.CancelAfter(PeerLimits.HandshakeTimeout);
         using Socket socket = new(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        Stream connected =
-            await ConnectAsync(socket, endPoint, readers, inTime.Token).ConfigureAwait(false);
-        await using SslStream secured = new(connected);
+        Stream connected = await ConnectAsync(
+            socket, endPoint, url is null ? readers : null, inTime.Token).ConfigureAwait(false);
+        using ClientWebSocket tunnel = new();
+        await using SslStream secured = new(url is null
+            ? connected
+            : await PeerTunnel.OpenAsync(tunnel, url, connected, inTime.Token)
+                .ConfigureAwait(false));
         await secured.AuthenticateAsClientAsync(OptionsOf(keys, offersBare), inTime.Token)
             .ConfigureAwait(false);
         Digest shown = NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!);

@@ -89,6 +89,27 @@ internal static class PeerServer
         return (app, new IPEndPoint(listen.Address, bound.Port));
     }
 
+    /// <summary>Runs the stream of an admitted connection whose TLS has succeeded.</summary>
+    public static async Task ServeBareAsync(
+        ConnectionContext connection, SslStream secured,
+        Func<PeerStream, CancellationToken, Task> accept)
+    {
+        Admission admission = connection.Features.GetRequiredFeature<Admission>();
+        BareFrames frames = new(secured);
+        await accept(
+            new PeerStream(
+                frames, frames, NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!),
+                ((IPEndPoint)connection.RemoteEndPoint!).Address, admission,
+                connection.Features.Get<PeerSocket>()),
+            connection.ConnectionClosed).ConfigureAwait(false);
+
+        // A refusal is short and still goes out; what a link has written may never be taken.
+        if (admission.IsProven)
+        {
+            admission.Cut();
+        }
+    }
+
     private static void Limit(KestrelServerOptions kestrel)
     {
         kestrel.AddServerHeader = false;
@@ -127,20 +148,7 @@ internal static class PeerServer
                 return;
             }
 
-            Admission admission = connection.Features.GetRequiredFeature<Admission>();
-            BareFrames frames = new(secured);
-            await accept(
-                new PeerStream(
-                    frames, frames, NodeKeys.KeyHash((X509Certificate2)secured.RemoteCertificate!),
-                    ((IPEndPoint)connection.RemoteEndPoint!).Address, admission,
-                    connection.Features.Get<PeerSocket>()),
-                connection.ConnectionClosed).ConfigureAwait(false);
-
-            // A refusal is short and still goes out; what a link has written may never be taken.
-            if (admission.IsProven)
-            {
-                admission.Cut();
-            }
+            await ServeBareAsync(connection, secured, accept).ConfigureAwait(false);
         };
 
         public override async Task Exchange(

@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.AspNetCore.Http.Features;
+using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Node.Common.Work;
 using Tomada.Node.Configuration;
@@ -29,8 +31,10 @@ internal sealed class OcpiListener : IAsyncDisposable
     private WebApplication? _server;
 
     public OcpiListener(
-        Database database, OcpiPartners partners, OcpiServer requests, IPEndPoint? configured)
+        Database database, OcpiPartners partners, OcpiServer requests, IPEndPoint? configured,
+        PageOrigin? site)
     {
+        DefaultUrl = site is null ? null : $"{site}/ocpi";
         (_database, _partners, _requests) = (database, partners, requests);
         _isConfigured = configured is not null;
         (_stored, string? url) = database.Read(db => db.Select(
@@ -49,8 +53,27 @@ internal sealed class OcpiListener : IAsyncDisposable
     /// <summary>The URL that the operator set; null if it follows from the address.</summary>
     public string? ChosenUrl { get; private set; }
 
+    /// <summary>The URL below the node's public URL; null without onePort.</summary>
+    public string? DefaultUrl { get; }
+
     /// <summary>Why the stored address cannot be used; null if it can.</summary>
     public string? Failure { get; private set; }
+
+    /// <summary>Returns whether a path is for backends. Others are the public feed's.</summary>
+    public static bool IsBackendPath(PathString path) =>
+        path.StartsWithSegments("/ocpi", StringComparison.Ordinal)
+        && path.Value!.Split('/', StringSplitOptions.RemoveEmptyEntries)
+            is [_, _] or [_, _, "credentials" or "sender" or "receiver", ..];
+
+    /// <summary>Serves a request that the public listener has accepted.</summary>
+    public Task ServePublicAsync(HttpContext http)
+    {
+        http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
+            OcpiLimits.BodyBytesMax;
+        return new RequestFailures(
+            OptionsOf(Listen!), _requests.HandleAsync,
+            http.RequestServices.GetRequiredService<IHostApplicationLifetime>()).PassAsync(http);
+    }
 
     /// <summary>Listens, and stores the address. After a failure nothing has changed.</summary>
     /// <param name="listen">Null keeps the address. Port 0 takes a free port and keeps it.</param>
@@ -175,7 +198,7 @@ internal sealed class OcpiListener : IAsyncDisposable
     private void Use(IPEndPoint listen, string? url)
     {
         (Listen, ChosenUrl) = (listen, url);
-        _partners.PublicUrl = url ?? $"{PageAddress.Of(listen)}ocpi";
+        _partners.PublicUrl = url ?? DefaultUrl ?? $"{PageAddress.Of(listen)}ocpi";
     }
 
     private async Task<(IPEndPoint?, string?)> MoveAsync(IPEndPoint? wanted, CancellationToken ct)
@@ -199,15 +222,17 @@ internal sealed class OcpiListener : IAsyncDisposable
         return (null, why);
     }
 
+    private HttpListenerOptions OptionsOf(IPEndPoint listen) =>
+        new("OCPI listener", listen, OcpiLimits.BodyBytesMax, _partners.Logger)
+        {
+            ConnectionsMax = OcpiLimits.SocketsMax,
+            HasPrivateData = true,
+            WriteErrorAsync = _requests.WriteErrorAsync,
+        };
+
     private async Task<string?> BindAsync(IPEndPoint listen, CancellationToken ct)
     {
-        WebApplication server = HttpServer.Build(
-            new("OCPI listener", listen, OcpiLimits.BodyBytesMax, _partners.Logger)
-            {
-                ConnectionsMax = OcpiLimits.SocketsMax,
-                HasPrivateData = true,
-                WriteErrorAsync = _requests.WriteErrorAsync,
-            });
+        WebApplication server = HttpServer.Build(OptionsOf(listen));
         server.Run(_requests.HandleAsync);
         try
         {

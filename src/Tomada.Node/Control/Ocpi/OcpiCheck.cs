@@ -84,11 +84,13 @@ internal sealed class OcpiCheck(OcpiBridge bridge, OcpiPartner partner)
     {
         string url = $"{Context.Partners.PublicUrl}/versions";
         string? why = await bridge.Listener.WhyUnreachableAsync(ct);
+        string port = bridge.Listener.DefaultUrl is null
+            ? $"{bridge.Listener.Listen}"
+            : "http.listen";
         Add("public URL", why is null ? Ok : Failed, why is null
             ? $"{url} reaches this node."
             : $"{url} does not reach this node's OCPI listener: {why}. Let your reverse proxy "
-                + $"forward it to {bridge.Listener.Listen}, or correct it with 'tomada ocpi listen "
-                + "--public-url'.");
+                + $"forward it to {port}, or correct it with 'tomada ocpi listen --public-url'.");
     }
 
     private async Task<bool> CheckConnectionAsync(CancellationToken ct)

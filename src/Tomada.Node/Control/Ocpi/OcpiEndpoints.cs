@@ -93,7 +93,9 @@ internal sealed class OcpiEndpoints(OcpiService ocpi, LedgerClient ledger)
         StaffGuard.SetLogSubject(context, $"{listen} {url}".Trim());
         OcpiBridge bridge = ocpi.Open();
         IPEndPoint? address = listen ?? bridge.Listener.Listen;
-        string? chosen = (url ?? bridge.Listener.ChosenUrl) is { Length: > 0 } set ? set : null;
+        string? chosen = (url ?? bridge.Listener.ChosenUrl) is { Length: > 0 } set
+            ? set
+            : bridge.Listener.DefaultUrl;
         if (chosen is null && address?.Address.GetAddressBytes().All(each => each == 0) == true)
         {
             throw ControlProblem.BadRequest(

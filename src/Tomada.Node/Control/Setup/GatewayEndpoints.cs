@@ -47,6 +47,11 @@ internal static class GatewayEndpoints
 
     private static GatewayAnswer Read(string dataDirectory, NodeConfig config)
     {
+        if (StationAddress.Read(dataDirectory, config).IsOnlyPublic)
+        {
+            return new("PUBLIC", PageAddress.WebSocketOf(config.Page!, StationAddress.Path), true);
+        }
+
         if (config.Ocpp is { } configured)
         {
             return Describe("CONFIGURED", configured.Listen);

@@ -5,7 +5,6 @@ using Tomada.Node.Backup.Shipping;
 using Tomada.Node.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Peers;
-using Tomada.Node.Peers.Discovery;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Standby;
 using Tomada.Node.Storage;
@@ -23,8 +22,7 @@ internal sealed record KeyHolder(string Folder, NodeConfig Config)
     /// <summary>The peer addresses that it knows, including its own.</summary>
     public HostPort[] Addresses { get; } = MemberProbe.ListAddresses(
         Config,
-        DirectorySurvey.Read(
-            Folder, db => DatabaseSnapshot.ReadMeta(db, PeerDiscovery.RememberedKey), null));
+        key => DirectorySurvey.Read(Folder, db => DatabaseSnapshot.ReadMeta(db, key), null));
 
     /// <summary>Identifies the key of its events and its standby link; null without one.</summary>
     public string? Key { get; } = File.Exists(Path.Combine(Folder, EventKey.FilePath))

@@ -79,7 +79,8 @@ internal sealed class OcpiFeature(
         HubModule hub = new(context, IsConnected);
         return new OcpiBridge(
             context, [feed, sites, charging, reservations, drivers, bookings, hub],
-            () => store.Holds.IsHeld(HoldKind.Cards), settings.Config.Ocpi?.Listen);
+            () => store.Holds.IsHeld(HoldKind.Cards), settings.Config.Ocpi?.Listen,
+            settings.Config.OnePortUrl);
     }
 
     private HistoryView ReadHistory() => history.Current;
@@ -89,11 +90,23 @@ internal sealed class OcpiFeature(
 }
 
 /// <summary>Opens the OCPI listener if it has an address.</summary>
-internal sealed class OcpiListenerFeature(OcpiService ocpi) : NodeFeature
+internal sealed class OcpiListenerFeature(NodeSettings settings, OcpiService ocpi) : NodeFeature
 {
-    // The bridge reports a failure and keeps trying, so that the node still starts.
-    public override Task StartAsync(CancellationToken cancellationToken) =>
-        ocpi.Bridge?.Listener is { Listen: not null } listener
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        if (settings.Port is { ServesAll: true } port)
+        {
+            Own(port.Ocpi.Attach(ServePublicAsync));
+        }
+
+        // The bridge reports a failure and keeps trying, so that the node still starts.
+        return ocpi.Bridge?.Listener is { Listen: not null } listener
             ? listener.StartAsync(null, null, cancellationToken)
             : Task.CompletedTask;
+    }
+
+    private Task ServePublicAsync(HttpContext http) =>
+        ocpi.Bridge?.Listener is { Listen: not null } listener
+            ? listener.ServePublicAsync(http)
+            : TypedResults.NotFound().ExecuteAsync(http);
 }

@@ -22,6 +22,7 @@ internal sealed class PeerFeature(
 {
     public static IServiceCollection Register(IServiceCollection services) => services
         .AddFeature<PeerFeature, PeerNetwork>()
+        .AddFeature<PeerTunnelFeature>()
         .AddStarted(all => ActivatorUtilities.CreateInstance<NetworkActions>(all))
         .AddRoutes<MembershipEndpoints>(MembershipEndpoints.Map);
 

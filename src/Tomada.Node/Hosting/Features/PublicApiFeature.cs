@@ -69,6 +69,7 @@ internal sealed class PublicApiFeature(
                 Plan = planner.Plan,
                 ListNotActive = report.Probes.ListNotActive,
             },
+            port: settings.Port,
             stop: cancellationToken);
         tasks.Add(new PagePublisher(
             loop.Desk,

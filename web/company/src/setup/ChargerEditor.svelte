@@ -43,7 +43,7 @@
       ...nextPoint([], tariffs[0] ?? ''),
       existing: evses.find((each) => each.evse === wanted)?.evse ?? '',
     }],
-    listen: loaded.listen ?? '0.0.0.0:9000',
+    listen: loaded.listen ?? '127.0.0.1:9000',
     opens: true,
   })));
   let added = $state.raw<{ access: Schemas['ChargerAccess']; evse: string } | null>(null);

@@ -169,7 +169,10 @@ export const t = texts({
       + ' rodar em outra máquina.',
   ],
   'gateway.reach': ['Accept connections from', 'Aceitar conexões de'],
-  'gateway.network': ['Any network of this server', 'Qualquer rede deste servidor'],
+  'gateway.network': [
+    'Any network of this server (unencrypted)',
+    'Qualquer rede deste servidor (sem criptografia)',
+  ],
   'gateway.local': ['This server only (reverse proxy)', 'Somente este servidor (proxy reverso)'],
   'gateway.port': ['Port', 'Porta'],
   'gateway.move': ['Change address', 'Alterar endereço'],
