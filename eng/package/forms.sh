@@ -112,6 +112,7 @@ build_deb() ( # arch, Debian's name for it, folder, file
   install -D -m 644 -t "$3/usr/share/doc/tomada/spec" "$root"/spec/*.md
   ln -s ../../tomada "$3/usr/share/doc/tomada/deploy"
   install -D -m 644 "$source/completion.bash" "$3/usr/share/bash-completion/completions/tomada"
+  install -D -m 755 -t "$3/usr/sbin" "$source/tomada-setup"
   cp "$source"/{postinst,prerm,postrm} "$3/DEBIAN/"
   chmod -R u=rwX,go=rX "$3"
   size=$(du -sk --apparent-size "$3/usr" | cut -f1)

@@ -72,6 +72,7 @@ public sealed partial class PackageTests(OutsideNetwork network)
         await Packages.PassAsync(stop, "dpkg-deb", "-x", Directory.GetFiles(folder)[0], root);
         Assert.True(File.Exists($"{root}/usr/share/doc/tomada/docs/how-to/runbook.md"));
         Assert.True(File.Exists($"{root}/usr/share/doc/tomada/deploy/helm/tomada/Chart.yaml"));
+        Assert.True(File.Exists($"{root}/usr/sbin/tomada-setup"));
         Assert.True(File.Exists($"{root}/usr/lib/systemd/system/tomada-backup.timer"));
 
         string unit = await File.ReadAllTextAsync(

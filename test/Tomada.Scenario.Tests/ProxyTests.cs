@@ -22,7 +22,7 @@ public sealed class ProxyTests
         await using OutsideNetwork network = new();
         Company company = network.A;
         await company.InitAsync(
-            stop, [.. network.InitOptions(founders: 1), "--trusted-proxy", "127.0.0.1"]);
+            stop, [.. network.InitOptions(founders: 1), "--public-url", "https://localhost"]);
         StaffHost.Configure(company);
         company.RunInProcess();
         await company.StartAsync(stop);
@@ -33,10 +33,12 @@ public sealed class ProxyTests
         foreach ((int number, string server) in servers.Index())
         {
             await using ReverseProxy proxy =
-                await ReverseProxy.StartAsync(server, company, ocpi, network.NewFolder(), stop);
+                await ReverseProxy.StartAsync(server, company, network.NewFolder(), stop);
             using HttpClient greedy = proxy.Visitor($"127.0.{number + 1}.1");
             using HttpClient other = proxy.Visitor($"127.0.{number + 1}.2");
             await CheckOcpiAsync(other, stop);
+            using ClientWebSocket peer = new();
+            await peer.ConnectAsync(new Uri("wss://aratu.example/peer"), other, stop);
             await CheckStreamsAsync(greedy, other, stop);
             Assert.Equal(0, await LogInAsync(other, "car/ana", secret, stop));
             await StaffHost.CheckAsync(company, proxy, $"127.0.{number + 1}.3", stop);

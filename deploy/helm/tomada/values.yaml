@@ -18,7 +18,16 @@ network:
   # A Secret reference to the invitation code.
   codeSecret: {}
 
-# Settings of tomada.json, such as advertise, seeds, page, trustedProxies and mqtt.names. They
+# The public URL's host name, for the web apps, other nodes, OCPP and OCPI. It needs the addresses
+# of your Ingress controller in settings.trustedProxies.
+ingress:
+  host: ""
+  className: ""
+  annotations: {}
+  # The Secret with the certificate. Default: the release's name, followed by -tls.
+  tlsSecret: ""
+
+# Settings of tomada.json, such as seeds, trustedProxies and mqtt.names. They
 # override the file and the chart's own settings. Pass secrets through extraEnv instead.
 settings: {}
 
@@ -27,17 +36,20 @@ persistence:
   storageClass: ""
   size: 20Gi
 
-# The Service for other companies' nodes (port 7400).
+# The Service for other companies' nodes (port 7400). With ingress.host, it exists only if you set
+# settings.advertise or another type.
 peerService:
   type: ClusterIP
   annotations: {}
 
-# The Service for cars and charging stations: MQTT over TLS (8883) and OCPP (9000).
+# The Service for cars and charging stations: MQTT over TLS (8883) and OCPP (9000). With
+# ingress.host, it exists only if you set ocpp.enabled or another type.
 deviceService:
   type: ClusterIP
   annotations: {}
 
-# Each of these opens a listener that serves plain HTTP.
+# Each of these opens a listener that serves plain HTTP, for a private network. OCPP and OCPI need
+# none with ingress.host.
 ocpp:
   enabled: false
 ocpi:

@@ -22,6 +22,7 @@ public sealed class ChartTests
           trustedProxies: [10.42.0.0/16]
           publicOcpiFeed: true
           mqtt: { names: [mqtt.aratu.example] }
+        ingress: { host: aratu.example }
         deviceService: { type: LoadBalancer }
         ocpp: { enabled: true }
         ocpi: { enabled: true }
@@ -36,6 +37,12 @@ public sealed class ChartTests
     public void The_chart_has_the_version_of_the_program() => Assert.Contains(
         $"\nversion: {NodeGauges.Version}\nappVersion: \"{NodeGauges.Version}\"\n",
         File.ReadAllText(Path.Combine(s_chart, "Chart.yaml")), StringComparison.Ordinal);
+
+    [Fact]
+    public void Compose_runs_the_version_of_the_program() => Assert.Contains(
+        $"image: tomada:{NodeGauges.Version}\n",
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "compose.yaml")),
+        StringComparison.Ordinal);
 
     [Fact]
     [FullCheck]
@@ -77,6 +84,7 @@ public sealed class ChartTests
                     "company.id=BR", "network.codeSecret.key=", "backup.claim=", "replicas=2",
                     "settings.standby.listen=x", "externalBroker.address=broker:1883",
                     "postgres.url=postgresql://tomada:secret@db/reports", "maintenance.args={x}",
+                    "ingress.host=https://aratu.example",
                 ])
             {
                 Ended ended = await cluster.RunAsync(

@@ -17,15 +17,13 @@ internal sealed class ReverseProxy : IAsyncDisposable
         server == "nginx" ? "/usr/sbin/nginx" : "/usr/bin/caddy";
 
     public static async Task<ReverseProxy> StartAsync(
-        string server, Company company, string ocpi, string folder, CancellationToken stop)
+        string server, Company company, string folder, CancellationToken stop)
     {
         int port = Ports.Reserve();
-        string shipped = (await File.ReadAllTextAsync(
-                Path.Combine(
-                    AppContext.BaseDirectory, "proxy",
-                    server == "nginx" ? "nginx.conf" : "Caddyfile"),
-                stop))
-            .Replace("127.0.0.1:8480", ocpi, StringComparison.Ordinal)
+        string files = Path.Combine(AppContext.BaseDirectory, "proxy");
+        string name = server == "nginx" ? "nginx.conf" : "Caddyfile";
+        string shipped = (await File.ReadAllTextAsync(Path.Combine(files, name), stop)
+                + await File.ReadAllTextAsync(Path.Combine(files, $"staff.{name}"), stop))
             .Replace(
                 "127.0.0.1:8080", (string)company.Endpoints!["http"]!, StringComparison.Ordinal)
             .Replace(

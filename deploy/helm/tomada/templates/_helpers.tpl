@@ -118,6 +118,10 @@ tomada.json from another machine.
 {{- $_ := set $all "ocpi" (ternary (dict "listen" "0.0.0.0:8480") nil $v.ocpi.enabled) }}
 {{- $_ := set $all "network" (dict "name" $v.network.name "founders" $v.network.founders "simulated" false) }}
 {{- $_ := set $all "mqtt" (dict "mode" "embedded" "listen" "127.0.0.1:1883" "tls" "0.0.0.0:8883") }}
+{{- with ($v.ingress).host }}
+{{- $_ := set $all "page" (printf "https://%s" .) }}
+{{- $_ := set $all "onePort" true }}
+{{- end }}
 {{- with $v.externalBroker }}
 {{- if .address }}
 {{- $broker := dict "address" .address "user" .user "passwordFile" "/secrets/broker-password" }}

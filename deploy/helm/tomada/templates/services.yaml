@@ -1,9 +1,14 @@
+{{- $host := (.Values.ingress).host }}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "tomada.name" . }}
   labels: {{- include "tomada.labels" (list . "node") | nindent 4 }}
 spec:
+  {{- if $host }}
+  # The node needs its peers to become ready, and they connect through the Ingress.
+  publishNotReadyAddresses: true
+  {{- end }}
   selector: {{- include "tomada.selector" (list . "node") | nindent 4 }}
   ports:
     - { name: http, port: 8080 }
@@ -13,6 +18,7 @@ spec:
     {{- if .Values.ocpi.enabled }}
     - { name: ocpi, port: 8480 }
     {{- end }}
+{{- if or (not $host) .Values.settings.advertise (ne .Values.peerService.type "ClusterIP") }}
 ---
 apiVersion: v1
 kind: Service
@@ -27,6 +33,7 @@ spec:
   selector: {{- include "tomada.selector" (list . "node") | nindent 4 }}
   ports:
     - { name: peer, port: 7400 }
+{{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -41,7 +48,8 @@ spec:
     app.kubernetes.io/instance: {{ quote .Release.Name }}
   ports:
     - { name: metrics, port: 9464, targetPort: metrics }
-{{- if or .Values.ocpp.enabled (not .Values.externalBroker.address) }}
+{{- $wanted := or (not $host) (ne .Values.deviceService.type "ClusterIP") }}
+{{- if or .Values.ocpp.enabled (and $wanted (not .Values.externalBroker.address)) }}
 ---
 apiVersion: v1
 kind: Service
