@@ -214,7 +214,7 @@ internal static class BenchCommand
             options.Nodes, options.Down, options.Peers, options.Clients, options.Rates,
             options.Seconds, options.Warmup, options.Memory, options.Transactions, options.Json,
             options.Keep, options.Program, options.Baseline, options.Rounds,
-            options.Link.RoundTrip, options.Link.Uplink, options.FullBlocks,
+            options.Link.RoundTrip, options.Link.Uplink, options.FullBlocks, options.Proxies,
         };
         // Ctrl-C waits only for an action that has returned its task; processes start after that.
         command.SetAction((parsed, stop) => Task.Run(
@@ -353,6 +353,11 @@ internal static class BenchCommand
             Description = "Also run a load that keeps every block full, and count leader changes.",
         };
 
+        public Option<bool> Proxies { get; } = new("--proxies")
+        {
+            Description = "Also measure a decision with each node behind Caddy. It needs --rtt.",
+        };
+
         public BenchOptions Read(ParseResult parsed) => new(
             parsed.GetValue(Nodes),
             parsed.GetValue(Down),
@@ -366,6 +371,7 @@ internal static class BenchCommand
             parsed.GetValue(Keep))
         {
             Link = Link.Read(parsed),
+            Proxies = parsed.GetValue(Proxies),
             FullBlocks = parsed.GetValue(FullBlocks),
             Program = parsed.GetValue(Program),
             Baseline = parsed.GetValue(Baseline),

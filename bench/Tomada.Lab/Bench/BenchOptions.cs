@@ -25,6 +25,9 @@ internal sealed record BenchOptions(
     FileInfo? JsonFile,
     bool KeepFolder)
 {
+    /// <summary>Whether to compare direct links with links through reverse proxies.</summary>
+    public bool Proxies { get; init; }
+
     /// <summary>The simulated links between the nodes; null connects them directly.</summary>
     public LinkShape? Link { get; init; }
 

@@ -12,6 +12,12 @@ internal static class BenchRun
 
     public static Task<int> RunAsync(BenchOptions options, CancellationToken stop)
     {
+        if (options is { Proxies: true } and not { Link.RoundTripMs: > 0, Nodes: > 1, Down: 0 })
+        {
+            throw new UserException(
+                ExitCodes.Usage, "--proxies needs --rtt, at least two nodes, and no --down.");
+        }
+
         bool isWideArea = options.Link is not null || options.FullBlocks;
         if (isWideArea
             && options is not { Peers.Count: 0, Transactions: null, Baseline: null, Rounds: 1 })

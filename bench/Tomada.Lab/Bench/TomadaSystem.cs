@@ -34,6 +34,9 @@ internal sealed class TomadaSystem : IBenchSystem
     /// <summary>The simulated links between the nodes; null connects them directly.</summary>
     public LinkShape? Link { get; init; }
 
+    /// <summary>The proxies at which the simulated links end; null for the peer ports.</summary>
+    public CaddyProxies? Proxies { get; init; }
+
     /// <summary>Whether submitters that connect from now on send large transactions.</summary>
     public bool HasLargeBodies { get; set; }
 
@@ -49,11 +52,11 @@ internal sealed class TomadaSystem : IBenchSystem
     {
         (NetworkConfig network, MulticastConfig multicast) =
             LoopbackNetwork.Draw("bench", Nodes, simulated: false);
-        _relays = Link is null ? null : new LinkRelays(Nodes, Link, ListenerOf);
+        _relays = Link is null ? null : new LinkRelays(Nodes, Link, TargetOf);
         foreach ((int node, DemoCompany company) in _companies.Index())
         {
-            company.Init(
-                network, multicast, HasMetrics, config => _relays?.Route(node, config) ?? config);
+            company.Init(network, multicast, HasMetrics, config => Route(node, config));
+            Proxies?.Start(node, $"{company.DataDirectory}-caddy");
             StartNode(company);
         }
 
@@ -141,6 +144,14 @@ internal sealed class TomadaSystem : IBenchSystem
         await Task.WhenAll(_companies.Select(company => company.DisposeAsync().AsTask()));
         _relays?.Dispose();
     }
+
+    private NodeConfig Route(int node, NodeConfig config)
+    {
+        NodeConfig relayed = _relays?.Route(node, config) ?? config;
+        return Proxies?.Route(node, relayed) ?? relayed;
+    }
+
+    private IPEndPoint? TargetOf(int node) => Proxies?.AddressOf(node) ?? ListenerOf(node);
 
     private IPEndPoint? ListenerOf(int node) =>
         NodeEndpoints.TryLoad(_companies[node].DataDirectory)?.Peer is { } address

@@ -21,6 +21,7 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
 
     private const double BlockMsMax = 2_000;
     private const double FailoverP95MsMax = 3_000;
+    private const double ProxiedRatioMax = 1.1;
     private const int Drivers = 256;
 
     private readonly List<Measured> _loads = [];
@@ -33,11 +34,17 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
     public static async Task<int> ConsensusAsync(
         BenchOptions options, string folder, CancellationToken stop)
     {
+        Run? proxied = options.Proxies ? await RunProxiedAsync(options, folder, stop) : null;
         await using TomadaSystem network =
             new(folder, options.Nodes) { Link = options.Link, Program = options.Program };
         await BenchRun.StartAsync(network, stop);
         WideAreaBench bench = new(network, options);
         await bench.MeasureDecisionsAsync(stop);
+        if (proxied is not null)
+        {
+            bench.Compare(proxied, await bench.RunAtFollowerAsync("direct links", stop));
+        }
+
         return bench.Report("consensus", $"PutLocation of {BenchBody.BodyBytes} bytes");
     }
 
@@ -48,6 +55,40 @@ internal sealed class WideAreaBench(TomadaSystem network, BenchOptions options)
         WideAreaBench bench = new(network, options);
         await bench.MeasureTripsAsync(trips, stop);
         return bench.Report("trips", $"{TripOffer.Legs} legs a trip");
+    }
+
+    /// <summary>Uses a network of its own, which ends before the direct one starts.</summary>
+    private static async Task<Run> RunProxiedAsync(
+        BenchOptions options, string folder, CancellationToken stop)
+    {
+        CaddyProxies.Require();
+        await using CaddyProxies proxies = new(options.Nodes);
+        await using TomadaSystem network = new(Path.Combine(folder, "proxied"), options.Nodes)
+        {
+            Link = options.Link,
+            Program = options.Program,
+            Proxies = proxies,
+        };
+        await BenchRun.StartAsync(network, stop);
+        return await new WideAreaBench(network, options).RunAtFollowerAsync("through Caddy", stop);
+    }
+
+    private async Task<Run> RunAtFollowerAsync(string name, CancellationToken stop)
+    {
+        Measurement measurement = new(network, options with { CountsSyncs = false });
+        await measurement.WarmAsync(stop);
+        return await InOneTermAsync(
+            leader => measurement.OneAtAsync(name, Last(leader), stop), stop);
+    }
+
+    private void Compare(Run proxied, Run direct)
+    {
+        Keep(proxied);
+        Keep(direct);
+        double ratio = direct.Load.Count > 0 ? proxied.Load.P50 / direct.Load.P50 : 0;
+        _criteria.Add(new Criterion(
+            $"{Prefix}-proxied-to-direct-p50", Math.Round(ratio, 3), ProxiedRatioMax, "x",
+            ratio is > 0 and <= ProxiedRatioMax, "1 client at a follower"));
     }
 
     private async Task MeasureDecisionsAsync(CancellationToken stop)
