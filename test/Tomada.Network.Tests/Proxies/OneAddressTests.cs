@@ -23,7 +23,6 @@ public sealed class OneAddressTests
             await using Server aratu = new("aratu", 1, folder.Path, cables, stop);
             await using Server baoba = new("baoba", 2, folder.Path, cables, stop);
             await using Server caju = new("caju", 3, folder.Path, cables, stop);
-            await using Server street = new("street", 4, folder.Path, cables, stop);
             // The sandbox has its own mounts.
             Tool.Run("mount", "--bind", Path.Combine(folder.Path, "hosts"), "/etc/hosts");
             Server[] servers = [aratu, baoba, caju];
@@ -34,9 +33,11 @@ public sealed class OneAddressTests
             await JoinAsync(aratu, "br-aaa", caju);
             await JoinAsync(baoba, "br-bbb", caju);
             OutsideProcess backend = await ConnectBackendAsync(baoba);
-            await ConnectStationAsync(aratu, street);
-            await aratu.RepeatAsync(
-                $"tomada car tap br-aaa/posto-1-1 {Card} --cables cables --kwh 0.3 --data br-aaa");
+
+            // The simulated car needs its station and any node on one machine.
+            await ConnectStationAsync(aratu, street: caju);
+            await caju.RepeatAsync(
+                $"tomada car tap br-aaa/posto-1-1 {Card} --cables cables --kwh 0.3 --data br-ccc");
 
             await baoba.RepeatAsync("tomada company cdrs --data br-bbb", "1 CDR");
             await backend.WriteAsync("wait cdrs 1\nquit\n", stop);
@@ -74,9 +75,12 @@ public sealed class OneAddressTests
                 "tomada ocpi add main --party BR-BBB --token-file token --data br-bbb"),
             "https://");
         Assert.Equal("https://baoba.example/ocpi/versions", url);
+
+        // The simulator listens only on loopback, which a public node must allow.
+        await emsp.RunAsync("tomada ocpi set main --origin http://127.0.0.1:9100 --data br-bbb");
         return emsp.Start(
             "tomada ocpi simulate --party BR-BBB --role emsp --state emsp.json --token-file token "
-            + $"--url {url}");
+            + $"--port 9100 --url {url}");
     }
 
     private static async Task ConnectStationAsync(Server cpo, Server street)

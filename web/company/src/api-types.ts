@@ -4798,6 +4798,8 @@ export interface components {
              * @description Sessions of this month that are held for review, or whose plan or CDR this node lacks. Each is booked in the month in which it gets a price.
              */
             unpriced: number;
+            /** @description True if the node was restored in or after this month, so that the file can have lines that you have billed already. */
+            mayRepeat: boolean;
         };
         /** @description A driver who needs a sign-in link. */
         DriverLinkRequest: {
@@ -5148,9 +5150,9 @@ export interface components {
         };
         /** @description The OCPP gateway of this company. */
         Gateway: {
-            /** @description OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in tomada.json) or SEPARATE (it has charging stations, but this node does not run it). */
+            /** @description OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in tomada.json), PUBLIC (only at the public URL, by `onePort`) or SEPARATE (it has charging stations, but this node does not run it). */
             mode: string;
-            /** @description Its address and port; null while it is off. */
+            /** @description Its address and port, or its URL if PUBLIC; null while it is off. */
             listen: null | string;
             /** @description Whether that port is open on this machine. */
             isListening: boolean;
@@ -13238,6 +13240,8 @@ export interface operations {
             query?: {
                 /** @description A month such as `2026-12`. Default: the last that has ended. */
                 month?: string;
+                /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
+                restored?: boolean;
             };
             header?: never;
             path?: never;
