@@ -5150,9 +5150,9 @@ export interface components {
         };
         /** @description The OCPP gateway of this company. */
         Gateway: {
-            /** @description OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in tomada.json) or SEPARATE (it has charging stations, but this node does not run it). */
+            /** @description OFF, NODE (started through this API), CONFIGURED (started by `ocpp` in tomada.json), PUBLIC (only at the public URL, by `onePort`) or SEPARATE (it has charging stations, but this node does not run it). */
             mode: string;
-            /** @description Its address and port; null while it is off. */
+            /** @description Its address and port, or its URL if PUBLIC; null while it is off. */
             listen: null | string;
             /** @description Whether that port is open on this machine. */
             isListening: boolean;
