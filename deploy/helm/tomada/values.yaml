@@ -12,6 +12,8 @@ image:
 company:
   id: ""
   name: ""
+  # Whether a Job creates keys on an empty volume. Default: only during 'helm install'.
+  # createKeys: false
 network:
   name: ""
   founders: 3

@@ -89,6 +89,12 @@ public sealed class ChartTests
         public async Task WaitForFoundersAsync()
         {
             JsonNode set = await UpgradeAsync("network.founders=2");
+            await using (OutsideProcess withoutKeys = await pods.StartAsync(set))
+            {
+                Assert.Equal(3, (await withoutKeys.EndAsync(stop)).ExitCode);
+            }
+
+            await pods.PassAsync(await cluster.GetAsync("job/aratu-init-1", stop));
             await using OutsideProcess node = await pods.StartAsync(set);
             await pods.AwaitProbesAsync(set, node, "startup", "liveness");
             Assert.Equal(

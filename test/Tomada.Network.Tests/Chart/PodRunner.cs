@@ -21,21 +21,13 @@ internal sealed class PodRunner(ApiServer cluster, CancellationToken stop) : IDi
     public string ClaimOf(string name) =>
         Directory.CreateDirectory(Path.Combine(_disks.Path, name)).FullName;
 
-    /// <summary>Runs the init containers of a StatefulSet's or Job's pod, and starts the main one.
-    /// </summary>
+    /// <summary>Starts the container of a StatefulSet's or Job's pod.</summary>
     /// <param name="owner">The object that has the pod's template.</param>
     /// <param name="command">Replaces the main container's arguments, as kubectl exec does.</param>
     public async Task<OutsideProcess> StartAsync(JsonNode owner, params string[] command)
     {
         JsonNode pod = PodOf(owner);
         Dictionary<string, string> volumes = await MountAsync(pod, owner, isNew: command is []);
-        foreach (JsonNode? init in command is [] ? pod["initContainers"]?.AsArray() ?? [] : [])
-        {
-            await using OutsideProcess process = await StartAsync(pod, init!, volumes, []);
-            Ended ended = await process.EndAsync(stop);
-            Assert.True(ended.ExitCode == 0, ended.ToString());
-        }
-
         return await StartAsync(pod, pod["containers"]![0]!, volumes, command);
     }
 

@@ -19,26 +19,6 @@ spec:
       {{- include "tomada.pod" . | nindent 6 }}
       affinity: {{ toJson .Values.affinity }}
       terminationGracePeriodSeconds: 120
-      initContainers:
-        - name: init
-          {{- include "tomada.container" . | nindent 10 }}
-          args:
-            - init
-            - --if-missing
-            - --data=/data/node
-            - --company={{ .Values.company.id }}
-            - {{ printf "--name=%s" .Values.company.name | quote }}
-            - {{ printf "--network=%s" .Values.network.name | quote }}
-            - --founders={{ .Values.network.founders }}
-            - --code=$(INVITATION_CODE)
-            - --interface=none
-            - --peer=0.0.0.0:7400
-            - --http=0.0.0.0:8080
-          env:
-            - name: INVITATION_CODE
-              valueFrom: { secretKeyRef: {{ toJson .Values.network.codeSecret }} }
-          resources: {{ toJson .Values.resources }}
-          volumeMounts: {{- include "tomada.mounts" . | nindent 12 }}
       containers:
         - name: node
           {{- include "tomada.container" . | nindent 10 }}
