@@ -130,7 +130,8 @@ internal static class RestoreCommand
     // The voting key is not copied, because the restored database lacks the votes that it signed.
     internal static void WarnOfOtherKeys(string replaced, string directory)
     {
-        if (!NodeKeys.HaveDifferentIdentities(replaced, directory))
+        if (!NodeKeys.HaveDifferentIdentities(replaced, directory)
+            || Restoration.AreNamesakes(replaced, directory))
         {
             return;
         }

@@ -17,6 +17,12 @@ internal static class ArchiveWriter
     /// <summary>The archive's folder for the files of the data directory.</summary>
     public const string DataFolder = "data/";
 
+    /// <summary>
+    /// The PAX keyword under which each file has the end of the data's history. Every tar program
+    /// ignores it, whereas earlier releases would reject a new field of the manifest.
+    /// </summary>
+    public const string HistoryKeyword = "comment";
+
     /// <summary>Precedes the checksum. A truncated file does not end with it.</summary>
     public static ReadOnlySpan<byte> EndMarker => "tomada-backup-sha256"u8;
 
@@ -25,18 +31,19 @@ internal static class ArchiveWriter
         Stream output,
         string folder,
         BackupManifest manifest,
+        DataHistory history,
         byte[]? passphrase,
         int workFactor = BackupLimits.WorkFactor)
     {
         if (passphrase is null)
         {
-            WritePlain(output.Write, folder, manifest);
+            WritePlain(output.Write, folder, manifest, history);
             return;
         }
 
         using Key key = AgeHeader.Write(output, passphrase, workFactor);
         AgePayload payload = new(output, key);
-        WritePlain(payload.Write, folder, manifest);
+        WritePlain(payload.Write, folder, manifest, history);
         payload.Finish();
     }
 
@@ -45,8 +52,11 @@ internal static class ArchiveWriter
         new DirectoryInfo(folder).GetFiles("*", SearchOption.AllDirectories);
 
     private static void WritePlain(
-        Action<ReadOnlySpan<byte>> write, string folder, BackupManifest manifest)
+        Action<ReadOnlySpan<byte>> write, string folder, BackupManifest manifest,
+        DataHistory history)
     {
+        KeyValuePair<string, string>[] attributes =
+            history.Position == 0 ? [] : [new(HistoryKeyword, $"{history.Tip}")];
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         using CallbackStream hashed = new(write: bytes =>
         {
@@ -63,7 +73,7 @@ internal static class ArchiveWriter
         {
             using FileStream content = File.OpenRead(Path.Combine(folder, path));
             string name = DataFolder + path.Replace(Path.DirectorySeparatorChar, '/');
-            Add(new PaxTarEntry(TarEntryType.RegularFile, name), content);
+            Add(new PaxTarEntry(TarEntryType.RegularFile, name, attributes), content);
         }
 
         // Disposing writes the end of the archive, so it must not happen after a failure.

@@ -47,26 +47,25 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <exception cref="UserException">The backup failed.</exception>
     public BackupManifest Run(string path, byte[]? passphrase) => Make(
         path,
-        (scratch, manifest) => AtomicFile.Replace(path, file =>
+        (scratch, manifest, history) => AtomicFile.Replace(path, file =>
         {
-            Write(file, scratch, manifest, passphrase, sync: () =>
+            Write(file, scratch, manifest, history, passphrase, sync: () =>
             {
                 RequireSpace(Path.GetDirectoryName(path)!);
                 DiskSync.File(file);
             });
             DiskSync.File(file);
-            if (EarlierBackups.SetAside(path, manifest, passphrase, Keep) is { } warning)
-            {
-                Warnings.Add(warning);
-            }
+            Warnings.AddRange(
+                EarlierBackups.Rotate(path, Lineage.Of(manifest, history), passphrase, Keep));
         }));
 
     /// <summary>Writes a backup to a stream, which stays incomplete after a failure.</summary>
     /// <exception cref="UserException">The backup failed.</exception>
-    public BackupManifest Run(Stream output, byte[]? passphrase) =>
-        Make(null, (scratch, manifest) => Write(output, scratch, manifest, passphrase));
+    public BackupManifest Run(Stream output, byte[]? passphrase) => Make(
+        null,
+        (scratch, manifest, history) => Write(output, scratch, manifest, history, passphrase));
 
-    private BackupManifest Make(string? path, Action<string, BackupManifest> write)
+    private BackupManifest Make(string? path, Action<string, BackupManifest, DataHistory> write)
     {
         if (!NodeConfig.TryLoad(dataDirectory, out NodeConfig? config, out string? why))
         {
@@ -93,9 +92,10 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
             DeleteLeftovers(prefix);
             PrivateFiles.CreateDirectory(scratch);
             (Timestamp time, OmittedBlocks? omitted) = CopyTo(scratch, config);
+            DataHistory history = HistoryRecord.Inspect(scratch, isBackup: true);
             BackupManifest manifest = Describe(scratch, config, time) with { Omitted = omitted };
             WarnOfGaps(scratch, manifest);
-            write(scratch, manifest);
+            write(scratch, manifest, history);
             Record(manifest);
             return manifest;
         }
@@ -321,8 +321,8 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     }
 
     private void Write(
-        Stream target, string scratch, BackupManifest manifest, byte[]? passphrase,
-        Action? sync = null)
+        Stream target, string scratch, BackupManifest manifest, DataHistory history,
+        byte[]? passphrase, Action? sync = null)
     {
         (long written, long synced) = (0, 0);
         using CallbackStream output = new(write: bytes =>
@@ -337,7 +337,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
 
             progress("Writing", Math.Min(written, manifest.Bytes), manifest.Bytes);
         });
-        ArchiveWriter.Write(output, scratch, manifest, passphrase, WorkFactor);
+        ArchiveWriter.Write(output, scratch, manifest, history, passphrase, WorkFactor);
     }
 
     private void Record(BackupManifest manifest)

@@ -77,6 +77,11 @@ internal sealed class DataHistory
     public bool HasLastStartOf(DataHistory other) =>
         other._branches is [.., var (id, _)] && EndOf(id) > 0;
 
+    /// <summary>Returns whether another copy ends before the oldest start that is remembered.
+    /// </summary>
+    public bool HasForgotten(DataHistory other) =>
+        _branches.Length == BackupLimits.BranchesMax && other.Position < _branches[0].End;
+
     public bool IsAheadOf(DataHistory other) => Contains(other) && !other.Contains(this);
 
     public override string ToString() => string.Join(

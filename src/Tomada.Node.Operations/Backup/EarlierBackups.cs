@@ -7,30 +7,21 @@ using Tomada.Primitives.Encoding;
 
 namespace Tomada.Node.Backup;
 
-/// <summary>Decides what happens to the file that a new backup replaces.</summary>
+/// <summary>Makes room for a new backup, which replaces only its own ancestors.</summary>
 internal static class EarlierBackups
 {
-    /// <summary>Renames the files that must survive. Returns a warning, or null.</summary>
+    /// <summary>Renames the files that must survive. Returns the warnings.</summary>
     /// <param name="path">Where the new backup goes.</param>
-    /// <param name="manifest">Describes the new backup.</param>
+    /// <param name="own">Describes the new backup.</param>
     /// <param name="passphrase">The passphrase of the new backup.</param>
     /// <param name="keep">How many files to keep, including the new one.</param>
-    public static string? SetAside(
-        string path, BackupManifest manifest, byte[]? passphrase, int keep)
+    public static List<string> Rotate(string path, Lineage own, byte[]? passphrase, int keep)
     {
-        // Opening a named pipe would block, and its length is 0.
-        if (new FileInfo(path) is not { Exists: true, Length: > 0 })
+        List<string> warnings = [];
+        SetAsideUnlessAncestor(path);
+        if (!HasContent(path))
         {
-            return null;
-        }
-
-        if (DescribeForeign(path, manifest, passphrase) is { } foreign)
-        {
-            string aside = Enumerable.Range(1, int.MaxValue)
-                .Select(number => $"{path}.other{number}").First(each => !Path.Exists(each));
-            AtomicFile.Move(path, aside);
-            return $"{path} held {foreign}, which is now {aside}. Give each company its own "
-                + "--out, and delete that file when you no longer need it.";
+            return warnings;
         }
 
         for (int age = keep - 1; age >= 1; age--)
@@ -38,12 +29,27 @@ internal static class EarlierBackups
             string newer = age == 1 ? path : $"{path}.{age - 1}";
             if (File.Exists(newer))
             {
+                SetAsideUnlessAncestor($"{path}.{age}");
                 File.Delete($"{path}.{age}");
                 AtomicFile.Move(newer, $"{path}.{age}");
             }
         }
 
-        return null;
+        return warnings;
+
+        void SetAsideUnlessAncestor(string file)
+        {
+            if (HasContent(file) && DescribeOther(file, own, passphrase) is { } other)
+            {
+                string aside = Enumerable.Range(1, int.MaxValue)
+                    .Select(number => $"{path}.other{number}").First(each => !Path.Exists(each));
+                AtomicFile.Move(file, aside);
+                warnings.Add(
+                    $"{file} held {other}, which is now {aside}. If this node has lost its data, "
+                    + "run 'tomada recover' with that file. Otherwise give each node its own "
+                    + "--out, and delete the file when you no longer need it.");
+            }
+        }
     }
 
     /// <summary>Returns whether a file begins like a backup.</summary>
@@ -54,9 +60,12 @@ internal static class EarlierBackups
             || StartsWith(file, Encoding.ASCII.GetBytes(ArchiveWriter.ManifestName)));
     }
 
-    /// <summary>Returns null for a backup of the same node, and for a file that is no backup.
-    /// </summary>
-    private static string? DescribeForeign(string path, BackupManifest own, byte[]? passphrase)
+    /// <summary>Opening a named pipe would block, and its length is 0.</summary>
+    private static bool HasContent(string path) =>
+        new FileInfo(path) is { Exists: true, Length: > 0 };
+
+    /// <summary>Returns null for an ancestor, and for a file that is no backup.</summary>
+    private static string? DescribeOther(string path, Lineage own, byte[]? passphrase)
     {
         const string Unreadable = "a backup that is damaged or has another passphrase";
         try
@@ -85,11 +94,18 @@ internal static class EarlierBackups
                 return Unreadable;
             }
 
-            return old.Company == own.Company && old.Network == own.Network
-                ? null
-                : $"a backup of {old.Company} in the network '{old.Network}'";
+            string? history = (tar.GetNextEntry() as PaxTarEntry)?.ExtendedAttributes
+                .GetValueOrDefault(ArchiveWriter.HistoryKeyword);
+            Lineage earlier = Lineage.Of(old, history is null ? null : DataHistory.Parse(history));
+            return own.KinshipOf(earlier) switch
+            {
+                Kinship.Ancestor => null,
+                Kinship.Relative => "a backup with keys or changes that this node may lack",
+                _ => $"a backup of another node, {earlier}",
+            };
         }
         catch (Exception failure) when (failure is InvalidDataException or JsonException
+            or FormatException or OverflowException or NotSupportedException
             || Files.IsFailure(failure))
         {
             return Unreadable;

@@ -4,7 +4,6 @@ using Tomada.Common;
 using Tomada.Node.Configuration;
 using Tomada.Node.Sqlite;
 using Tomada.Node.Storage;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Backup;
 
@@ -60,17 +59,19 @@ public sealed class Restoration : IDisposable
     /// <param name="progress">Receives the progress.</param>
     /// <param name="keepsLinks">Whether the caller keeps a symbolic link at <c>ocpp/</c>, so that a
     /// gateway behind it may keep running.</param>
+    /// <param name="replacesNamesake">Whether the operator has chosen the backup over a directory
+    /// that has the same names in another network.</param>
     /// <exception cref="UserException">The backup or the target is rejected.</exception>
     public static Restoration Stage(
         string archive, byte[]? passphrase, string dataDirectory, bool replace,
-        BackupProgress progress, bool keepsLinks = false)
+        BackupProgress progress, bool keepsLinks = false, bool replacesNamesake = false)
     {
         Restoration? restoration = null;
         try
         {
             RequireUnused(dataDirectory, keepsLinks);
             using ArchiveReader reader = Open(archive, passphrase, progress);
-            RequireReplaceable(dataDirectory, reader.Manifest, replace);
+            RequireReplaceable(dataDirectory, reader.Manifest, replace, replacesNamesake);
             restoration = new Restoration(dataDirectory, reader.Manifest);
             restoration.Unpack(reader, progress);
             return restoration;
@@ -92,6 +93,11 @@ public sealed class Restoration : IDisposable
             throw;
         }
     }
+
+    /// <summary>Returns whether two directories have the same names in different networks.
+    /// </summary>
+    public static bool AreNamesakes(string one, string other) =>
+        ReadLineage(one) is { } first && ReadLineage(other)?.KinshipOf(first) == Kinship.Namesake;
 
     /// <summary>Returns whether a restore would have nothing to move aside.</summary>
     internal static bool IsFree(string directory) =>
@@ -218,17 +224,19 @@ public sealed class Restoration : IDisposable
         }
     }
 
-    private static void RequireReplaceable(string directory, BackupManifest backup, bool replace)
+    private static void RequireReplaceable(
+        string directory, BackupManifest backup, bool replace, bool replacesNamesake)
     {
         if (Contents(directory) is [])
         {
             return;
         }
 
-        if (NodeConfig.TryLoad(directory, out NodeConfig? config, out _)
-            && (config.Company != backup.Company || config.Network.Name != backup.Network))
+        Lineage? own = ReadLineage(directory);
+        Kinship? kinship = own?.KinshipOf(Lineage.Of(backup));
+        if (kinship == Kinship.Foreign)
         {
-            throw Foreign($"{config.Company} in the network '{config.Network.Name}'");
+            throw Rejected("Choose another backup or another --data.");
         }
 
         if (!replace)
@@ -238,30 +246,20 @@ public sealed class Restoration : IDisposable
                 + "files aside. Nothing was changed.");
         }
 
-        if (backup.NetworkId is { } expected && TryReadNetwork(directory) is { } found
-            && found != expected)
+        if (kinship == Kinship.Namesake && !replacesNamesake)
         {
-            throw Foreign($"another network of that name, with the ID {found.ToShortString()}");
+            throw Rejected("To choose between them, run 'tomada recover' with this backup.");
         }
 
-        UserException Foreign(string owner) => UserException.Configuration(
-            $"The backup belongs to {backup.Company} in the network '{backup.Network}', but "
-            + $"{directory} belongs to {owner}. Choose another backup or another --data. Nothing "
-            + "was changed.");
+        UserException Rejected(string advice) => UserException.Configuration(
+            $"The backup belongs to {Lineage.Of(backup)}, but {directory} belongs to {own}. "
+            + $"{advice} Nothing was changed.");
     }
 
-    private static Digest? TryReadNetwork(string directory)
-    {
-        try
-        {
-            return DatabaseSnapshot.ReadChain(directory).NetworkId;
-        }
-        catch (Exception damaged) when (damaged is SqliteException or StoreCorruptException)
-        {
-            // A damaged database is a usual reason for a restore.
-            return null;
-        }
-    }
+    private static Lineage? ReadLineage(string directory) =>
+        NodeConfig.TryLoad(directory, out NodeConfig? config, out _)
+            ? Lineage.Of(directory, config)
+            : null;
 
     private void Unpack(ArchiveReader reader, BackupProgress progress)
     {

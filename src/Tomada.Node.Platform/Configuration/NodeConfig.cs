@@ -243,7 +243,7 @@ public sealed record NodeConfig(
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {
             why = $"{path} cannot be read: {unreadable.Message} Check --data, or create the data "
-                + "directory with 'tomada init'.";
+                + "directory with 'tomada init'. If you have lost it, run 'tomada recover'.";
             return false;
         }
     }

@@ -1,5 +1,7 @@
 using Tomada.Common;
 using Tomada.Node.Backup;
+using Tomada.Node.Keys;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 using Tomada.Testing.Nodes.Outside;
 
@@ -50,6 +52,54 @@ public sealed class BackupOutputTests : IDisposable
         Assert.Equal(
             made[..3],
             Directory.GetFiles(_site.Root).Order(StringComparer.Ordinal).Select(File.ReadAllBytes));
+    }
+
+    /// <summary>The directory is started, rolled back and created again, in any order.</summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_backup_deletes_only_its_ancestors(int keep)
+    {
+        Random random = new(keep);
+        List<(Digest File, DataHistory History, HashSet<int> Starts)> made = [];
+        HashSet<Digest> present = [];
+        for (int night = 0; night < 12; night++)
+        {
+            (_, DataHistory history, HashSet<int> starts) = random.Next(night == 0 ? 1 : 5) switch
+            {
+                0 => (default, DataHistory.Empty, []),
+                1 => made[random.Next(night)],
+                _ => made[^1],
+            };
+            (history, starts) = (history.Advance($"n{night}", 1), [.. starts, night]);
+            using (NodeStore store = NodeStore.Open(_site.Data))
+            {
+                store.Write(new HistoryRecord(history).Write);
+            }
+
+            new BackupMaker(_site.Data, BackupSite.Silent, TimeProvider.System) { Keep = keep }
+                .Run(_site.Archive, null);
+            HashSet<Digest> now = [.. Directory.GetFiles(_site.Root).Select(HashOf)];
+            Assert.All(
+                made.Where(each => present.Contains(each.File) && !now.Contains(each.File)),
+                deleted => Assert.Subset(starts, deleted.Starts));
+            made.Add((HashOf(_site.Archive), history, starts));
+            present = now;
+        }
+
+        Assert.InRange(present.Count, keep + 1, made.Count - 1);
+
+        static Digest HashOf(string file) => Digest.Of(File.ReadAllBytes(file));
+    }
+
+    [Fact]
+    public void A_backup_without_a_history_is_kept_if_it_has_other_keys()
+    {
+        _site.BackUp();
+        File.Delete(Path.Combine(_site.Data, "keys", "identity.seed"));
+        NodeKeys.Create(_site.Data, SampleConfig.Example.Company, TimeProvider.System).Dispose();
+
+        Assert.Contains(".other1", Assert.Single(_site.BackUp().Warnings));
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Tomada.Api.Control;
 using Tomada.Common;
 using Tomada.Node.Backup;
 using Tomada.Node.Common;
+using Tomada.Node.Configuration;
 using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.DataRecovery;
 using Tomada.Node.Keys;
@@ -69,7 +70,7 @@ public sealed class DataCheckTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_changed_value_gets_the_holds_of_a_restore()
+    public async Task A_changed_value_stops_the_start_until_the_operator_accepts_the_loss()
     {
         InProcessNode node = _network.Add();
         await node.StartAsync(Stop);
@@ -80,6 +81,12 @@ public sealed class DataCheckTests : IAsyncDisposable
         bytes[bytes.AsSpan().LastIndexOf("billing"u8)] ^= 1;
         await File.WriteAllBytesAsync(file, bytes, Stop);
 
+        Assert.Contains(
+            "tomada recover",
+            (await Assert.ThrowsAsync<DataDirectoryException>(
+                () => NodeHost.RunAsync(node.Data, Stop))).Message);
+        Assert.Equal(bytes, await File.ReadAllBytesAsync(file, Stop));
+        await RecoverAsync(new(node.Data) { Use = node.Data });
         await node.StartAsync(Stop);
 
         Assert.Equal(["staff.db"], (await ReadAsync(node)).LostFiles!);
@@ -174,6 +181,42 @@ public sealed class DataCheckTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_company_that_was_created_again_keeps_the_real_backup_and_offers_it()
+    {
+        InProcessNode node = _network.Add();
+        await node.StartAsync(Stop);
+        await PostAsync(node, "devices", """{"kind":"car","id":"ana"}""");
+        await node.StopAsync();
+        string folder = Directory.CreateDirectory(Path.Combine(_network.Folder, "all")).FullName;
+        string file = Path.Combine(folder, "night");
+        RecoverRequest request = new(node.Data) { Backups = [folder] };
+        Assert.Equal(RecoverOutcome.NeedsOperator, (await RecoverAsync(request)).Outcome);
+        BackupMaker nightly = new(node.Data, BackupSite.Silent, TimeProvider.System);
+        nightly.Run(file, null);
+        nightly.Run(file, null);
+        Assert.Empty(nightly.Warnings);
+
+        Assert.True(NodeConfig.TryLoad(node.Data, out NodeConfig? config, out _));
+        Directory.Delete(node.Data, recursive: true);
+        config.Save(node.Data);
+        NodeKeys.Create(node.Data, config.Company, TimeProvider.System).Dispose();
+        await node.StartAsync(Stop);
+        await node.StopAsync();
+        Assert.Equal([node.Data, file], (await RecoverAsync(request)).Choices);
+        Assert.Throws<UserException>(
+            () => Restoration.Stage(file, null, node.Data, replace: true, BackupSite.Silent));
+        nightly.Run(file, null);
+        string real = $"{file}.other1";
+        Assert.Equal([node.Data, file, real], (await RecoverAsync(request)).Choices);
+
+        RecoverPlan done = await RecoverAsync(request with { Use = real });
+        Assert.True(Restoration.AreNamesakes(Assert.Single(done.MovedTo), node.Data));
+        node.Launch();
+        await node.RunningAsync(Stop);
+        Assert.Equal(["car/ana"], (await ReadAsync(node)).Devices);
+    }
+
+    [Fact]
     public void Copied_keys_wait_for_their_original_and_new_keys_do_not()
     {
         using TempDirectory data = new();
@@ -185,6 +228,13 @@ public sealed class DataCheckTests : IAsyncDisposable
         CopyCheck.Run(data.Path, takesOver: false, TimeProvider.System);
 
         Assert.True(InstanceFile.Open(data.Path, false, TimeProvider.System).IsRestored);
+    }
+
+    private static async Task<RecoverPlan> RecoverAsync(RecoverRequest request)
+    {
+        using DirectoryRecovery run = new(request, BackupSite.Silent, TimeProvider.System);
+        RecoverPlan plan = await run.PlanAsync(() => throw new InvalidOperationException(), Stop);
+        return plan.Outcome == RecoverOutcome.Planned ? await run.PerformAsync(Stop) : plan;
     }
 
     private static async Task<RestoreAnswer> ReadAsync(InProcessNode node)

@@ -59,6 +59,10 @@ public sealed class RecoverPlannerTests
     [InlineData("a:6 stale", "", "", "NeedsOperator")]
     [InlineData("a:6 stale", "", "takeover", "TakeOver held")]
     [InlineData("a:6 stale", "b=a:6,b:9", "", "Restore b held")]
+    [InlineData("a:9", "b=?", "backup=b", "NeedsOperator")]
+    [InlineData("a:9", "b1=? b2=a:5", "backup=b", "Healthy")]
+    [InlineData("x:1 namesake", "b=a:5 e=a:7", "", "NeedsOperator dir e")]
+    [InlineData("x:1 namesake lost=bank.db", "b=a:5", "use=b", "Restore b held")]
     public void Each_situation_has_its_plan(
         string directory, string copies, string options, string expected)
     {
@@ -83,6 +87,19 @@ public sealed class RecoverPlannerTests
         Assert.Equal(RecoverOutcome.NeedsOperator, plan.Outcome);
         Assert.Empty(plan.Steps);
         Assert.Equal("tomada network recover --data dir", Assert.Single(plan.Next).Command);
+    }
+
+    [Theory]
+    [InlineData("a:6 stale", "")]
+    [InlineData("empty nokeys", "original")]
+    public void Only_a_company_with_a_standby_is_advised_to_create_one(string own, string options)
+    {
+        DataFacts facts = Parse(own, "", options);
+
+        Assert.Contains("--rehearse", new RecoverPlanner(facts).Plan().Next[0].Command);
+        Assert.Contains(
+            "standby create",
+            new RecoverPlanner(facts with { HasStandby = true }).Plan().Next[0].Command);
     }
 
     /// <summary>The plan is checked against the plain set of each copy's changes.</summary>
@@ -185,12 +202,14 @@ public sealed class RecoverPlannerTests
             IsRunning = words.Contains("running"),
             IsStandby = words.Contains("standby"),
             IsStale = words.Contains("stale"),
+            IsNamesake = words.Contains("namesake"),
             IsHeld = words.Contains("held"),
             Lost = Values("lost"),
             Abandoned = Values("abandoned"),
         };
         RecoverRequest request = new(Directory)
         {
+            Backups = Values("backup"),
             Use = Values("use").SingleOrDefault(),
             TakesOver = words.Contains("takeover"),
             Review = words.Contains("review"),

@@ -71,7 +71,7 @@ public sealed class LostFileTests
     }
 
     [Fact]
-    public void A_damaged_file_stays_in_place_if_a_standby_or_events_may_have_its_data()
+    public void A_damaged_file_stays_in_place_at_a_start()
     {
         using Site site = new();
         site.Do(Act.Run, 0, 63);

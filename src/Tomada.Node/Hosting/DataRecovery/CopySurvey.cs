@@ -17,8 +17,7 @@ namespace Tomada.Node.Hosting.DataRecovery;
 /// </summary>
 internal sealed record KeyHolder(string Folder, NodeConfig Config)
 {
-    public Digest? NetworkId { get; } = DirectorySurvey.Read(
-        Folder, _ => DatabaseSnapshot.ReadChain(Folder).NetworkId, null);
+    public Lineage Lineage { get; } = Lineage.Of(Folder, Config);
 
     /// <summary>The peer addresses that it knows, including its own.</summary>
     public HostPort[] Addresses { get; } = MemberProbe.ListAddresses(
@@ -31,12 +30,7 @@ internal sealed record KeyHolder(string Folder, NodeConfig Config)
         ? Digest.Of(EventKey.ReadSecrets(Folder)[0]).ToString()
         : null;
 
-    public string Owner => $"{Config.Company} in the network '{Config.Network.Name}'"
-        + (NetworkId is { } id ? $" ({id.ToShortString()})" : "");
-
-    public bool IsSameNode(KeyHolder other) => Config.Company == other.Config.Company
-        && Config.Network.Name == other.Config.Network.Name
-        && (NetworkId is null || other.NetworkId is null || NetworkId == other.NetworkId);
+    public Kinship KinshipOf(KeyHolder other) => Lineage.KinshipOf(other.Lineage);
 }
 
 /// <summary>Inspects the backups, the shipped events and the standby, and changes none.</summary>
@@ -51,6 +45,13 @@ internal sealed class CopySurvey(
     private readonly List<(DataCopy Copy, KeyHolder Holder, (long, long) Order)> _backups = [];
 
     public List<DataCopy> Copies { get; } = [];
+
+    /// <summary>The newest backup of each other network that has the same names.</summary>
+    public List<string> Namesakes { get; } = [];
+
+    /// <summary>Whether the directory is a namesake of the node that the copies belong to.
+    /// </summary>
+    public bool IsOwnNamesake { get; private set; }
 
     /// <summary>The most current comes first. A new directory has keys that nobody knows.</summary>
     public List<KeyHolder> Holders { get; } = [];
@@ -75,23 +76,21 @@ internal sealed class CopySurvey(
             ReadBackup(files[number], Path.Combine(_scratch, $"{number}"));
         }
 
-        foreach ((DataCopy copy, KeyHolder holder, _) in
-            _backups.OrderByDescending(each => (each.Order, each.Copy.Until)))
+        _backups.Sort((x, y) => (y.Order, y.Copy.Until).CompareTo((x.Order, x.Copy.Until)));
+        if (ChooseNode() is not { } node)
         {
-            if (Holders.Find(each => !each.IsSameNode(holder)) is { } other)
-            {
-                throw UserException.Configuration(
-                    $"The backups belong to {other.Owner} and to {holder.Owner}. Name only the "
-                    + "files of one node with --backup.");
-            }
-
-            Copies.Add(copy);
-            Holders.Add(holder);
+            return;
         }
 
-        if (own is not null)
+        AddBackupsOf(node);
+        IsOwnNamesake = own?.KinshipOf(node) == Kinship.Namesake;
+        if (IsOwnNamesake)
         {
-            Holders.Insert(own.NetworkId is null ? Holders.Count : 0, own);
+            findings.Add($"It belongs to {own!.Lineage}, but the backups to {node.Lineage}.");
+        }
+        else if (own is not null)
+        {
+            Holders.Insert(own.Lineage.NetworkId is null ? Holders.Count : 0, own);
         }
     }
 
@@ -170,6 +169,50 @@ internal sealed class CopySurvey(
         return Revision.Of(db);
     }
 
+    /// <summary>Picks the node whose copies are compared, in case several have the same names.
+    /// </summary>
+    private KeyHolder? ChooseNode()
+    {
+        if (_backups is [] || (own is not null && request.Use == request.Directory))
+        {
+            return own;
+        }
+
+        return _backups
+            .OrderBy(each => each.Copy.Source != request.Use)
+            .ThenBy(each => each.Holder.Lineage.NetworkId is null)
+            .ThenBy(each => own?.KinshipOf(each.Holder) == Kinship.Namesake)
+            .First().Holder;
+    }
+
+    private void AddBackupsOf(KeyHolder node)
+    {
+        HashSet<Digest?> others = [];
+        foreach ((DataCopy copy, KeyHolder holder, _) in _backups)
+        {
+            Kinship kinship = node.KinshipOf(holder);
+            if (kinship == Kinship.Foreign)
+            {
+                throw UserException.Configuration(
+                    $"The backups belong to {node.Lineage} and to {holder.Lineage}. Name only the "
+                    + "files of one node with --backup.");
+            }
+
+            if (kinship != Kinship.Namesake)
+            {
+                Copies.Add(copy);
+                Holders.Add(holder);
+            }
+            else if (others.Add(holder.Lineage.NetworkId))
+            {
+                Namesakes.Add(copy.Source);
+                findings.Add(
+                    $"{copy.Source} belongs to another node: {holder.Lineage}, with "
+                    + $"{Display.Count(holder.Lineage.Height, "block")}.");
+            }
+        }
+    }
+
     /// <summary>Notices a directory that was rolled back to before a backup of the same start.
     /// </summary>
     private bool IsNewer(string backup, DataHistory history) =>
@@ -205,9 +248,9 @@ internal sealed class CopySurvey(
             KeyHolder holder = NodeConfig.TryLoad(folder, out NodeConfig? config, out string? why)
                 ? new(folder, config)
                 : throw new InvalidDataException($"has invalid settings: {why}");
-            if (own?.IsSameNode(holder) == false)
+            if (own?.KinshipOf(holder) == Kinship.Foreign)
             {
-                findings.Add($"{path} is ignored, because it belongs to {holder.Owner}.");
+                findings.Add($"{path} is ignored, because it belongs to {holder.Lineage}.");
                 return;
             }
 

@@ -36,7 +36,14 @@ public sealed record RecoverRequest(string Directory)
 /// <param name="Original">Whether another node of the company is running.</param>
 internal sealed record DataFacts(
     RecoverRequest Request, DirectoryFacts Directory, IReadOnlyList<DataCopy> Copies,
-    Original Original);
+    Original Original)
+{
+    /// <inheritdoc cref="CopySurvey.Namesakes"/>
+    public IReadOnlyList<string> Namesakes { get; init; } = [];
+
+    /// <summary>Whether the company's settings have a standby.</summary>
+    public bool HasStandby { get; init; }
+}
 
 /// <summary>The state of a data directory.</summary>
 /// <param name="History">With a lost database, it lacks that file's share of the changes.</param>
@@ -57,6 +64,9 @@ internal sealed record DirectoryFacts(DataHistory History)
 
     /// <summary>Whether a newer copy of the node has run.</summary>
     public bool IsStale { get; init; }
+
+    /// <inheritdoc cref="CopySurvey.IsOwnNamesake"/>
+    public bool IsNamesake { get; init; }
 
     /// <summary>The essential files that are missing, damaged or replaced.</summary>
     public IReadOnlyList<string> Lost { get; init; } = [];

@@ -42,8 +42,9 @@ public sealed class DirectoryRecovery(
         _copies = new(request, holder, _findings, progress);
         _copies.ReadBackups();
         _copies.ReadEvents();
-        InstanceFile? instance =
-            InstanceFile.Read(Path.Combine(_directory, InstanceFile.FileName), out _);
+        InstanceFile? instance = _copies.IsOwnNamesake
+            ? null
+            : InstanceFile.Read(Path.Combine(_directory, InstanceFile.FileName), out _);
         (Original original, bool isOutdated) = await _copies.AskStandbyAsync(stop)
             ? (Original.Running, false)
             : await AskMembersAsync(own, instance, stop);
@@ -54,8 +55,13 @@ public sealed class DirectoryRecovery(
             History = DirectorySurvey.Read(
                 _directory, _ => HistoryRecord.Inspect(_directory), DataHistory.Empty),
             IsStale = !own.IsStandby && (isOutdated || instance?.Newer is not null),
+            IsNamesake = _copies.IsOwnNamesake,
         };
-        _facts = new(request, own, _copies.Copies, original);
+        _facts = new(request, own, _copies.Copies, original)
+        {
+            Namesakes = _copies.Namesakes,
+            HasStandby = _copies.Holders.Exists(each => each.Config.Standby is not null),
+        };
         return Describe(_facts);
     }
 
@@ -173,8 +179,7 @@ public sealed class DirectoryRecovery(
         return AcceptLoss([StoreFile.Name]);
     }
 
-    /// <summary>Does what a start does, even for a node that has a standby or ships events.
-    /// </summary>
+    /// <summary>Does what a start does, and also moves malformed files aside.</summary>
     private bool AcceptLoss(string[] restored)
     {
         using NodeStore store = NodeHost.OpenStore(_directory);
@@ -186,7 +191,8 @@ public sealed class DirectoryRecovery(
     private Restoration Stage(RecoverStep step, bool suspends, out RestoreReport report)
     {
         Restoration restoration = Restoration.Stage(
-            step.Backup!, request.Passphrase, _directory, replace: true, progress);
+            step.Backup!, request.Passphrase, _directory, replace: true, progress,
+            replacesNamesake: _facts!.Directory.IsNamesake);
         try
         {
             report = LocalRestore.Run(

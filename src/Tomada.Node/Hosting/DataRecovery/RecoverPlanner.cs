@@ -23,6 +23,12 @@ internal sealed class RecoverPlanner(DataFacts facts)
         "To make this machine the standby, back up the active node, stop this one, and run:",
         "standby create BACKUP --replace");
 
+    private NextStep StepAside => facts.HasStandby
+        ? Recreate
+        : new(
+            "Do not start a second node. To test a backup, run:",
+            "tomada restore BACKUP --rehearse");
+
     private NextStep[] Confirmations =>
     [
         Run("List what is suspended, and repeat your later revocations.", "restore status"),
@@ -31,6 +37,26 @@ internal sealed class RecoverPlanner(DataFacts facts)
     ];
 
     public RecoverPlan Plan()
+    {
+        if (_request.Use is null && (_own.IsNamesake || facts.Namesakes is not []))
+        {
+            return Choose(
+                "These copies have the same names, but belong to different networks. One was "
+                + "probably created again after a loss. Choose the one with your company's data.",
+                facts.Copies);
+        }
+
+        RecoverPlan plan = Compare();
+        bool hasIgnoredAll = _request.Backups is not [] && _request.Use != _request.Directory
+            && !facts.Copies.Any(each => each.Kind == CopyKind.Backup && IsUsable(each));
+        return plan.Outcome == RecoverOutcome.Healthy && hasIgnoredAll
+            ? Stop(
+                "The directory is intact, but no backup of this node could be read, so it may "
+                + "still lack data. Check --backup, --passphrase-file and --data.")
+            : plan;
+    }
+
+    private RecoverPlan Compare()
     {
         if (facts.Original == Original.Running && !_request.TakesOver)
         {
@@ -76,7 +102,7 @@ internal sealed class RecoverPlanner(DataFacts facts)
         _ => Stop(
             "Another node of this company is running. To replace it and lose its newer changes, "
             + "add --take-over.",
-            Recreate),
+            StepAside),
     };
 
     private RecoverPlan ReplaceByBest(List<DataCopy> rivals)
@@ -120,6 +146,7 @@ internal sealed class RecoverPlanner(DataFacts facts)
                 .. _own.HasKeys ? [_request.Directory] : (string[])[],
                 .. usable.Where(each => !usable.Any(x => x.History!.IsAheadOf(each.History!)))
                     .DistinctBy(each => each.History!.ToString()).Select(each => each.Source),
+                .. facts.Namesakes,
             ],
             Next = _own.IsRunning ? Advise().Next : [],
         };
@@ -149,13 +176,14 @@ internal sealed class RecoverPlanner(DataFacts facts)
     /// Returns whether a copy has all changes that the directory can show. A backup proves nothing,
     /// because a node without a standby or shipping counts the changes of a start as one.
     /// </summary>
-    private bool Covers(DataCopy copy) => _own.Abandoned is []
+    private bool Covers(DataCopy copy) => _own is { Abandoned: [], IsNamesake: false }
         && (_own.History.Position == 0
             || ((copy.Kind != CopyKind.Backup || _own.IsStale)
                 && copy.History!.Contains(_own.History)));
 
     /// <summary>Returns whether the intact databases stay, because they may be newer.</summary>
-    private bool TakesOnlyFiles(DataCopy copy) => _own is { IsStandby: false, IsStale: false }
+    private bool TakesOnlyFiles(DataCopy copy) =>
+        _own is { IsStandby: false, IsStale: false, IsNamesake: false }
         && Files is [_, ..]
         && Files.All(name => name != StoreFile.Name && BackupClasses.IsDatabase(name))
         && (copy.Kind == CopyKind.Backup || (copy.Kind == CopyKind.Events && !IsBehind(copy)));
@@ -260,7 +288,7 @@ internal sealed class RecoverPlanner(DataFacts facts)
             return Stop(
                 "A newer copy of this node has run. Name its backup with --backup. If it is gone "
                 + "for good, add --take-over to continue without its changes.",
-                Recreate);
+                StepAside);
         }
 
         List<RecoverStep> steps = [];

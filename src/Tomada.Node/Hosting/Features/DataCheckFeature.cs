@@ -29,10 +29,12 @@ internal sealed partial class DataCheckFeature(
 
     public override Task StartAsync(CancellationToken cancellationToken)
     {
-        // An empty file in place of a damaged one would be copied over the good data.
         bool hasCopy = settings.Config is { Standby: not null } or { Backup.ShipTo: not null };
         DateTimeOffset now = settings.Clock.GetUtcNow();
-        foreach (LostFile each in Run(store, setsAside: !hasCopy, now, settings.IsFirstOfPair))
+
+        // Only the operator may give up a malformed file, through 'tomada recover'.
+        foreach (LostFile each in
+            Run(store, setsAside: false, now, settings.IsFirstOfPair, hasCopy))
         {
             LogLost(logger, each.Name, each.Why);
         }
@@ -50,7 +52,8 @@ internal sealed partial class DataCheckFeature(
 
     /// <summary>Checks the databases, and applies the holds. It can be repeated.</summary>
     internal static List<LostFile> Run(
-        NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false)
+        NodeStore store, bool setsAside, DateTimeOffset now, bool isFirstOfPair = false,
+        bool isCopied = false)
     {
         try
         {
@@ -70,7 +73,7 @@ internal sealed partial class DataCheckFeature(
             Suspend(store, lost, now);
             if (lost.Count > 0)
             {
-                HistoryRecord.Restart(store, isCopied: !setsAside);
+                HistoryRecord.Restart(store, isCopied);
             }
 
             LostFiles.Accept(store, lost);
