@@ -23,7 +23,7 @@ if (args is [Completion.Request, .. var typed])
 
 ConnectionBudget.RaiseLimit();
 ParseResult parsed = program.Parse(args);
-if (WindowsSupport.Rejection(parsed) is { } rejection)
+if ((WindowsSupport.Rejection(parsed) ?? DirectoryOwner.Become(parsed)) is { } rejection)
 {
     await Console.Error.WriteLineAsync(rejection);
     return ExitCodes.Configuration;
