@@ -349,6 +349,7 @@ public sealed class Replicator
 
     private void OnBlocks(CompanyId from, PeerMessage.BlockAnswer answer)
     {
+        _snapshots.NoteResponse();
         long before = State.Height;
         ImmutableArray<ConsensusMessage.Decided> older =
             [.. answer.Blocks.TakeWhile(each => each.Height <= before)];

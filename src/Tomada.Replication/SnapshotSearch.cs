@@ -5,7 +5,8 @@ namespace Tomada.Replication;
 /// <summary>
 /// Looks for a snapshot while the others are so far ahead that their blocks would take too long.
 /// More members than may lie must say that the network is so far: one alone could otherwise send
-/// this node to start again and again.
+/// this node to start again and again. A node without blocks is the exception. It knows only the
+/// founders, who may all have left, and a restart interrupts nothing there.
 /// </summary>
 /// <param name="gapMin">Blocks behind from which on it looks.</param>
 /// <param name="fromMs">When it may do so for the first time; monotonic.</param>
@@ -13,10 +14,14 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
 {
     private long _askAtMs;
     private long? _emptySinceMs;
-    private long _gapMin = long.MaxValue;
+    private bool _hasResponse;
 
     /// <summary>Whether the others have blocks, and block 1 has not come in time.</summary>
     public bool LacksFirstBlock { get; private set; }
+
+    /// <summary>Notes a response to a block request. That of a pruned peer is empty, which also
+    /// erases the height that the peer has claimed.</summary>
+    public void NoteResponse() => _hasResponse = true;
 
     /// <summary>Asks all who has one, when it is time to.</summary>
     /// <param name="nowMs">Monotonic.</param>
@@ -26,10 +31,11 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
     public void OnTick(long nowMs, long height, long networkHeight, OutputBuilder output)
     {
         // A node that does not get block 1 needs a snapshot, however short the chain is.
-        _emptySinceMs = height == 0 && networkHeight > 0 ? _emptySinceMs ?? nowMs : null;
+        bool hasChain = networkHeight > 0 || _hasResponse;
+        _emptySinceMs = height == 0 && hasChain ? _emptySinceMs ?? nowMs : null;
         LacksFirstBlock = nowMs - _emptySinceMs >= ReplicationLimits.FirstBlockWaitMs;
-        _gapMin = LacksFirstBlock ? 1 : gapMin;
-        if (nowMs >= Math.Max(_askAtMs, fromMs) && networkHeight - height >= _gapMin)
+        if (nowMs >= Math.Max(_askAtMs, fromMs)
+            && (LacksFirstBlock || networkHeight - height >= gapMin))
         {
             _askAtMs = nowMs + ReplicationLimits.SnapshotAskMs;
             output.Send.Add(new OutgoingMessage(
@@ -46,8 +52,9 @@ internal sealed class SnapshotSearch(long gapMin, long fromMs)
         {
             output.Syncing.Add(new SyncInput(from, message));
         }
-        else if (networkHeight - height >= _gapMin && _askAtMs > 0
-            && head.Height <= networkHeight && head.Height - height >= _gapMin)
+        else if (_askAtMs > 0
+            && ((LacksFirstBlock && height == 0)
+                || (head.Height <= networkHeight && head.Height - height >= gapMin)))
         {
             output.FarAhead = head;
         }

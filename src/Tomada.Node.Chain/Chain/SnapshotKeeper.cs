@@ -5,6 +5,7 @@ using Tomada.Node.Common;
 using Tomada.Node.Keys;
 using Tomada.Node.Storage;
 using Tomada.Node.Storage.History;
+using Tomada.Primitives;
 using Tomada.Replication;
 
 namespace Tomada.Node.Chain;
@@ -21,6 +22,7 @@ internal sealed partial class SnapshotKeeper(
     private long _size;
     private long _rows;
     private long _writtenSize;
+    private Timestamp _time;
 
     /// <summary>Completes when the current snapshot write has finished or been abandoned.</summary>
     public Task Writing => _writing;
@@ -34,7 +36,7 @@ internal sealed partial class SnapshotKeeper(
         {
             if (TryLoad(genesis, head, out StartPoint? standing, out string? why))
             {
-                (_size, _rows) = (standing.State.Size, head.Rows);
+                (_size, _rows, _time) = (standing.State.Size, head.Rows, standing.State.Time);
                 _writtenSize = _size;
                 return standing;
             }
@@ -93,10 +95,10 @@ internal sealed partial class SnapshotKeeper(
     /// <param name="stop">Abandons the snapshot after the current part.</param>
     public void Consider(Func<StartPoint?> standing, LedgerState state, CancellationToken stop)
     {
-        if (state.Size - _size >= IntervalOf(_rows, entriesMin) && _writing.IsCompleted
-            && state.CanBeStored && standing() is { } now)
+        bool isDue = state.Size - _size >= IntervalOf(_rows, entriesMin) || IsAwaited(state);
+        if (isDue && _writing.IsCompleted && state.CanBeStored && standing() is { } now)
         {
-            (_size, _rows) = (state.Size, StatePart.RowsOf(state));
+            (_size, _rows, _time) = (state.Size, StatePart.RowsOf(state), state.Time);
             // Use a dedicated thread, because a busy thread pool would starve this work.
             _writing = Task.Factory.StartNew(
                 () => Write(now, stop),
@@ -105,6 +107,14 @@ internal sealed partial class SnapshotKeeper(
                 TaskScheduler.Default);
         }
     }
+
+    /// <summary>
+    /// A candidate derives the leader's term from the kept headers below the snapshot. Below an old
+    /// one, pruning may have left too few, and a quiet network would write no other for months.
+    /// </summary>
+    private bool IsAwaited(LedgerState state) =>
+        MemberDuties.FindNewestAdmission(state)?.Since(_time) > NodeLimits.JoinSnapshotAgeMax
+        && store.Chain.KeptHeight > 1;
 
     /// <summary>Returns the log entries between two snapshots of a state.</summary>
     internal static long IntervalOf(long rows, long entriesMin) => Math.Max(

@@ -189,6 +189,15 @@ public static class NodeLimits
     /// </summary>
     public const int OldBlocksRest = 10;
 
+    /// <summary>
+    /// Age of its snapshot from which a pruned node writes a new one when a candidate is proposed.
+    /// </summary>
+    public static readonly TimeSpan JoinSnapshotAgeMax = TimeSpan.FromHours(1);
+
+    /// <summary>How long an open admission pauses pruning, so that the candidate gets its blocks.
+    /// </summary>
+    public static readonly TimeSpan JoinPruningPause = TimeSpan.FromDays(1);
+
     /// <summary>Interval between checks for blocks to prune.</summary>
     public static readonly TimeSpan OldBlocksPeriod = TimeSpan.FromMinutes(1);
 

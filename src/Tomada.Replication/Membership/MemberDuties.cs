@@ -95,6 +95,12 @@ public static class MemberDuties
         return null;
     }
 
+    /// <summary>Returns when the newest open admission was proposed; null without one.</summary>
+    public static Timestamp? FindNewestAdmission(LedgerState state) => state.Proposals.IsEmpty
+        ? null
+        : state.Proposals.Values.Where(each => each.Change.Joining is not null)
+            .MaxBy(each => each.ProposedAt)?.ProposedAt;
+
     private static bool HasKeys(MemberRecord known, MemberRecord held) =>
         known.IdentityKey == held.IdentityKey && known.VotingKey == held.VotingKey;
 }

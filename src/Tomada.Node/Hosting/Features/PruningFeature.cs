@@ -5,6 +5,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Peers;
 using Tomada.Node.Storage;
 using Tomada.Primitives;
+using Tomada.Replication;
 
 namespace Tomada.Node.Hosting.Features;
 
@@ -37,7 +38,7 @@ internal sealed class PruningFeature(
             health.Add(hold.Check);
             OldBlocks old = new(loop.Desk, store, loop.Log, retention, clock, logger)
             {
-                FirstNeeded = () => postgres.FirstNeeded,
+                FirstNeeded = () => IsCandidateJoining() ? 1 : postgres.FirstNeeded,
                 HoldsFirst = hold.Holds,
             };
             tasks.Add(old.CreateWorker());
@@ -45,6 +46,10 @@ internal sealed class PruningFeature(
 
         return Task.CompletedTask;
     }
+
+    private bool IsCandidateJoining() =>
+        MemberDuties.FindNewestAdmission(loop.Desk.State) is { } proposedAt
+        && loop.Desk.Now().Since(proposedAt) < NodeLimits.JoinPruningPause;
 
     /// <summary>Once this node has pruned, a warning would come too late.</summary>
     private bool HasOtherCopy() => store.Chain.KeptHeight > 1
