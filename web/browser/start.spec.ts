@@ -27,12 +27,35 @@ async function act(page: Page, name: string, text: RegExp): Promise<void> {
   await expect(dialog).toHaveCount(0);
 }
 
+async function saveBackup(page: Page, name: string): Promise<void> {
+  const link = page.getByRole('link', { name: 'Download backup' });
+  await expect(link).toBeVisible();
+  const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
+  expect(download.suggestedFilename()).toBe(name);
+  await expect(page.getByRole('link', { name: 'Activate account' })).toBeVisible();
+}
+
+async function activateAccount(page: Page): Promise<void> {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('WebAuthn.enable');
+  await devTools.send('WebAuthn.addVirtualAuthenticator', {
+    options: {
+      protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true,
+      isUserVerified: true,
+    },
+  });
+  await page.getByRole('link', { name: 'Activate account' }).click();
+  await button(page, 'Create a passkey').click();
+  await expect(page.getByRole('contentinfo')).toContainText('administration');
+}
+
 async function createNetwork(page: Page, link: string): Promise<void> {
   await page.goto(link.replace(/=.*/, `=${'0'.repeat(64)}`));
   await expect(page.getByRole('alert')).toContainText('no longer valid');
   await page.goto(link);
   await page.getByLabel('Company name').fill('<b>Aratu</b>');
   await page.getByLabel('Company ID').fill('aratu');
+  await page.getByLabel('Your username').fill('ana');
   await page.getByLabel('Network name').fill('Nordeste');
   await button(page, 'Create company').click();
   await expect(page.getByRole('alert')).toContainText('such as br-abc');
@@ -42,6 +65,9 @@ async function createNetwork(page: Page, link: string): Promise<void> {
   await expect(page.getByLabel('Main currency')).toHaveValue('BRL');
   await expect(page.getByLabel('Time zone')).toHaveValue('America/Bahia');
   await button(page, 'Create company').click();
+  await saveBackup(page, 'br-aaa.backup');
+  await glance(page, 'the end of the set-up');
+  await activateAccount(page);
   await expect(checklist(page)).toBeVisible();
 }
 
@@ -56,6 +82,7 @@ async function joinNetwork(page: Page, member: Page, link: string, data: string)
   await page.goto(link);
   await page.getByLabel('Company name').fill('Baobá');
   await page.getByLabel('Company ID').fill('br-bbb');
+  await page.getByLabel('Your username').fill('bruno');
   await page.getByRole('radio', { name: /^Accept an invitation/ }).check();
   await expect(page.getByRole('main')).toContainText(warnings);
   await page.getByRole('textbox', { name: 'tomada-join-' }).fill(invitation);
@@ -66,6 +93,8 @@ async function joinNetwork(page: Page, member: Page, link: string, data: string)
   await glance(page, 'a wrong invitation code');
   await page.getByRole('textbox', { name: /^Invitation code/ }).fill(code);
   await button(page, 'Create company and ask to join').click();
+  await saveBackup(page, 'br-bbb.backup');
+  await page.getByRole('link', { name: 'Not now' }).click();
   await expect(page.getByRole('heading', { name: 'Waiting for approval' })).toBeVisible();
   const key = await page.getByRole('main').locator('code').innerText();
   await glance(page, 'the wait for approval');

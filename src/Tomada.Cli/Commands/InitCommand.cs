@@ -247,7 +247,10 @@ internal static class InitCommand
             // The staff app shows the code, unless only its hash is stored.
             config => Init(
                 directory, hidesCode && config.Network.Code == draft.Network.Code, hidesCode,
-                config));
+                config))
+        {
+            HasFixedHttp = parsed.GetValue(s_http) is not null,
+        };
     }
 
     /// <summary>Accepts the directory of an earlier init, and finishes an interrupted one.

@@ -67,6 +67,12 @@ internal static class StartCommand
     {
         Console.WriteLine("Open this link to set up your company. Keep this command running.");
         Console.WriteLine(link);
+        if (new Uri(link) is { IsLoopback: true } local)
+        {
+            Console.WriteLine(
+                $"On another computer, first run: ssh -L {local.Port}:{local.Authority} SERVER");
+        }
+
         OpenCommand.Show(link);
     }
 

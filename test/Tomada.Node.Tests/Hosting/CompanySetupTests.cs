@@ -1,9 +1,12 @@
 using System.Net;
+using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Tomada.Cli.Commands;
+using Tomada.Node.Backup;
 using Tomada.Node.Chain;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Hosting;
 using Tomada.Node.Hosting.Setup;
 using Tomada.Node.Peers.Bootstrap;
@@ -43,7 +46,8 @@ public sealed class CompanySetupTests : IDisposable
             ("address", "0.0.0.0:8443", "invalid"),
             ("address", _http.BaseAddress!.Authority, "taken"),
             ("currency", "R$", "invalid"), ("timeZone", "Bogota", "invalid"),
-            ("invitation", "tomada-join-AAAA", "invalid"),
+            ("invitation", "tomada-join-AAAA", "invalid"), ("administrator", "a b", "invalid"),
+            ("url", "https://127.0.0.1/path", "invalid"), ("url", "a b", "invalid"),
         ];
         foreach ((string field, string value, string reason) in invalid)
         {
@@ -59,6 +63,52 @@ public sealed class CompanySetupTests : IDisposable
             ("Dendê", "sul", 1, null, peer, $"{peer}"),
             (config.Name, config.Network.Name, config.Network.Founders, config.Network.Code,
                 config.Peer.Listen, $"{config.Advertise}"));
+    }
+
+    [Fact]
+    [FullCheck]
+    public async Task It_tests_the_url_and_ends_with_an_administrator_and_a_backup()
+    {
+        IPEndPoint http = Ports.ReserveAddress();
+        await StartAsync(
+            Options("--http", $"{http}", "--peer", "127.0.0.1:0", "--mqtt", "127.0.0.1:0"));
+        string other = $"http://{_http.BaseAddress!.Authority}";
+        Assert.Equal("url unreachable", await RejectAsync(("url", $"{Ports.ReserveAddress()}")));
+        Assert.Equal("url certificate", await RejectAsync(("url", $"{http}")));
+        Assert.Equal("url elsewhere", await RejectAsync(("url", other)));
+
+        _form["backup"] = true;
+        JsonNode result = await PostAsync(
+            HttpStatusCode.OK, ("url", $" HTTP://{http}/"), ("administrator", "ana"));
+        await _server;
+
+        await using InProcessNode node = new(_data.Path);
+        await node.StartAsync(Stop);
+        Assert.Equal(
+            $"http://{http}", $"{node.Services.GetRequiredService<NodeConfig>().OnePortUrl}");
+        StaffServices staff = node.Services.GetRequiredService<StaffServices>();
+        Assert.Equal(StaffRoles.All.Names(), Assert.Single(await staff.Accounts.ListAsync()).Roles);
+        Assert.Equal("ana", await staff.Database.ReadAsync(
+            db => staff.Accounts.InvitedBy(db, (string)result["invitationCode"]!)));
+        string file = Path.Combine(_data.Path, "first");
+        await File.WriteAllBytesAsync(file, Convert.FromBase64String($"{result["backup"]}"), Stop);
+        using ArchiveReader backup =
+            new(file, Encoding.ASCII.GetBytes($"{result["passphrase"]}"), BackupSite.Silent);
+        Assert.Equal(node.Ledger.State.Network, backup.Manifest.NetworkId);
+    }
+
+    [Fact]
+    public void A_public_url_needs_tls_and_moves_the_listener_behind_the_proxy()
+    {
+        SetupForm form = new("", "Dendê", "br-ddd", Network: "sul", Url: "Dende.example:443/");
+
+        NodeConfig config = SetupFields.Read(form, Options()).Config;
+
+        Assert.Equal(
+            ("https://dende.example", PageAddress.BehindProxy),
+            ($"{config.Advertised}", config.Http.Listen));
+        Assert.Throws<SetupRejectedException>(
+            () => SetupFields.Read(form with { Url = "http://dende.example" }, Options()));
     }
 
     [Fact]

@@ -17,7 +17,11 @@ namespace Tomada.Node.Hosting.Setup;
 /// <param name="HasFixedPeer">Whether peer.listen stays, whatever address the form has.</param>
 /// <param name="Initialize">Writes the configuration and keys, as <c>tomada init</c> does.</param>
 public sealed record SetupOptions(
-    string Directory, NodeConfig Draft, bool HasFixedPeer, Action<NodeConfig> Initialize);
+    string Directory, NodeConfig Draft, bool HasFixedPeer, Action<NodeConfig> Initialize)
+{
+    /// <summary>Whether http.listen stays, even if the form has a public URL.</summary>
+    public bool HasFixedHttp { get; init; }
+}
 
 /// <summary>Checks a set-up form, and then creates the company's data directory.</summary>
 public static class CompanySetup
@@ -31,14 +35,20 @@ public static class CompanySetup
         || FollowerMark.WhyNotForCompany(directory) is not null
         || Directory.EnumerateFiles(directory, "*.db").Any());
 
-    /// <summary>Returns the code of a sign-in link. After a failure, nothing is left.</summary>
+    /// <summary>Creates the company. After a failure, nothing is left.</summary>
     /// <exception cref="SetupRejectedException">The owner must correct a field.</exception>
-    internal static async Task<string> CreateAsync(
+    internal static async Task<SetupResponse> CreateAsync(
         SetupForm form, SetupOptions options, TimeProvider wall, ILogger logger,
         CancellationToken stop)
     {
         (NodeConfig config, JoinInvitation? invitation) = SetupFields.Read(form, options);
+        string? administrator = SetupFields.ReadAdministrator(form);
         RequireFreePeerPort(config);
+        if (form is { Url: not null, SkipUrlTest: false } && config.OnePortUrl is { } url)
+        {
+            await UrlTest.RunAsync(url, WithEnvironment(config).Http.Listen, logger, stop);
+        }
+
         if (invitation is not null)
         {
             await TryInvitationAsync(options.Directory, config, invitation, wall, stop);
@@ -46,18 +56,22 @@ public static class CompanySetup
 
         string directory = options.Directory;
         string[] before = Directory.GetFileSystemEntries(directory);
+        bool hasWritten = false;
         try
         {
             options.Initialize(config);
+            hasWritten = true;
             using (NodeStore store = NodeHost.OpenStore(directory))
             {
                 invitation?.WriteTo(store);
             }
 
-            await using StaffServices staff = new(directory, config, wall, logger);
-            return (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code;
+            SetupResponse response = await InviteAsync();
+            return form.Backup
+                ? await FirstBackup.AddAsync(response, directory, invitation is null, wall, stop)
+                : response;
         }
-        catch (Exception failure) when (failure is not UserException)
+        catch (Exception failure) when (hasWritten || failure is not UserException)
         {
             // Initialize rejects before it writes, for example if another process was first.
             foreach (string path in Directory.GetFileSystemEntries(directory).Except(before))
@@ -68,7 +82,24 @@ public static class CompanySetup
 
             throw;
         }
+
+        async Task<SetupResponse> InviteAsync()
+        {
+            await using StaffServices staff = new(directory, config, wall, logger);
+            return new(
+                SignInCode: (await staff.SignIns.CreateLinkAsync(StaffRoles.LinkDefault)).Code,
+                InvitationCode: administrator is { } name
+                    ? (await staff.Accounts.InviteAsync(name, StaffRoles.All, isReset: false)).Code
+                    : null);
+        }
     }
+
+    /// <summary>Applies the variables, which can move the node's listeners.</summary>
+    internal static NodeConfig WithEnvironment(NodeConfig config) => NodeConfig.TryParse(
+        NodeConfig.Codec.EncodeJson(config), out NodeConfig? effective, out string? why,
+        EnvironmentSettings.ReadProcess())
+        ? effective
+        : throw UserException.Configuration($"A TOMADA_ variable is invalid: {why}");
 
     private static void RequireFreePeerPort(NodeConfig config)
     {

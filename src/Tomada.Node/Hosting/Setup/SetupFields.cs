@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using Tomada.Ledger;
 using Tomada.Node.Configuration;
+using Tomada.Node.Control.Staff;
 using Tomada.Node.Peers.Bootstrap;
 using Tomada.Primitives;
 
@@ -25,14 +26,14 @@ internal static class SetupFields
     public static (NodeConfig Config, JoinInvitation? Invitation) Read(
         SetupForm form, SetupOptions options)
     {
-        NodeConfig draft = options.Draft;
+        NodeConfig draft = ApplyUrl(form.Url, options);
         string name = ReadText("name", form.Name, 1);
         if (!CompanyId.TryParse(form.Company?.Trim(), out CompanyId company))
         {
             throw new SetupRejectedException("company", "invalid");
         }
 
-        HostPort? address = ReadAddress("address", form.Address);
+        HostPort? address = ReadAddress("address", form.Address, HostPort.Parse);
         NodeConfig config = draft with
         {
             Company = company,
@@ -54,11 +55,55 @@ internal static class SetupFields
                 Code = ReadText("code", form.Code, NetworkConfig.CodeBytesMin),
                 Founders = FoundersWhenJoining,
             },
-            Seeds = ReadAddress("seed", form.Seed) is { } seed
+            Seeds = ReadAddress("seed", form.Seed, HostPort.ParsePeer) is { } seed
                 ? [.. (draft.Seeds ?? []).Prepend(seed).Distinct().Take(NodeConfig.SeedsMax)]
                 : draft.Seeds,
         };
         return (config, invitation);
+    }
+
+    /// <exception cref="SetupRejectedException">The name is invalid.</exception>
+    public static string? ReadAdministrator(SetupForm form) => form.Administrator is { } name
+        ? StaffTables.TryParseName(name.Trim())
+            ?? throw new SetupRejectedException("administrator", "invalid")
+        : null;
+
+    private static NodeConfig ApplyUrl(string? entered, SetupOptions options)
+    {
+        NodeConfig draft = options.Draft;
+        if (entered is null)
+        {
+            return draft;
+        }
+
+        if (string.IsNullOrWhiteSpace(entered))
+        {
+            return draft.OnePortUrl is null ? draft : draft with { Page = null, OnePort = null };
+        }
+
+        return draft.AtPublicUrl(ReadUrl(entered.Trim())) with
+        {
+            Http = options.HasFixedHttp ? draft.Http : new(PageAddress.BehindProxy),
+        };
+    }
+
+    /// <summary>Accepts a bare host name too. Plain HTTP would expose the stations' passwords.
+    /// </summary>
+    private static PageOrigin ReadUrl(string text)
+    {
+        try
+        {
+            Uri url =
+                new(text.Contains("://", StringComparison.Ordinal) ? text : $"https://{text}");
+            bool isPrivate = url.Scheme == Uri.UriSchemeHttps || url.IsLoopback;
+            return isPrivate && url.PathAndQuery == "/"
+                ? PageOrigin.Parse(url.GetLeftPart(UriPartial.Authority))
+                : throw new SetupRejectedException("url", "invalid");
+        }
+        catch (FormatException)
+        {
+            throw new SetupRejectedException("url", "invalid");
+        }
     }
 
     private static NetworkConfig ReadNetwork(SetupForm form, NetworkConfig draft)
@@ -107,7 +152,8 @@ internal static class SetupFields
             : text;
     }
 
-    private static HostPort? ReadAddress(string field, string? entered)
+    private static HostPort? ReadAddress(
+        string field, string? entered, Func<string, HostPort> parse)
     {
         if (string.IsNullOrWhiteSpace(entered))
         {
@@ -116,7 +162,7 @@ internal static class SetupFields
 
         try
         {
-            HostPort address = HostPort.Parse(entered.Trim());
+            HostPort address = parse(entered.Trim().TrimEnd('/'));
             bool isWildcard = address.Host is "0.0.0.0" or "::";
             return isWildcard || address.ToString().Length > HostPort.TextMax
                 ? throw new SetupRejectedException(field, "invalid")

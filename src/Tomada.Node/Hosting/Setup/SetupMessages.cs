@@ -6,7 +6,7 @@ namespace Tomada.Node.Hosting.Setup;
 /// <param name="Secret">The secret of the set-up link.</param>
 /// <param name="Name">The company's display name.</param>
 /// <param name="Company">The company's ID.</param>
-/// <param name="Address">Where other nodes reach this one; empty if they cannot.</param>
+/// <param name="Address">The peer address of a node without a public URL.</param>
 /// <param name="Network">The name of a new network.</param>
 /// <param name="Invitation">The invitation to an existing network; null to create one.</param>
 /// <param name="Code">The invitation code of that network.</param>
@@ -14,6 +14,10 @@ namespace Tomada.Node.Hosting.Setup;
 /// <param name="AcceptBreaks">The invitation's breaks that the owner has confirmed.</param>
 /// <param name="Currency">The main currency of a new network.</param>
 /// <param name="TimeZone">The time zone in which its months end.</param>
+/// <param name="Url">The public URL. Empty means none, and null keeps the command line's.</param>
+/// <param name="SkipUrlTest">Whether to accept that URL without a test.</param>
+/// <param name="Administrator">The name of the first staff account; null for none.</param>
+/// <param name="Backup">Whether to return the first backup.</param>
 internal sealed record SetupForm(
     string Secret,
     string? Name = null,
@@ -25,13 +29,25 @@ internal sealed record SetupForm(
     string? Seed = null,
     string[]? AcceptBreaks = null,
     string? Currency = null,
-    string? TimeZone = null);
+    string? TimeZone = null,
+    string? Url = null,
+    bool SkipUrlTest = false,
+    string? Administrator = null,
+    bool Backup = false);
 
 /// <summary>Why a form was rejected. The staff app has a text for each field and reason.</summary>
 internal sealed record SetupProblem(string Field, string Reason, params string[] Values);
 
-/// <summary>The form's initial address, or the code of a sign-in link after the set-up.</summary>
-internal sealed record SetupResponse(string? Address = null, string? SignInCode = null);
+/// <summary>The form's initial values, or the results of the set-up.</summary>
+/// <param name="Address">The peer address from the command line.</param>
+/// <param name="Url">The public URL from the command line.</param>
+/// <param name="SignInCode">The code of a sign-in link.</param>
+/// <param name="InvitationCode">The code with which the administrator creates a passkey.</param>
+/// <param name="Backup">The encrypted backup file.</param>
+/// <param name="Passphrase">Its passphrase, which is stored nowhere.</param>
+internal sealed record SetupResponse(
+    string? Address = null, string? Url = null, string? SignInCode = null,
+    string? InvitationCode = null, byte[]? Backup = null, string? Passphrase = null);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(SetupForm))]

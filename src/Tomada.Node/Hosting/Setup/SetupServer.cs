@@ -36,14 +36,7 @@ public sealed class SetupServer
     public static async Task RunAsync(
         SetupOptions options, Action<string> announce, TimeProvider wall, CancellationToken stop)
     {
-        // The environment can move the node's control API, and the page must find it.
-        byte[] json = NodeConfig.Codec.EncodeJson(options.Draft);
-        if (!NodeConfig.TryParse(
-            json, out NodeConfig? effective, out string? why, EnvironmentSettings.ReadProcess()))
-        {
-            throw UserException.Configuration($"A TOMADA_ variable is invalid: {why}");
-        }
-
+        NodeConfig effective = CompanySetup.WithEnvironment(options.Draft);
         CreateDirectory(options.Directory);
         using ILoggerFactory logs = NodeLogging.Create(effective.Log);
         SetupServer server = new(options, wall, logs.CreateLogger("Tomada.Node.Staff"));
@@ -131,7 +124,7 @@ public sealed class SetupServer
     private async Task<SetupResponse> DescribeAsync(HttpContext context)
     {
         await ReadAsync(context);
-        return new(Address: _options.Draft.Advertise?.ToString());
+        return new(_options.Draft.Advertise?.ToString(), _options.Draft.OnePortUrl?.ToString());
     }
 
     private async Task<SetupResponse> CreateAsync(HttpContext context)
@@ -146,13 +139,14 @@ public sealed class SetupServer
 
         try
         {
-            string code = await CompanySetup.CreateAsync(
+            SetupResponse response = await CompanySetup.CreateAsync(
                 form, _options, _wall, _logger, context.RequestAborted);
             // The listener finishes this response before it stops.
             _created.SetResult();
-            return new(SignInCode: code);
+            return response;
         }
-        catch (Exception failure) when (failure is UserException || Files.IsFailure(failure))
+        catch (Exception failure)
+            when (failure is UserException or DataDirectoryException || Files.IsFailure(failure))
         {
             throw ControlProblem.Unprocessable($"Nothing was set up. {failure.Message}");
         }

@@ -31,7 +31,7 @@ async function attempt(signIn: () => Promise<unknown>, key: FailureKey = 'failed
 /** Removes a code from the address bar and the browser's history. */
 const clearAddress = () => history.replaceState(null, '', location.pathname);
 
-async function signInWithLink(code: string): Promise<void> {
+export async function signInWithLink(code: string): Promise<void> {
   await attempt(() => control.post('/sign-in', { code }), 'linkSpent');
   // The code has left the address, so a reload would not try it again.
   const retry = () => signInWithLink(code).then(refresh);

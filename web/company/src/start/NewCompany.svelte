@@ -9,20 +9,23 @@
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import Admission from '../network/Admission.svelte';
   import Choice from '../ocpi/Choice.svelte';
-  import { open } from '../settings/signIn';
-  import { createCompany, problemOf, readDefaults, untilStarted, type Problem } from './api';
+  import { createCompany, problemOf, readDefaults, type Created, type Problem } from './api';
   import { currencyOf } from './currency';
+  import Finish from './Finish.svelte';
   import { t } from './start.texts';
 
   const { secret }: { secret: string } = $props();
 
   const form = $state({
     name: '', company: '', address: '', network: '', invitation: '', code: '', seed: '',
-    currency: '', timeZone: ownZone(),
+    currency: '', timeZone: ownZone(), url: '', administrator: '',
   });
   type Field = keyof typeof form;
   let way = $state<'create' | 'join'>('create');
-  let stage = $state<'form' | 'sending' | 'starting'>('form');
+  let stage = $state<'form' | 'sending'>('form');
+  let created = $state.raw<Created | null>(null);
+  let skipUrlTest = $state(false);
+  let hasUrlFailed = $state(false);
   let problem = $state.raw<Problem | null>(null);
   let failure = $state.raw<unknown>(null);
   let breaks = $state<string[]>([]);
@@ -38,7 +41,8 @@
   }
 
   const defaults = resource(async (signal) => {
-    form.address = (await readDefaults(secret, signal)).address ?? '';
+    const { address, url } = await readDefaults(secret, signal);
+    [form.address, form.url] = [address ?? '', url ?? ''];
     return true;
   });
   const isLinkInvalid = $derived(defaults.error instanceof HttpError && defaults.error.status !== 0);
@@ -53,19 +57,14 @@
   async function submit(event: SubmitEvent) {
     event.preventDefault();
     [stage, problem, failure] = ['sending', null, null];
-    const isJoining = way === 'join';
     try {
-      const { signInCode } = await createCompany(secret, {
+      created = await createCompany(secret, {
         ...form,
         company: form.company.toLowerCase(),
-        invitation: isJoining ? form.invitation : null,
+        invitation: way === 'join' ? form.invitation : null,
         acceptBreaks,
+        skipUrlTest,
       });
-      stage = 'starting';
-      // A reload now signs in.
-      history.replaceState(null, '', `#code=${signInCode}`);
-      await untilStarted(isJoining);
-      await open();
     } catch (cause) {
       await show(cause);
     }
@@ -74,6 +73,7 @@
   async function show(cause: unknown) {
     [stage, problem] = ['form', problemOf(cause)];
     failure = problem === null ? cause : null;
+    hasUrlFailed ||= problem?.field === 'url' && !['invalid', 'taken'].includes(problem.reason);
     if (problem?.reason === 'breaks') {
       breaks = [...new Set([...acceptBreaks, ...problem.values])];
     }
@@ -103,8 +103,8 @@
 
 <div class="stack sheet">
   <PageHeader title={$t('title')} />
-  {#if stage === 'starting'}
-    <p class="card" role="status">{$t('starting')}</p>
+  {#if created !== null}
+    <Finish {created} company={form.company.trim().toLowerCase()} isJoining={way === 'join'} />
   {:else if isLinkInvalid}
     <p class="note bad" role="alert">{$t('linkInvalid')}</p>
   {:else}
@@ -114,7 +114,12 @@
           <h2 id="company">{$t('company')}</h2>
           {@render field('name', true)}
           {@render field('company', true)}
-          {@render field('address', false)}
+          {@render field('administrator', true)}
+          {@render field('url', false)}
+          {#if hasUrlFailed}
+            <label><input type="checkbox" bind:checked={skipUrlTest} /> {$t('skipUrlTest')}</label>
+          {/if}
+          {#if form.url === '' || form.address !== ''}{@render field('address', false)}{/if}
         </section>
         <section class="card stack" aria-labelledby="network">
           <h2 id="network">{$t('network')}</h2>

@@ -9,6 +9,7 @@
 
   const { phase, self, identityKey, proposals } = $derived(facts.network);
   const proposal = $derived(proposals.find((each) => each.joiningIdentity === identityKey));
+  const unreached = $derived(facts.status.health.filter((each) => each.action === 'connectForAdmission'));
 </script>
 
 <PageHeader title={$t('wait.title')} />
@@ -23,6 +24,9 @@
     {:else if proposal.approved}{$t('wait.approved')}
     {:else}{$t('wait.votes', { n: proposal.votes.length, needed: proposal.votesNeeded })}{/if}
   </p>
+  {#each unreached as { subject, partner } (subject)}
+    <p class="note bad">{$t('wait.noConnection', { company: self, other: partner ?? '' })}</p>
+  {/each}
   <p class="soft">{$t('wait.leave')}</p>
 </div>
 

@@ -5,6 +5,9 @@ export interface Form {
   name: string;
   company: string;
   address: string;
+  url: string;
+  skipUrlTest: boolean;
+  administrator: string;
   network: string;
   currency: string;
   timeZone: string;
@@ -15,15 +18,23 @@ export interface Form {
   acceptBreaks: string[];
 }
 
+export interface Created {
+  signInCode: string;
+  invitationCode: string;
+  /** The encrypted file, in base64. */
+  backup: string;
+  passphrase: string;
+}
+
 export interface Problem { field: string; reason: string; values: string[] }
 
 const pollMs = 300;
 
 export const readDefaults = (secret: string, signal: AbortSignal) =>
-  request<{ address: string | null }>('/setup/form', { body: { secret }, signal });
+  request<{ address: string | null; url: string | null }>('/setup/form', { body: { secret }, signal });
 
 export const createCompany = (secret: string, form: Form) =>
-  request<{ signInCode: string }>('/setup/company', { body: { secret, ...form } });
+  request<Created>('/setup/company', { body: { secret, ...form, backup: true } });
 
 /** Returns the field that a failed request rejected, if it names one. */
 export function problemOf(cause: unknown): Problem | null {

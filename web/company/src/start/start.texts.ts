@@ -29,13 +29,28 @@ export const t = texts({
     'O código do país e o identificador da empresa, como br-abc. Deve ser único na rede e não '
     + 'pode ser alterado depois.',
   ],
-  'field.address': ['Public address of this server (optional)', 'Endereço público deste servidor (opcional)'],
+  'field.administrator': ['Your username', 'Seu nome de usuário'],
+  'hint.administrator': [
+    'For example, your email address. You become the first administrator.',
+    'Por exemplo, seu e-mail. Você será o primeiro administrador.',
+  ],
+  'field.url': ['Public URL', 'URL pública'],
+  'hint.url': [
+    'Drivers, charging stations and other companies all connect there, for example '
+    + 'https://charge.example.com. Leave it empty to try Tomada on this computer.',
+    'Motoristas, estações de recarga e outras empresas se conectam a ela, por exemplo '
+    + 'https://recarga.example.com. Deixe em branco para experimentar o Tomada neste computador.',
+  ],
+  skipUrlTest: [
+    'Continue without the test. Some routers keep a server from reaching its own address.',
+    'Continuar sem o teste. Alguns roteadores impedem o servidor de acessar o próprio endereço.',
+  ],
+  'field.address': ['Direct address for other companies', 'Endereço direto para outras empresas'],
   'hint.address': [
-    'Other companies’ servers connect to it, for example node.example.com:8443. Open that TCP '
-    + 'port in your firewall. You need it to invite a company on another machine.',
-    'Os servidores das outras empresas se conectam a ele, por exemplo node.example.com:8443. '
-    + 'Libere essa porta TCP no firewall. Ele é necessário para convidar uma empresa em outra '
-    + 'máquina.',
+    'If you have no reverse proxy, enter a host and an open TCP port, such as '
+    + 'node.example.com:8443. Two members that both lack an address cannot work together.',
+    'Se você não usa proxy reverso, informe um host e uma porta TCP liberada, como '
+    + 'node.example.com:8443. Dois membros sem endereço não conseguem operar juntos.',
   ],
   'field.network': ['Network name', 'Nome da rede'],
   'hint.network': ['It is public, and cannot change later.', 'É público e não pode ser alterado depois.'],
@@ -57,8 +72,8 @@ export const t = texts({
   ],
   'field.seed': ['Address of a member (optional)', 'Endereço de um membro (opcional)'],
   'hint.seed': [
-    'Enter a host and port only if the address in the invitation does not work.',
-    'Informe host e porta somente se o endereço do convite não funcionar.',
+    'Enter a URL, or a host and port, only if the address in the invitation does not work.',
+    'Informe uma URL, ou host e porta, somente se o endereço do convite não funcionar.',
   ],
   break: ['Another member has confirmed this break:', 'Outro membro confirmou esta ruptura:'],
   'submit.create': ['Create company', 'Criar empresa'],
@@ -69,6 +84,72 @@ export const t = texts({
     'Seu nó está iniciando. Se demorar mais de um minuto, procure um erro no terminal.',
   ],
 
+  'backup.title': ['Save your first backup', 'Guarde seu primeiro backup'],
+  'backup.why': [
+    'It holds your company’s keys. Keep the file and its passphrase away from this server. This '
+    + 'page shows them only once.',
+    'Ele contém as chaves da sua empresa. Guarde o arquivo e a senha fora deste servidor. Esta '
+    + 'página só os exibe uma vez.',
+  ],
+  'backup.passphrase': ['Passphrase', 'Senha do backup'],
+  'backup.download': ['Download backup', 'Baixar backup'],
+  'account.title': ['Your administrator account', 'Sua conta de administrador'],
+  'account.backupFirst': ['Download the backup first.', 'Primeiro, baixe o backup.'],
+  'account.how': [
+    'Next, you create the passkey with which you sign in.',
+    'A seguir, você cria a chave de acesso com a qual vai entrar.',
+  ],
+  'account.tunnel': [
+    'Passkeys do not work at this address. First forward port {port} of your computer to the '
+    + 'server, for example with SSH.',
+    'Chaves de acesso não funcionam neste endereço. Primeiro, encaminhe a porta {port} do seu '
+    + 'computador ao servidor, por exemplo com SSH.',
+  ],
+  'account.activate': ['Activate account', 'Ativar conta'],
+  'account.later': ['Not now', 'Agora não'],
+  'account.laterHint': [
+    'Without the account, you cannot manage users, and your sign-in is temporary. To activate '
+    + 'it later, run “tomada staff invite” with your username.',
+    'Sem a conta, você não gerencia usuários e seu acesso é temporário. Para ativá-la depois, '
+    + 'execute “tomada staff invite” com seu nome de usuário.',
+  ],
+
+  'problem.administrator.invalid': [
+    'Enter a name without spaces or accents, such as ana@example.com.',
+    'Informe um nome sem espaços nem acentos, como ana@example.com.',
+  ],
+  'problem.url.invalid': [
+    'Enter an https:// URL without a path, such as https://charge.example.com.',
+    'Informe uma URL https:// sem caminho, como https://recarga.example.com.',
+  ],
+  'problem.url.taken': [
+    'This server cannot listen on {values}. Free that port, or run “tomada start” with another '
+    + '--http.',
+    'Este servidor não consegue usar {values}. Libere essa porta ou execute “tomada start” com '
+    + 'outro --http.',
+  ],
+  'problem.url.name': [
+    'This host name was not found. Check its spelling and its DNS record.',
+    'Este nome de host não foi encontrado. Confira a grafia e o registro DNS.',
+  ],
+  'problem.url.unreachable': [
+    'Nothing responds at this URL. Check that the reverse proxy is running and that the '
+    + 'firewall allows its port.',
+    'Nada responde nesta URL. Verifique se o proxy reverso está ligado e se a porta dele está '
+    + 'liberada no firewall.',
+  ],
+  'problem.url.certificate': [
+    'This URL has no valid certificate. A new one can take a minute, so try again. Then check '
+    + 'the log of the reverse proxy.',
+    'Esta URL não tem um certificado válido. Um novo pode levar um minuto, então tente '
+    + 'novamente. Depois, confira o log do proxy reverso.',
+  ],
+  'problem.url.elsewhere': [
+    'This URL does not lead to this node. Check its DNS record, and that the reverse proxy '
+    + 'forwards every path to {values}.',
+    'Esta URL não leva a este nó. Confira o registro DNS e se o proxy reverso encaminha todos '
+    + 'os caminhos para {values}.',
+  ],
   'problem.name.invalid': [
     'Enter a name of up to 200 characters. An accented letter counts as two or more.',
     'Informe um nome de até 200 caracteres. Uma letra acentuada conta como dois ou mais.',
@@ -117,8 +198,8 @@ export const t = texts({
     'A rede respondeu, mas este não é o código de convite dela. Confira com o membro.',
   ],
   'problem.seed.invalid': [
-    'Enter a host and a port, such as node.example.com:8443.',
-    'Informe host e porta, como node.example.com:8443.',
+    'Enter a URL such as https://charge.example.com, or a host and a port.',
+    'Informe uma URL, como https://recarga.example.com, ou host e porta.',
   ],
   'problem.seed.missing': [
     'The invitation has no address. Ask the member for the host and port of its node.',
@@ -152,6 +233,12 @@ export const t = texts({
   ],
   'wait.approved': [
     'Approved. Waiting for the nodes to be ready.', 'Aprovada. Aguardando os nós ficarem prontos.',
+  ],
+  'wait.noConnection': [
+    '{company} and {other} cannot connect. Both nodes must run, and at least one needs a public '
+    + 'address.',
+    '{company} e {other} não conseguem se conectar. Os dois nós devem estar ligados, e ao menos '
+    + 'um precisa de endereço público.',
   ],
   'wait.leave': [
     'Keep your node running. Your dashboard appears here as soon as you are a member.',
