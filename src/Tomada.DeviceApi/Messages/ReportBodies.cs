@@ -52,6 +52,9 @@ public sealed record SignedValue(string Format, string Data, string? PublicKey =
 /// <param name="ClaimedWh">The energy if the doubtful readings were true.</param>
 public sealed record EnergyDoubt(string Why, long? ClaimedWh = null)
 {
+    /// <summary>Begins the text for the stop of an unknown transaction at a known EVSE.</summary>
+    public const string StopWithoutStart = "a transaction ended without a start, with the meter at";
+
     internal static BodyRules<EnergyDoubt> Rules { get; } = new BodyRules<EnergyDoubt>()
         .Text("why", x => x.Why)
         .Long("claimedWh", x => x.ClaimedWh, 0, DeviceLimits.MeterWhMax);

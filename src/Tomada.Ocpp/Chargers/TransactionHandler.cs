@@ -278,7 +278,7 @@ internal sealed class TransactionHandler
                 ?? FindOpen(stop.Transaction, null, stop.At, stop);
             if (transaction is null)
             {
-                Unbilled.ReportStop(stop, null);
+                Unbilled.ReportStop(stop, FindForeignConnector(stop.Transaction));
                 return null;
             }
 
@@ -450,6 +450,9 @@ internal sealed class TransactionHandler
             : found;
     }
 
+    private int? FindForeignConnector(string? id) =>
+        _foreign.Where(each => each.Value == id).Max(each => (int?)each.Key);
+
     /// <summary>Finds the only transaction that a message without a known ID can mean.</summary>
     private OcppTransaction? FindOpen(
         string? id, int? connector, DateTimeOffset? said, StopReport? stop)
@@ -461,7 +464,7 @@ internal sealed class TransactionHandler
         }
 
         // The stop of a foreign transaction must not end a session at another connector.
-        connector ??= _foreign.Where(each => each.Value == id).Max(each => (int?)each.Key);
+        connector ??= FindForeignConnector(id);
         DateTimeOffset at = _clock.When(said);
         OcppTransaction[] open = [.. _store.Active.Where(each => each.IsOpen
             && each.StartedAt <= at && each.Connector == (connector ?? each.Connector))];

@@ -61,8 +61,9 @@ internal sealed class UnbilledEnergy(
             return;
         }
 
-        string why = "a transaction ended without a start, with the meter at "
-            + RegisterTrail.Show(InWh(register));
+        bool isEvseKnown = parts.Config.Evses is [_] || parts.EvseAt(connector ?? 0) is not null;
+        string why = (isEvseKnown ? "" : "at an unknown connector, ")
+            + $"{EnergyDoubt.StopWithoutStart} {RegisterTrail.Show(InWh(register))}";
         ReportDoubt(
             $"stop of {stop.Transaction} {stop.Key ?? why}", connector, new EnergyDoubt(why));
     }

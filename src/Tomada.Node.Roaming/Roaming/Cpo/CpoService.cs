@@ -53,7 +53,7 @@ internal sealed class CpoService
         Cards = new CardAuthorizer(ledger, calls, cards, wall, Store, pricing, checks, covers);
         Reports = new ReportIntake(ledger, wall, Store, _book, pricing);
         BackendReports = new BackendIntake(ledger, wall, _book, pricing, Reports, legs);
-        _lost = new LostSessions(ledger, wall, _book, emsp, Reports);
+        _lost = new LostSessions(ledger, wall, Store, _book, emsp, Reports);
         _createWorker = id => new SessionWorker(
             id, ledger, wall, _book, pricing, emsp, _billing, BackendReports, _stations, covers);
         Reserved = new ReservedSessions(ledger, _stations, wall, _book, emsp);

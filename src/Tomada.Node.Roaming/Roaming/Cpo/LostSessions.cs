@@ -12,9 +12,11 @@ namespace Tomada.Node.Roaming.Cpo;
 /// this node lacks is held for review, because its last reading need not be its end.
 /// </summary>
 internal sealed class LostSessions(
-    HandlerLedger ledger, TimeProvider wall, SessionBook book, EmspCalls emsp, ReportIntake reports)
+    HandlerLedger ledger, TimeProvider wall, CpoStore store, SessionBook book, EmspCalls emsp,
+    ReportIntake reports)
 {
     private readonly HashSet<CompanyId> _answered = [];
+    private readonly HashSet<Digest> _awaitingStop = [];
 
     /// <summary>It also asks the members that appear while the node catches up.</summary>
     public Worker CreateWorker(DateTimeOffset restoredAt) => new("lost sessions", async stop =>
@@ -30,9 +32,16 @@ internal sealed class LostSessions(
         {
             if (await emsp.CallAsync(home, RoamingCalls.Unbilled, call, stop) is { } result)
             {
-                await Task.WhenAll(result.Sessions.Select(each => HoldAsync(home, each)));
+                CpoSession?[] held =
+                    await Task.WhenAll(result.Sessions.Select(each => HoldAsync(home, each)));
+                _awaitingStop.UnionWith(held.OfType<CpoSession>().Select(each => each.Id));
                 _answered.Add(home);
             }
+        }
+
+        foreach (Digest id in _awaitingStop.ToArray())
+        {
+            await MergeStopAsync(id);
         }
 
         return Due.In(CpoLimits.RetryMax);
@@ -47,24 +56,42 @@ internal sealed class LostSessions(
         return new MessageId(new Guid(bytes.AsSpan(0, 16), bigEndian: true));
     }
 
-    private async Task HoldAsync(CompanyId home, ProgressCall last)
+    private async Task MergeStopAsync(Digest id)
+    {
+        if (store.Find(id) is not { } lost || !LostStop.IsAwaitedBy(lost))
+        {
+            _awaitingStop.Remove(id);
+            return;
+        }
+
+        TimeWindow since = new(lost.Start, new(lost.Start.UnixMs + VoucherLimits.SessionMsMax));
+        if (LostStop.Find(lost, store.ListStarted(lost.Report.Evse, since)) is { } stop)
+        {
+            await book.ApplyAsync(id, x => LostStop.IsAwaitedBy(x) ? LostStop.Note(x, stop) : null);
+            await book.ApplyAsync(stop.Id, _ => new CpoEvent.Superseded());
+            _awaitingStop.Remove(id);
+        }
+    }
+
+    private async Task<CpoSession?> HoldAsync(CompanyId home, ProgressCall last)
     {
         if (last.Authorization is not { } authorization || last.Evse.Company != ledger.Self)
         {
-            return;
+            return null;
         }
 
         if (last is { IsEnded: true, EnergyWh: 0 } || book.FindByGrant(authorization) is not null)
         {
-            return;
+            return null;
         }
 
         ReportRequest report = reports.Bounded(new(
             NameOf(authorization), last.Evse, last.StartedAt, [new(last.At, last.EnergyWh)],
             Reason: SessionEndReason.Unknown));
         Digest id = CpoSession.IdOf(report.Evse, report.Session.ToString());
-        await book.UpdateAsync(id, known => known is null && reports.Create(id, report) is { } lost
-            ? lost.Apply(new CpoEvent.ListedByEmsp(home))
-            : null);
+        return await book.UpdateAsync(id, known =>
+            known is null && reports.Create(id, report) is { } lost
+                ? lost.Apply(new CpoEvent.ListedByEmsp(home))
+                : null);
     }
 }
