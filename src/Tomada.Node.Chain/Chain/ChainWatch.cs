@@ -21,6 +21,9 @@ internal sealed record ChainView(long Height, ImmutableArray<CompanyId> Members)
     /// <summary>Whether this node has stopped following the ledger.</summary>
     public bool IsHalted { get; init; }
 
+    /// <summary>Whether this company waits for its admission.</summary>
+    public bool IsCandidate { get; init; }
+
     public bool IsDiskHung { get; init; }
 
     /// <summary>Why this node does not vote; empty if its key and its version let it.</summary>
@@ -85,8 +88,9 @@ internal sealed class ChainWatch(CompanyId self)
             }
         }
 
+        // Members that a candidate cannot reach may still reach each other.
         int all = view.Members.Length;
-        if (missing.Count > Quorum.CrashesSurvived(all))
+        if (!view.IsCandidate && missing.Count > Quorum.CrashesSurvived(all))
         {
             found.Add(new(
                 HealthCodes.NoQuorum,
@@ -236,7 +240,8 @@ internal sealed class ChainWatch(CompanyId self)
         if (view.Height == 0 && !view.Members.Contains(self))
         {
             return "This node has no block yet. A new company receives the chain once a member has "
-                + "voted for it. If one has, check the network connection.";
+                + "voted for it. If the members prune old blocks, that takes about two minutes. "
+                + "After that, look for a discarded snapshot in the log.";
         }
 
         return $"No block has followed block {view.Height} for {_waitedFor.TotalSeconds} s, "

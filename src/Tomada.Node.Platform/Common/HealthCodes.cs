@@ -10,6 +10,7 @@ public static class HealthCodes
     public const string MemberNotVoting = "member-not-voting";
     public const string MemberUnreachable = "member-unreachable";
     public const string ClockSkew = "clock-skew";
+    public const string LedgerAhead = "ledger-ahead";
     public const string DiskSlow = "disk-slow";
     public const string DiskHung = "disk-hung";
     public const string DiskFull = "disk-full";
@@ -68,6 +69,7 @@ public static class HealthCodes
     [
         new(NoQuorum, HealthSeverity.Critical),
         new(ChainStalled, HealthSeverity.Critical),
+        new(LedgerAhead, HealthSeverity.Critical),
         new(DiskHung, HealthSeverity.Critical),
         new(DiskFull, HealthSeverity.Critical),
         new(BrokerLost, HealthSeverity.Critical),

@@ -71,6 +71,13 @@ public static class HealthLimits
     /// <summary>Difference between two members' clocks above which a warning is given.</summary>
     public static readonly TimeSpan ClockSkewMax = TimeSpan.FromSeconds(1);
 
+    /// <summary>How far the newest block may be ahead of the clock before it is reported.</summary>
+    public static readonly TimeSpan BlockAheadMax = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long an approved admission waits before its missing connections are reported.
+    /// </summary>
+    public static readonly TimeSpan AdmissionReportedAfter = TimeSpan.FromSeconds(20);
+
     /// <summary>Interval at which the node syncs a small file to test the disk.</summary>
     public static readonly TimeSpan DiskProbePeriod = TimeSpan.FromSeconds(2);
 

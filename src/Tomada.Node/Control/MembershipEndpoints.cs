@@ -148,12 +148,24 @@ internal sealed class MembershipEndpoints(
 
     private SignedMember Candidate(string company) =>
         network.FindCandidate(Ledger.State, Company(company))
-        ?? throw ControlProblem.BadRequest(
+        ?? throw ExplainProposed(Company(company)) ?? ControlProblem.BadRequest(
             $"{company} is not a candidate: it is not connected to this node, or it is a member "
             + "already. It must run 'tomada network join' with an invitation and keep its node "
             + "running.",
             $"{company} não está conectada a este nó ou já é membro. Peça à empresa que "
             + "mantenha o nó dela ligado.");
+
+    private ControlProblemException? ExplainProposed(CompanyId company) => (
+        from each in Ledger.State.Proposals
+        let joining = each.Value.Change.Joining?.Member
+        where joining?.Company == company
+        select ControlProblem.BadRequest(
+            $"{config.Company} and {company} are not connected, so this node cannot check its "
+            + $"keys. {each.Value.ProposedBy} has proposed it with the identity key "
+            + $"{joining.IdentityKey}. If that is the key that the company gave you, run 'tomada "
+            + $"network approve {each.Key}'.",
+            $"{company} não está conectada a este nó. Vote na proposta que já está aberta."))
+        .FirstOrDefault();
 
     private static CompanyId Company(string text) => CompanyId.TryParse(text, out CompanyId company)
         ? company

@@ -58,7 +58,7 @@ internal static class RulesWatch
 
         if (rules.PaymentMs is null)
         {
-            missing.Add(("payments have no deadline", "--payment-time 14d"));
+            missing.Add(("no rule enforces the due dates of payments", "--payment-time 14d"));
         }
 
         string upgrade = state.Edition == Edition.First ? "'tomada network upgrade' and then " : "";

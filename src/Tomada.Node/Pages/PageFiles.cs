@@ -46,6 +46,12 @@ internal static class PageFiles
             {
                 context.Request.Path = file;
             }
+            else if (path is [_, .., '/'] && files.ContainsKey(path[..^1]))
+            {
+                // A page's relative URLs and its service worker depend on its exact path.
+                context.Response.Redirect($"{path[..^1]}{context.Request.QueryString}");
+                return Task.CompletedTask;
+            }
             else if (path.EndsWith(Suffix, StringComparison.Ordinal) && !files.ContainsValue(path))
             {
                 context.Response.StatusCode = StatusCodes.Status404NotFound;

@@ -54,6 +54,14 @@ public sealed class ChainWatchTests
     }
 
     [Fact]
+    public void A_candidate_does_not_take_its_own_missing_connection_for_a_lost_quorum()
+    {
+        _view = _view with { Members = [s_b, s_c], IsCandidate = true };
+        Disconnect(s_c);
+        AssertQuiet(rounds: 20);
+    }
+
+    [Fact]
     public void Connected_members_without_a_voting_key_end_the_quorum_of_an_idle_network()
     {
         Report(s_b, VoterState.NoKey);

@@ -4,6 +4,10 @@ export const t = texts({
   founding: [
     'Your node has not joined a network yet: {why}', 'Seu nó ainda não entrou em uma rede: {why}',
   ],
+  'check.ledger-ahead': [
+    'The ledger’s time is ahead of your server’s clock, so drivers cannot reserve for now',
+    'O horário da rede está à frente do relógio do servidor, e os motoristas não conseguem reservar para agora',
+  ],
   'check.node-behind': ['Your node is behind the network', 'Seu nó está atrás da rede'],
   'check.member-unreachable': ['{company} is not reachable', 'Sem conexão com {company}'],
   'check.member-faulty': [
@@ -111,6 +115,16 @@ export const t = texts({
     'Vote on reverse charge for VAT across EU borders', 'Vote na autoliquidação do IVA entre países da UE',
   ],
   'do.voteOnMember': ['Vote on the membership of {company}', 'Vote sobre a participação de {company} na rede'],
+  'do.connectForAdmission': [
+    'An admission waits, because your node and {company} cannot connect. One of you needs a '
+    + 'public address',
+    'Uma admissão está parada porque seu nó e {company} não se conectam. Um dos dois precisa de '
+    + 'endereço público',
+  ],
+  'do.askToConnect': [
+    'An admission waits. Ask {company} to check its connection to the new company',
+    'Uma admissão está parada. Peça a {company} que verifique a conexão com a nova empresa',
+  ],
   'do.voteOnEdition': [
     'Vote on the next edition of the rules. All members are ready',
     'Vote na próxima edição das regras. Todos os membros estão prontos',

@@ -28,6 +28,10 @@ internal sealed class Fence
     private readonly TaskCompletionSource _replaced =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private readonly TaskCompletionSource _confirmed =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private readonly long _startedAt;
     private readonly Dictionary<PublicKey, InstanceClaim> _newest;
     private readonly Dictionary<PublicKey, MemberRecord> _owners = [];
     private readonly Dictionary<CompanyId, (long At, string Message)> _duplicates = [];
@@ -55,6 +59,11 @@ internal sealed class Fence
         _newest = file.Peers.DistinctBy(each => each.Key).ToDictionary(each => each.Key);
         _own = Sign(file.Own);
         _original = file.IsRestored == true ? new OriginalWatch(wall) : null;
+        _startedAt = wall.GetTimestamp();
+        if (_newest.Count == 0)
+        {
+            _confirmed.SetResult();
+        }
     }
 
     /// <summary>The first bytes of each handshake nonce, which identify this process.</summary>
@@ -77,6 +86,23 @@ internal sealed class Fence
     /// <summary>The number that stands for a process in marks.</summary>
     public static long RunOf(ReadOnlySpan<byte> nonce) =>
         BinaryPrimitives.ReadInt64BigEndian(nonce) & InstanceMark.NumberMax;
+
+    /// <summary>
+    /// Returns false if this is a stale copy. After a start, it first waits briefly for a peer,
+    /// because a directory that was rolled back cannot notice that by itself.
+    /// </summary>
+    public async Task<bool> IsCurrentAsync()
+    {
+        TimeSpan left = PeerLimits.FindWithin - _wall.GetElapsedTime(_startedAt);
+        if (!_confirmed.Task.IsCompleted && left > TimeSpan.Zero)
+        {
+            Task verdict = Task.WhenAny(_confirmed.Task, Stale);
+            await verdict.WaitAsync(left, _wall)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        return !_isStale;
+    }
 
     /// <summary>The newest known claim of a peer's key, which is sent with the Proof.</summary>
     public byte[] NewestClaimOf(MemberRecord peer)
@@ -143,6 +169,11 @@ internal sealed class Fence
         if (_isStale)
         {
             return false;
+        }
+
+        if (NewestClaimOf(peer).Length > 0)
+        {
+            _confirmed.TrySetResult();
         }
 
         InstanceClaim? claim = InstanceClaim.Read(stream.Claim, peer.IdentityKey, _tag);

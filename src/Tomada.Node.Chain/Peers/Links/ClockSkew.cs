@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Tomada.Common;
+using Tomada.Ledger;
 using Tomada.Node.Common;
 using Tomada.Primitives;
 
@@ -31,6 +33,22 @@ internal static class ClockSkew
             HealthCodes.ClockSkew,
             each.Key.Value,
             $"The clock of {each.Key} is {Apart(each.Value)} this machine's. Check NTP on both."));
+    }
+
+    /// <summary>Block times never fall, so a clock that was ahead leaves them in the future.
+    /// </summary>
+    public static IEnumerable<HealthFinding> CheckBlock(LedgerState state, Timestamp wallNow)
+    {
+        Timestamp block = state.Clock.ToWall(state.Time);
+        if (block.Since(wallNow) > HealthLimits.BlockAheadMax)
+        {
+            yield return new(
+                HealthCodes.LedgerAhead, "",
+                $"The newest block is {Apart(block.Since(wallNow))} this machine's clock, so no "
+                + $"reservation can begin before {Display.Time(block)}. Synchronize the clock with "
+                + "NTP. If it is correct, wait until then, or restore a backup from before the "
+                + "clock was ahead.");
+        }
     }
 
     private static string Apart(TimeSpan ahead)

@@ -112,6 +112,13 @@ internal sealed partial class StaffGuard(string token, StaffServices staff)
             return Caller.Operator;
         }
 
+        if (needed is not null && !await staff.IsCurrentAsync())
+        {
+            throw ControlProblem.NotReady(
+                "This node is a stale copy, and is stopping. Run 'tomada recover'.",
+                "Este nó é uma cópia desatualizada e está parando. Execute 'tomada recover'.");
+        }
+
         // Browsers never add a bearer token by themselves, so it needs no check of the site.
         Caller? caller = await staff.Tokens.FindAsync(request.Headers.Authorization);
         if (caller is null)

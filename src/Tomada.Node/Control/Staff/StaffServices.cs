@@ -30,6 +30,9 @@ internal sealed class StaffServices : IAsyncDisposable
     /// <summary>The explorer's URL behind the reverse proxy; null if there is none.</summary>
     public Uri? PublicPage { get; }
 
+    /// <summary>Returns false on a stale copy, whose credentials may have been revoked.</summary>
+    public Func<Task<bool>> IsCurrentAsync { get; set; } = () => Task.FromResult(true);
+
     public TimeProvider Wall { get; }
 
     public ILogger Logger { get; }

@@ -27,6 +27,7 @@ internal sealed class ControlApiFeature(
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
+        services.GetRequiredService<StaffServices>().IsCurrentAsync = peers.Fence.IsCurrentAsync;
         IPEndPoint listen = settings.Config.Control.Listen;
         WebApplication server = Own(
             await ControlServer.StartAsync(settings.DataDirectory, services, cancellationToken));

@@ -24,7 +24,10 @@ internal sealed class LedgerHealthFeature(
         LedgerClient client = loop.Desk;
         LedgerFaults faults = new();
         LedgerDuties duties = new(client.Self);
+        AdmissionWatch admissions = new(client.Self);
         health.Add(CheckChain);
+        health.Add(() => ClockSkew.CheckBlock(client.State, client.WallNow()));
+        health.Add(() => admissions.Check(client.State, peers.Reachable, client.WallNow()));
         health.Add(() => faults.Check(client.State, client.Now()));
         health.Add(() => duties.List(client.State, client.Now()));
         health.Add(() => VoteDuties.List(
@@ -46,6 +49,8 @@ internal sealed class LedgerHealthFeature(
             NetworkHeight = loop.NetworkHeight,
             HasWork = loop.HasWork,
             IsHalted = client.IsHalted() || !state.Edition.IsKnown,
+            IsCandidate = !state.Members.ContainsKey(client.Self) && state.Proposals.Values.Any(
+                each => each.Change.Joining?.Member.Company == client.Self),
             IsDiskHung = disk.IsHung,
             WhyNotVoting = loop.WhyNotVoting(),
             Votes = client.Votes.Activity,

@@ -31,6 +31,7 @@ export const t = texts({
   'check.disk-full': ['Free disk space', 'Espaço livre em disco'],
   'check.broker-lost': ['MQTT broker connection', 'Conexão com o broker MQTT'],
   'check.duplicate-node': ['Only one node for your company', 'Um único nó para sua empresa'],
+  'check.ledger-ahead': ['Time of the newest block', 'Horário do último bloco'],
   'check.key-change-pending': ['Unexpected key changes', 'Trocas de chave inesperadas'],
   'check.keys-outdated': ['Current keys', 'Chaves atualizadas'],
   'check.recovery-needed': ['Network recovery', 'Recuperação da rede'],
