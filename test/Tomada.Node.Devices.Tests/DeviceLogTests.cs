@@ -29,7 +29,7 @@ public sealed class DeviceLogTests : IDisposable
     [Fact]
     public void The_newest_messages_stay_and_all_that_the_company_did()
     {
-        _devices.PutCredential("car/one", [1]);
+        _devices.PutCredentials(("car/one", [1]));
         MessageId asked = new(Guid.CreateVersion7());
         _devices.PutReservation("car/one", asked, [2]);
         Say("state", 3 * Rows);

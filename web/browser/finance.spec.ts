@@ -256,6 +256,9 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   const statement = await download(page, `Statement of period ${period} as CSV`);
   expect(statement).toMatch(/\n.*\d\.\d\d,BRL/);
   await bookPeriod(page, period, reference, statement);
+  await page.getByRole('link', { name: 'Search', exact: true }).click();
+  await page.getByRole('searchbox').fill(reference);
+  await page.getByRole('link', { name: reference, exact: true }).click();
   await page.getByRole('link', { name: 'Credit limits' }).click();
   // The limit is too high to stop any car.
   await act(page, 'Set limit', (dialog) => dialog.getByLabel('Amount').fill('900000'));

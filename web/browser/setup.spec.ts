@@ -376,7 +376,7 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
   await glance(page, 'the preview of an import');
   expect(await ask(company, '/setup')).toMatchObject({ hasLocation: false });
   await button(page, 'Publish 2 records').click();
-  await expect(page.getByText('The import is complete. 2 records were published.')).toBeVisible();
+  await expect(page.getByText('The import is complete. 2 records were imported.')).toBeVisible();
 
   await open(page, '#/');
   const attention = page.getByRole('region', { name: 'Needs attention' });
@@ -425,6 +425,56 @@ newNetwork('Aratu')('staff import a feed after a preview, and connect a backend'
       await backend.end();
     }
   });
+});
+
+newNetwork('Aratu')('staff import the templates, change a selection and search', async ({
+  page, members: [company],
+}) => {
+  async function download(name: string): Promise<string> {
+    const [file] = await Promise.all([page.waitForEvent('download'), follow(page, name)]);
+    return readFile(await file.path(), 'utf8');
+  }
+  const upload = (text: string) => page.getByLabel(/^Files/)
+    .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+  await addTariff(page);
+  await open(page, '#/import');
+  const stations = await download('Template for stations');
+  await upload(stations.replace('CCS2', 'fast'));
+  await expect(page.getByRole('row', { name: /fast/ })).toContainText(/2\s*Plug\s*fast\s*Use CCS2/);
+  await upload(stations);
+  await page.getByLabel('Port', { exact: true }).fill(String(await reservePort()));
+  await glance(page, 'the preview of a spreadsheet');
+  await button(page, 'Import 4 records').click();
+  await expect(page.getByText('4 records were imported')).toBeVisible();
+  const [id = '', url = '', password = ''] =
+    (await download('Download URLs and passwords')).split('\r\n')[1]?.split(',') ?? [];
+  await expect(async () => (await Charger.connect(url, id, password)).close()).toPass();
+  await follow(page, 'View locations');
+  await page.getByLabel('Select Example Mall').check();
+  await button(page, 'Put into service').click();
+  await confirm(page, 'Put into service');
+  await expect(button(page, 'Take out of service')).toBeVisible();
+
+  await ask(company, '/plans', {
+    name: 'Fleet', rules: [{ currency: 'BRL', energyBasisPoints: 12_000, otherBasisPoints: 10_000 }],
+  });
+  await open(page, '#/import-drivers');
+  await upload(await download('Template for drivers'));
+  await button(page, 'Import 3 records').click();
+  await follow(page, 'View drivers');
+  await page.getByLabel('Select all').check();
+  await button(page, 'Change plan').click();
+  await page.getByRole('dialog').getByLabel('Plan').selectOption('Fleet');
+  await confirm(page, 'Change plan');
+  await expect(page.getByRole('row', { name: /Ana Example/ })).toContainText('Fleet');
+  await glance(page, 'a selection');
+
+  await page.getByRole('link', { name: 'Search', exact: true }).click();
+  await page.getByRole('searchbox').fill('example');
+  await expect(page.getByRole('main').getByRole('link')).toHaveText(['Ana Example', 'example-01-1', 'example-01-2']);
+  await page.getByRole('searchbox').fill('04:a2:2b:7b');
+  await follow(page, '1002');
+  await expect(button(page, 'Unblock')).toBeVisible();
 });
 
 newNetwork('Aratu')('guests get a link to the payment provider, until the location is deleted', async ({

@@ -23,9 +23,15 @@ public sealed record AddCardRequest(
 /// <param name="Number">A card's number in this node.</param>
 /// <param name="Label">A label. It selects every card that has it.</param>
 /// <param name="Driver">The ID of a car device. It selects all cards of that driver.</param>
+/// <param name="Numbers">The numbers of several cards.</param>
+/// <param name="Drivers">The IDs of several car devices.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record CardsRequest(
-    string? Id = null, long? Number = null, string? Label = null, string? Driver = null);
+    string? Id = null, long? Number = null, string? Label = null, string? Driver = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    long[]? Numbers = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    string[]? Drivers = null);
 
 /// <summary>A request for a page of cards.</summary>
 /// <param name="Cards">The cards to list. Omit it for all.</param>

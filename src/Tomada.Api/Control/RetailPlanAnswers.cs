@@ -35,6 +35,9 @@ public sealed record RemovePlanRequest(string Name);
 /// </param>
 /// <param name="Card">The card's number.</param>
 /// <param name="IsDefault">True to choose the plan of all drivers and cards without one.</param>
+/// <param name="Drivers">The IDs of several drivers. All of them get the plan, or none.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AssignPlanRequest(
-    string? Plan = null, string? Driver = null, long? Card = null, bool IsDefault = false);
+    string? Plan = null, string? Driver = null, long? Card = null, bool IsDefault = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    string[]? Drivers = null);

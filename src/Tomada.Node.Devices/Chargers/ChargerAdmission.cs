@@ -87,6 +87,82 @@ internal sealed class ChargerAdmission(
         return new(AddressOf(config, id), id, request.Password is null ? password : null);
     }
 
+    /// <summary>
+    /// Adds or changes many stations with one write of the gateway's file. Their EVSEs must be
+    /// published with their keys. A known station keeps its other settings.
+    /// </summary>
+    /// <exception cref="UserException">No station was changed.</exception>
+    public async Task AddAllAsync(IReadOnlyList<WantedCharger> wanted, CancellationToken stop)
+    {
+        using IDisposable locked = await GatewayFile.LockAsync(dataDirectory, stop);
+        GatewayConfig config = LoadOrCreateConfig();
+        (LedgerClient ledger, DeviceRegistry registry) = RequireRunning();
+        Dictionary<string, ChargerConfig> all = config.Chargers.ToDictionary(each => each.Station);
+        ILookup<EvseId, string> served = WantedCharger.StationsByEvse(config.Chargers);
+        if (wanted.FirstOrDefault(each => each.IsNew == all.ContainsKey(each.Station)
+            || each.Evses.Any(evse => served[evse.Id].Any(id => id != each.Id))) is { } changed)
+        {
+            throw UserException.Failed(
+                $"The charging station '{changed.Id}' or one of its EVSEs was changed during the "
+                + "import. Import the file again.");
+        }
+
+        string[] added = [.. wanted.Where(each => each.IsNew).Select(each => each.Station)];
+        Dictionary<string, string> secrets =
+            added.Zip(registry.EnrollAll(DeviceKind.Station, added)).ToDictionary();
+        foreach (ChargerConfig each in Configure(config, wanted))
+        {
+            string secret = secrets.GetValueOrDefault(each.Station, each.Secret);
+            all[each.Station] = LocationPower.Locate(each with { Secret = secret }, ledger.State);
+        }
+
+        GatewayFile.Save(dataDirectory, config, [.. all.Values]);
+        foreach (WantedCharger each in wanted.Where(each => each.Password is not null))
+        {
+            File.Delete(Path.Combine(FolderOf(each.Station), ChargerPassword.ChangeFileName));
+        }
+    }
+
+    /// <summary>Returns the URLs that these stations have once they are added.</summary>
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    public string[] AddressesOf(IEnumerable<WantedCharger> wanted)
+    {
+        GatewayConfig config = LoadOrCreateConfig();
+        string start = AddressOf(config, "");
+        return [.. Configure(config, wanted).Select(each => start + Uri.EscapeDataString(each.Id))];
+    }
+
+    /// <summary>Returns the settings of each station. A new one has no secret yet.</summary>
+    private static IEnumerable<ChargerConfig> Configure(
+        GatewayConfig config, IEnumerable<WantedCharger> wanted)
+    {
+        Dictionary<string, ChargerConfig> all = config.Chargers.ToDictionary(each => each.Station);
+        foreach (WantedCharger each in wanted)
+        {
+            ChargerConfig known =
+                all.GetValueOrDefault(each.Station) ?? new(each.Id, each.Station, "", []);
+            yield return each.Password is null ? known with { Evses = each.Evses } : known with
+            {
+                Evses = each.Evses,
+                PasswordHash = ChargerPassword.HashOf(each.Password),
+            };
+        }
+    }
+
+    /// <exception cref="UserException">The gateway's file is invalid.</exception>
+    public ImmutableArray<ChargerConfig> ListChargers()
+    {
+        string path = GatewayFile.PathOf(dataDirectory);
+        return File.Exists(path) ? GatewayFile.Load(path).Chargers : [];
+    }
+
+    /// <summary>Returns the key of a station that has a folder already, or else null.</summary>
+    public PublicKey? FindKey(string station)
+    {
+        using StationKey? key = Directory.Exists(FolderOf(station)) ? LoadKey(station) : null;
+        return key?.Public;
+    }
+
     /// <exception cref="UserException">The request is invalid.</exception>
     public Task<PowerLimitAnswer[]> SetPowerLimitAsync(
         PowerLimitRequest request, CancellationToken stop) =>
@@ -106,18 +182,12 @@ internal sealed class ChargerAdmission(
 
     /// <summary>Lists the EVSEs that the gateway serves, with their station's location.</summary>
     /// <exception cref="UserException">The gateway's file is invalid.</exception>
-    public (EvseId Evse, LocationId? Location)[] ListEvses()
-    {
-        string path = GatewayFile.PathOf(dataDirectory);
-        return File.Exists(path)
-            ?
-            [
-                .. from charger in GatewayFile.Load(path).Chargers
-                   from evse in charger.Evses
-                   select (evse.Id, charger.Location),
-            ]
-            : [];
-    }
+    public (EvseId Evse, LocationId? Location)[] ListEvses() =>
+    [
+        .. from charger in ListChargers()
+           from evse in charger.Evses
+           select (evse.Id, charger.Location),
+    ];
 
     /// <summary>Takes EVSEs from their charging stations. Removes and returns the stations that
     /// have no other EVSE, and removes the power limit of a location that has no station left.

@@ -96,16 +96,32 @@ public sealed class DeviceRegistry : IDisposable
     /// <param name="id">1 to 40 characters of a-z, 0-9 and '-'.</param>
     /// <returns>The secret, shown once: 64 hexadecimal digits; the MQTT password.</returns>
     /// <exception cref="FormatException">The id is not a name.</exception>
-    public string Enroll(DeviceKind kind, string id)
+    public string Enroll(DeviceKind kind, string id) => EnrollAll(kind, [id])[0];
+
+    /// <summary>Enrolls devices in one write, and returns their secrets in order.</summary>
+    /// <exception cref="FormatException">An id is not a name.</exception>
+    public string[] EnrollAll(DeviceKind kind, IEnumerable<string> ids)
     {
-        DeviceAddress device = AddressOf(kind, id);
-        DropIfHeld(device);
-        string secret = NewSecret();
-        _invited.TryRemove(device.User, out _);
-        Keep(device, CredentialKind.Secret, Hmac("credential", device.User, secret), 0);
-        Forget(device, CredentialKind.Certificate);
-        OnChanged?.Invoke(new CredentialChange.Password(device, secret));
-        return secret;
+        (DeviceAddress Device, string Secret)[] all =
+            [.. ids.Select(id => (AddressOf(kind, id), NewSecret()))];
+        List<KeptProof> proofs = [];
+        foreach ((DeviceAddress device, string secret) in all)
+        {
+            DropIfHeld(device);
+            _invited.TryRemove(device.User, out _);
+            proofs.Add(new(
+                device.User, CredentialKind.Secret, Hmac("credential", device.User, secret), 0));
+        }
+
+        _store.PutCredentials([.. proofs.Select(each => (each.Device, each.Proof))]);
+        proofs.ForEach(each => _known[KeyOf(each.Device, each.Kind)] = each);
+        foreach ((DeviceAddress device, string secret) in all)
+        {
+            Forget(device, CredentialKind.Certificate);
+            OnChanged?.Invoke(new CredentialChange.Password(device, secret));
+        }
+
+        return [.. all.Select(each => each.Secret)];
     }
 
     /// <summary>
@@ -323,15 +339,7 @@ public sealed class DeviceRegistry : IDisposable
     private void Keep(DeviceAddress device, CredentialKind kind, byte[] proof, long untilMs)
     {
         KeptProof kept = new(device.User, kind, proof, untilMs);
-        if (kind == CredentialKind.Secret)
-        {
-            _store.PutCredential(device.User, proof);
-        }
-        else
-        {
-            _store.PutProof(kept);
-        }
-
+        _store.PutProof(kept);
         _known[KeyOf(device.User, kind)] = kept;
     }
 

@@ -61,8 +61,16 @@ public sealed class DeviceStore
     /// <inheritdoc cref="CarEraser.RowsMax"/>
     internal int ErasedRowsMax { get; set; } = CarEraser.RowsMax;
 
-    public void PutCredential(string device, byte[] hmac) =>
-        Happen(CredentialRows.EventOf(device, hmac));
+    public void PutCredentials(params (string Device, byte[] Hmac)[] all) =>
+        _store.Write(connection =>
+        {
+            foreach ((string device, byte[] hmac) in all)
+            {
+                Happen(connection, CredentialRows.EventOf(device, hmac));
+            }
+
+            return true;
+        });
 
     public void RemoveCredential(string device) => Happen(CredentialRows.EventOf(device, []));
 

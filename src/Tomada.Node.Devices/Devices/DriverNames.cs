@@ -31,13 +31,17 @@ public sealed class DriverNames
     /// <summary>Returns the name of a car's driver, or null if none was entered.</summary>
     public string? Of(string id) => _names.GetValueOrDefault(id);
 
-    /// <summary>Sets a name, which is on disk when this returns.</summary>
-    public void Set(string id, string name)
+    /// <summary>Sets names in one write, which is on disk when this returns.</summary>
+    public void Set(params IReadOnlyList<(string Id, string Name)> names)
     {
         lock (_writing)
         {
-            _store.Append([new(Car + id, EventTopic.Name, Encoding.UTF8.GetBytes(name))]);
-            _names[id] = name;
+            _store.Append([.. names.Select(each => new LoggedMessage(
+                Car + each.Id, EventTopic.Name, Encoding.UTF8.GetBytes(each.Name)))]);
+            foreach ((string id, string name) in names)
+            {
+                _names[id] = name;
+            }
         }
     }
 

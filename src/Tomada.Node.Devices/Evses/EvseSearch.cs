@@ -25,15 +25,14 @@ internal sealed record EvseSearch(
     {
         ILookup<LocationId, OwnEvse> at =
             seen.Evses.ToLookup(each => each.Record!.Published.Location);
-        string[] words = SearchText.Fold(Text ?? "")
-            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        Func<string, bool> matches = SearchWords.Matcher(Text ?? "");
         (List<PutLocation> locations, List<OwnEvse> evses, bool hasMore) = ([], [], false);
         foreach (PutLocation each in
             from place in seen.Locations
             where After is not { } last || place.Location.CompareTo(last) > 0
             where Location is null || place.Location.ToString() == Location
             where Status is null || at[place.Location].Any(evse => HasStatus(seen, evse))
-            where words.Length == 0 || HasWords(place, at[place.Location], words)
+            where string.IsNullOrEmpty(Text) || matches(TextOf(place, at[place.Location]))
             select place)
         {
             hasMore = locations.Count + evses.Count >= Limit;
@@ -50,13 +49,9 @@ internal sealed record EvseSearch(
         return (locations, evses, hasMore);
     }
 
-    private static bool HasWords(PutLocation place, IEnumerable<OwnEvse> evses, string[] words)
-    {
-        string text = SearchText.Fold(
-            $"{place.Name} {place.Address} {place.City} {place.Location} "
-            + string.Join(' ', evses.Select(x => $"{x.Id} {x.Record!.Published.Label}")));
-        return Array.TrueForAll(words, word => text.Contains(word, StringComparison.Ordinal));
-    }
+    private static string TextOf(PutLocation place, IEnumerable<OwnEvse> evses) =>
+        $"{place.Name} {place.Address} {place.City} {place.Location} "
+        + string.Join(' ', evses.Select(x => $"{x.Id} {x.Record!.Published.Label}"));
 
     private bool HasStatus(EvseSnapshot seen, OwnEvse evse) => Status switch
     {

@@ -31,21 +31,30 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         }
     }
 
+    /// <exception cref="ControlProblemException">An import is running.</exception>
+    public void RequireIdle()
+    {
+        if (Read().State == Running)
+        {
+            throw ControlProblem.Unprocessable(
+                "Another import is running. Wait until it has finished, and preview again.",
+                "Há outra importação em andamento. Aguarde o fim e gere a prévia novamente.");
+        }
+    }
+
+    /// <summary>Starts an import that only publishes.</summary>
+    public ImportRunAnswer Start(LedgerClient ledger, Body[] changes) =>
+        Start(ledger.Wall, changes.Length, _ => PublishAsync(ledger, changes));
+
+    /// <summary>Starts work that publishes or counts a total of records.</summary>
     /// <exception cref="ControlProblemException">Another import is running, or the data directory
     /// is not writable. Nothing was published.</exception>
-    public ImportRunAnswer Start(LedgerClient ledger, Body[] changes)
+    public ImportRunAnswer Start(TimeProvider wall, int total, Func<CancellationToken, Task> work)
     {
         lock (_lock)
         {
-            if (_current?.State == Running)
-            {
-                throw ControlProblem.Unprocessable(
-                    "Another import is running. Wait until it has finished, and preview again.",
-                    "Há outra importação em andamento. Aguarde o fim e gere a prévia novamente.");
-            }
-
-            ImportRunAnswer started =
-                new(Running, ledger.Wall.GetUtcNow(), changes.Length, 0, []);
+            RequireIdle();
+            ImportRunAnswer started = new(Running, wall.GetUtcNow(), total, 0, []);
             if (Save(started with { State = "INTERRUPTED" }) is { } why)
             {
                 throw ControlProblem.NotReady(
@@ -54,8 +63,37 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
             }
 
             _current = started;
-            _ = Task.Run(() => RunAsync(ledger, changes), CancellationToken.None);
+            _ = Task.Run(() => RunAsync(work), CancellationToken.None);
             return started;
+        }
+    }
+
+    /// <summary>Publishes records of the running import. Returns whether none has failed.</summary>
+    public async Task<bool> PublishAsync(LedgerClient ledger, IReadOnlyList<Body> changes)
+    {
+        LedgerSubmitter submitter = new(HandlerLedger.Of(ledger));
+        ParallelOptions options = new()
+        {
+            MaxDegreeOfParallelism = UploadLimits.ImportInFlightMax,
+            CancellationToken = stopping,
+        };
+        // An EVSE needs its location and tariff on the ledger.
+        foreach (bool isEvse in (bool[])[false, true])
+        {
+            await Parallel.ForEachAsync(
+                changes.Where(each => each is PutEvse == isEvse), options,
+                (body, stop) => SubmitAsync(submitter, ledger.Wall, body, stop));
+        }
+
+        return Read().Failures.Length == 0;
+    }
+
+    /// <summary>Counts records that the running import has stored.</summary>
+    public void Count(int records)
+    {
+        lock (_lock)
+        {
+            _current = _current! with { Published = _current.Published + records };
         }
     }
 
@@ -67,22 +105,15 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         _ => throw new UnreachableException(body.Kind),
     };
 
-    private async Task RunAsync(LedgerClient ledger, Body[] changes)
+    private async Task RunAsync(Func<CancellationToken, Task> work)
     {
-        ParallelOptions options = new()
-        {
-            MaxDegreeOfParallelism = UploadLimits.ImportInFlightMax,
-            CancellationToken = stopping,
-        };
         try
         {
-            // An EVSE needs its location and tariff on the ledger.
-            foreach (bool isEvse in (bool[])[false, true])
-            {
-                await Parallel.ForEachAsync(
-                    changes.Where(each => each is PutEvse == isEvse), options,
-                    (body, stop) => PublishAsync(ledger, body, stop));
-            }
+            await work(stopping);
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            Fail("import", failure.Message);
         }
         finally
         {
@@ -90,20 +121,37 @@ internal sealed class ImportRun(string dataDirectory, CancellationToken stopping
         }
     }
 
-    private async ValueTask PublishAsync(LedgerClient ledger, Body body, CancellationToken stop)
+    private async ValueTask SubmitAsync(
+        LedgerSubmitter submitter, TimeProvider wall, Body body, CancellationToken stop)
     {
-        if (Read().Failures.Length >= UploadLimits.ImportFailuresMax)
+        int attempts = 0;
+        while (Read().Failures.Length < UploadLimits.ImportFailuresMax)
         {
-            return;
-        }
+            SubmitResult result =
+                await submitter.SubmitAsync($"{body.Kind} {IdOf(body)}", body, stop);
+            if (result.Outcome is { IsApplied: true })
+            {
+                Count(1);
+                return;
+            }
 
-        TransactionResult result = await ledger.SubmitAsync(body, stop);
+            attempts += result.WasSent ? 1 : 0;
+            bool isRejected = result.End.Outcome is not null || result.End.HasFailed;
+            if (isRejected || attempts == UploadLimits.ImportAttemptsMax)
+            {
+                Fail(IdOf(body), result.End.Why ?? "");
+                return;
+            }
+
+            await Task.Delay(result.RetryIn, wall, stop);
+        }
+    }
+
+    private void Fail(string record, string why)
+    {
         lock (_lock)
         {
-            ImportRunAnswer run = _current!;
-            _current = result.IsApplied
-                ? run with { Published = run.Published + 1 }
-                : run with { Failures = [.. run.Failures, new(IdOf(body), result.Explain())] };
+            _current = _current! with { Failures = [.. _current.Failures, new(record, why)] };
         }
     }
 

@@ -13,7 +13,19 @@ public static class UploadLimits
     public const int ImportFilesMax = 100;
 
     /// <summary>Transactions of an import that wait for a block at the same time.</summary>
-    public const int ImportInFlightMax = 64;
+    public const int ImportInFlightMax = 500;
+
+    /// <summary>The size of a spreadsheet, in bytes. Split a larger one.</summary>
+    public const int SheetBytesMax = 16 << 20;
+
+    /// <summary>Rows of a spreadsheet. Split a longer one.</summary>
+    public const int SheetRowsMax = 50_000;
+
+    /// <summary>Invalid rows that a preview names. Further ones are only counted.</summary>
+    public const int SheetProblemsMax = 200;
+
+    /// <summary>Times that an import submits a record that enters no block.</summary>
+    public const int ImportAttemptsMax = 3;
 
     /// <summary>Failed records after which an import stops.</summary>
     public const int ImportFailuresMax = 100;

@@ -120,12 +120,16 @@ internal static class CardEndpoints
 
     private static CardFilter FilterOf(CardsRequest selection) => selection switch
     {
-        ({ } id, null, null, null) => CardFilter.OfId(CardDetails.ParseId(id)),
-        (null, { } number, null, null) => CardFilter.OfNumber(number),
-        (null, null, { } label, null) => CardFilter.OfLabel(label.Trim()),
-        (null, null, null, { } driver) => CardFilter.OfDriver(CardDetails.ParseDriver(driver)),
+        ({ } id, null, null, null, null, null) => CardFilter.OfId(CardDetails.ParseId(id)),
+        (null, { } number, null, null, null, null) => CardFilter.OfNumber(number),
+        (null, null, { } label, null, null, null) => CardFilter.OfLabel(label.Trim()),
+        (null, null, null, { } driver, null, null) =>
+            CardFilter.OfDriver(CardDetails.ParseDriver(driver)),
+        (null, null, null, null, { } numbers, null) => CardFilter.OfNumbers(numbers),
+        (null, null, null, null, null, { } drivers) =>
+            CardFilter.OfDrivers(drivers.Select(each => CardDetails.ParseDriver(each ?? ""))),
         _ => throw ControlProblem.BadRequest(
-            "Select cards by exactly one of id, number, label and driver."),
+            "Select cards by exactly one of id, number, label, driver, numbers and drivers."),
     };
 
     private static CardStatusAnswer Share(CardService cards, ShareCardsRequest request)

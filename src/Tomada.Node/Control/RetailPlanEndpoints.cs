@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Tomada.Api.Control;
 using Tomada.Charging;
+using Tomada.Common;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
 using Tomada.Node.Control.Http;
@@ -33,8 +34,9 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers, OcpiService 
         routes.Post(
             new("/plans/assigned", "assignPlan", StaffRole.Money,
                 "Choose the default retail plan, or that of a driver, card or payment provider."),
-            (AssignPlanRequest request, HttpContext context) =>
-                self().AssignAsync(request, context));
+            (AssignPlanRequest request, HttpContext context) => request.Drivers is { } ids
+                ? self().AssignAllAsync(ids, request, context)
+                : self().AssignAsync(request, context));
     }
 
     private static ControlProblemException? RejectUnknown(PlanRows rows, string? name) =>
@@ -110,6 +112,28 @@ internal sealed class RetailPlanEndpoints(DriverAppService drivers, OcpiService 
                 ocpi, rows.List().Find(each => each.Name == request.Plan), [request.Driver]),
             (rows, now) => rows.Assign(holder, request.Plan, now),
             concernsGuests: ProviderPlans.IsProvider(ocpi, request.Driver));
+    }
+
+    private Task<RetailPlanListAnswer> AssignAllAsync(
+        string[] ids, AssignPlanRequest request, HttpContext context)
+    {
+        if (request is not { Driver: null, Card: null, IsDefault: false })
+        {
+            throw ControlProblem.BadRequest(
+                "With 'drivers', omit 'driver', 'card' and 'isDefault'.");
+        }
+
+        if (ids.Select(id => id ?? "").FirstOrDefault(id => !IsDriver(id)) is { } unknown)
+        {
+            throw ControlProblem.Invalid(
+                "driver", unknown, "the ID of one of your drivers", "um dos seus motoristas");
+        }
+
+        return ChangeAsync(
+            context, Display.Count(ids.Length, "driver"), rows => RejectUnknown(rows, request.Plan),
+            (rows, now) =>
+                Array.ForEach(ids, id => rows.Assign(PlanRows.Driver + id, request.Plan, now)),
+            concernsGuests: false);
     }
 
     private bool IsDriver(string id) => drivers.Registry.Names.Of(id) is not null

@@ -48,6 +48,17 @@ internal sealed class ControlNode : IAsyncDisposable
         return node;
     }
 
+    /// <summary>Sends all further requests with an API token that has one role.</summary>
+    public async Task UseRoleAsync(string role)
+    {
+        _http.DefaultRequestHeaders.Authorization =
+            new("Bearer", ControlToken.LoadOrCreate(DataDirectory));
+        JsonElement created = await CallAsync(
+            "POST /tokens", $$"""{"name":"{{role}}","roles":["{{role}}"],"days":1}""");
+        _http.DefaultRequestHeaders.Authorization =
+            new("Bearer", created.GetProperty("secret").GetString());
+    }
+
     /// <summary>Sends a request such as "GET /status"; returns the JSON response, if any.</summary>
     public async Task<JsonElement> CallAsync(string line, string? body = null, int status = 200)
     {

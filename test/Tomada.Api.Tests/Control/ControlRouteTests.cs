@@ -188,6 +188,9 @@ public sealed class ControlRouteTests : IAsyncLifetime
         JsonElement preview = await _node.CallAsync("POST /import/preview", "[1]");
         await _node.CallAsync("POST /import", $$"""{"preview":"{{preview.GetProperty("id")}}"}""");
         await _node.CallAsync("GET /import");
+        await _node.CallAsync("POST /spreadsheets/preview", "Name\nCaio");
+        await _node.CallAsync("POST /spreadsheets", "no table", 400);
+        await _node.CallAsync("POST /search", """{"text":"o"}""");
         await _node.CallAsync("GET /map");
         await _node.CallAsync("POST /map/background", "{}");
         await _node.CallAsync("POST /map/file", "text", 400);

@@ -153,9 +153,9 @@ public sealed class RebuildTests
     {
         MessageId[] ids =
             [.. Enumerable.Range(0, 2).Select(_ => new MessageId(Guid.CreateVersion7()))];
-        devices.PutCredential("car/one", [1]);
-        devices.PutCredential("car/one", [2]);
-        devices.PutCredential("car/gone", [3]);
+        devices.PutCredentials(("car/one", [1]));
+        devices.PutCredentials(("car/one", [2]));
+        devices.PutCredentials(("car/gone", [3]));
         devices.RemoveCredential("car/gone");
         devices.PutProof(new KeptProof("car/one", CredentialKind.Token, [4], 9));
         devices.PutProof(new KeptProof("car/gone", CredentialKind.Certificate, [5], 0));

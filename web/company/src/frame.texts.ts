@@ -3,6 +3,7 @@ import { texts } from '../../shared/texts';
 export const t = texts({
   app: ['Operations', 'Gestão'],
   dashboard: ['Dashboard', 'Painel'],
+  search: ['Search', 'Buscar'],
   locations: ['Locations', 'Locais'],
   tariffs: ['Tariffs', 'Tarifas'],
   drivers: ['Drivers', 'Motoristas'],

@@ -4,6 +4,7 @@ import Landmark from '@lucide/svelte/icons/landmark';
 import LayoutDashboard from '@lucide/svelte/icons/layout-dashboard';
 import MapPin from '@lucide/svelte/icons/map-pin';
 import Network from '@lucide/svelte/icons/network';
+import Search from '@lucide/svelte/icons/search';
 import Server from '@lucide/svelte/icons/server';
 import Settings from '@lucide/svelte/icons/settings';
 import Tag from '@lucide/svelte/icons/tag';
@@ -28,6 +29,10 @@ export const sections: Section[] = [
     script: () => import('./dashboard/Dashboard.svelte'),
   },
   {
+    name: 'search', icon: Search, paths: ['search'],
+    script: () => import('./search/Search.svelte'),
+  },
+  {
     name: 'locations', icon: MapPin, paths: ['locations', 'chargers', 'import', 'reports'],
     script: () => import('./locations/Locations.svelte'),
   },
@@ -36,7 +41,7 @@ export const sections: Section[] = [
     script: () => import('./tariffs/Tariffs.svelte'),
   },
   {
-    name: 'drivers', icon: Users, paths: ['drivers', 'cards', 'plans', 'devices'],
+    name: 'drivers', icon: Users, paths: ['drivers', 'cards', 'plans', 'devices', 'import-drivers'],
     script: () => import('./drivers/Drivers.svelte'),
   },
   {

@@ -3,8 +3,11 @@
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import type { Snippet } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
   import { address, setQuery } from '../router';
   import { fold, matcher, pageOf, sorted, type Column } from '../table';
+  import Selection from './Selection.svelte';
+  import SelectRow from './SelectRow.svelte';
   import { t } from './texts';
 
   interface Props {
@@ -22,10 +25,16 @@
     cell: Snippet<[Row, string]>;
     /** Filter controls, shown next to the search field. The caller filters `rows`. */
     filters?: Snippet;
+    /** Makes the rows selectable, and names a row's checkbox. */
+    selectAs?: ((row: Row) => string) | undefined;
+    /** Renders the actions for the selected rows. Rows that a search hides do not count. */
+    actions?: Snippet<[Row[]]>;
   }
-  const { label, rows, columns, idOf, searchText, sort = '', pageSize = 25, cell, filters }: Props =
-    $props();
+  const {
+    label, rows, columns, idOf, searchText, sort = '', pageSize = 25, cell, filters, selectAs, actions,
+  }: Props = $props();
 
+  const chosen = new SvelteSet<string>();
   const search = $derived($address.query.get('q') ?? '');
   const order = $derived($address.query.get('sort') ?? sort);
   const ordered = $derived(sorted(rows, columns, order));
@@ -64,6 +73,11 @@
       {found.length > 0 ? $t('results', { n: found.length }) : $t('results.none')}
     </p>
   </div>
+  {#if selectAs}
+    <Selection ids={found.map(idOf)} {chosen}>
+      {@render actions?.(found.filter((row) => chosen.has(idOf(row))))}
+    </Selection>
+  {/if}
   {#if found.length > 0}
     <table class="folds" aria-label={label}>
       <thead>
@@ -84,8 +98,10 @@
       <tbody>
         {#each shown.rows as row (idOf(row))}
           <tr>
-            {#each columns as { key, label: name, isNumber } (key)}
-              <td data-name={name} class:number={isNumber}>{@render cell(row, key)}</td>
+            {#each columns as { key, label: name, isNumber }, i (key)}
+              <td data-name={name} class:number={isNumber}>
+                {#if selectAs && i === 0}<SelectRow id={idOf(row)} name={selectAs(row)} {chosen} />{/if}{@render cell(row, key)}
+              </td>
             {/each}
           </tr>
         {/each}

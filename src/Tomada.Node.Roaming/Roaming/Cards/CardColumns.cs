@@ -21,8 +21,6 @@ internal sealed partial class CardColumns
         (Column.Status, "status state situação situacao"),
     }.SelectMany(each => each.Names.Split(' ').Select(name => (name, each.Column))).ToDictionary();
 
-    private static readonly string[] s_delimiters = [",", ";", "\t", "|"];
-
     private readonly Dictionary<Column, int> _indexes = [];
     private readonly string[] _header;
     private readonly CardImportOptions _options;
@@ -70,7 +68,7 @@ internal sealed partial class CardColumns
 
     /// <summary>Consumes the lines up to the header. A file of IDs alone needs none.</summary>
     /// <exception cref="FormatException">The header is missing or invalid.</exception>
-    public static CardColumns Find(CardFileText text, CardImportOptions options)
+    public static CardColumns Find(CsvText text, CardImportOptions options)
     {
         List<(int Lines, string Delimiter, string[] Names)> headers = [];
         string? first = null;
@@ -78,10 +76,9 @@ internal sealed partial class CardColumns
         {
             first ??= string.IsNullOrWhiteSpace(line) ? null : line;
             headers.AddRange(
-                from delimiter in s_delimiters
-                let names = line.Split(delimiter).Select(x => x.Trim().Trim('"').Trim()).ToArray()
-                where names.Any(name => ColumnOf(name) == Column.Id)
-                select (i + 1, delimiter, names));
+                from split in CsvText.SplitHeader(line)
+                where split.Names.Any(name => ColumnOf(name) == Column.Id)
+                select (i + 1, split.Delimiter, split.Names));
             if (headers.Count == 0 && first is not null && BareId().IsMatch(first))
             {
                 break;
@@ -128,7 +125,7 @@ internal sealed partial class CardColumns
 
         AddCardRequest card = new(
             Get(Column.Id), Get(Column.Type), Get(Column.Label), Get(Column.Driver),
-            ToIsoDate(Get(Column.Expires)), Get(Column.Whitelist));
+            ToIsoDate(Get(Column.Expires), _options.DateOrder), Get(Column.Whitelist));
         return CardDetails.Parse(card, zone) with
         {
             IsBlocked = ParseFlag(Get(Column.Blocked), "blocked") is true
@@ -138,7 +135,7 @@ internal sealed partial class CardColumns
 
         string Get(Column column) =>
             _indexes.TryGetValue(column, out int index) && index < row.Length
-                ? Unwrap(row[index].Trim())
+                ? CsvText.Unwrap(row[index].Trim())
                 : "";
     }
 
@@ -147,18 +144,7 @@ internal sealed partial class CardColumns
             ? column
             : null;
 
-    /// <summary>Removes the marks with which spreadsheets keep digits as text, and null marks.
-    /// </summary>
-    private static string Unwrap(string value) => value switch
-    {
-        ['=', '"', .. var text, '"'] => text,
-        ['\'', .. var text, '\''] => text,
-        ['\'', .. var text] => text,
-        "NULL" or "null" or "N/A" or "n/a" or "#N/A" or "\\N" or "-" => "",
-        _ => value,
-    };
-
-    private static bool? ParseFlag(string text, string column) => CardDetails.Simplify(text) switch
+    public static bool? ParseFlag(string text, string column) => CardDetails.Simplify(text) switch
     {
         "" => null,
         "true" or "yes" or "y" or "1" or "sim" or "verdadeiro" => true,
@@ -166,7 +152,7 @@ internal sealed partial class CardColumns
         _ => throw new FormatException($"The value of '{column}' is invalid. Use true or false."),
     };
 
-    private static bool IsBlockedStatus(string text) => CardDetails.Simplify(text) switch
+    public static bool IsBlockedStatus(string text) => CardDetails.Simplify(text) switch
     {
         "" or "valid" or "active" or "accepted" or "ativo" => false,
         "blocked" or "invalid" or "inactive" or "expired" or "bloqueado" or "inativo" => true,
@@ -182,14 +168,15 @@ internal sealed partial class CardColumns
         RegexOptions.IgnoreCase | RegexOptions.NonBacktracking)]
     private static partial Regex BareId();
 
-    private string ToIsoDate(string text)
+    /// <exception cref="FormatException">The date needs an order: "dmy" or "mdy".</exception>
+    public static string ToIsoDate(string text, string? order)
     {
         if (LocalDate().Match(text) is not { Success: true, Groups: var parts })
         {
             return text;
         }
 
-        (Group day, Group month) = _options.DateOrder switch
+        (Group day, Group month) = order switch
         {
             "dmy" => (parts[1], parts[2]),
             "mdy" => (parts[2], parts[1]),

@@ -108,7 +108,7 @@ internal sealed record CardDetails(
     }
 
     /// <summary>A card with a date is valid until the end of that day.</summary>
-    private static long ParseExpiry(string text, TimeZoneInfo zone)
+    public static long ParseExpiry(string text, TimeZoneInfo zone)
     {
         CultureInfo culture = CultureInfo.InvariantCulture;
         bool isDate =

@@ -1,6 +1,4 @@
-using System.Globalization;
 using CsvHelper;
-using CsvHelper.Configuration;
 using Tomada.Api.Control;
 using Tomada.Common;
 
@@ -18,17 +16,9 @@ internal sealed class CardFile(CardImportOptions options, TimeZoneInfo zone, int
     /// no card's ID.</exception>
     public string[] Read(Stream file, CardBatch batch)
     {
-        using CardFileText text = new(file);
+        using CsvText text = new(file);
         CardColumns columns = CardColumns.Find(text, options);
-        using CsvParser parser = new(text, new CsvConfiguration(CultureInfo.InvariantCulture)
-        {
-            Delimiter = columns.Delimiter,
-            TrimOptions = TrimOptions.Trim,
-            IgnoreBlankLines = false,
-            BadDataFound = null,
-            MaxFieldSize = CardLimits.RowLengthMax,
-            ExceptionMessagesContainRawData = false,
-        });
+        using CsvParser parser = text.Parse(columns.Delimiter);
         long line = columns.FirstLine;
         try
         {

@@ -120,6 +120,19 @@ internal sealed class CardService : IAsyncDisposable
         }
     }
 
+    /// <summary>Adds or replaces all of these cards, or none.</summary>
+    /// <exception cref="FormatException">The company would have too many cards.</exception>
+    public ImportCardsAnswer Save(IEnumerable<CardDetails> cards)
+    {
+        using CardBatch batch = new(_database, Own);
+        foreach (CardDetails card in cards)
+        {
+            batch.Stage(card, batch.Count + 1);
+        }
+
+        return batch.Store(replaces: true, _wall.NowMs(), _cardsMax);
+    }
+
     /// <summary>Chooses the CPOs that get the list; null for all members.</summary>
     public void Share(IEnumerable<CompanyId>? cpos)
     {

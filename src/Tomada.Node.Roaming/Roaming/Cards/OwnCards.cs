@@ -198,4 +198,16 @@ internal sealed record CardFilter(string Condition, object Value)
     public static CardFilter OfLabel(string label) => new("label = ?1", label);
 
     public static CardFilter OfDriver(string driver) => new("driver = ?1", driver);
+
+    public static CardFilter OfNumbers(long[] numbers) =>
+        new("number IN (SELECT value FROM json_each(?1))", $"[{string.Join(',', numbers)}]");
+
+    /// <summary>The IDs must be valid, because they are not escaped.</summary>
+    public static CardFilter OfDrivers(IEnumerable<string> drivers) => new(
+        "driver IN (SELECT value FROM json_each(?1))",
+        $"[{string.Join(',', drivers.Select(each => $"\"{each}\""))}]");
+
+    /// <summary>Scans all labels, and ignores the case of ASCII letters.</summary>
+    public static CardFilter OfLabelPart(string part) =>
+        new("instr(lower(label), lower(?1)) > 0", part);
 }

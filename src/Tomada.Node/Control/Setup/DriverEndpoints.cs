@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Tomada.Api.Control;
 using Tomada.DeviceApi;
 using Tomada.Node.Common;
@@ -7,6 +6,7 @@ using Tomada.Node.Configuration;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Staff;
 using Tomada.Node.Devices;
+using Tomada.Node.Evses;
 using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
@@ -21,10 +21,6 @@ internal sealed class DriverEndpoints(
 {
     private const int SuffixLength = 6;
     private const int StemMax = IdRules.NameMax - SuffixLength - 1;
-
-    /// <summary>The letters that lose their accent in an ID, and what they become.</summary>
-    private const string Accented = "áàâãäåçéèêëíìîïñóòôõöúùûüýÿ";
-    private const string Plain = "aaaaaaceeeeiiiinooooouuuuyy";
 
     public static void Map(ControlRoutes routes, Func<DriverEndpoints> self)
     {
@@ -58,13 +54,12 @@ internal sealed class DriverEndpoints(
 
     private DriverListAnswer List(ListDriversRequest request)
     {
-        string text = Fold(request.Text?.Trim() ?? "");
+        Func<string, bool> matches = SearchWords.Matcher(request.Text ?? "");
         DriverAnswer[] found =
         [
             .. ReadAll().Values
                 .Where(each => request.Id is null || each.Id == request.Id)
-                .Where(each => text.Length == 0
-                    || Fold($"{each.Name} {each.Id}").Contains(text, StringComparison.Ordinal))
+                .Where(each => matches($"{each.Name} {each.Id}"))
                 .OrderBy(each => each.Id, StringComparer.Ordinal),
         ];
         return new DriverListAnswer([.. found.Take(SetupLimits.DriversShownMax)], found.Length);
@@ -85,9 +80,9 @@ internal sealed class DriverEndpoints(
         Dictionary<string, DriverAnswer> all = ReadAll();
         DriverAnswer driver = request.Id is { } id
             ? Require(all, id)
-            : new DriverAnswer(NewId(name, all), null, "NONE", 0);
+            : new DriverAnswer(NewId(name, all.ContainsKey), null, "NONE", 0);
         StaffGuard.SetLogSubject(context, $"car/{driver.Id}");
-        devices.Registry.Names.Set(driver.Id, name);
+        devices.Registry.Names.Set((driver.Id, name));
         return driver with { Name = name };
     }
 
@@ -95,31 +90,19 @@ internal sealed class DriverEndpoints(
     /// Derives an ID from the first name, because logs contain IDs. The random suffix keeps a new
     /// driver from inheriting the history of a revoked car with the same name.
     /// </summary>
-    private static string NewId(string name, Dictionary<string, DriverAnswer> taken)
+    public static string NewId(string name, Func<string, bool> isTaken)
     {
         string stem = string.Concat(
-            Fold(name).Split(' ')[0].Where(char.IsAsciiLetterOrDigit).Take(StemMax));
+            SearchText.Fold(name).Split(' ')[0].Where(char.IsAsciiLetterOrDigit).Take(StemMax));
         while (true)
         {
             string suffix = RandomNumberGenerator.GetHexString(SuffixLength, lowercase: true);
             string id = $"{(stem.Length > 0 ? stem : "driver")}-{suffix}";
-            if (!taken.ContainsKey(id))
+            if (!isTaken(id))
             {
                 return id;
             }
         }
-    }
-
-    private static string Fold(string text)
-    {
-        StringBuilder folded = new(text.Length);
-        foreach (char each in text.ToLowerInvariant())
-        {
-            int at = Accented.IndexOf(each, StringComparison.Ordinal);
-            folded.Append(at < 0 ? each : Plain[at]);
-        }
-
-        return folded.ToString();
     }
 
     private static DriverAnswer Require(Dictionary<string, DriverAnswer> all, string id) =>
@@ -127,10 +110,12 @@ internal sealed class DriverEndpoints(
             $"There is no driver '{ControlProblem.Shorten(id)}'. Check the list of drivers.",
             $"O motorista '{ControlProblem.Shorten(id)}' não existe. Confira a lista.");
 
-    private Dictionary<string, DriverAnswer> ReadAll()
+    private Dictionary<string, DriverAnswer> ReadAll() =>
+        ReadAll(devices.Registry, cardService.Own);
+
+    public static Dictionary<string, DriverAnswer> ReadAll(DeviceRegistry registry, OwnCards own)
     {
-        DeviceRegistry registry = devices.Registry;
-        Dictionary<string, int> cards = cardService.Own.CountByDriver();
+        Dictionary<string, int> cards = own.CountByDriver();
         ILookup<string, CredentialKind> credentials = registry.Credentials
             .Where(each => each.Device.Kind == DeviceKind.Car)
             .ToLookup(each => each.Device.Id, each => each.Kind, StringComparer.Ordinal);

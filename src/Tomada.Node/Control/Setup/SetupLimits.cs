@@ -9,6 +9,12 @@ public static class SetupLimits
     /// <summary>Drivers that one search returns.</summary>
     public const int DriversShownMax = 2_000;
 
+    /// <summary>Records of each kind that the staff app's search returns.</summary>
+    public const int FoundMax = 20;
+
+    /// <summary>The newest settlement periods in which that search looks for payments.</summary>
+    public const int SearchedPeriodsMax = 400;
+
     /// <summary>The lowest port that staff can choose for the OCPP gateway.</summary>
     public const int GatewayPortMin = 1_024;
 }

@@ -1,12 +1,14 @@
 using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
 using Tomada.Node.Control;
 using Tomada.Node.Control.Http;
 using Tomada.Node.Control.Setup;
+using Tomada.Node.Control.Sheets;
 using Tomada.Node.Imports;
 
 namespace Tomada.Node.Hosting.Features;
 
-/// <summary>Lets staff publish and import locations, EVSEs and tariffs.</summary>
+/// <summary>Lets staff publish, import and search the company's records.</summary>
 internal static class PublishingFeature
 {
     public static IServiceCollection Register(IServiceCollection services) => services
@@ -18,7 +20,11 @@ internal static class PublishingFeature
 
     private static void MapImports(ControlRoutes routes, IServiceProvider node)
     {
-        ImportRun run = new(node.GetRequiredService<NodeSettings>().DataDirectory, routes.Stopping);
+        string data = node.GetRequiredService<NodeSettings>().DataDirectory;
+        ImportRun run = new(data, routes.Stopping);
+        ChargerAdmission chargers = ActivatorUtilities.CreateInstance<ChargerAdmission>(node, data);
         routes.Add<LedgerClient>((group, ledger) => ImportEndpoints.Map(group, ledger, run));
+        routes.Add<SheetEndpoints>((group, self) => SheetEndpoints.Map(group, self, run, chargers));
+        routes.Add<StaffSearch>((group, self) => StaffSearch.Map(group, self, chargers));
     }
 }

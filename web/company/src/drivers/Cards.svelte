@@ -1,22 +1,26 @@
 <script lang="ts">
-  // The cards of one driver, or all cards of the company.
+  // The cards of one driver, one card that a search has found, or all cards of the company.
   import Plus from '@lucide/svelte/icons/plus';
+  import { SvelteSet } from 'svelte/reactivity';
   import { visible } from '../../../shared/format';
   import { when } from '../../../shared/reader';
   import { resource } from '../../../shared/resource.svelte';
   import { link } from '../../../shared/router';
   import Badge from '../../../shared/ui/Badge.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
+  import Selection from '../../../shared/ui/Selection.svelte';
+  import SelectRow from '../../../shared/ui/SelectRow.svelte';
   import { t as ui } from '../../../shared/ui/texts';
   import Action from '../parts/Action.svelte';
   import type { Schemas } from '../setup/api';
   import { control, may } from '../world';
   import { findDrivers, readPlans } from './api';
+  import BlockCards from './BlockCards.svelte';
   import CardFields from './CardFields.svelte';
   import { t } from './drivers.texts';
   import PlanChoice from './PlanChoice.svelte';
 
-  const { driver }: { driver?: string } = $props();
+  const { driver, only }: { driver?: string; only?: number | undefined } = $props();
 
   type Card = Schemas['OwnCard'];
   const tones = { VALID: 'good', BLOCKED: 'bad', EXPIRED: 'calm' } as const;
@@ -25,25 +29,15 @@
     [card.status === 'BLOCKED' ? 'unblocked' : 'blocked', 'removed'] as const;
 
   let card = $state({ id: '', label: '' });
-  let typed = $state('');
-  let search = $state('');
+  const chosen = new SvelteSet<string>();
+  const isSelectable = $derived((driver ?? only) === undefined && $may('operate'));
   /** The `after` value of each page up to the current one. */
   let pages = $state([0]);
 
-  const list = (cards: object | undefined, after = 0) =>
-    control.post('/cards/search', { cards, after });
-
-  const canSearchIds = $derived($may('operate'));
-  const page = resource(async () => {
-    const [text, maySeeIds] = [search, canSearchIds];
-    if (text === '') {
-      return list(driver === undefined ? undefined : { driver }, pages.at(-1));
-    }
-    const byLabel = await list({ label: text });
-    return byLabel.cards.length === 0 && maySeeIds && /^[ -~]{4,36}$/.test(text)
-      ? list({ id: text })
-      : byLabel;
-  });
+  const page = resource(() => control.post('/cards/search', {
+    cards: driver !== undefined ? { driver } : only !== undefined ? { number: only } : undefined,
+    after: pages.at(-1),
+  }));
   const names = resource(async () => new Map(
     driver === undefined
       ? (await findDrivers({})).drivers.map((each) => [each.id, each.name]) : []));
@@ -59,23 +53,12 @@
 
   const change = (path: 'blocked' | 'unblocked' | 'removed', { number }: Card) => () =>
     control.post(`/cards/${path}`, { number }).then(refresh);
-
-  function find(event: SubmitEvent) {
-    event.preventDefault();
-    [search, pages] = [typed.trim(), [0]];
-  }
 </script>
 
 <section class="card stack">
   <div class="actions spread">
     {#if driver === undefined}
-      <form class="fields" role="search" onsubmit={find}>
-        <label class="field">
-          <span>{$t('card.find')}</span>
-          <input type="search" autocomplete="off" bind:value={typed} />
-        </label>
-        <button class="button">{$ui('search')}</button>
-      </form>
+      <a href="#/search">{$t('card.find')}</a>
     {:else}
       <h2>{$t('tab.cards')}</h2>
     {/if}
@@ -92,13 +75,20 @@
   <Loaded from={page}>
     {#snippet children({ cards, after })}
       {#if cards.length === 0}
-        <p class="soft">{search === '' ? $t('cards.none') : $ui('results.none')}</p>
+        <p class="soft">{$t('cards.none')}</p>
       {:else}
+        {#if isSelectable}
+          {@const numbers = cards.map((each) => each.number).filter((each) => chosen.has(String(each)))}
+          <Selection ids={cards.map((each) => String(each.number))} {chosen}>
+            <BlockCards cards={{ numbers }} n={numbers.length} changed={refresh} />
+          </Selection>
+        {/if}
         <ul class="rows">
           {#each cards as each (each.number)}
             {@const name = visible(each.label ?? $t('card.number', { n: each.number }))}
             <li class="row spread">
               <span class="row">
+                {#if isSelectable}<SelectRow id={String(each.number)} {name} {chosen} />{/if}
                 <strong>{name}</strong>
                 <code class="soft">{visible(each.id)}</code>
                 <Badge tone={tones[statusOf(each)]} text={$t(`status.${statusOf(each)}`)} />
@@ -131,7 +121,7 @@
           {/each}
         </ul>
       {/if}
-      {#if search === '' && (after !== null || pages.length > 1)}
+      {#if after !== null || pages.length > 1}
         <div class="actions">
           <button
             type="button"

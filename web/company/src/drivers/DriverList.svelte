@@ -8,8 +8,11 @@
   import Empty from '../../../shared/ui/Empty.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Table from '../../../shared/ui/Table.svelte';
+  import { may } from '../world';
   import { accessOf, accessTones, findDrivers, readPlans, type Driver } from './api';
+  import BlockCards from './BlockCards.svelte';
   import { t } from './drivers.texts';
+  import PlanChoice from './PlanChoice.svelte';
   import { t as planText } from './plans.texts';
 
   /** Whether the company has more drivers than one response holds, so that the node must search. */
@@ -47,7 +50,15 @@
         sort="name"
         idOf={(row) => row.id}
         searchText={(row) => `${row.name ?? ''} ${row.id} ${planOf(row)}`}
+        selectAs={$may('operate') || $may('money') ? (row: Driver) => row.name ?? row.id : undefined}
       >
+        {#snippet actions(rows)}
+          {@const holder = { drivers: rows.map((row) => row.id) }}
+          {#if plans.data?.length && rows.length > 0}
+            <PlanChoice plans={plans.data} {holder} changed={plans.refresh} />
+          {/if}
+          <BlockCards cards={holder} n={rows.reduce((sum, row) => sum + row.cards, 0)} changed={list.refresh} />
+        {/snippet}
         {#snippet cell(row, key)}
           {#if key === 'name'}
             <a href={link(['drivers', row.id])}>{visible(row.name ?? row.id)}</a>

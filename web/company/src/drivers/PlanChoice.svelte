@@ -1,5 +1,5 @@
 <script lang="ts">
-  // Shows and changes the retail plan of a driver, or of a card without a driver.
+  // Shows and changes the retail plan of a driver, of a card without a driver, or of several drivers.
   import { visible } from '../../../shared/format';
   import { connectionIn } from '../ocpi/model';
   import Action from '../parts/Action.svelte';
@@ -7,11 +7,13 @@
   import type { Plan } from './api';
   import { t } from './plans.texts';
 
-  interface Props { plans: Plan[]; holder: { driver: string } | { card: number }; changed: () => void }
+  type Holder = { driver: string } | { card: number } | { drivers: string[] };
+  interface Props { plans: Plan[]; holder: Holder; changed: () => void }
   const { plans, holder, changed }: Props = $props();
 
-  const current = $derived(plans.find((each) =>
-    ('driver' in holder ? each.drivers.includes(holder.driver) : each.cards.includes(holder.card)))?.name ?? '');
+  const current = $derived(plans.find((each) => ('driver' in holder
+    ? each.drivers.includes(holder.driver)
+    : 'card' in holder && each.cards.includes(holder.card)))?.name ?? '');
   let chosen = $derived(current);
   // The default plan does not apply to the guests of a payment provider.
   const usual = $derived(
@@ -21,7 +23,9 @@
   const assign = () => control.post('/plans/assigned', { plan: chosen || null, ...holder }).then(changed);
 </script>
 
-<span>{$t('plan')}: <strong>{current === '' ? fallback : visible(current)}</strong></span>
+{#if !('drivers' in holder)}
+  <span>{$t('plan')}: <strong>{current === '' ? fallback : visible(current)}</strong></span>
+{/if}
 <Action label={$t('choose')} meaning={$t('edit.means')} needs="money" act={assign} quiet={'card' in holder}>
   <label class="field">
     <span>{$t('plan')}</span>

@@ -80,7 +80,7 @@ export const t = texts({
   ],
   'card.number': ['Card {n}', 'Cartão {n}'],
   'card.until': ['expires {date}', 'vence em {date}'],
-  'card.find': ['Exact label or card ID', 'Identificação ou ID exatos'],
+  'card.find': ['Find a card', 'Buscar cartão'],
   'card.add': ['Add card', 'Adicionar cartão'],
   'card.add.means': [
     'The card works at once. Its sessions are listed under this driver.',
@@ -98,6 +98,16 @@ export const t = texts({
   ],
   'card.unblocked': ['Unblock', 'Desbloquear'],
   'card.unblocked.means': ['{name} will work again.', '{name} voltará a funcionar.'],
+  import: ['Import', 'Importar'],
+  'bulk.blocked': ['Block cards', 'Bloquear cartões'],
+  'bulk.blocked.means': [
+    'Stations will reject {n|# card|# cards} until you unblock {n|it|them}.',
+    'As estações vão recusar {n|# cartão|# cartões} até você {n|desbloqueá-lo|desbloqueá-los}.',
+  ],
+  'bulk.unblocked': ['Unblock cards', 'Desbloquear cartões'],
+  'bulk.unblocked.means': [
+    '{n|# card|# cards} will work again.', '{n|# cartão voltará|# cartões voltarão} a funcionar.',
+  ],
   'card.removed': ['Remove', 'Remover'],
   'card.removed.means': [
     '{name} will be blocked and removed from the list.',

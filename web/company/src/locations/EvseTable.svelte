@@ -4,8 +4,9 @@
   import { keepsName } from '../../../shared/station';
   import type { Column } from '../../../shared/table';
   import Table from '../../../shared/ui/Table.svelte';
-  import { language, ledgerMs } from '../world';
+  import { language, ledgerMs, may } from '../world';
   import type { Evse, EvseList } from './api';
+  import ServiceActions from './ServiceActions.svelte';
   import {
     connectorsOf, evseLink, locationLink, nameOf, offerOf, passes, percent, problems, rankOf,
   } from './status';
@@ -14,7 +15,8 @@
   import StatusFilter from './StatusFilter.svelte';
   import { t } from './texts';
 
-  const { list }: { list: EvseList } = $props();
+  /** With `changed`, the rows can be selected for a change of service. */
+  const { list, changed }: { list: EvseList; changed?: () => void } = $props();
 
   const locations = $derived(new Map(list.locations.map((each) => [each.id, each])));
   const placeOf = (evse: Evse) => locations.get(evse.location)?.name ?? '';
@@ -31,9 +33,14 @@
   const columns = $derived(all.filter(({ key }) => key !== 'location' || locations.size > 1));
   const searchText = (evse: Evse) =>
     `${evse.label ?? ''} ${evse.id} ${placeOf(evse)} ${locations.get(evse.location)?.city ?? ''}`;
+  const selectAs = $derived(changed && $may('operate') ? (evse: Evse) => nameOf(evse) : undefined);
 </script>
 
-<Table label={$t('evses')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name">
+<Table label={$t('evses')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name" {selectAs}>
+  {#snippet actions(evses)}
+    {@const isAtBackend = evses.every((evse) => Boolean(locations.get(evse.location)?.backend))}
+    {#if changed}<ServiceActions {evses} scope={{}} {isAtBackend} {changed} />{/if}
+  {/snippet}
   {#snippet filters()}<StatusFilter />{/snippet}
   {#snippet cell(row, key)}
     {#if key === 'name'}<a href={evseLink(row.id)}>{nameOf(row)}</a>

@@ -79,8 +79,8 @@
       {/if}
       {#if data.locationCount === 0}
         <Empty title={$t('empty')} text={$t('empty.text')} icon={MapPin} />
-      {:else if tab === 'chargers'}<EvseTable list={data} />
-      {:else}<LocationTable list={data} />{/if}
+      {:else if tab === 'chargers'}<EvseTable list={data} changed={list.refresh} />
+      {:else}<LocationTable list={data} changed={list.refresh} />{/if}
     {/snippet}
   </Loaded>
 {/if}

@@ -5,9 +5,10 @@
   import Badge from '../../../shared/ui/Badge.svelte';
   import Table from '../../../shared/ui/Table.svelte';
   import { t as managed } from '../ocpi/managed.texts';
-  import { language } from '../world';
+  import { language, may } from '../world';
   import type { EvseList } from './api';
   import LocationMap from './LocationMap.svelte';
+  import ServiceActions from './ServiceActions.svelte';
   import {
     locationLink, locationRows, passes, percent, rankOf, toneOf, type LocationRow,
   } from './status';
@@ -15,7 +16,7 @@
   import StatusFilter from './StatusFilter.svelte';
   import { t } from './texts';
 
-  const { list }: { list: EvseList } = $props();
+  const { list, changed }: { list: EvseList; changed: () => void } = $props();
 
   const all = $derived(locationRows(list));
   const filter = $derived($address.query.get('status') ?? '');
@@ -31,10 +32,15 @@
   ]);
   const searchText = ({ name, address: street, city, id, evses }: LocationRow) =>
     [name, street, city, id, ...evses.map((evse) => evse.label ?? '')].join(' ');
+  const selectAs = $derived($may('operate') ? (row: LocationRow) => row.name : undefined);
 </script>
 
 <LocationMap {rows} />
-<Table label={$t('locations')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name">
+<Table label={$t('locations')} {rows} {columns} {searchText} idOf={(row) => row.id} sort="name" {selectAs}>
+  {#snippet actions(chosen)}
+    {@const isAtBackend = chosen.every((row) => row.backend !== null)}
+    <ServiceActions evses={chosen.flatMap((row) => row.evses)} scope={{}} {isAtBackend} {changed} />
+  {/snippet}
   {#snippet filters()}<StatusFilter />{/snippet}
   {#snippet cell(row, key)}
     {#if key === 'name'}

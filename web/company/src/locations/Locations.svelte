@@ -19,7 +19,7 @@
 </script>
 
 {#key id}
-  {#if list === 'import'}<Import />
+  {#if list === 'import'}<Import from="locations" />
   {:else if id === '' || list === 'reports'}<Lists tab={list} />
   {:else if list === 'chargers'}
     {#if id === 'new'}<ChargerForm {facts} />

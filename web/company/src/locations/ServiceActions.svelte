@@ -9,7 +9,7 @@
   import { t } from './service.texts';
   import ServiceDialog from './ServiceDialog.svelte';
 
-  interface Props { evses: Evse[]; scope: Scope; isAtBackend: boolean; changed: () => void }
+  interface Props { evses: Evse[]; scope: Partial<Scope>; isAtBackend: boolean; changed: () => void }
   const { evses, scope, isAtBackend, changed }: Props = $props();
 
   const changes = [

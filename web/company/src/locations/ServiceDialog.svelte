@@ -11,18 +11,21 @@
   interface Props {
     change: 'pause' | 'resume' | 'off' | 'on';
     evses: Evse[];
-    scope: Scope;
+    /** Empty for charge points at any location. */
+    scope: Partial<Scope>;
     isAtBackend: boolean;
     close: () => void;
   }
   const { change, evses, scope, isAtBackend, close }: Props = $props();
 
+  /** More requests would time out while they wait in the browser. */
+  const batchSize = 64;
   let isReservable = $state(true);
 
   // The list changes only after a rejection, so that a click confirms exactly what was read.
   const query = $derived(JSON.stringify(scope));
   const reservations = resource(async (signal) => {
-    const all = await readReservations(JSON.parse(query) as Scope, signal);
+    const all = await readReservations(JSON.parse(query) as Partial<Scope>, signal);
     return all.filter((each) => evses.some((evse) => evse.id === each.evse));
   });
   const mode: Mode = $derived(change === 'off'
@@ -31,9 +34,12 @@
   const hasPause = $derived(($facts?.rules?.rules.edition ?? 1) >= 3);
 
   async function act() {
-    const seen = reservations.data?.map(({ leg }) => leg);
+    const seen = reservations.data ?? [];
+    const legsAt = (id: string) => seen.filter(({ evse }) => evse === id).map(({ leg }) => leg);
     try {
-      await Promise.all(evses.map(({ id }) => setMode(id, mode, seen)));
+      for (let from = 0; from < evses.length; from += batchSize) {
+        await Promise.all(evses.slice(from, from + batchSize).map(({ id }) => setMode(id, mode, legsAt(id))));
+      }
     } catch (cause) {
       reservations.refresh();
       throw cause;

@@ -42,7 +42,7 @@ export const readEvse = (evse: string, signal: AbortSignal): Promise<EvseDetail>
 export const readLog = (evse: string, signal: AbortSignal): Promise<LogEntry[]> =>
   control.get('/evses/{name}/log', signal, named(evse));
 
-export const readReservations = (scope: Scope, signal: AbortSignal): Promise<Reservation[]> =>
+export const readReservations = (scope: Partial<Scope>, signal: AbortSignal): Promise<Reservation[]> =>
   control.get('/reservations', signal, scope);
 
 /** @param reservations Those that the user has seen and accepts to lose. */

@@ -23,8 +23,8 @@ export const t = texts({
   edit: ['Edit', 'Editar'],
   empty: ['No locations yet', 'Nenhum local cadastrado'],
   'empty.text': [
-    'Add your first location, or import your locations from an OCPI feed.',
-    'Adicione seu primeiro local ou importe seus locais de um feed OCPI.',
+    'Add your first location, or import your locations from a spreadsheet or an OCPI feed.',
+    'Adicione seu primeiro local ou importe seus locais de uma planilha ou de um feed OCPI.',
   ],
   noEvses: ['No charge points', 'Sem pontos de recarga'],
   'noEvses.text': [

@@ -100,6 +100,9 @@ export const t = texts({
   'action.previewImport': ['Preview import', 'Gerar prévia da importação'],
   'action.createExplorerToken': ['Open restricted explorer', 'Abrir explorador restrito'],
   'action.createReaderToken': ['Create reader token', 'Criar token de leitura'],
+  'action.previewSpreadsheet': ['Preview spreadsheet', 'Gerar prévia da planilha'],
+  'action.importSpreadsheet': ['Import spreadsheet', 'Importar planilha'],
+  'action.searchRecords': ['Search', 'Buscar'],
   'action.startImport': ['Publish import', 'Publicar importação'],
   'action.addMeterKey': ['Add meter key', 'Cadastrar chave de medidor'],
   'action.joinNetwork': ['Join network', 'Entrar na rede'],
@@ -154,6 +157,8 @@ export const t = texts({
   'kind.VoteDispute': ['Vote on dispute', 'Votar na contestação'],
 
   'subject.records': ['{n|# record|# records}', '{n|# registro|# registros}'],
+  'subject.drivers': ['{n|# driver|# drivers}', '{n|# motorista|# motoristas}'],
+  'subject.stations': ['{n|# station|# stations}', '{n|# estação|# estações}'],
   'subject.period': ['Period {id}', 'Período {id}'],
   'subject.session': ['Session {id}', 'Sessão {id}'],
   'subject.block': ['Block {id}', 'Bloco {id}'],

@@ -13,7 +13,8 @@ export const describe = derived(
       [/^(.+) \(reset\)$/, (name) => $t('subject.reset', { name: word(name) })],
       [/^(\S+) as ([a-z, ]+)$/, (name, roles) => `${$actorName(name)}: ${
         roles.split(', ').map((role) => $settingsLabel(`role.${role}`)).join(', ')}`],
-      [/^([\d,]+) records?$/, (n) => $t('subject.records', { n: Number(n.replaceAll(',', '')) })],
+      [/^([\d,]+) (record|driver|station)s?$/,
+        (n, kind) => $label(`subject.${kind}s`, { n: Number(n.replaceAll(',', '')) })],
       [/^(period|session|block|card|fault report) (\S+)$/,
         (kind, id) => $label(`subject.${kind}`, { id })],
       [/^(car|station)\/(\S+)$/, (kind, id) => $label(`subject.${kind}`, { id })],

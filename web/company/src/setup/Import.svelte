@@ -1,18 +1,24 @@
 <script lang="ts">
-  // The page that imports OCPI files: choose them, check the preview, publish.
+  // The page that imports a spreadsheet or OCPI files: choose them, check the preview, confirm.
   import { resource } from '../../../shared/resource.svelte';
   import { errorText } from '../../../shared/ui/errors';
   import PageHeader from '../../../shared/ui/PageHeader.svelte';
   import { control, may } from '../world';
   import { nameOf, type Schemas } from './api';
+  import CsvLink from './CsvLink.svelte';
   import Form from './Form.svelte';
   import { t } from './import.texts';
   import ImportPreview from './ImportPreview.svelte';
   import ImportResult from './ImportResult.svelte';
   import { readTariffIds } from './published';
+  import { t as sheetText } from './sheet.texts';
+  import SheetPreview from './SheetPreview.svelte';
 
-  /** As `UploadLimits.ImportBytesMax`. */
-  const mebibytesMax = 64;
+  type List = 'locations' | 'drivers';
+  const { from }: { from: List } = $props();
+
+  /** As in `UploadLimits`. */
+  const mebibytesMax = { feed: 64, sheet: 16 };
   const periodMs = 1_000;
 
   const run = resource((signal) => control.get('/import', signal), periodMs);
@@ -21,26 +27,45 @@
   let files = $state.raw<File[]>([]);
   const options = $state({ adopt: false, tariff: '' });
   let preview = $state.raw<Schemas['ImportPreview'] | null>(null);
+  let sheet = $state.raw<{ file: Blob; preview: Schemas['SheetPreview'] } | null>(null);
+  /** The URLs and passwords of the imported stations, as CSV. */
+  let access = $state<string | null>(null);
   let isReading = $state(false);
   let failure = $state.raw<unknown>(null);
-  /** Whether the latest import was started on this page. */
-  let isOwn = $state(false);
+  /** The list that shows the latest import, if that was started on this page. */
+  let own = $state<List | null>(null);
+  /** The result of the import before that one. */
+  let previous = $state.raw<Schemas['ImportRun']>();
 
   const isRunning = $derived(run.data?.state === 'RUNNING');
   const changes = $derived(!preview ? 0 : [preview.locations, preview.evses, preview.tariffs]
     .reduce((sum, each) => sum + each.added + each.changed, 0));
 
+  /** Recognizes JSON and gzip by their content, because exports have all kinds of names. */
+  async function isFeed(body: Blob): Promise<boolean> {
+    const bytes = new Uint8Array(await body.slice(0, 256).arrayBuffer());
+    const first = String.fromCharCode(bytes.find((each) => each > 0x20 && each < 0x7f) ?? 0);
+    return bytes[0] === 0x1f || '[{'.includes(first) || /\.jsonl?$/i.test(files[0]?.name ?? '');
+  }
+
   async function read() {
-    [isReading, failure] = [true, null];
+    [isReading, failure, sheet] = [true, null, null];
     try {
       const body = new Blob(files);
-      if (body.size > mebibytesMax * 2 ** 20) {
-        throw new Error($t('tooLarge', { size: mebibytesMax }));
+      const kind = await isFeed(body) ? 'feed' : 'sheet';
+      if (body.size > mebibytesMax[kind] * 2 ** 20) {
+        throw new Error($t('tooLarge', { size: mebibytesMax[kind] }));
       }
-      const { adopt, tariff } = options;
-      const sizes = files.map((each) => each.size).join();
-      preview = files.length === 0 ? null
-        : await control.post('/import/preview', body, { sizes, adopt, tariff });
+      if (kind === 'feed') {
+        const sizes = files.map((each) => each.size).join();
+        preview = await control.post('/import/preview', body, { sizes, ...options });
+      } else if (files.length > 1) {
+        throw new Error($sheetText('one'));
+      } else if (files.length === 1) {
+        // The copy makes the import match its preview, even if the file is saved again.
+        const file = new Blob([await body.arrayBuffer()]);
+        sheet = { file, preview: await control.post('/spreadsheets/preview', file) };
+      }
     } catch (cause) {
       [preview, failure] = [null, cause];
     } finally {
@@ -49,37 +74,64 @@
   }
 
   function choose({ currentTarget }: { currentTarget: HTMLInputElement }) {
-    [files, options.adopt, isOwn] = [[...currentTarget.files ?? []], false, false];
+    [files, options.adopt, own, preview] = [[...currentTarget.files ?? []], false, null, null];
     void read();
   }
 
   async function start() {
     await control.post('/import', { preview: preview?.id ?? '' });
-    [preview, files, isOwn] = [null, [], true];
+    follow('locations');
+  }
+
+  function follow(list: List) {
+    [preview, sheet, files, own, previous] = [null, null, [], list, run.data];
     run.refresh();
+  }
+
+  function started(stations: string | null) {
+    access = stations ?? access;
+    follow(stations === null ? 'drivers' : 'locations');
   }
 </script>
 
-<PageHeader title={$t('title')} back={{ href: '#/locations', label: $t('locations') }} />
-{#if run.data && run.data.state !== 'NONE' && (run.data.state !== 'DONE' || isOwn)}
-  <ImportResult run={run.data} />
+<PageHeader title={$t('title')} back={{ href: `#/${from}`, label: $t(from) }} />
+{#if run.data && run.data !== previous && run.data.state !== 'NONE' && (run.data.state !== 'DONE' || own)}
+  <ImportResult run={run.data} list={own ?? from} />
+{/if}
+{#if access !== null}
+  <section class="card stack">
+    <h2>{$sheetText('access')}</h2>
+    <p>{$sheetText('access.how')}</p>
+    <p><CsvLink label={$sheetText('access.download')} name={$sheetText('file.access')} text={access} primary /></p>
+  </section>
 {/if}
 {#if run.error !== null}<p class="note" role="alert">{$errorText(run.error)}</p>{/if}
 {#if !isRunning}
   <section class="card stack">
     <p>{$t('how')}</p>
+    <div class="actions">
+      {#each ['stations', 'drivers'] as const as kind (kind)}
+        <CsvLink
+          label={$sheetText(`template.${kind}`)}
+          name={$sheetText(`file.${kind}`)}
+          text={$sheetText(`csv.${kind}`, { tariff: nameOf(tariffs.data?.[0] ?? '') })}
+        />
+      {/each}
+    </div>
     <label class="field">
       <span>{$t('files')}</span>
-      {#key isOwn && files.length === 0}
+      {#key previous}
+        <!-- A corrected file has the same name, so only an empty field reports it as a change. -->
         <input
           type="file"
           multiple
-          accept=".json,.jsonl,.gz"
+          accept=".csv,.tsv,.txt,.xlsx,.xls,.ods,.json,.jsonl,.gz"
           disabled={isReading || !$may('operate')}
+          onclick={({ currentTarget }) => (currentTarget.value = '')}
           onchange={choose}
         />
       {/key}
-      <small>{$t('files.hint', { size: mebibytesMax })}</small>
+      <small>{$t('files.hint')}</small>
     </label>
     {#if preview && preview.parties.length > 0}
       <label>
@@ -108,7 +160,9 @@
       <p class="note bad" role="alert">{$errorText(failure)} {$t('unchanged')}</p>
     {/if}
   </section>
-  {#if preview}
+  {#if sheet}
+    <SheetPreview file={sheet.file} preview={sheet.preview} {started} />
+  {:else if preview}
     <ImportPreview {preview} />
     <p class="soft">{$t(changes === 0 ? 'nothing' : 'effect')}</p>
     <Form

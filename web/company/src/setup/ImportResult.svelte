@@ -5,7 +5,7 @@
   import type { Schemas } from './api';
   import { t } from './import.texts';
 
-  const { run }: { run: Schemas['ImportRun'] } = $props();
+  const { run, list }: { run: Schemas['ImportRun']; list: 'locations' | 'drivers' } = $props();
 
   const values = $derived({
     published: run.published,
@@ -24,7 +24,7 @@
   </section>
 {:else if run.state === 'DONE'}
   <p class="note good" role="status">
-    {$t('done', { n: run.total })} <a href="#/locations">{$t('done.view')}</a>
+    {$t('done', { n: run.total })} <a href="#/{list}">{$t(`view.${list}`)}</a>
   </p>
 {:else}
   <div class="note bad stack" role="alert">

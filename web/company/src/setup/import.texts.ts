@@ -1,18 +1,19 @@
 import { texts } from '../../../shared/texts';
 
 export const t = texts({
-  title: ['Import OCPI file', 'Importar arquivo OCPI'],
+  title: ['Import', 'Importar'],
   locations: ['Locations', 'Locais'],
+  drivers: ['Drivers', 'Motoristas'],
   how: [
-    'Import the locations and tariffs that another system has exported. Nothing is published '
-      + 'until you confirm the preview.',
-    'Importe os locais e as tarifas exportados por outro sistema. Nada é publicado até você '
-      + 'confirmar a prévia.',
+    'Import a spreadsheet of stations with their locations, or of drivers with their cards and '
+      + 'plans. Nothing changes until you confirm the preview. You can import a file again safely.',
+    'Importe uma planilha de estações com seus locais, ou de motoristas com seus cartões e planos. '
+      + 'Nada muda até você confirmar a prévia. É seguro importar o mesmo arquivo novamente.',
   ],
   files: ['Files', 'Arquivos'],
   'files.hint': [
-    'OCPI 2.1.1 to 2.3 as JSON, up to {size} MiB. Select the locations and their tariffs together.',
-    'OCPI 2.1.1 a 2.3 em JSON, até {size} MiB. Selecione juntos os locais e as tarifas deles.',
+    'One spreadsheet saved as CSV, or OCPI locations together with their tariffs as JSON.',
+    'Uma planilha salva como CSV, ou locais OCPI junto com as tarifas deles em JSON.',
   ],
   tooLarge: [
     'The files are larger than {size} MiB. Split them into parts.',
@@ -71,28 +72,28 @@ export const t = texts({
   ],
   publish: ['Publish {n|# record|# records}', 'Publicar {n|# registro|# registros}'],
 
-  running: ['Publishing: {published} of {total}', 'Publicando: {published} de {total}'],
+  running: ['Importing: {published} of {total}', 'Importando: {published} de {total}'],
   'running.hint': [
     'The import continues if you leave this page.',
     'A importação continua mesmo se você sair desta página.',
   ],
   done: [
-    'The import is complete. {n|# record was|# records were} published.',
-    'Importação concluída. {n|# registro foi publicado|# registros foram publicados}.',
+    'The import is complete. {n|# record was|# records were} imported.',
+    'Importação concluída. {n|# registro foi importado|# registros foram importados}.',
   ],
-  'done.view': ['View locations', 'Ver locais'],
+  'view.locations': ['View locations', 'Ver locais'],
+  'view.drivers': ['View drivers', 'Ver motoristas'],
   partial: [
-    'The import of {time} is incomplete. It published {published} of {total} records.',
-    'A importação de {time} está incompleta. Foram publicados {published} de {total} registros.',
+    'The import of {time} is incomplete. It imported {published} of {total} records.',
+    'A importação de {time} está incompleta. Foram importados {published} de {total} registros.',
   ],
   interrupted: [
     'The server stopped during the import of {time}. Some records may be missing.',
     'O servidor parou durante a importação de {time}. Podem faltar registros.',
   ],
   again: [
-    'To finish it, import the same files again. Published records are not duplicated.',
-    'Para concluí-la, importe os mesmos arquivos novamente. Os registros publicados não são '
-      + 'duplicados.',
+    'To finish it, import the same files again. No record is duplicated.',
+    'Para concluí-la, importe os mesmos arquivos novamente. Nenhum registro é duplicado.',
   ],
   failures: ['Records that failed', 'Registros com falha'],
 });

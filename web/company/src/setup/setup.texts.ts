@@ -6,7 +6,7 @@ export const t = texts({
   remove: ['Remove', 'Remover'],
   optional: ['Optional', 'Opcional'],
   dashboard: ['Go to dashboard', 'Ir para o painel'],
-  import: ['Import OCPI file', 'Importar arquivo OCPI'],
+  import: ['Import a file', 'Importar arquivo'],
   tariff: ['Tariff', 'Tarifa'],
   readOnly: [
     'Your role does not allow changes here. Ask an administrator for access.',

@@ -1,4 +1,7 @@
+using System.Globalization;
 using System.Text;
+using CsvHelper;
+using CsvHelper.Configuration;
 using Tomada.Common;
 
 namespace Tomada.Node.Roaming.Cards;
@@ -7,8 +10,10 @@ namespace Tomada.Node.Roaming.Cards;
 /// Reads a file line by line while it arrives, and lets its first lines be inspected. Every line
 /// ends with a line feed.
 /// </summary>
-internal sealed class CardFileText : TextReader
+internal sealed class CsvText : TextReader
 {
+    private static readonly string[] s_delimiters = [",", ";", "\t", "|"];
+
     private readonly List<string> _ahead = [];
     private readonly StringBuilder _line = new();
     private readonly StreamReader _reader;
@@ -17,7 +22,7 @@ internal sealed class CardFileText : TextReader
     private long _lines;
     private bool _isAfterReturn;
 
-    public CardFileText(Stream file)
+    public CsvText(Stream file)
     {
         byte[] start = new byte[2];
         int length = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
@@ -26,6 +31,35 @@ internal sealed class CardFileText : TextReader
         _reader = new StreamReader(file, encoding, false, 64 * 1024, leaveOpen: true);
         _first = new Queue<char>(encoding.GetString(start, 0, length));
     }
+
+    /// <summary>Splits a line that may be the header, once by each usual delimiter.</summary>
+    public static IEnumerable<(string Delimiter, string[] Names)> SplitHeader(string line) =>
+        from delimiter in s_delimiters
+        select (delimiter, line.Split(delimiter).Select(x => x.Trim().Trim('"').Trim()).ToArray());
+
+    /// <summary>Removes the marks with which spreadsheets keep digits as text, and null marks.
+    /// </summary>
+    public static string Unwrap(string value) => value switch
+    {
+        ['=', '"', .. var text, '"'] => text,
+        ['\'', .. var text, '\''] => text,
+        ['\'', .. var text] => text,
+        "NULL" or "null" or "N/A" or "n/a" or "#N/A" or "\\N" or "-" => "",
+        _ => value,
+    };
+
+    /// <summary>Creates a parser for the lines that are not consumed yet.</summary>
+    public CsvParser Parse(string delimiter) => new(
+        this,
+        new CsvConfiguration(CultureInfo.InvariantCulture)
+        {
+            Delimiter = delimiter,
+            TrimOptions = TrimOptions.Trim,
+            IgnoreBlankLines = false,
+            BadDataFound = null,
+            MaxFieldSize = CardLimits.RowLengthMax,
+            ExceptionMessagesContainRawData = false,
+        });
 
     /// <summary>Returns a line without consuming it; null after the end.</summary>
     public string? PeekLine(int index)

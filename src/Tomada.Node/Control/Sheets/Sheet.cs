@@ -1,0 +1,169 @@
+using CsvHelper;
+using Tomada.Node.Common;
+using Tomada.Node.Imports;
+using Tomada.Node.Roaming.Cards;
+
+namespace Tomada.Node.Control.Sheets;
+
+/// <summary>A CSV file of stations or of drivers. Its header decides which it is.</summary>
+internal sealed class Sheet
+{
+    private static readonly Dictionary<string, SheetColumn> s_stations = ByKey(StationColumns.All);
+    private static readonly Dictionary<string, SheetColumn> s_drivers = ByKey(DriverColumns.All);
+
+    private readonly Dictionary<SheetColumn, int> _indexes =
+        new(ReferenceEqualityComparer.Instance);
+
+    private string[] _header = [];
+
+    /// <exception cref="ControlProblemException">The file is not such a table.</exception>
+    public Sheet(byte[] file)
+    {
+        if (file is [0x50, 0x4B, 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..])
+        {
+            throw NotCsv();
+        }
+
+        using MemoryStream stream = new(file);
+        using CsvText text = new(stream);
+        try
+        {
+            (int skipped, string delimiter, HasStations) = FindHeader(text);
+            text.Skip(skipped);
+            using CsvParser parser = text.Parse(delimiter);
+            ReadAll(parser, skipped + 1);
+        }
+        catch (FormatException)
+        {
+            throw NotCsv();
+        }
+    }
+
+    public bool HasStations { get; }
+
+    public List<SheetRow> Rows { get; } = [];
+
+    /// <summary>The rows whose values do not fit the header.</summary>
+    public List<InvalidCellException> Problems { get; } = [];
+
+    /// <summary>The headings of the unknown columns that have values.</summary>
+    public SortedSet<string> OtherColumns { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Returns a column's heading as the file spells it; null if it is missing.</summary>
+    public string? HeadingOf(SheetColumn column) =>
+        _indexes.TryGetValue(column, out int index) ? _header[index] : null;
+
+    private static Dictionary<string, SheetColumn> ByKey(SheetColumn[] columns) =>
+        columns.SelectMany(each => each.Keys, (each, key) => (key, each)).ToDictionary();
+
+    private static SheetColumn? ColumnOf(string heading, bool hasStations) =>
+        (hasStations ? s_stations : s_drivers).GetValueOrDefault(SheetColumn.KeyOf(heading));
+
+    private static ControlProblemException NotCsv() => ControlProblem.BadRequest(
+        "This file is not CSV. In your spreadsheet program, choose File, then Save As or "
+        + "Download, and the format CSV.",
+        "Este arquivo não é CSV. No programa de planilhas, escolha Arquivo, depois Salvar como ou "
+        + "Baixar, e o formato CSV.");
+
+    /// <summary>A title may look like a header with one column, so the fullest one is taken.
+    /// </summary>
+    private static (int Skipped, string Delimiter, bool HasStations) FindHeader(CsvText text)
+    {
+        IEnumerable<(int, string, bool)?> headers =
+            from index in Enumerable.Range(0, CardLimits.HeaderRowsMax)
+            from split in CsvText.SplitHeader(text.PeekLine(index) ?? "")
+            from hasStations in (bool[])[true, false]
+            let known = split.Names.Select(name => ColumnOf(name, hasStations))
+                .OfType<SheetColumn>().ToArray()
+            // A list of places may have a column "Name" too.
+            where hasStations
+                ? known.Contains(StationColumns.Station) || known.Contains(StationColumns.Latitude)
+                : known.Contains(DriverColumns.Name) || known.Contains(DriverColumns.Id)
+            orderby known.Length descending, split.Names.Length descending
+            select ((int, string, bool)?)(index, split.Delimiter, hasStations);
+        return headers.FirstOrDefault() ?? throw ControlProblem.BadRequest(
+            "The file has no header with the column 'Station' or 'Name'. Copy the first row of a "
+            + "template.",
+            "O arquivo não tem cabeçalho com a coluna 'Estação' ou 'Nome'. Copie a primeira linha "
+            + "de um modelo.");
+    }
+
+    private static ControlProblemException OpenQuote(int line) => ControlProblem.BadRequest(
+        $"A quoted value in row {line} does not end. Add the closing quote.",
+        $"Um valor entre aspas na linha {line} não termina. Feche as aspas.");
+
+    /// <summary>Numbers the rows as a spreadsheet program does, even if a cell has several lines.
+    /// </summary>
+    private void ReadAll(CsvParser parser, int line)
+    {
+        try
+        {
+            for (; parser.Read(); line++)
+            {
+                // An open quote in an ignored column would hide all later rows.
+                ReadOnlySpan<char> raw = parser.RawRecord;
+                if (raw.Count('\n') > 1 && raw.Count('"') % 2 == 1)
+                {
+                    throw OpenQuote(line);
+                }
+
+                string[] values =
+                    Array.ConvertAll(parser.Record ?? [], each => CsvText.Unwrap(each.Trim()));
+                if (_header.Length == 0)
+                {
+                    ReadHeader(values);
+                }
+                else if (values.Any(each => each.Any(char.IsLetterOrDigit))
+                    && !values.SequenceEqual(_header))
+                {
+                    ReadRow(values, line);
+                }
+            }
+        }
+        catch (CsvHelperException)
+        {
+            throw OpenQuote(line);
+        }
+    }
+
+    private void ReadHeader(string[] headings)
+    {
+        _header = headings;
+        foreach ((int index, string heading) in headings.Index())
+        {
+            if (ColumnOf(heading, HasStations) is { } column && !_indexes.TryAdd(column, index))
+            {
+                throw ControlProblem.BadRequest(
+                    $"The columns '{HeadingOf(column)}' and '{heading}' mean the same. Rename or "
+                    + "delete one of them.",
+                    $"As colunas '{HeadingOf(column)}' e '{heading}' têm o mesmo significado. "
+                    + "Renomeie ou exclua uma delas.");
+            }
+        }
+    }
+
+    private void ReadRow(string[] values, int line)
+    {
+        if (Rows.Count + Problems.Count == UploadLimits.SheetRowsMax)
+        {
+            throw ControlProblem.BadRequest(
+                $"The file has more than {UploadLimits.SheetRowsMax} rows. Split it into parts.",
+                $"O arquivo tem mais de {UploadLimits.SheetRowsMax} linhas. Divida-o em partes.");
+        }
+
+        int last = Array.FindLastIndex(values, each => each.Length > 0);
+        if (last > Array.FindLastIndex(_header, each => each.Length > 0))
+        {
+            Problems.Add(new SheetCell(line, new($"{last + 1}", $"{last + 1}"), "").Invalid(
+                "This column has no heading. Add one, or put quotes around a value with a comma.",
+                "Esta coluna não tem título. Dê um, ou ponha entre aspas o valor com vírgula."));
+            return;
+        }
+
+        OtherColumns.UnionWith(
+            from index in Enumerable.Range(0, last + 1)
+            where values[index].Length > 0 && !_indexes.ContainsValue(index)
+            select _header[index] is "" ? $"{index + 1}" : ControlProblem.Shorten(_header[index]));
+        Rows.Add(new SheetRow(line, values, _indexes));
+    }
+}

@@ -1,0 +1,138 @@
+using System.Globalization;
+using Tomada.Api.Control;
+using Tomada.Node.Roaming.Cards;
+
+namespace Tomada.Node.Control.Sheets;
+
+/// <summary>Compares the cards in a spreadsheet of drivers with the company's.</summary>
+internal sealed class SheetCards(Sheet sheet, SheetReport report, OwnCards own, TimeZoneInfo zone)
+{
+    private readonly Dictionary<string, int> _lineOf = [];
+    private readonly string[] _dateOrders = FindDateOrders(sheet);
+    private long _count = own.Count;
+
+    public List<CardDetails> Changes { get; } = [];
+
+    public OwnCardAnswer? Find(SheetCell id) =>
+        own.List(CardFilter.OfId(ReadId(id)), 0, 1, showsIds: true).SingleOrDefault();
+
+    /// <summary>Reads a row's card, and describes it. Returns null if it has none.</summary>
+    public string? Read(SheetRow row, string driver)
+    {
+        SheetCell cell = row[DriverColumns.Card];
+        bool isBlocked = ReadBlocked(row);
+        if (cell.IsEmpty)
+        {
+            return isBlocked || !row[DriverColumns.Label].IsEmpty ? throw cell.Missing() : null;
+        }
+
+        string id = ReadId(cell);
+        OwnCardAnswer? known = Find(cell);
+        Claim(cell, id, known, driver);
+        AddCardRequest plain = new(cell.Value, known?.Type, Whitelist: known?.Whitelist);
+        CardDetails stored = CardDetails.Parse(plain, zone) with
+        {
+            Label = known?.Label,
+            Driver = known?.Driver,
+            ExpiresAt = known?.ExpiresAt?.ToUnixTimeMilliseconds(),
+            IsBlocked = known?.BlockedAt is not null,
+        };
+        CardDetails wanted = stored with
+        {
+            Driver = driver,
+            Label = row[DriverColumns.Label].Text(CardLimits.LabelMax) ?? stored.Label,
+            ExpiresAt = ReadExpiry(row[DriverColumns.Expires]) ?? stored.ExpiresAt,
+            IsBlocked = isBlocked || stored.IsBlocked,
+        };
+        if (report.Count("CARDS", known is null, wanted != stored))
+        {
+            Changes.Add(wanted);
+        }
+
+        return Describe(wanted);
+    }
+
+    private static string ReadId(SheetCell cell) => cell.Parse(
+        CardDetails.ParseId,
+        "Enter the ID that a reader reports, such as 04A22B7A. Format the column as text, so that "
+        + "it does not become a number.",
+        "Informe o ID que o leitor envia, como 04A22B7A. Formate a coluna como texto, para que "
+        + "ele não vire um número.");
+
+    private static bool ReadBlocked(SheetRow row)
+    {
+        return Flag(DriverColumns.Blocked) is true
+            | Flag(DriverColumns.Valid) is false
+            | row[DriverColumns.Status].Parse(
+                CardColumns.IsBlockedStatus, "Use active or blocked.", "Use ativo ou bloqueado.");
+
+        bool? Flag(SheetColumn column) => row[column].Parse(
+            text => CardColumns.ParseFlag(text, column.English), "Use yes or no.",
+            "Use sim ou não.");
+    }
+
+    /// <summary>One date such as 31/12/2030 shows the order of day and month for all.</summary>
+    private static string[] FindDateOrders(Sheet sheet)
+    {
+        string[] both = ["dmy", "mdy"];
+        string[][] possible =
+        [
+            .. from date in sheet.Rows.Select(row => row[DriverColumns.Expires].Value).Distinct()
+               select Array.FindAll(both, order => DateTime.TryParse(
+                   CardColumns.ToIsoDate(date, order), CultureInfo.InvariantCulture, out _)),
+        ];
+        return Array.Find(possible, orders => orders.Length == 1) ?? both;
+    }
+
+    private long? ReadExpiry(SheetCell cell) => cell.IsEmpty ? null : cell.Parse(
+        text => _dateOrders.Select(order => CardColumns.ToIsoDate(text, order)).Distinct().ToArray()
+            is [var date]
+            ? CardDetails.ParseExpiry(date, zone)
+            : throw new FormatException("The order of day and month is unclear."),
+        "The date is invalid or ambiguous. Write it as 2030-12-31.",
+        "A data é inválida ou ambígua. Escreva-a como 2030-12-31.");
+
+    private void Claim(SheetCell cell, string id, OwnCardAnswer? known, string driver)
+    {
+        if (!_lineOf.TryAdd(id, cell.Line))
+        {
+            throw cell.Repeats(_lineOf[id]);
+        }
+
+        if (known?.Driver is { } holder && holder != driver)
+        {
+            throw cell.Invalid(
+                $"This card belongs to {holder}. Use that driver ID, or remove the card first.",
+                $"Este cartão é de {holder}. Use esse ID de motorista ou remova o cartão antes.");
+        }
+
+        if (known is null && ++_count > CardLimits.CardsMax)
+        {
+            throw cell.Invalid(
+                $"A company can have {CardLimits.CardsMax} cards. Remove unused ones first.",
+                $"Uma empresa pode ter {CardLimits.CardsMax} cartões. Remova antes os sem uso.");
+        }
+
+        if (id.Length is 7 or 13 && id.All(char.IsAsciiDigit))
+        {
+            report.Warn(
+                "Some card IDs have 7 or 13 digits. Check that no leading zero was dropped.",
+                "Alguns IDs de cartão têm 7 ou 13 dígitos. Confira se falta um zero à esquerda.");
+        }
+    }
+
+    private string Describe(CardDetails card)
+    {
+        string? lastDay = card.ExpiresAt is { } ms
+            ? TimeZoneInfo.ConvertTime(DateTimeOffset.FromUnixTimeMilliseconds(ms - 1), zone)
+                .ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
+            : null;
+        string?[] parts =
+        [
+            $"{report.Word("Card", "Cartão")} {card.Id}", card.Label,
+            lastDay is null ? null : $"{report.Word("until", "até")} {lastDay}",
+            card.IsBlocked ? report.Word("blocked", "bloqueado") : null,
+        ];
+        return string.Join(" · ", parts.OfType<string>());
+    }
+}

@@ -1,0 +1,174 @@
+using System.Net.Mime;
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.AspNetCore.Http.Features;
+using Tomada.Api.Control;
+using Tomada.Common;
+using Tomada.Devices;
+using Tomada.Ledger;
+using Tomada.Node.Chain;
+using Tomada.Node.Chargers;
+using Tomada.Node.Common;
+using Tomada.Node.Control.Http;
+using Tomada.Node.Control.Staff;
+using Tomada.Node.DriverApp;
+using Tomada.Node.Imports;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Node.Roaming.Emsp;
+using Tomada.Node.Sqlite;
+
+namespace Tomada.Node.Control.Sheets;
+
+/// <summary>
+/// The routes that import a spreadsheet. An import checks every row before its first write, and
+/// writes only the differences, so the same file finishes one that was interrupted.
+/// </summary>
+internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, CardService cards)
+{
+    private static readonly ControlParameter s_ignore = new(
+        "ignoreOtherColumns", typeof(bool), "Whether unknown columns are skipped, not rejected.");
+
+    /// <summary>Two imports that compare at the same time would both add the same drivers.
+    /// </summary>
+    private readonly Lock _comparing = new();
+
+    public static void Map(
+        ControlRoutes routes, Func<SheetEndpoints> self, ImportRun run, ChargerAdmission chargers)
+    {
+        Upload(
+            new("/spreadsheets/preview", "previewSpreadsheet", StaffRole.Operate,
+                "Check a CSV file of stations or drivers, and list the changes that it makes."),
+            ControlJson.Default.SheetPreviewAnswer,
+            (sheet, context) => self().Preview(sheet, chargers, context));
+        Upload(
+            new("/spreadsheets", "importSpreadsheet", StaffRole.Operate,
+                "Import a CSV file of stations or drivers in the background.", s_ignore),
+            ControlJson.Default.SheetImportAnswer,
+            (sheet, context) =>
+            {
+                run.RequireIdle();
+                if (!sheet.HasStations)
+                {
+                    return self().ImportDrivers(sheet, run, context);
+                }
+
+                routes.RequireQuorum(context);
+                return self().ImportStations(sheet, run, chargers, context);
+            });
+
+        void Upload<T>(ControlRoute route, JsonTypeInfo<T> type, Func<Sheet, HttpContext, T> use) =>
+            routes.Map(
+                HttpMethods.Post, route,
+                new ControlBodies(typeof(string), typeof(T), MediaTypeNames.Application.Json),
+                async context => await context.Response.WriteAsJsonAsync(
+                    await self().ReadAsync(context, use), type));
+    }
+
+    private static SheetReport NewReport(Sheet sheet, HttpContext context) =>
+        new(sheet, RequestLanguage.IsPortuguese(context));
+
+    private static Body[] AddKeys(StationSheet stations, ChargerAdmission chargers) =>
+    [
+        .. stations.Evses.GroupBy(each => each.Station, each => each.Evse).SelectMany(evses =>
+        {
+            using StationKey key = chargers.LoadKey(evses.Key);
+            return evses.Select(each => each with { StationKey = key.Public }).ToArray();
+        }),
+    ];
+
+    private async Task<T> ReadAsync<T>(HttpContext context, Func<Sheet, HttpContext, T> use)
+    {
+        const int mebibytes = UploadLimits.SheetBytesMax >> 20;
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize =
+            UploadLimits.SheetBytesMax;
+        using MemoryStream body = new();
+        try
+        {
+            await context.Request.Body.CopyToAsync(body, context.RequestAborted);
+        }
+        catch (BadHttpRequestException unreadable)
+        {
+            throw ControlProblem.BadBody(
+                unreadable, $"Cannot read the file. Send at most {mebibytes} MiB.",
+                $"Não foi possível ler o arquivo. Envie até {mebibytes} MiB.");
+        }
+
+        return await ChargerEndpoints.RunAsync(() => Database.RunLongAsync(() =>
+        {
+            lock (_comparing)
+            {
+                return use(new Sheet(body.ToArray()), context);
+            }
+        }));
+    }
+
+    private SheetPreviewAnswer Preview(Sheet sheet, ChargerAdmission chargers, HttpContext context)
+    {
+        SheetReport report = NewReport(sheet, context);
+        if (sheet.HasStations)
+        {
+            _ = new StationSheet(sheet, report, ledger.State, chargers, app.Registry);
+        }
+        else
+        {
+            _ = CompareDrivers(sheet, report, context);
+        }
+
+        return report.Describe();
+    }
+
+    private DriverSheet CompareDrivers(Sheet sheet, SheetReport report, HttpContext context) => new(
+        sheet, report, app, ledger.Wall.LocalTimeZone,
+        StaffGuard.CallerOf(context).HasAny(StaffRole.Money));
+
+    private SheetImportAnswer ImportDrivers(Sheet sheet, ImportRun run, HttpContext context)
+    {
+        SheetReport report = NewReport(sheet, context);
+        DriverSheet drivers = CompareDrivers(sheet, report, context);
+        report.RequireValid(s_ignore.Flag(context));
+        StaffGuard.SetLogSubject(context, Display.Count(report.ChangedRows, "driver"));
+        return new SheetImportAnswer(run.Start(ledger.Wall, report.Changes, StoreAsync), null);
+
+        // Cards come last, so that none works before its driver has the right plan.
+        async Task StoreAsync(CancellationToken stop)
+        {
+            app.Registry.Names.Set(drivers.Names);
+            await app.Emsp.Plans.WriteAsync(
+                (rows, now) =>
+                {
+                    drivers.Plans.ForEach(x => rows.Assign(PlanRows.Driver + x.Id, x.Plan, now));
+                    return true;
+                },
+                stop);
+            run.Count(report.Changes - drivers.Cards.Changes.Count);
+            await Database.RunLongAsync(() => cards.Save(drivers.Cards.Changes));
+            run.Count(drivers.Cards.Changes.Count);
+        }
+    }
+
+    private SheetImportAnswer ImportStations(
+        Sheet sheet, ImportRun run, ChargerAdmission chargers, HttpContext context)
+    {
+        SheetReport report = NewReport(sheet, context);
+        StationSheet stations = new(sheet, report, ledger.State, chargers, app.Registry);
+        report.RequireValid(s_ignore.Flag(context));
+        StaffGuard.SetLogSubject(context, Display.Count(report.ChangedRows, "station"));
+        string[] urls = chargers.AddressesOf(stations.Access.Select(each => each.Station));
+        string access = string.Concat(stations.Access
+            .Zip(urls, (each, url) => Csv.GuardedRow(each.Station.Id, url, each.Password))
+            .Prepend(Csv.Row(
+                report.Word("Station", "Estação"), "URL", report.Word("Password", "Senha"))));
+        return new SheetImportAnswer(run.Start(ledger.Wall, report.Changes, StoreAsync), access);
+
+        // The gateway gets all stations at once, and only if everything is published.
+        async Task StoreAsync(CancellationToken stop)
+        {
+            Body[] evses = await Database.RunLongAsync(() => AddKeys(stations, chargers));
+            if (await run.PublishAsync(ledger, [.. stations.Locations.Changes, .. evses])
+                && stations.Stations.Count > 0)
+            {
+                await chargers.AddAllAsync(stations.Stations, stop);
+                run.Count(stations.Stations.Count);
+            }
+        }
+    }
+}

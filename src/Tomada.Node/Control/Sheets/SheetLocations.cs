@@ -1,0 +1,188 @@
+using Tomada.Import.Ocpi;
+using Tomada.Ledger;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control.Sheets;
+
+/// <summary>Finds or creates the location of each station in a spreadsheet.</summary>
+internal sealed class SheetLocations
+{
+    /// <summary>Leaves room in an ID for a number that makes it unique.</summary>
+    public const int StemMax = 34;
+
+    private const int Micro = 1_000_000;
+
+    private static readonly (SheetColumn Column, Func<PutLocation, object> Of)[] s_fields =
+    [
+        (StationColumns.Location, each => SheetColumn.KeyOf(each.Name)),
+        (StationColumns.Address, each => SheetColumn.KeyOf(each.Address)),
+        (StationColumns.City, each => SheetColumn.KeyOf(each.City)),
+        (StationColumns.Latitude, each => each.LatitudeE6),
+        (StationColumns.Longitude, each => each.LongitudeE6),
+        (StationColumns.Zone, each => each.TimeZone),
+    ];
+
+    private readonly LedgerState _state;
+    private readonly CompanyId _self;
+    private readonly SheetReport _report;
+    private readonly Dictionary<LocationId, (PutLocation Location, int Line)> _read = [];
+    private readonly Dictionary<string, int> _lastNumbers = [];
+
+    /// <summary>Each location is listed with and without its address and city.</summary>
+    private readonly Dictionary<(string Name, string Address, string City), HashSet<LocationId>>
+        _index = [];
+
+    public SheetLocations(LedgerState state, CompanyId self, SheetReport report)
+    {
+        (_state, _self, _report) = (state, self, report);
+        IEnumerable<LocationId> atBackends = state.Evses.Values
+            .Where(each => each.Published.IsAtBackend).Select(each => each.Published.Location);
+        foreach (LocationId id in
+            state.Locations.Keys.Where(each => each.Company == self).Except(atBackends))
+        {
+            Index(state.Locations[id]);
+        }
+    }
+
+    public List<PutLocation> Changes { get; } = [];
+
+    /// <param name="rows">The rows of one station.</param>
+    /// <param name="present">The location of its published EVSEs, if it has any.</param>
+    public PutLocation Read(SheetRow[] rows, LocationId? present)
+    {
+        Func<SheetColumn, SheetCell> cell = column => SheetCell.Shared(rows, column);
+        LocationId id = Identify(cell, present);
+        if (_read.TryGetValue(id, out (PutLocation Location, int Line) first))
+        {
+            PutLocation again = Overlay(id, first.Location, cell);
+            SheetColumn? differing = s_fields
+                .Where(each => !each.Of(again).Equals(each.Of(first.Location)))
+                .Select(each => each.Column).FirstOrDefault();
+            return differing is null
+                ? first.Location
+                : throw cell(differing).DiffersFrom(first.Line);
+        }
+
+        PutLocation? published = _state.Locations.GetValueOrDefault(id);
+        PutLocation wanted = Overlay(id, published, cell);
+        if (wanted.TimeZone != published?.TimeZone && _state.Of(Tables.Booked).ContainsKey(id))
+        {
+            throw cell(StationColumns.Zone).Invalid(
+                "The time zone cannot change while the location has reservations. Leave it empty.",
+                "O fuso não pode mudar enquanto o local tiver reservas. Deixe-o em branco.");
+        }
+
+        _read[id] = (wanted, rows[0].Line);
+        Index(wanted);
+        if (_report.Count("LOCATIONS", published is null, wanted != published))
+        {
+            Changes.Add(wanted);
+        }
+
+        return wanted;
+    }
+
+    private void Index(PutLocation location)
+    {
+        foreach ((string, string, string) key in
+            from address in (string[])["", SheetColumn.KeyOf(location.Address)]
+            from city in (string[])["", SheetColumn.KeyOf(location.City)]
+            select (SheetColumn.KeyOf(location.Name), address, city))
+        {
+            _index.TryAdd(key, []);
+            _index[key].Add(location.Location);
+        }
+    }
+
+    private LocationId Identify(Func<SheetColumn, SheetCell> cell, LocationId? present)
+    {
+        SheetCell name = cell(StationColumns.Location);
+        SheetCell address = cell(StationColumns.Address);
+        HashSet<LocationId> found =
+            _index.GetValueOrDefault((name.Key, address.Key, cell(StationColumns.City).Key)) ?? [];
+        if (present is not { } id)
+        {
+            return found.Count switch
+            {
+                0 => NewId(name.Value),
+                1 => found.Single(),
+                _ => throw name.Invalid(
+                    "Several locations have this name. Enter the address and city, or rename one.",
+                    "Vários locais têm este nome. Informe o endereço e a cidade, ou renomeie um."),
+            };
+        }
+
+        // A row may correct the name or the address. If both differ, it means another place.
+        PutLocation at = _state.Locations[id];
+        bool isSame = found.Count > 0
+            ? found.Contains(id)
+            : name.IsEmpty || name.Key == SheetColumn.KeyOf(at.Name)
+                || address.Key == SheetColumn.KeyOf(at.Address);
+        return isSame ? id : throw name.Invalid(
+            $"This station is at '{at.Name}'. To move it, delete its charge points, and enter new "
+            + "IDs in the column EVSE.",
+            $"Esta estação fica em '{at.Name}'. Para movê-la, exclua os pontos de recarga dela e "
+            + "informe novos IDs na coluna EVSE.");
+    }
+
+    private LocationId NewId(string name)
+    {
+        string stem = SheetColumn.SlugOf(name, StemMax) is { Length: > 0 } slug ? slug : "location";
+        while (true)
+        {
+            int number = _lastNumbers[stem] = _lastNumbers.GetValueOrDefault(stem) + 1;
+            LocationId id = new(_self, number == 1 ? stem : $"{stem}-{number}");
+            if (!_state.Locations.ContainsKey(id) && !_read.ContainsKey(id))
+            {
+                return id;
+            }
+        }
+    }
+
+    private PutLocation Overlay(
+        LocationId id, PutLocation? known, Func<SheetColumn, SheetCell> cell)
+    {
+        PutLocation wanted = new(
+            id,
+            Text(cell(StationColumns.Location), known?.Name),
+            Text(cell(StationColumns.Address), known?.Address),
+            Text(cell(StationColumns.City), known?.City),
+            Degrees(cell(StationColumns.Latitude), 90, known?.LatitudeE6),
+            Degrees(cell(StationColumns.Longitude), 180, known?.LongitudeE6),
+            "",
+            known?.Hours);
+        SheetCell zone = cell(StationColumns.Zone);
+        return wanted with
+        {
+            TimeZone = zone.IsEmpty && known is not null ? known.TimeZone : ReadZone(zone, wanted),
+        };
+
+        static string Text(SheetCell text, string? stored) =>
+            text.Text(LedgerLimits.TextMax) ?? stored ?? throw text.Missing();
+
+        static int Degrees(SheetCell angle, int max, int? stored) =>
+            angle.Number(-max, max, "°") is { } degrees
+                ? (int)Math.Round(degrees * Micro)
+                : stored ?? throw angle.Missing();
+    }
+
+    private string ReadZone(SheetCell cell, PutLocation at)
+    {
+        string? zone = LocalClock.IsZone(_state.Edition, cell.Value)
+            ? cell.Value
+            : TimeZones.OfCity(cell.Value);
+        if (cell.IsEmpty)
+        {
+            zone = TimeZones.Of(_self.CountryCode, new(at.LatitudeE6, at.LongitudeE6));
+            _report.Warn(
+                "Locations without a time zone get the nearest one of your country. Check it.",
+                "Os locais sem fuso horário recebem o mais próximo do seu país. Confira-o.");
+        }
+
+        return zone is not null && LocalClock.IsZone(_state.Edition, zone)
+            ? zone
+            : throw cell.Invalid(
+                "Use a time zone such as America/Sao_Paulo.",
+                "Use um fuso horário como America/Sao_Paulo.");
+    }
+}

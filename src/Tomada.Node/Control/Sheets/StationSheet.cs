@@ -1,0 +1,218 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Tomada.Common;
+using Tomada.DeviceApi;
+using Tomada.Ledger;
+using Tomada.Node.Chargers;
+using Tomada.Node.Devices;
+using Tomada.Node.Roaming;
+using Tomada.Node.Roaming.Cards;
+using Tomada.Ocpp;
+using Tomada.Primitives;
+
+namespace Tomada.Node.Control.Sheets;
+
+/// <summary>Compares a spreadsheet with the company's OCPP stations. It changes nothing.</summary>
+internal sealed class StationSheet
+{
+    private readonly SheetReport _report;
+    private readonly LedgerState _state;
+    private readonly ChargerAdmission _chargers;
+    private readonly DeviceRegistry _registry;
+    private readonly SheetEvses _evses;
+    private readonly Dictionary<string, ChargerConfig> _known;
+    private readonly ILookup<EvseId, string> _served;
+    private readonly Dictionary<string, string> _identities;
+    private readonly Dictionary<EvseId, int> _lineOf = [];
+
+    public StationSheet(
+        Sheet sheet, SheetReport report, LedgerState state, ChargerAdmission chargers,
+        DeviceRegistry registry)
+    {
+        (_report, _state, _chargers, _registry) = (report, state, chargers, registry);
+        _known = chargers.ListChargers().ToDictionary(each => each.Station);
+        _served = WantedCharger.StationsByEvse(_known.Values);
+        _identities = _known.ToDictionary(each => each.Key, each => each.Value.Id);
+        _evses = new SheetEvses(state, registry.Company);
+        Locations = new SheetLocations(state, registry.Company, report);
+        report.ReadEach(
+            sheet.Rows.Select(row => (Row: row, Id: row[StationColumns.Station])).GroupBy(
+                each => (each.Id.Value.ToUpperInvariant(), each.Id.IsEmpty ? each.Row.Line : 0),
+                each => each.Row),
+            rows => Read([.. rows]));
+    }
+
+    public SheetLocations Locations { get; }
+
+    /// <summary>The EVSEs to publish. Each still needs the key of its station.</summary>
+    public List<(string Station, PutEvse Evse)> Evses { get; } = [];
+
+    public List<WantedCharger> Stations { get; } = [];
+
+    /// <summary>Every station in the file, with its password if the node generated it.</summary>
+    public List<(WantedCharger Station, string? Password)> Access { get; } = [];
+
+    private static string DeviceIdOf(SheetCell identity)
+    {
+        try
+        {
+            return GatewayFile.DeviceIdOf(
+                identity.Text(ChargerConfig.IdMax) ?? throw identity.Missing());
+        }
+        catch (UserException)
+        {
+            throw identity.Invalid(
+                "Enter the OCPP identity, which has a letter or a digit.",
+                "Informe a identidade OCPP, que tem uma letra ou um dígito.");
+        }
+    }
+
+    private static void RequireText(SheetCell cell)
+    {
+        if (CardId.IsSpreadsheetNumber(cell.Value))
+        {
+            throw cell.Invalid(
+                "The spreadsheet turned this into a number. Format it as text, and retype it.",
+                "A planilha converteu o valor em número. Formate-o como texto e digite de novo.");
+        }
+    }
+
+    private static string Describe(PutLocation at) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{at.Name}, {at.Address}, {at.City} · {at.LatitudeE6 / 1e6m}, {at.LongitudeE6 / 1e6m} · "
+        + $"{at.TimeZone}");
+
+    private static string Describe(PutEvse evse) =>
+        $"{evse.Label ?? evse.Evse.Name} · "
+        + $"{string.Join(", ", evse.Connectors.Select(SheetConnector.Describe))} · "
+        + evse.Tariff.Name;
+
+    private void Read(SheetRow[] rows)
+    {
+        SheetCell identity = rows[0][StationColumns.Station];
+        string station = DeviceIdOf(identity);
+        PublicKey? key = _chargers.FindKey(station);
+        string id = ClaimIdentity(identity, station, hasKey: key is not null);
+        ChargerConfig? known = _known.GetValueOrDefault(station);
+        List<ConnectorRow> connectors = _evses.Assign(rows, station, known);
+        ImmutableArray<ChargerEvse> served = known?.Evses ?? [];
+        LocationId? present = served.Select(x => x.Id).Concat(connectors.Select(x => x.Evse))
+            .Select(each => _state.Evses.GetValueOrDefault(each)?.Published.Location)
+            .FirstOrDefault(each => each is not null);
+        ConnectorRow[][] evses = [.. connectors.GroupBy(x => x.Evse).Select(x => x.ToArray())];
+        Array.ForEach(evses, own => ClaimEvse(own[0], id, key, present));
+
+        int before = _report.Changes;
+        PutLocation location = Locations.Read(rows, present);
+        List<string> details = [Describe(location)];
+        _report.ReadEach(evses, own =>
+        {
+            ChargerEvse? old = served.FirstOrDefault(each => each.Id == own[0].Evse);
+            (PutEvse evse, ChargerEvse now) = _evses.Read(own, location.Location, key, old);
+            served = old is null ? served.Add(now) : served.Replace(old, now);
+            CompareEvse(station, evse);
+            details.Add(Describe(evse));
+        });
+        CompareStation(
+            new WantedCharger(id, station, known is null, served, null), known,
+            SheetCell.Shared(rows, StationColumns.Password));
+        _report.Show(identity.Line, id, [.. details], known is null, _report.Changes > before);
+    }
+
+    private void CompareEvse(string station, PutEvse wanted)
+    {
+        PutEvse? published = _state.Evses.GetValueOrDefault(wanted.Evse) is
+        { IsWithdrawn: false } known ? known.Published : null;
+        bool differs = published is not null
+            && !PutEvse.Codec.Encode(wanted).SequenceEqual(PutEvse.Codec.Encode(published));
+        if (_report.Count("EVSES", published is null, differs))
+        {
+            Evses.Add((station, wanted));
+        }
+
+        if (published is not null && published.Tariff != wanted.Tariff)
+        {
+            _report.Warn(
+                "Some published charge points get another tariff.",
+                "Alguns pontos de recarga publicados passam a usar outra tarifa.");
+        }
+    }
+
+    private void CompareStation(WantedCharger wanted, ChargerConfig? known, SheetCell cell)
+    {
+        RequireText(cell);
+        string? given = cell.Text(ManagementLimits.PasswordLengthMax);
+        string? generated = known is null && given is null ? ChargerPassword.New() : null;
+        string? password = given is not null && ChargerPassword.HashOf(given) != known?.PasswordHash
+            ? given
+            : generated;
+        if (known is not null && password is not null)
+        {
+            _report.Warn(
+                "Some existing stations get another password. Enter it in them too.",
+                "Algumas estações existentes recebem outra senha. Informe-a nelas também.");
+        }
+
+        // The gateway derives a station's phases from its EVSEs, so it follows their changes.
+        bool differs = password is not null || Evses.LastOrDefault().Station == wanted.Station
+            || !Encode(wanted.Evses).SequenceEqual(Encode(known?.Evses ?? []));
+        wanted = wanted with { Password = password };
+        Access.Add((wanted, generated));
+        if (_report.Count("STATIONS", wanted.IsNew, differs))
+        {
+            Stations.Add(wanted);
+        }
+
+        static IEnumerable<byte> Encode(ImmutableArray<ChargerEvse> evses) =>
+            evses.SelectMany(each => ChargerEvse.Codec.Encode(each));
+    }
+
+    /// <summary>Returns the identity as the gateway spells it.</summary>
+    private string ClaimIdentity(SheetCell cell, string station, bool hasKey)
+    {
+        RequireText(cell);
+        bool isNew = _identities.TryAdd(station, cell.Value);
+        string id = _identities[station];
+        bool isMqttStation = isNew && !hasKey
+            && _registry.IsEnrolled(new(_registry.Company, DeviceKind.Station, station));
+        if (isMqttStation || !string.Equals(id, cell.Value, StringComparison.OrdinalIgnoreCase))
+        {
+            throw cell.Invalid(
+                $"Another station, '{id}', has the device ID {station}. Use another identity.",
+                $"Outra estação, '{id}', tem o ID de dispositivo {station}. Use outra identidade.");
+        }
+
+        if (isNew && _identities.Count > OcppLimits.ChargersMax)
+        {
+            throw cell.Invalid(
+                $"A gateway serves {OcppLimits.ChargersMax} stations. Remove unused ones first.",
+                $"Um gateway atende {OcppLimits.ChargersMax} estações. Remova antes as sem uso.");
+        }
+
+        return id;
+    }
+
+    /// <summary>A station may take a draft or a deleted EVSE, but none that works.</summary>
+    private void ClaimEvse(ConnectorRow first, string identity, PublicKey? key, LocationId? at)
+    {
+        SheetCell cell = first.Row[StationColumns.Evse];
+        if (!_lineOf.TryAdd(first.Evse, cell.Line))
+        {
+            throw cell.Repeats(_lineOf[first.Evse]);
+        }
+
+        Evse? known = _state.Evses.GetValueOrDefault(first.Evse);
+        PublicKey? signer = known is { IsWithdrawn: false }
+            ? known.Published.StationKey
+            : StationKeys.None;
+        bool isFree = _served[first.Evse].FirstOrDefault() is { } server
+            ? server == identity
+            : signer is not null && (signer == StationKeys.None || signer == key);
+        if (!isFree || (known is not null && known.Published.Location != at))
+        {
+            throw cell.Invalid(
+                $"{first.Evse} belongs to another station or location. Enter another ID.",
+                $"{first.Evse} pertence a outra estação ou a outro local. Informe outro ID.");
+        }
+    }
+}

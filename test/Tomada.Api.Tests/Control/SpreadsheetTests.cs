@@ -1,0 +1,168 @@
+using System.Text.Json;
+using Tomada.Api.Control;
+using Tomada.Ledger;
+using Tomada.Node.Roaming;
+using Tomada.Ocpp;
+using Tomada.Primitives;
+
+namespace Tomada.Api.Tests.Control;
+
+/// <summary>Staff import spreadsheets, find the records, and change many at once.</summary>
+public sealed class SpreadsheetTests : IAsyncLifetime
+{
+    private const string Stations = """
+        Station;Connector;Plug;Power (kW);Location;Address;City;Latitude;Longitude;EVSE;Password
+        A-1;1;CCS 2;60;Posto São João;BR-324, km 12;Salvador;-12,9;-38,4;dual;
+        A-1;2;chademo;50 kW;;;;;;dual;
+        A-2;;Tipo 2;7,4;posto sao joao;;;;;;old-secret
+
+        """;
+
+    private const string Drivers = """
+        Driver ID,Name,Plan,Card ID,Card label,Expires,Blocked
+        C 1,Ana Conceição,basic,04:A2:2B:7A,Fleet 1001,01/02/2099,
+        C 1,,,04A22B7B,04A22B7B,31/12/2099,yes
+        ,Bia Lima,,04A22B7C,,,
+
+        """;
+
+    private static readonly TariffId s_tariff = TariffId.Parse("br-aaa/standard");
+
+    private ControlNode _node = null!;
+    private ControlClient _control = null!;
+
+    private static CancellationToken Stop => TestContext.Current.CancellationToken;
+
+    private GatewayConfig Gateway => GatewayFile.Load(GatewayFile.PathOf(_node.DataDirectory));
+
+    public async ValueTask InitializeAsync()
+    {
+        _node = await ControlNode.StartAsync();
+        _control = ControlClient.Open(_node.DataDirectory);
+        Tariff tariff = new(Currency.Brl, [new([new(TariffDimension.Energy, 1_990_000, 1)])]);
+        await _control.SubmitAsync(new PutTariff(s_tariff, tariff), Stop);
+        await _node.CallAsync("POST /plans", """
+            {"name":"Basic","rules":[
+              {"currency":"BRL","energyBasisPoints":12000,"otherBasisPoints":10000}]}
+            """);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _control.Dispose();
+        await _node.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Stations_are_imported_once_and_keep_their_passwords()
+    {
+        await RejectAsync(Stations + "A-1;2;CCS2;60", 5, "Connector");
+        await RejectAsync(Stations + "A_1;1;CCS2;60;Posto São João", 5, "Station");
+        await RejectAsync(Stations + "1,2E+11;1;CCS2;60;Posto São João", 5, "Station");
+        await RejectAsync(Stations + "B;1;CCS;60;Posto São João", 5, "Plug");
+        await RejectAsync(Stations + "B;1;Type 2;3700;Posto São João", 5, "Power (kW)");
+        await RejectAsync(Stations + "B;1;CCS2;60;Posto São João;;;-13", 5, "Latitude");
+        await RejectAsync(Stations + "B;1;CCS2;60;Praia", 5, "Address");
+        Assert.Equal("LOCATIONS 1+0, EVSES 2+0, STATIONS 2+0", await ChangesAsync(Stations));
+
+        string[] access = (await ImportAsync(Stations))!.Split("\r\n")[1].Split(',');
+        Assert.EndsWith("/ocpp/A-1", access[1], StringComparison.Ordinal);
+        Assert.Equal([1, 2], Gateway.Chargers[0].Evses.Single().Connectors.ToArray());
+        Assert.Equal("", await ChangesAsync(Stations));
+
+        const string Stronger = "Station,Connector,kW\na-1,2,100";
+        Assert.Equal("EVSES 0+1, STATIONS 0+1", await ChangesAsync(Stronger));
+        await ImportAsync(Stronger);
+        Assert.Equal(100_000, Gateway.Chargers[0].Evses.Single().PowerMaxW);
+        Assert.Equal(
+            [ChargerPassword.HashOf(access[2]), ChargerPassword.HashOf("old-secret")],
+            Gateway.Chargers.Select(each => each.PasswordHash!.Value));
+        await RejectAsync("Station,Location\nA-1,Praia", 2, "Location");
+        await RejectAsync("Station,EVSE\nB,dual", 2, "EVSE");
+        await _node.CallAsync("POST /devices", """{"kind":"station","id":"mqtt"}""");
+        await RejectAsync(Stations + "MQTT;1;CCS2;60;Posto São João", 5, "Station");
+        Assert.Equal("A-2", Assert.Single((await SearchAsync("joao a-2")).Evses).Station);
+
+        // An import that is interrupted before its last step leaves this state.
+        GatewayFile.Save(_node.DataDirectory, Gateway, [Gateway.Chargers[0]]);
+        Assert.Equal("EVSES 0+1, STATIONS 1+1", await ChangesAsync(Stations));
+        await ImportAsync(Stations);
+        Assert.Equal("", await ChangesAsync(Stations));
+
+        PutEvse draft = new(
+            EvseId.Parse("br-aaa/draft"), LocationId.Parse("br-aaa/posto-sao-joao"),
+            StationKeys.None, [new(1, ConnectorStandard.Chademo, PowerType.Dc, 50_000)], s_tariff);
+        await _control.SubmitAsync(draft, Stop);
+        await ImportAsync("Station,EVSE\nC,br-aaa/draft");
+        Assert.Equal("C", Assert.Single((await SearchAsync("draft")).Evses).Station);
+    }
+
+    [Fact]
+    public async Task Drivers_are_imported_once_and_never_get_the_card_of_another()
+    {
+        await RejectAsync(Drivers + ",Caio,Gold", 5, "Plan");
+        await RejectAsync(Drivers + ",Caio,,04a22b7a", 5, "Card ID");
+        await RejectAsync(Drivers + ",Caio,,1.23E+10", 5, "Card ID");
+        await RejectAsync(Drivers + ",Bia Lima,,04A22B7D", 5, "Driver ID");
+        await RejectAsync("Name,Card,Expires\nCaio,04A22B7D,01/02/2099", 2, "Expires");
+        await _node.CallAsync("POST /spreadsheets", "Name,Card,Lost\nCaio,04A22B7D,yes", 400);
+        Assert.Equal("DRIVERS 2+0, CARDS 3+0", await ChangesAsync(Drivers));
+
+        await ImportAsync(Drivers);
+        JsonElement entry = (await _node.CallAsync("GET /audit-log")).GetProperty("items")[0];
+        Assert.Equal("2 drivers", entry.GetProperty("subject").GetString());
+        Assert.Equal(2, Assert.Single((await SearchAsync("conceicao ana")).Drivers).Cards);
+        Assert.Equal(2, Assert.Single((await SearchAsync("fleet")).Cards).ExpiresAt?.Month);
+        await RejectAsync("Name,Card\nCaio,04A22B7A", 2, "Card");
+        await RejectAsync("Name,Card\nBia Lima,04A22B7D", 2, "Driver ID");
+
+        await _node.CallAsync("POST /cards/blocked", """{"drivers":["c-1"]}""");
+        await _node.CallAsync("POST /plans/assigned", """{"drivers":["c-1","nobody"]}""", 400);
+        Assert.Equal("", await ChangesAsync(Drivers));
+        await _node.CallAsync("POST /cards/unblocked", """{"numbers":[1,2]}""");
+        await _node.CallAsync("POST /plans/assigned", """{"drivers":["c-1"]}""");
+        Assert.Equal("DRIVERS 0+1, CARDS 0+1", await ChangesAsync(Drivers));
+
+        await _node.UseRoleAsync("operate");
+        await RejectAsync(Drivers, 2, "Plan");
+        Assert.Equal("****7B", Assert.Single((await SearchAsync("04A22B7B")).Cards).Id);
+        await _node.UseRoleAsync("look");
+        Assert.Empty((await SearchAsync("04A22B7B")).Cards);
+        await _node.CallAsync("POST /spreadsheets/preview", Drivers, 403);
+        await _node.CallAsync("POST /spreadsheets", Drivers, 403);
+    }
+
+    private async Task<StaffSearchAnswer> SearchAsync(string text) =>
+        (await _node.CallAsync("POST /search", $$"""{"text":"{{text}}"}"""))
+            .Deserialize(ControlJson.Default.StaffSearchAnswer)!;
+
+    private async Task<SheetPreviewAnswer> PreviewAsync(string file) =>
+        (await _node.CallAsync("POST /spreadsheets/preview", file))
+            .Deserialize(ControlJson.Default.SheetPreviewAnswer)!;
+
+    /// <summary>Lists the added and the changed records of each kind.</summary>
+    private async Task<string> ChangesAsync(string file)
+    {
+        SheetPreviewAnswer preview = await PreviewAsync(file);
+        Assert.Empty(preview.Problems);
+        return string.Join(", ", preview.Counts.Where(each => each.Added + each.Changed > 0)
+            .Select(each => $"{each.Kind} {each.Added}+{each.Changed}"));
+    }
+
+    private async Task RejectAsync(string file, int line, string column)
+    {
+        SheetProblemAnswer problem = Assert.Single((await PreviewAsync(file)).Problems);
+        Assert.Equal((line, column), (problem.Line, problem.Column));
+        await _node.CallAsync("POST /spreadsheets", file, 400);
+    }
+
+    private async Task<string?> ImportAsync(string file)
+    {
+        JsonElement started = await _node.CallAsync("POST /spreadsheets", file);
+        ImportRunAnswer run = await Eventually.UntilAsync(
+            () => new SetupClient(_control).ImportAsync(Stop), each => each.State != "RUNNING");
+        Assert.Empty(run.Failures);
+        Assert.Equal("DONE", run.State);
+        return started.GetProperty("access").GetString();
+    }
+}

@@ -1,0 +1,83 @@
+<script lang="ts">
+  import { visible } from '../../../shared/format';
+  import { resource } from '../../../shared/resource.svelte';
+  import { link } from '../../../shared/router';
+  import Loaded from '../../../shared/ui/Loaded.svelte';
+  import PageHeader from '../../../shared/ui/PageHeader.svelte';
+  import { t as ui } from '../../../shared/ui/texts';
+  import type { Facts } from '../answers';
+  import { t as driverText } from '../drivers/drivers.texts';
+  import { nameOf, type Schemas } from '../setup/api';
+  import { cash, control, named } from '../world';
+  import { t } from './search.texts';
+
+  const { facts }: { facts: Facts } = $props();
+
+  const typingMs = 200;
+  const kinds = ['drivers', 'cards', 'evses', 'payments'] as const;
+
+  /** It may be a card's ID, so it stays out of the address and the browser's history. */
+  let typed = $state('');
+  const result = resource(async (signal) => {
+    const text = typed.trim();
+    await new Promise((resume) => setTimeout(resume, typingMs));
+    return { found: text === '' || signal.aborted ? null : await control.post('/search', { text }) };
+  });
+
+  const isOpen = (reference: string) => facts.accounts?.open.some((each) => each.reference === reference);
+
+  const describe = $derived(({ drivers, cards, evses, payments }: Schemas['StaffSearch']) => ({
+    drivers: drivers.map(({ id, name }) => ({ href: link(['drivers', id]), name: name ?? id, detail: id })),
+    cards: cards.map(({ number, id, label, status }) => ({
+      href: link(['cards', number]),
+      name: label ?? $driverText('card.number', { n: number }),
+      detail: `${id} · ${$driverText(`status.${status as 'VALID' | 'BLOCKED' | 'EXPIRED'}`)}`,
+    })),
+    evses: evses.map(({ id, label, station, location }) => ({
+      href: link(['chargers', id]),
+      name: label ?? nameOf(id),
+      detail: station === null ? location : `${$t('station', { name: station })} · ${location}`,
+    })),
+    payments: payments.map(({ period, reference, payment: { amount, from, to } }) => ({
+      href: link(isOpen(reference) ? ['finance', 'payments'] : ['finance', 'periods', period]),
+      name: reference,
+      detail: $t('payment', { amount: $cash(amount), from: $named(from), to: $named(to) }),
+    })),
+  }));
+
+  /** Waits until the frame has focused the heading of a new page. */
+  function focus(input: HTMLInputElement) {
+    const timer = setTimeout(() => input.focus());
+    return () => clearTimeout(timer);
+  }
+</script>
+
+<PageHeader title={$t('title')} />
+<div class="card" role="search">
+  <label class="field">
+    <span>{$t('field')}</span>
+    <input type="search" autocomplete="off" maxlength="200" bind:value={typed} {@attach focus} />
+    <small>{$t('hint')}</small>
+  </label>
+</div>
+<Loaded from={result}>
+  {#snippet children({ found })}
+    {#if found}
+      {@const all = describe(found)}
+      {@const n = kinds.reduce((sum, kind) => sum + all[kind].length, 0)}
+      <p class="soft" role="status">
+        {#if found.hasMore}{$t('more')}{:else if n > 0}{$ui('results', { n })}{:else}{$ui('results.none')}{/if}
+      </p>
+      {#each kinds.filter((kind) => all[kind].length > 0) as kind (kind)}
+        <section class="card stack" aria-label={$t(kind)}>
+          <h2>{$t(kind)}</h2>
+          <ul class="rows">
+            {#each all[kind] as { href, name, detail }, i (i)}
+              <li><a {href}>{visible(name)}</a><div class="soft small">{visible(detail)}</div></li>
+            {/each}
+          </ul>
+        </section>
+      {/each}
+    {/if}
+  {/snippet}
+</Loaded>
