@@ -50,6 +50,7 @@ public sealed class Gateway
     private readonly ConcurrentDictionary<string, Running> _chargers =
         new(StringComparer.OrdinalIgnoreCase);
 
+    private volatile Dictionary<string, (string Charger, ChargerEvse Evse)> _plugs = [];
     private volatile Refusals? _refusals;
     private ImmutableArray<PowerLimit> _powerLimits = [];
 
@@ -178,16 +179,10 @@ public sealed class Gateway
         }
 
         string id = path[Prefix.Length..].TrimEnd('/');
-        foreach (Running each in _chargers.Values)
-        {
-            if (each.Charger.Config.Evses.FirstOrDefault(evse => evse.Id.ToString() == id)
-                is { } found)
-            {
-                return (each.Charger, found);
-            }
-        }
-
-        return null;
+        return _plugs.TryGetValue(id, out (string Charger, ChargerEvse Evse) plug)
+            && Find(plug.Charger) is { } charger
+                ? (charger, plug.Evse)
+                : null;
     }
 
     /// <summary>
@@ -255,6 +250,8 @@ public sealed class Gateway
         Dictionary<string, Task> ending = new(StringComparer.OrdinalIgnoreCase);
         ILookup<string, ChargerConfig> wanted = config.Chargers.ToLookup(each => each.Id);
         _powerLimits = config.PowerLimits ?? [];
+        _plugs = config.Chargers.SelectMany(x => x.Evses, (x, evse) => (Charger: x.Id, Evse: evse))
+            .DistinctBy(each => each.Evse.Id).ToDictionary(each => $"{each.Evse.Id}");
         foreach ((string id, Running running) in _chargers)
         {
             // A record with a list is never equal to another, so its text is compared.

@@ -15,11 +15,15 @@ internal sealed record StationAddress(NodeConfig Node, IPEndPoint? Embedded)
     /// <summary>The path below the public URL.</summary>
     public const string Path = "/ocpp";
 
+    private readonly Lazy<string> _host = new(OwnAddress);
+
     /// <summary>
     /// The <see cref="ChargerConfig.PublicUrl"/> of a station that gets a new password. Without
-    /// onePort only such stations are public, so that an upgrade exposes none.
+    /// onePort only such stations are public, so that an upgrade exposes none. A gateway that
+    /// stations can reach by itself, as in a VPN, keeps its own URL.
     /// </summary>
     public bool? NewMark => Node is { OnePortUrl: null, Page: { } page } && Embedded is not null
+        && IPAddress.IsLoopback(Embedded.Address)
         && page.ToString().StartsWith(Uri.UriSchemeHttps, StringComparison.Ordinal)
             ? true
             : null;
@@ -58,7 +62,7 @@ internal sealed record StationAddress(NodeConfig Node, IPEndPoint? Embedded)
 
         IPEndPoint listen = Embedded ?? IPEndPoint.Parse(gateway.Listen);
         string authority =
-            listen.Address.Equals(IPAddress.Any) ? $"{OwnAddress()}:{listen.Port}" : $"{listen}";
+            listen.Address.Equals(IPAddress.Any) ? $"{_host.Value}:{listen.Port}" : $"{listen}";
         return $"{(gateway.Tls is null ? "ws" : "wss")}://{authority}{path}";
     }
 

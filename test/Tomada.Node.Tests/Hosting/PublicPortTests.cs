@@ -137,6 +137,11 @@ public sealed class PublicPortTests : IDisposable
     }
 
     [Fact]
+    public void A_station_of_a_gateway_on_a_private_network_does_not_become_public() => Assert.Null(
+        new StationAddress(SampleConfig.Example with { Page = s_url }, new(IPAddress.Any, 9001))
+            .NewMark);
+
+    [Fact]
     public void URLs_stay_out_of_the_record_that_earlier_versions_read()
     {
         KnownEndPoint direct = new(TestNetwork.CompanyAt(0), new(IPAddress.Loopback, 443));
