@@ -14,6 +14,9 @@ internal static class DirectoryOwner
 {
     private const int WorkingDirectory = -100;
     private const uint UserAndGroup = 0x18;
+    private const int NoFollow = 0x100;
+    private const int SetSecureBits = 28;
+    private const int KeepsCapabilities = 4;
 
     // The layout of struct statx, in 32-bit words, is the same on every architecture.
     private const int StatusWords = 64;
@@ -28,7 +31,7 @@ internal static class DirectoryOwner
             return null;
         }
 
-        // A backup leaves no private file there, and often needs root for its other paths.
+        // A backup often needs root for its other paths, so it uses OwnNewFiles.
         if (parsed.Errors.Count > 0 || parsed.CommandResult.Command.Name == "backup")
         {
             return null;
@@ -58,6 +61,23 @@ internal static class DirectoryOwner
         return null;
     }
 
+    /// <summary>
+    /// Gives the files that this thread creates to a directory's owner, until the result is
+    /// disposed. The thread keeps root's rights.
+    /// </summary>
+    public static IDisposable? OwnNewFiles(DirectoryInfo directory)
+    {
+        if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess)
+        {
+            return null;
+        }
+
+        return FindOwner(directory.FullName) is (not 0 and var user, _)
+            && ControlProcess(SetSecureBits, KeepsCapabilities, 0, 0, 0) == 0
+                ? new FileUser(SetFileUser(user))
+                : null;
+    }
+
     /// <summary>A mounted directory can have another owner than the node's files.</summary>
     private static (uint User, uint Group)? FindOwner(string directory)
     {
@@ -75,8 +95,8 @@ internal static class DirectoryOwner
         }
 
         bool Read(string name) => ReadStatus(
-            WorkingDirectory, Encoding.UTF8.GetBytes($"{Path.Combine(directory, name)}\0"), 0,
-            UserAndGroup, status) == 0;
+            WorkingDirectory, Encoding.UTF8.GetBytes($"{Path.Combine(directory, name)}\0"),
+            NoFollow, UserAndGroup, status) == 0;
     }
 
     [DllImport("libc", EntryPoint = "statx")]
@@ -103,4 +123,17 @@ internal static class DirectoryOwner
     [DllImport("libc", EntryPoint = "setuid")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int SetUser(uint user);
+
+    [DllImport("libc", EntryPoint = "setfsuid")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern uint SetFileUser(uint user);
+
+    [DllImport("libc", EntryPoint = "prctl")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int ControlProcess(int option, nuint a, nuint b, nuint c, nuint d);
+
+    private sealed class FileUser(uint earlier) : IDisposable
+    {
+        public void Dispose() => _ = SetFileUser(earlier);
+    }
 }

@@ -76,6 +76,7 @@ internal static class BackupCommand
                     TempDirectory = parsed.GetValue(temp)?.FullName,
                     CopiesAllBlocks = parsed.GetValue(all),
                     Keep = parsed.GetValue(keep),
+                    ActAsOwner = () => DirectoryOwner.OwnNewFiles(parsed.GetRequiredValue(data)),
                 },
                 parsed.GetRequiredValue(output),
                 BackupConsole.ReadPassphrase(parsed.GetValue(passphrase))),

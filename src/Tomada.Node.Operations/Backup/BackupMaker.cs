@@ -34,6 +34,9 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <summary>How many backup files to keep, including the new one.</summary>
     public int Keep { get; init; } = 1;
 
+    /// <summary>Wraps each step that creates files in the data directory.</summary>
+    public Func<IDisposable?> ActAsOwner { get; init; } = () => null;
+
     /// <summary>Problems of the last run that did not prevent the backup.</summary>
     public List<string> Warnings { get; } = [];
 
@@ -55,8 +58,11 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
                 DiskSync.File(file);
             });
             DiskSync.File(file);
-            Warnings.AddRange(
-                EarlierBackups.Rotate(path, Lineage.Of(manifest, history), passphrase, Keep));
+            Lineage own = Lineage.Of(manifest, history) with
+            {
+                Restore = DatabaseSnapshot.ReadRestore(scratch),
+            };
+            Warnings.AddRange(EarlierBackups.Rotate(path, own, passphrase, Keep));
         }));
 
     /// <summary>Writes a backup to a stream, which stays incomplete after a failure.</summary>
@@ -90,7 +96,6 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
         try
         {
             DeleteLeftovers(prefix);
-            PrivateFiles.CreateDirectory(scratch);
             (Timestamp time, OmittedBlocks? omitted) = CopyTo(scratch, config);
             DataHistory history = HistoryRecord.Inspect(scratch, isBackup: true);
             BackupManifest manifest = Describe(scratch, config, time) with { Omitted = omitted };
@@ -190,6 +195,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     {
         try
         {
+            using IDisposable? owner = ActAsOwner();
             return new FileStream(
                 Path.Combine(dataDirectory, LockName), FileMode.OpenOrCreate, FileAccess.ReadWrite,
                 FileShare.None, bufferSize: 0, FileOptions.DeleteOnClose);
@@ -222,6 +228,8 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     /// <summary>Copies the directory. Returns the time that the databases show.</summary>
     private (Timestamp Time, OmittedBlocks? Omitted) CopyTo(string scratch, NodeConfig config)
     {
+        using IDisposable? owner = TempDirectory is null ? ActAsOwner() : null;
+        PrivateFiles.CreateDirectory(scratch);
         bool isPruned = config.KeepBlocksFor is not null
             || DatabaseSnapshot.ReadMeta(dataDirectory, ChainStore.KeptKey) is not null;
         CompanyId? keeper = FindKeeper();
@@ -344,6 +352,7 @@ public sealed class BackupMaker(string dataDirectory, BackupProgress progress, T
     {
         try
         {
+            using IDisposable? owner = ActAsOwner();
             LastBackup.Save(dataDirectory, manifest);
         }
         catch (Exception failure) when (Files.IsFailure(failure))

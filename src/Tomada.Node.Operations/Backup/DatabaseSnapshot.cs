@@ -93,6 +93,21 @@ internal sealed class DatabaseSnapshot : IDisposable
                 row => RowHash.Check("meta", key, row.Blob(0), row.Blob(1)),
                 key).SingleOrDefault();
 
+    /// <summary>Reads a directory's latest restore; null if it had none.</summary>
+    public static Storage.RestoreRecord? ReadRestore(string dataDirectory)
+    {
+        string path = Path.Combine(dataDirectory, StoreFile.Name);
+        using SqliteConnection? store = File.Exists(path) ? Open(path) : null;
+        return store?.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'last_restore'") > 0
+            ? store.Select(
+                "SELECT at_ms, data_ms, is_complete FROM last_restore",
+                row => new Storage.RestoreRecord(
+                    DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(0)),
+                    DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
+                    row.GetBoolean(2))).SingleOrDefault()
+            : null;
+    }
+
     /// <summary>Reads the first height that a node.db has not pruned.</summary>
     public static long ReadKeptHeight(SqliteConnection store) =>
         ReadMeta(store, ChainStore.KeptKey) is { } kept ? KeptFrom.Codec.Decode(kept).Height : 1;

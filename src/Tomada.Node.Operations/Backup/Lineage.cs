@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Tomada.Node.Configuration;
 using Tomada.Node.Sqlite;
+using Tomada.Node.Storage;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Backup;
@@ -34,9 +35,18 @@ internal sealed record Lineage(
     CompanyId Company, string Network, Digest? NetworkId = null, long Height = 0,
     PublicKey? IdentityKey = null, DataHistory? History = null)
 {
+    /// <summary>The time of a backup.</summary>
+    public DateTimeOffset? CreatedAt { get; private init; }
+
+    /// <summary>The latest restore of this data.</summary>
+    public RestoreRecord? Restore { get; init; }
+
     public static Lineage Of(BackupManifest backup, DataHistory? history = null) => new(
         backup.Company, backup.Network, backup.NetworkId, backup.Height, backup.IdentityKey,
-        history);
+        history)
+    {
+        CreatedAt = backup.CreatedAt.ToDateTimeOffset(),
+    };
 
     /// <summary>Reads the owner of a directory, without its keys and history.</summary>
     public static Lineage Of(string directory, NodeConfig config)
@@ -63,6 +73,12 @@ internal sealed record Lineage(
         if (other.NetworkId is not null && NetworkId != other.NetworkId)
         {
             return NetworkId is null ? Kinship.Relative : Kinship.Namesake;
+        }
+
+        // A history can count a whole run as one change, so it misses what a restore gave up.
+        if (Restore?.DataAt < other.CreatedAt && other.CreatedAt <= Restore?.At)
+        {
+            return Kinship.Relative;
         }
 
         return Height >= other.Height && Continues(other) ? Kinship.Ancestor : Kinship.Relative;

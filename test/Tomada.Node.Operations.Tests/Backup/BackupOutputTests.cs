@@ -92,6 +92,25 @@ public sealed class BackupOutputTests : IDisposable
         static Digest HashOf(string file) => Digest.Of(File.ReadAllBytes(file));
     }
 
+    [Theory]
+    [InlineData(-2, -1, false)]
+    [InlineData(-1, 1, true)]
+    [InlineData(1, 2, false)]
+    public void A_backup_that_a_restore_has_passed_over_is_kept(
+        int dataDays, int restoreDays, bool isKept)
+    {
+        _site.BackUp();
+        DateTimeOffset now = TimeProvider.System.GetUtcNow();
+        RestoreRecord restore = new(now.AddDays(restoreDays), now.AddDays(dataDays), false);
+        using (NodeStore store = NodeStore.Open(_site.Data))
+        {
+            store.Write(db => RestoreHolds.Begin(db, restore, []));
+        }
+
+        _site.BackUp();
+        Assert.Equal(isKept, File.Exists($"{_site.Archive}.other1"));
+    }
+
     [Fact]
     public void A_backup_without_a_history_is_kept_if_it_has_other_keys()
     {

@@ -79,6 +79,11 @@ internal sealed partial class LinkRunner(
             // holder.
             replaced?.End();
             stream.Proven();
+            if (links.IsOnLedger(link.Company))
+            {
+                stream.NoteMember(link.Company);
+            }
+
             link.OwnVitals = () =>
                 links.OwnVitals with { IsReceiverOutdated = links.IsOutdated(link) };
             LogConnected(log, link.Company);

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Connections;
+using Tomada.Primitives;
 
 namespace Tomada.Node.Peers.Transport;
 
@@ -18,6 +19,9 @@ internal sealed class Admissions(
     private const int NetworkBytesIpv6 = 8;
 
     private readonly ConcurrentDictionary<IPAddress, int> _unproven = [];
+
+    // Behind an ingress, a member calls from another address than the one that it announces.
+    private readonly ConcurrentDictionary<CompanyId, IPAddress> _callers = [];
     private int _all;
 
     /// <summary>Wraps the whole connection, outside TLS.</summary>
@@ -32,7 +36,10 @@ internal sealed class Admissions(
             return;
         }
 
-        using Admission admission = new(connection, wall, () => Leave(from));
+        using Admission admission = new(connection, wall, () => Leave(from))
+        {
+            NoteMember = member => _callers[member] = from,
+        };
         connection.Features.Set(admission);
         try
         {
@@ -56,7 +63,8 @@ internal sealed class Admissions(
     };
 
     private bool TryEnter(IPAddress from) =>
-        (Interlocked.Increment(ref _all) <= PeerLimits.UnprovenMax || isMembers(from))
+        (Interlocked.Increment(ref _all) <= PeerLimits.UnprovenMax || isMembers(from)
+            || _callers.Values.Contains(from))
         & (_unproven.AddOrUpdate(from, 1, (_, count) => count + 1)
             <= PeerLimits.UnprovenPerAddressMax);
 
@@ -115,6 +123,9 @@ internal sealed class Admission : IDisposable
 
     /// <summary>Whether the other side proved its identity on a stream that is open.</summary>
     public bool IsProven => _isProven;
+
+    /// <summary>Remembers that a company on the ledger connects from this address.</summary>
+    public Action<CompanyId>? NoteMember { get; init; }
 
     /// <summary>Whether TLS succeeded.</summary>
     public bool IsSecured { get; private set; }

@@ -66,6 +66,9 @@ internal sealed class PeerStream(
         socket?.IsAuthenticated = true;
     }
 
+    /// <inheritdoc cref="Admission.NoteMember"/>
+    public void NoteMember(CompanyId member) => admission?.NoteMember?.Invoke(member);
+
     /// <summary>Cuts the connection, whatever still waits in it.</summary>
     public void Cut() => admission?.Cut();
 

@@ -34,12 +34,15 @@ internal sealed class LostSessions(
             {
                 CpoSession?[] held =
                     await Task.WhenAll(result.Sessions.Select(each => HoldAsync(home, each)));
-                _awaitingStop.UnionWith(held.OfType<CpoSession>().Select(each => each.Id));
+                _awaitingStop.UnionWith(held.Where((_, at) => !result.Sessions[at].IsEnded)
+                    .OfType<CpoSession>().Select(each => each.Id));
                 _answered.Add(home);
             }
         }
 
-        foreach (Digest id in _awaitingStop.ToArray())
+        // Until then, a stop may belong to a later session that another eMSP has yet to list.
+        bool hasAll = !state.Members.Keys.Except([ledger.Self, .. _answered]).Any();
+        foreach (Digest id in hasAll ? _awaitingStop.ToArray() : [])
         {
             await MergeStopAsync(id);
         }

@@ -47,11 +47,12 @@ internal sealed class RecoverPlanner(DataFacts facts)
         }
 
         RecoverPlan plan = Compare();
-        bool hasIgnoredAll = _request.Backups is not [] && _request.Use != _request.Directory
-            && !facts.Copies.Any(each => each.Kind == CopyKind.Backup && IsUsable(each));
-        return plan.Outcome == RecoverOutcome.Healthy && hasIgnoredAll
+        DataCopy[] backups = [.. facts.Copies.Where(each => each.Kind == CopyKind.Backup)];
+        bool hasIgnored = _request.Backups is not [] && _request.Use != _request.Directory
+            && (backups is [] || !backups.All(IsUsable));
+        return plan.Outcome == RecoverOutcome.Healthy && hasIgnored
             ? Stop(
-                "The directory is intact, but no backup of this node could be read, so it may "
+                "The directory is intact, but a backup could not be compared with it, so it may "
                 + "still lack data. Check --backup, --passphrase-file and --data.")
             : plan;
     }

@@ -14,19 +14,27 @@
   const current = $derived(plans.find((each) => ('driver' in holder
     ? each.drivers.includes(holder.driver)
     : 'card' in holder && each.cards.includes(holder.card)))?.name ?? '');
-  let chosen = $derived(current);
+  // Several drivers can have different plans, so none is preselected for them.
+  let chosen = $derived('drivers' in holder ? null : current);
   // The default plan does not apply to the guests of a payment provider.
   const usual = $derived(
     'driver' in holder && connectionIn(holder.driver) ? undefined : plans.find((each) => each.isDefault));
   const fallback = $derived(usual ? $t('default.named', { name: visible(usual.name) }) : $t('list'));
 
-  const assign = () => control.post('/plans/assigned', { plan: chosen || null, ...holder }).then(changed);
+  const assign = () => control.post('/plans/assigned', { plan: chosen === '' ? null : chosen, ...holder }).then(changed);
 </script>
 
 {#if !('drivers' in holder)}
   <span>{$t('plan')}: <strong>{current === '' ? fallback : visible(current)}</strong></span>
 {/if}
-<Action label={$t('choose')} meaning={$t('edit.means')} needs="money" act={assign} quiet={'card' in holder}>
+<Action
+  label={$t('choose')}
+  meaning={$t('edit.means')}
+  needs="money"
+  ready={chosen !== null}
+  act={assign}
+  quiet={'card' in holder}
+>
   <label class="field">
     <span>{$t('plan')}</span>
     <select bind:value={chosen}>
