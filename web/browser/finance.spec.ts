@@ -257,7 +257,7 @@ test('staff close a period, pay, confirm and download the statement', async ({ p
   expect(statement).toMatch(/\n.*\d\.\d\d,BRL/);
   await bookPeriod(page, period, reference, statement);
   await page.getByRole('link', { name: 'Search', exact: true }).click();
-  await page.getByRole('searchbox').fill(reference);
+  await page.getByLabel(/^Driver, card/).fill(reference);
   await page.getByRole('link', { name: reference, exact: true }).click();
   await page.getByRole('link', { name: 'Credit limits' }).click();
   // The limit is too high to stop any car.

@@ -470,9 +470,9 @@ newNetwork('Aratu')('staff import the templates, change a selection and search',
   await glance(page, 'a selection');
 
   await page.getByRole('link', { name: 'Search', exact: true }).click();
-  await page.getByRole('searchbox').fill('example');
+  await page.getByLabel(/^Driver, card/).fill('example');
   await expect(page.getByRole('main').getByRole('link')).toHaveText(['Ana Example', 'example-01-1', 'example-01-2']);
-  await page.getByRole('searchbox').fill('04:a2:2b:7b');
+  await page.getByLabel(/^Driver, card/).fill('04:a2:2b:7b');
   await follow(page, '1002');
   await expect(button(page, 'Unblock')).toBeVisible();
 });

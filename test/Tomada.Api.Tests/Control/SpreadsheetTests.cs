@@ -13,7 +13,7 @@ public sealed class SpreadsheetTests : IAsyncLifetime
     private const string Stations = """
         Station;Connector;Plug;Power (kW);Location;Address;City;Latitude;Longitude;EVSE;Password
         A-1;1;CCS 2;60;Posto São João;BR-324, km 12;Salvador;-12,9;-38,4;dual;
-        A-1;2;chademo;50 kW;;;;;;dual;
+        A-1;2;chademo;50 kW;;;SALVADOR;;;dual;
         A-2;;Tipo 2;7,4;posto sao joao;;;;;;old-secret
 
         """;
@@ -111,7 +111,7 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         await ImportAsync(Drivers);
         JsonElement entry = (await _node.CallAsync("GET /audit-log")).GetProperty("items")[0];
         Assert.Equal("2 drivers", entry.GetProperty("subject").GetString());
-        Assert.Equal(2, Assert.Single((await SearchAsync("conceicao ana")).Drivers).Cards);
+        Assert.Equal(2, Assert.Single((await SearchAsync("conceica\u0303o ana")).Drivers).Cards);
         Assert.Equal(2, Assert.Single((await SearchAsync("fleet")).Cards).ExpiresAt?.Month);
         await RejectAsync("Name,Card\nCaio,04A22B7A", 2, "Card");
         await RejectAsync("Name,Card\nBia Lima,04A22B7D", 2, "Driver ID");

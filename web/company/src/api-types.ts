@@ -1000,6 +1000,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/control/v1/spreadsheets/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check a CSV file of stations or drivers, and list the changes that it makes.
+         * @description Role: `operate`.
+         */
+        post: operations["previewSpreadsheet"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/spreadsheets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import a CSV file of stations or drivers in the background.
+         * @description Role: `operate`.
+         */
+        post: operations["importSpreadsheet"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/control/v1/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Find the company's drivers, cards, EVSEs and payments.
+         * @description Role: `look`.
+         */
+        post: operations["searchRecords"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/control/v1/cards/status": {
         parameters: {
             query?: never;
@@ -3862,6 +3922,8 @@ export interface components {
              * @default false
              */
             isDefault?: boolean;
+            /** @description The IDs of several drivers. All of them get the plan, or none. */
+            drivers?: string[];
         };
         /** @description One change that was requested through the control API. */
         AuditEntry: {
@@ -4161,6 +4223,10 @@ export interface components {
             label?: string;
             /** @description The ID of a car device. It selects all cards of that driver. */
             driver?: string;
+            /** @description The numbers of several cards. */
+            numbers?: number[];
+            /** @description The IDs of several car devices. */
+            drivers?: string[];
         };
         /** @description A page of charge detail records (CDRs), newest trip first. */
         CdrPage: {
@@ -4798,6 +4864,8 @@ export interface components {
              * @description Sessions of this month that are held for review, or whose plan or CDR this node lacks. Each is booked in the month in which it gets a price.
              */
             unpriced: number;
+            /** @description True if the node was restored in or after this month, so that the file can have lines that you have billed already. */
+            mayRepeat: boolean;
         };
         /** @description A driver who needs a sign-in link. */
         DriverLinkRequest: {
@@ -5145,6 +5213,29 @@ export interface components {
             beforeTaxes: components["schemas"]["Money"];
             /** @description The sum including taxes. */
             afterTaxes: components["schemas"]["Money"];
+        };
+        /** @description An EVSE that matches a search. */
+        FoundEvse: {
+            /** @description Its ID. */
+            id: string;
+            /** @description The number or name printed on it. */
+            label: null | string;
+            /** @description The identity of its OCPP station; null if it has none. */
+            station: null | string;
+            /** @description The name and city of its location. */
+            location: string;
+        };
+        /** @description A payment that matches a search. */
+        FoundPayment: {
+            /**
+             * Format: int32
+             * @description Its settlement period.
+             */
+            period: number;
+            /** @description The reference for the bank. */
+            reference: string;
+            /** @description The payment. */
+            payment: components["schemas"]["LedgerPayment"];
         };
         /** @description The OCPP gateway of this company. */
         Gateway: {
@@ -8546,6 +8637,79 @@ export interface components {
             /** @description Otherwise, the members' IDs. An empty list ends all sharing. */
             companies?: string[];
         };
+        /** @description How the records of one kind compare with the stored ones. */
+        SheetCount: {
+            /** @description LOCATIONS, STATIONS, EVSES, DRIVERS or CARDS. */
+            kind: string;
+            /**
+             * Format: int32
+             * @description The new records.
+             */
+            added: number;
+            /**
+             * Format: int32
+             * @description The records that get other values.
+             */
+            changed: number;
+            /**
+             * Format: int32
+             * @description The records that have the file's values already.
+             */
+            unchanged: number;
+        };
+        /** @description An import of a spreadsheet that has started. */
+        SheetImport: {
+            /** @description Its progress. */
+            run: components["schemas"]["ImportRun"];
+            /** @description A CSV file with the URL of each station, and the passwords that the node generated. They are returned only once. Null for drivers. */
+            access: null | string;
+        };
+        /** @description The changes that a spreadsheet would make. Nothing has changed yet. */
+        SheetPreview: {
+            /** @description The changes to each kind of record. */
+            counts: components["schemas"]["SheetCount"][];
+            /** @description The charging stations or drivers. */
+            rows: components["schemas"]["SheetRow"][];
+            /** @description The first invalid rows. Any of them prevents the import. */
+            problems: components["schemas"]["SheetProblem"][];
+            /**
+             * Format: int32
+             * @description The number of all invalid rows.
+             */
+            problemCount: number;
+            /** @description The headings of the columns that are not imported. */
+            otherColumns: string[];
+            /** @description Things to check, in the request's language. */
+            warnings: string[];
+        };
+        /** @description An invalid cell. */
+        SheetProblem: {
+            /**
+             * Format: int32
+             * @description Its line in the file.
+             */
+            line: number;
+            /** @description The heading of its column. */
+            column: string;
+            /** @description Its content. It is empty for a password or a card's ID. */
+            value: string;
+            /** @description How to correct it, in the request's language. */
+            remedy: string;
+        };
+        /** @description A charging station or driver in a spreadsheet. */
+        SheetRow: {
+            /**
+             * Format: int32
+             * @description Its first line in the file.
+             */
+            line: number;
+            /** @description The station's OCPP identity, or the driver's name. */
+            name: string;
+            /** @description Its values after the import, for display. */
+            details: string[];
+            /** @description ADDED, CHANGED or UNCHANGED. */
+            change: string;
+        };
         /** @description How far the node has shipped its local events. */
         Shipping: {
             /** @description The target; null if shipping is off, or until the node is in a network. */
@@ -8652,6 +8816,24 @@ export interface components {
             name: string;
             /** @description Any of `look`, `operate`, `money`, `govern` and `admin`. */
             roles: string[];
+        };
+        /** @description The first records of each kind that match a search. */
+        StaffSearch: {
+            /** @description Drivers, found by name or ID. */
+            drivers: components["schemas"]["Driver"][];
+            /** @description Cards, found by label or ID. Their IDs are masked. */
+            cards: components["schemas"]["OwnCard"][];
+            /** @description EVSEs, found by ID, label, charging station or location. */
+            evses: components["schemas"]["FoundEvse"][];
+            /** @description The company's settlement payments, newest first, found by reference, partner, month or amount. */
+            payments: components["schemas"]["FoundPayment"][];
+            /** @description Whether further records match. */
+            hasMore: boolean;
+        };
+        /** @description A search in the company's records. */
+        StaffSearchRequest: {
+            /** @description Words that a record contains. A card's ID must be complete, and is searched only with the role operate. */
+            text: string;
         };
         /** @description A browser that is signed in. */
         StaffSignIn: {
@@ -10380,6 +10562,87 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ImportRun"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    previewSpreadsheet: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SheetPreview"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    importSpreadsheet: {
+        parameters: {
+            query?: {
+                /** @description Whether unknown columns are skipped, not rejected. */
+                ignoreOtherColumns?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "text/csv": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SheetImport"];
+                };
+            };
+            "4XX": components["responses"]["Problem"];
+            "5XX": components["responses"]["Problem"];
+        };
+    };
+    searchRecords: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffSearchRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffSearch"];
                 };
             };
             "4XX": components["responses"]["Problem"];
@@ -13238,6 +13501,8 @@ export interface operations {
             query?: {
                 /** @description A month such as `2026-12`. Default: the last that has ended. */
                 month?: string;
+                /** @description Required while `mayRepeat` is true. It confirms that you check for billed lines. */
+                restored?: boolean;
             };
             header?: never;
             path?: never;

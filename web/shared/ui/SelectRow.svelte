@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { SvelteSet } from 'svelte/reactivity';
   import { visible } from '../format';
+  import type { Chosen } from './chosen.svelte';
   import { t } from './selection.texts';
 
-  const { id, name, chosen }: { id: string; name: string; chosen: SvelteSet<string> } = $props();
+  const { id, name, chosen }: { id: string; name: string; chosen: Chosen } = $props();
 </script>
 
 <input
   type="checkbox"
   aria-label={$t('one', { name: visible(name) })}
   checked={chosen.has(id)}
-  onchange={() => chosen.delete(id) || chosen.add(id)}
+  onchange={() => chosen.toggle(id)}
 />
 
 <style>

@@ -1,24 +1,20 @@
 <script lang="ts">
   // The bar above a list that selects all of its rows, and holds the actions for the selected ones.
   import type { Snippet } from 'svelte';
-  import type { SvelteSet } from 'svelte/reactivity';
+  import type { Chosen } from './chosen.svelte';
   import { t } from './selection.texts';
 
   interface Props {
     /** The rows that match the search, on all pages. */
     ids: string[];
-    chosen: SvelteSet<string>;
+    chosen: Chosen;
     children: Snippet;
   }
   const { ids, chosen, children }: Props = $props();
 
   const n = $derived(ids.filter((id) => chosen.has(id)).length);
 
-  function toggleAll() {
-    const wanted = n === ids.length ? [] : ids;
-    chosen.clear();
-    wanted.forEach((id) => chosen.add(id));
-  }
+  const toggleAll = () => chosen.set(n === ids.length ? [] : ids);
 </script>
 
 <div class="actions" role="group" aria-label={$t('selection')}>
@@ -28,7 +24,7 @@
   </label>
   {#if n > 0}<strong>{$t('count', { n })}</strong>{/if}
   <!-- An open dialog must stay when its action takes the rows out of a filtered list. -->
-  {#if chosen.size > 0}{@render children()}{/if}
+  {#if chosen.ids.length > 0}{@render children()}{/if}
 </div>
 
 <style>

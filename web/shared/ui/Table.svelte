@@ -3,9 +3,9 @@
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import type { Snippet } from 'svelte';
-  import { SvelteSet } from 'svelte/reactivity';
   import { address, setQuery } from '../router';
   import { fold, matcher, pageOf, sorted, type Column } from '../table';
+  import { Chosen } from './chosen.svelte';
   import Selection from './Selection.svelte';
   import SelectRow from './SelectRow.svelte';
   import { t } from './texts';
@@ -34,7 +34,7 @@
     label, rows, columns, idOf, searchText, sort = '', pageSize = 25, cell, filters, selectAs, actions,
   }: Props = $props();
 
-  const chosen = new SvelteSet<string>();
+  const chosen = new Chosen();
   const search = $derived($address.query.get('q') ?? '');
   const order = $derived($address.query.get('sort') ?? sort);
   const ordered = $derived(sorted(rows, columns, order));

@@ -1,8 +1,8 @@
 using Tomada.Api.Control;
 using Tomada.Node.Control.Setup;
 using Tomada.Node.DriverApp;
+using Tomada.Node.Evses;
 using Tomada.Node.Roaming.Emsp;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Sheets;
 
@@ -141,7 +141,7 @@ internal sealed class DriverSheet
         // Only case and accents may differ, because "Basic+" is not "Basic".
         string[] found = _planNames.Contains(cell.Value)
             ? [cell.Value]
-            : Array.FindAll(_planNames, x => SearchText.Fold(x) == SearchText.Fold(cell.Value));
+            : Array.FindAll(_planNames, x => SearchWords.Fold(x) == SearchWords.Fold(cell.Value));
         if (found is not [var plan])
         {
             throw cell.Invalid(

@@ -59,6 +59,9 @@ internal sealed class Sheet
     private static SheetColumn? ColumnOf(string heading, bool hasStations) =>
         (hasStations ? s_stations : s_drivers).GetValueOrDefault(SheetColumn.KeyOf(heading));
 
+    private static string Clean(string value) => CsvText.Unwrap(value.Trim())
+        .Replace('\u00A0', ' ').Replace('\t', ' ');
+
     private static ControlProblemException NotCsv() => ControlProblem.BadRequest(
         "This file is not CSV. In your spreadsheet program, choose File, then Save As or "
         + "Download, and the format CSV.",
@@ -107,8 +110,7 @@ internal sealed class Sheet
                     throw OpenQuote(line);
                 }
 
-                string[] values =
-                    Array.ConvertAll(parser.Record ?? [], each => CsvText.Unwrap(each.Trim()));
+                string[] values = Array.ConvertAll(parser.Record ?? [], Clean);
                 if (_header.Length == 0)
                 {
                     ReadHeader(values);

@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Text;
+using Tomada.Node.Evses;
+using Tomada.Node.Roaming.Cards;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Sheets;
@@ -33,12 +35,14 @@ internal sealed record SheetCell(int Line, SheetColumn Column, string Value)
 
     public string Key => SheetColumn.KeyOf(Value);
 
+    private string Compared => Column.IsSecret ? Value : SearchWords.Fold(Value);
+
     /// <summary>Returns the value that the rows of one record share. Some may leave it empty.
     /// </summary>
     public static SheetCell Shared(IReadOnlyList<SheetRow> rows, SheetColumn column)
     {
         SheetCell[] filled = [.. rows.Select(row => row[column]).Where(cell => !cell.IsEmpty)];
-        return Array.Find(filled, cell => cell.Value != filled[0].Value) is { } other
+        return Array.Find(filled, cell => cell.Compared != filled[0].Compared) is { } other
             ? throw other.DiffersFrom(filled[0].Line)
             : filled.FirstOrDefault() ?? rows[0][column];
     }
@@ -56,6 +60,17 @@ internal sealed record SheetCell(int Line, SheetColumn Column, string Value)
         $"This value is also in row {line}. Correct or delete one of the rows.",
         $"Este valor também está na linha {line}. Corrija ou exclua uma das linhas.");
 
+    /// <summary>Rejects an ID such as 1.23E+10, which has lost digits.</summary>
+    public void RequireText()
+    {
+        if (CardId.IsSpreadsheetNumber(Value))
+        {
+            throw Invalid(
+                "The spreadsheet turned this into a number. Format it as text, and retype it.",
+                "A planilha converteu o valor em número. Formate-o como texto e digite de novo.");
+        }
+    }
+
     public string? Text(int bytesMax)
     {
         if (Encoding.UTF8.GetByteCount(Value) > bytesMax || Value.Any(char.IsControl))
@@ -71,6 +86,7 @@ internal sealed record SheetCell(int Line, SheetColumn Column, string Value)
     /// <summary>Converts a cell that is not empty to the name in an ID.</summary>
     public string IdName()
     {
+        RequireText();
         string name = IdRules.IsName(Value) ? Value : SheetColumn.SlugOf(Value);
         return IdRules.IsName(name) ? name : throw Invalid(
             $"Use up to {IdRules.NameMax} letters, digits and hyphens.",

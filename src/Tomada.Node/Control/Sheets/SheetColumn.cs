@@ -1,5 +1,5 @@
+using Tomada.Node.Evses;
 using Tomada.Node.Roaming.Cards;
-using Tomada.Primitives;
 
 namespace Tomada.Node.Control.Sheets;
 
@@ -16,13 +16,13 @@ internal sealed record SheetColumn(
 
     /// <summary>Reduces a text to its letters and digits, in lower case and without accents.
     /// </summary>
-    public static string KeyOf(string text) => CardDetails.Simplify(SearchText.Fold(text));
+    public static string KeyOf(string text) => CardDetails.Simplify(SearchWords.Fold(text));
 
     /// <summary>Converts a text to the name in an ID, as the staff app's forms do.</summary>
     public static string SlugOf(string text, int lengthMax = int.MaxValue)
     {
         string[] words = string
-            .Concat(SearchText.Fold(text).Select(x => char.IsAsciiLetterOrDigit(x) ? x : ' '))
+            .Concat(SearchWords.Fold(text).Select(x => char.IsAsciiLetterOrDigit(x) ? x : ' '))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries);
         return string.Concat(string.Join('-', words).Take(lengthMax)).TrimEnd('-');
     }

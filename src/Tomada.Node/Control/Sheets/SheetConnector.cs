@@ -62,7 +62,7 @@ internal static class SheetConnector
         string name = NameOf(connector.Standard);
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{s_usual.GetValueOrDefault(name)?[0] ?? name} {connector.MaxPowerW / 1_000m} kW");
+            $"{s_usual.GetValueOrDefault(name)?[0] ?? name} ({connector.MaxPowerW / 1_000m} kW)");
     }
 
     private static string NameOf(ConnectorStandard standard) =>

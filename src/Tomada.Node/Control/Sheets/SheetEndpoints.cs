@@ -24,6 +24,9 @@ namespace Tomada.Node.Control.Sheets;
 /// </summary>
 internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, CardService cards)
 {
+    /// <summary>Each key is a synced file, and a disk syncs several at once.</summary>
+    private const int KeyWriters = 16;
+
     private static readonly ControlParameter s_ignore = new(
         "ignoreOtherColumns", typeof(bool), "Whether unknown columns are skipped, not rejected.");
 
@@ -66,14 +69,20 @@ internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, 
     private static SheetReport NewReport(Sheet sheet, HttpContext context) =>
         new(sheet, RequestLanguage.IsPortuguese(context));
 
-    private static Body[] AddKeys(StationSheet stations, ChargerAdmission chargers) =>
-    [
-        .. stations.Evses.GroupBy(each => each.Station, each => each.Evse).SelectMany(evses =>
+    private static async Task<Body[]> AddKeysAsync(StationSheet stations, ChargerAdmission chargers)
+    {
+        Body[][] parts = await Task.WhenAll(stations.Evses
+            .GroupBy(each => each.Station, each => each.Evse)
+            .Chunk(1 + (stations.Stations.Count / KeyWriters))
+            .Select(part => Database.RunLongAsync(() => part.SelectMany(AddKey).ToArray())));
+        return [.. parts.SelectMany(each => each)];
+
+        Body[] AddKey(IGrouping<string, PutEvse> evses)
         {
             using StationKey key = chargers.LoadKey(evses.Key);
-            return evses.Select(each => each with { StationKey = key.Public }).ToArray();
-        }),
-    ];
+            return [.. evses.Select(each => each with { StationKey = key.Public })];
+        }
+    }
 
     private async Task<T> ReadAsync<T>(HttpContext context, Func<Sheet, HttpContext, T> use)
     {
@@ -162,7 +171,7 @@ internal sealed class SheetEndpoints(LedgerClient ledger, DriverAppService app, 
         // The gateway gets all stations at once, and only if everything is published.
         async Task StoreAsync(CancellationToken stop)
         {
-            Body[] evses = await Database.RunLongAsync(() => AddKeys(stations, chargers));
+            Body[] evses = await AddKeysAsync(stations, chargers);
             if (await run.PublishAsync(ledger, [.. stations.Locations.Changes, .. evses])
                 && stations.Stations.Count > 0)
             {

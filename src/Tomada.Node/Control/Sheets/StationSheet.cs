@@ -6,7 +6,6 @@ using Tomada.Ledger;
 using Tomada.Node.Chargers;
 using Tomada.Node.Devices;
 using Tomada.Node.Roaming;
-using Tomada.Node.Roaming.Cards;
 using Tomada.Ocpp;
 using Tomada.Primitives;
 
@@ -24,6 +23,9 @@ internal sealed class StationSheet
     private readonly ILookup<EvseId, string> _served;
     private readonly Dictionary<string, string> _identities;
     private readonly Dictionary<EvseId, int> _lineOf = [];
+
+    /// <summary>The names of locations whose first station has a problem.</summary>
+    private readonly HashSet<string> _unread = [];
 
     public StationSheet(
         Sheet sheet, SheetReport report, LedgerState state, ChargerAdmission chargers,
@@ -67,16 +69,6 @@ internal sealed class StationSheet
         }
     }
 
-    private static void RequireText(SheetCell cell)
-    {
-        if (CardId.IsSpreadsheetNumber(cell.Value))
-        {
-            throw cell.Invalid(
-                "The spreadsheet turned this into a number. Format it as text, and retype it.",
-                "A planilha converteu o valor em número. Formate-o como texto e digite de novo.");
-        }
-    }
-
     private static string Describe(PutLocation at) => string.Create(
         CultureInfo.InvariantCulture,
         $"{at.Name}, {at.Address}, {at.City} · {at.LatitudeE6 / 1e6m}, {at.LongitudeE6 / 1e6m} · "
@@ -89,6 +81,13 @@ internal sealed class StationSheet
 
     private void Read(SheetRow[] rows)
     {
+        string place = rows[0][StationColumns.Location].Key;
+        if (place.Length > 0 && !_unread.Add(place) && rows[0][StationColumns.Address].IsEmpty)
+        {
+            // It relies on an invalid row for its location, so it would only seem incomplete.
+            return;
+        }
+
         SheetCell identity = rows[0][StationColumns.Station];
         string station = DeviceIdOf(identity);
         PublicKey? key = _chargers.FindKey(station);
@@ -104,6 +103,7 @@ internal sealed class StationSheet
 
         int before = _report.Changes;
         PutLocation location = Locations.Read(rows, present);
+        _unread.Remove(place);
         List<string> details = [Describe(location)];
         _report.ReadEach(evses, own =>
         {
@@ -140,7 +140,7 @@ internal sealed class StationSheet
 
     private void CompareStation(WantedCharger wanted, ChargerConfig? known, SheetCell cell)
     {
-        RequireText(cell);
+        cell.RequireText();
         string? given = cell.Text(ManagementLimits.PasswordLengthMax);
         string? generated = known is null && given is null ? ChargerPassword.New() : null;
         string? password = given is not null && ChargerPassword.HashOf(given) != known?.PasswordHash
@@ -170,7 +170,7 @@ internal sealed class StationSheet
     /// <summary>Returns the identity as the gateway spells it.</summary>
     private string ClaimIdentity(SheetCell cell, string station, bool hasKey)
     {
-        RequireText(cell);
+        cell.RequireText();
         bool isNew = _identities.TryAdd(station, cell.Value);
         string id = _identities[station];
         bool isMqttStation = isNew && !hasKey

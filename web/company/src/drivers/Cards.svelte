@@ -1,12 +1,12 @@
 <script lang="ts">
   // The cards of one driver, one card that a search has found, or all cards of the company.
   import Plus from '@lucide/svelte/icons/plus';
-  import { SvelteSet } from 'svelte/reactivity';
   import { visible } from '../../../shared/format';
   import { when } from '../../../shared/reader';
   import { resource } from '../../../shared/resource.svelte';
   import { link } from '../../../shared/router';
   import Badge from '../../../shared/ui/Badge.svelte';
+  import { Chosen } from '../../../shared/ui/chosen.svelte';
   import Loaded from '../../../shared/ui/Loaded.svelte';
   import Selection from '../../../shared/ui/Selection.svelte';
   import SelectRow from '../../../shared/ui/SelectRow.svelte';
@@ -29,7 +29,7 @@
     [card.status === 'BLOCKED' ? 'unblocked' : 'blocked', 'removed'] as const;
 
   let card = $state({ id: '', label: '' });
-  const chosen = new SvelteSet<string>();
+  const chosen = new Chosen();
   const isSelectable = $derived((driver ?? only) === undefined && $may('operate'));
   /** The `after` value of each page up to the current one. */
   let pages = $state([0]);

@@ -29,6 +29,7 @@
     new Map(plans.data?.flatMap(({ name, drivers }) => drivers.map((id) => [id, name] as const))));
   const usual = $derived(plans.data?.find((each) => each.isDefault)?.name ?? '');
   const planOf = (row: Driver) => assigned.get(row.id) ?? usual;
+  const countCards = (rows: Driver[]) => rows.reduce((sum, row) => sum + row.cards, 0);
 
   const columns = $derived([
     { key: 'name', label: $t('name'), sortBy: (row: Driver) => row.name ?? row.id },
@@ -57,7 +58,7 @@
           {#if plans.data?.length && rows.length > 0}
             <PlanChoice plans={plans.data} {holder} changed={plans.refresh} />
           {/if}
-          <BlockCards cards={holder} n={rows.reduce((sum, row) => sum + row.cards, 0)} changed={list.refresh} />
+          <BlockCards cards={holder} n={countCards(rows)} changed={list.refresh} />
         {/snippet}
         {#snippet cell(row, key)}
           {#if key === 'name'}

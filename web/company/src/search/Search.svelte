@@ -73,7 +73,10 @@
           <h2>{$t(kind)}</h2>
           <ul class="rows">
             {#each all[kind] as { href, name, detail }, i (i)}
-              <li><a {href}>{visible(name)}</a><div class="soft small">{visible(detail)}</div></li>
+              <li>
+                <div><a {href}>{visible(name)}</a></div>
+                <div class="soft small">{visible(detail)}</div>
+              </li>
             {/each}
           </ul>
         </section>
