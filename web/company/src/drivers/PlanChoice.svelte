@@ -21,7 +21,8 @@
     'driver' in holder && connectionIn(holder.driver) ? undefined : plans.find((each) => each.isDefault));
   const fallback = $derived(usual ? $t('default.named', { name: visible(usual.name) }) : $t('list'));
 
-  const assign = () => control.post('/plans/assigned', { plan: chosen === '' ? null : chosen, ...holder }).then(changed);
+  const assign = () =>
+    control.post('/plans/assigned', { plan: chosen === '' ? null : chosen, ...holder }).then(changed);
 </script>
 
 {#if !('drivers' in holder)}
