@@ -23,6 +23,7 @@ internal sealed record HealthChange(DateTimeOffset At, bool HasEnded, HealthProb
 internal sealed partial class HealthMonitor(
     HealthSources sources, TimeProvider wall, ILogger<HealthMonitor> logger)
 {
+    private readonly Lock _evaluating = new();
     private volatile Round _latest = new([], [], wall.GetTimestamp());
 
     /// <summary>
@@ -51,9 +52,10 @@ internal sealed partial class HealthMonitor(
                 or HealthCodes.KeysOutdated),
     ];
 
-    /// <summary>Runs all checks once, and logs what began and ended. Only for one thread.</summary>
+    /// <summary>Runs all checks once, and logs what began and ended.</summary>
     public void Evaluate()
     {
+        using Lock.Scope locked = _evaluating.EnterScope();
         Round before = _latest;
         DateTimeOffset now = wall.GetUtcNow();
         Dictionary<(string, string), HealthProblem> known =

@@ -147,6 +147,8 @@ internal sealed class Auditor(Market market, Member? defaulter)
     private async Task CheckTransfersAsync(Member company)
     {
         JsonArray adjustments = (await company.CallAsync("agreements"))["rebates"]!.AsArray();
+        await company.CallAsync("bank/imports", market.Bank.StatementOf(company));
+        JsonArray inReview = (await company.CallAsync("bank/review"))["payments"]!.AsArray();
         foreach (Currency currency in Market.Currencies)
         {
             (string From, string To, long Amount)[] open =
@@ -158,6 +160,12 @@ internal sealed class Auditor(Market market, Member? defaulter)
                 .. from each in adjustments
                    where (string?)each["state"] != "PAID"
                    select ($"{each["cpo"]}", $"{each["emsp"]}", AmountIn(currency, each["total"])),
+
+                // The ledger does not count a part that the defaulter sent, so the review must.
+                .. from each in inReview
+                   let payment = each["payment"]!
+                   select ($"{payment["to"]}", $"{payment["from"]}",
+                       AmountIn(currency, each["booked"])),
             ];
             Assert.All(open, x => Assert.Contains($"{defaulter?.Id}", (string[])[x.From, x.To]));
             AssertSum(

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Tomada.Api.Control;
 using Tomada.Ledger;
 using Tomada.Node.Chain;
+using Tomada.Node.Common;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Finance.Months;
@@ -29,6 +30,10 @@ internal sealed class Member(TestNetwork network, InProcessNode node, CompanyId 
 
     public T Get<T>()
         where T : notnull => node.Services.GetRequiredService<T>();
+
+    /// <summary>The node runs its health checks by the real clock, which a test must not wait for.
+    /// </summary>
+    public void CheckHealth() => Get<HealthMonitor>().Evaluate();
 
     /// <summary>Waits for a request, which may need the clock.</summary>
     public async Task<T> RunAsync<T>(Task<T> request)

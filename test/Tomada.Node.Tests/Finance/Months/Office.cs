@@ -72,6 +72,7 @@ internal sealed class Office(Market market, Member self, Dice dice, DateOnly hol
 
     private void Receive()
     {
+        self.CheckHealth();
         HealthProblemAnswer[] open =
             [.. self.Get<HealthReport>().ListProblems().Where(each => each.Action is not null)];
         _inbox.AddRange(open.ExceptBy(_received, ProblemTracker.KeyOf)
