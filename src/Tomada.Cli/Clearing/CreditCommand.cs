@@ -73,7 +73,7 @@ internal static class CreditCommand
         return $"You credited charge {Charges.ShortId(body.Session)}. The debtor owes "
             + (owed is { Amount: > 0 } ? $"{owed}." : "nothing.")
             + (await FindAsync($"{body.Session}", node) is { Period: { } period }
-                ? $"\nAn open payment of period {period} does not change. A later period nets the "
+                ? $"\nThe payments of period {period} do not change. A later period nets the "
                     + "difference."
                 : "");
     }

@@ -93,7 +93,8 @@ internal sealed class PayerDuties(
                 + $"on a set-off and record the lower amount, or run {release}."),
             _ => Create(
                 HealthCodes.RebateOpen, $"{owed.Reference}", "payAdjustment",
-                $"is due on {due}. Pay it once, and mark it as paid."),
+                $"{(now > owed.Deadline ? "was" : "is")} due on {due}. Pay it unless you have sent "
+                + "it to your bank already, and mark it as paid."),
         };
 
         HealthFinding Create(string code, string subject, string action, string text) =>

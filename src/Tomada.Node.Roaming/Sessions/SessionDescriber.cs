@@ -135,10 +135,10 @@ internal sealed class SessionDescriber(SessionSources sources)
         };
     }
 
-    /// <summary>Applies the credits that the company got as eMSP outside the ledger.</summary>
+    /// <summary>Applies the credits that the company gave, or got as eMSP, outside the ledger.</summary>
     private SessionRowAnswer Adjust(SessionRowAnswer row)
     {
-        if (row.Emsp != sources.Self.Value || OwedOf(row) is not { Amount: > 0 } owed)
+        if (OwedOf(row) is not { Amount: > 0 } owed)
         {
             return row;
         }

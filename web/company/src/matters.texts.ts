@@ -31,7 +31,7 @@ export const t = texts({
     'Confira {n|# pendência|# pendências} do backend OCPI {name}. Há valores em risco',
   ],
   'do.more': ['More tasks are waiting', 'Há mais tarefas aguardando'],
-  'do.pay': ['Pay {amount} to {company}', 'Pague {amount} a {company}'],
+  'do.pay': ['Pay {amount} to {company}, or mark it as paid', 'Pague {amount} a {company} ou marque como pago'],
   'do.paySoon': [
     'Pay {amount} to {company}, or mark it as paid', 'Pague {amount} a {company} ou marque como pago',
   ],
@@ -78,7 +78,9 @@ export const t = texts({
     'Your payment of {amount} is on hold, because {company} is late. Release it before it is due',
     'Seu pagamento de {amount} está retido porque {company} está em atraso. Libere-o antes do vencimento',
   ],
-  'do.payAdjustment': ['Refund {amount} to {company}', 'Reembolse {amount} a {company}'],
+  'do.payAdjustment': [
+    'Refund {amount} to {company}, or mark it as paid', 'Reembolse {amount} a {company} ou marque como pago',
+  ],
   'do.reviewAdjustment': [
     'Your refund of {amount} is on hold, because money from {company} is missing',
     'Seu reembolso de {amount} está retido porque falta um pagamento de {company}',

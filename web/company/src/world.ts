@@ -5,6 +5,7 @@ import { HttpError } from '../../shared/http';
 import { language, wallMs } from '../../shared/reader';
 import type { Facts, Money, Role } from './answers';
 import { Control } from './control';
+import { currencyOf } from './start/currency';
 
 export { chooseLanguage, during, language, wallMs, when } from '../../shared/reader';
 
@@ -75,3 +76,6 @@ export const ledgerMs = derived([facts, wallMs], ([$facts, $wallMs]) =>
 /** So many days from now on the ledger's clock. */
 export const inDays = (days: number): string =>
   new Date(get(ledgerMs) + days * 86_400_000).toISOString();
+
+/** The currency of the company's country, with which a new price starts. */
+export const homeCurrency = (): string => currencyOf(get(facts)?.network.self ?? '') || 'BRL';

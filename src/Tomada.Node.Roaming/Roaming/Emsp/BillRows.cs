@@ -93,19 +93,13 @@ internal sealed class BillRows(SqliteConnection connection)
     }
 
     /// <summary>Stores a credit from outside the ledger, and returns whether it was new.</summary>
-    public bool AddCredit(string adjustment, ChargeId charge, Money amount, Timestamp now)
+    public bool AddCredit(string adjustment, ChargeId charge, Money amount)
     {
         byte[] bytes = Money.Codec.Encode(amount);
-        bool isNew = connection.Execute(
+        return connection.Execute(
             "INSERT OR IGNORE INTO bill_credits VALUES (?1, ?2, ?3, ?4)",
             $"{charge} {adjustment}", $"{charge}", bytes,
             RowHash.Of(Credits, $"{charge}", bytes)) > 0;
-        if (isNew)
-        {
-            Mark(charge.Leg, now);
-        }
-
-        return isNew;
     }
 
     public Money SumCredits(string charge, Currency currency) => new(

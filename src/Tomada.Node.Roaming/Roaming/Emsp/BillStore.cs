@@ -27,8 +27,13 @@ internal sealed class BillStore(HandlerLedger ledger, EmspStore store)
             {
                 CompanyId? owner = rows.Find(charge.Leg)?.Owner
                     ?? rows.Bills.FindLast(charge.Leg)?.Sale.Evse.Company;
-                return owner == cpo
-                    && rows.Bills.AddCredit(adjustment, charge, credited, ledger.Now());
+                bool isNew = owner == cpo && rows.Bills.AddCredit(adjustment, charge, credited);
+                if (isNew)
+                {
+                    rows.Bills.Mark(charge.Leg, ledger.Now());
+                }
+
+                return isNew;
             },
             ct);
     }

@@ -69,8 +69,9 @@ internal sealed class PaymentDuties(LedgerState state, OpenPayment open)
             : " Otherwise your drivers cannot charge at other companies.";
         return new(
             HealthCodes.PaymentDue, $"{Id}",
-            $"You owe {Payment.To} {Payment.Amount} ({Name}).{cause} Pay it, and mark it as paid "
-            + $"or import the bank statement{By(due)}.{risk}")
+            $"You owe {Payment.To} {Payment.Amount} ({Name}).{cause} Pay it unless you have "
+            + "sent it to your bank already. Mark it as paid or import the bank statement"
+            + $"{By(due)}.{risk}")
         {
             Duty = new(action, PayPage, Payment.To, Payment.Amount, due),
         };

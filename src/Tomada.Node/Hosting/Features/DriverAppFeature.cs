@@ -77,7 +77,7 @@ internal sealed class DriverAppFeature(
         return bills;
     }
 
-    /// <summary>A credit that a CPO signs outside the ledger lowers the driver's bill too.
+    /// <summary>A credit outside the ledger lowers the driver's bill and the CPO's revenue too.
     /// </summary>
     private static Worker PassOnCredits(AgreementStore agreements, BillStore bills)
     {
@@ -88,12 +88,14 @@ internal sealed class DriverAppFeature(
         async Task PassOnAsync(CancellationToken ct)
         {
             foreach (IssuedCredit each in agreements.Credits
-                .Where(x => x.Buyer == agreements.Self && !x.Terms.IsPenalty)
+                .Where(x => x.Seller == agreements.Self || !x.Terms.IsPenalty)
                 .Where(x => !done.Contains(x.Id)))
             {
-                ChargeCredit terms = each.Terms;
-                await bills.CreditAsync(
-                    $"{each.Id}", each.Seller, terms.Charge, terms.From - terms.To, ct);
+                (string id, ChargeCredit terms) = ($"{each.Id}", each.Terms);
+                Money amount = terms.From - terms.To;
+                await (each.Seller == agreements.Self
+                    ? bills.WriteAsync(rows => rows.AddCredit(id, terms.Charge, amount), ct)
+                    : bills.CreditAsync(id, each.Seller, terms.Charge, amount, ct));
                 done.Add(each.Id);
             }
         }

@@ -37,6 +37,7 @@ internal sealed class Auditor(Market market, Member? defaulter)
         {
             await CheckBillsAsync(each);
             await CheckInvoicesAsync(each);
+            await CheckRevenueAsync(each);
             await CheckTransfersAsync(each);
         }
     }
@@ -140,6 +141,18 @@ internal sealed class Auditor(Market market, Member? defaulter)
                     .Sum(each => each.AgreedPrice),
                 invoices.Where(x => x!["issuedOn"] is not null && $"{x["buyer"]}" == emsp.Id.Value)
                     .Sum(each => AmountIn(currency, each!["amounts"]!["total"])));
+        }
+    }
+
+    private async Task CheckRevenueAsync(Member cpo)
+    {
+        JsonNode totals = await cpo.CallAsync("session-history/totals");
+        foreach (Currency currency in Market.Currencies)
+        {
+            AssertSum(
+                $"The session list of {cpo.Id} has a revenue in {currency}",
+                ChargesIn(currency).Where(x => x.Cpo == cpo).Sum(each => each.ListPrice),
+                totals["receivable"]!.AsArray().Sum(each => AmountIn(currency, each)));
         }
     }
 

@@ -12,7 +12,7 @@ export const t = texts({
   'drivers.count': ['{n|# session|# sessions}', '{n|# sessão|# sessões}'],
   'drivers.billed': ['Billed to your drivers', 'Cobrado dos seus motoristas'],
   'drivers.cost': ['Roaming cost', 'Custo de roaming'],
-  'drivers.margin': ['Retail margin', 'Margem de varejo'],
+  'drivers.margin': ['Retail margin without tax', 'Margem de varejo sem impostos'],
   'drivers.incomplete': ['This node lacks older data', 'Este nó não tem os dados mais antigos'],
   uptime: ['Uptime', 'Disponibilidade'],
   'uptime.detail': ['Offline time counts as down', 'O tempo offline reduz o índice'],

@@ -4,14 +4,14 @@
   import Action from '../parts/Action.svelte';
   import RuleFields from '../prices/RuleFields.svelte';
   import { emptyRule, toDraft, toRule } from '../prices/rules';
-  import { control } from '../world';
+  import { control, homeCurrency } from '../world';
   import type { Plan } from './api';
   import { t } from './plans.texts';
 
   interface Props { plan?: Plan; all: Plan[]; operators: string[]; changed: () => void }
   const { plan, all, operators, changed }: Props = $props();
 
-  const initial = () => plan?.rules.map(toDraft) ?? [emptyRule(all[0]?.rules[0]?.currency ?? 'BRL')];
+  const initial = () => plan?.rules.map(toDraft) ?? [emptyRule(all[0]?.rules[0]?.currency ?? homeCurrency())];
   let name = $state('');
   let drafts = $state(initial());
   const rules = $derived(drafts.map(toRule).filter((each) => each !== null));

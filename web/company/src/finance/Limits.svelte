@@ -4,7 +4,7 @@
   import type { Accounts, Facts, Limit } from '../answers';
   import { isReached } from '../matters';
   import Action from '../parts/Action.svelte';
-  import { cash, control, language, named } from '../world';
+  import { cash, control, language, named, homeCurrency } from '../world';
   import { parseAmount } from './amounts';
   import { t } from './finance.texts';
 
@@ -17,7 +17,7 @@
 
   let chosen = $state('');
   let amount = $state('');
-  let code = $state('BRL');
+  let code = $state(homeCurrency());
   const debtor = $derived(chosen || others[0]);
   const currency = $derived(code.toUpperCase());
   const limit = $derived(/^[A-Z]{3}$/.test(currency) ? parseAmount(amount, currency) : null);

@@ -16,7 +16,7 @@
   import Payments from './Payments.svelte';
   import Periods from './Periods.svelte';
   import { doneSteps } from './steps';
-  import { openTasks } from './tasks';
+  import { openRebates, openTasks } from './tasks';
 
   const { accounts, self }: { accounts: Accounts; self: string } = $props();
 
@@ -43,7 +43,8 @@
   const done = $derived(doneSteps({
     hasClosed: closed > 0,
     drafts,
-    toPay: tasks.pay ?? 0,
+    // A held refund is no task yet, but it is still unpaid.
+    toPay: Math.max(tasks.pay ?? 0, openRebates(rebates, self).pay.length),
     unconfirmed: agreements.data ? own.length + rebates.length : undefined,
     bills: bills.data,
   }));

@@ -50,7 +50,7 @@
       </label>
       <label class="field">
         <span>{$t('kind')}</span>
-        <select bind:value={rule.isFixed}>
+        <select bind:value={rule.isFixed} onchange={() => (rule.energy = '')}>
           <option value={false}>{$t('kind.share')}</option>
           <option value={true}>{$t('kind.fixed')}</option>
         </select>

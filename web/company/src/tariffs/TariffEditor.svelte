@@ -11,7 +11,7 @@
   import Action from '../parts/Action.svelte';
   import { slug } from '../setup/api';
   import Form from '../setup/Form.svelte';
-  import { control } from '../world';
+  import { control, homeCurrency } from '../world';
   import {
     emptyPart, lacksCondition, rateOf, readRate, toParts, toTariff, type Part, type Tariff,
   } from './draft';
@@ -33,7 +33,7 @@
   const pauseMs = 250;
   const form = $state(untrack(() => ({
     name: '',
-    currency: (before ?? others[0])?.body.tariff.currency ?? 'BRL',
+    currency: (before ?? others[0])?.body.tariff.currency ?? homeCurrency(),
     parts: toParts(before, $language),
     taxRate: rateOf(toParts(before, $language), $language),
     start: '',

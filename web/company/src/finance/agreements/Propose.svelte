@@ -2,7 +2,7 @@
   import Action from '../../parts/Action.svelte';
   import RuleFields from '../../prices/RuleFields.svelte';
   import { emptyRule, toRule } from '../../prices/rules';
-  import { control, named } from '../../world';
+  import { control, named, homeCurrency } from '../../world';
   import { t } from './agreements.texts';
 
   interface Props { self: string; others: string[]; changed: () => void }
@@ -10,7 +10,7 @@
 
   let chosen = $state('');
   let gives = $state(true);
-  let drafts = $state([emptyRule('BRL')]);
+  let drafts = $state([emptyRule(homeCurrency())]);
   const terms = $state({ reason: '', from: '', until: '', noticeDays: 30, paymentDays: 30 });
   const partner = $derived(chosen || (others[0] ?? ''));
   const rules = $derived(drafts.map(toRule).filter((each) => each !== null));
