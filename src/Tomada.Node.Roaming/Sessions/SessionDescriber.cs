@@ -135,7 +135,8 @@ internal sealed class SessionDescriber(SessionSources sources)
         };
     }
 
-    /// <summary>Applies the credits that the company gave, or got as eMSP, outside the ledger.</summary>
+    /// <summary>Applies the credits that the company gave, or got as eMSP, outside the ledger.
+    /// </summary>
     private SessionRowAnswer Adjust(SessionRowAnswer row)
     {
         if (OwedOf(row) is not { Amount: > 0 } owed)

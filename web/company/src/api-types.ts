@@ -7938,7 +7938,7 @@ export interface components {
             total: components["schemas"]["Money"];
             /** @description The partner's result; null until it has sent one. */
             partnersTotal: null | components["schemas"]["Money"];
-            /** @description `DUE`, which is `OVERDUE` after its time, `REPORTED` by the payer, or `PAID`. */
+            /** @description `DUE`, which is `OVERDUE` after its time, `REPORTED` by the payer, or `PAID`. An unpaid one is listed as `WAITING` while the money for its charges is missing. */
             state: string;
             /** @description The end of the time to pay. */
             due: null | components["schemas"]["Time"];

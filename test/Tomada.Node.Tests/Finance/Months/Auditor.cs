@@ -2,7 +2,6 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Json.Nodes;
-using Tomada.Ledger;
 using Tomada.Primitives;
 
 namespace Tomada.Node.Tests.Finance.Months;
