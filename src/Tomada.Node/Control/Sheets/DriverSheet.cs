@@ -75,10 +75,11 @@ internal sealed class DriverSheet
 
         int before = _report.Changes;
         _report.Count("DRIVERS", known is null, isRenamed || plan is not null);
+        string plans = string.Join(" → ", new[] { present, plan }.OfType<string>());
         List<string?> details =
         [
             isRenamed && known?.Name is { } old ? $"{old} → {name}" : null,
-            (plan ?? present) is { } shown ? $"{_report.Word("Plan", "Plano")} {shown}" : null,
+            plans.Length > 0 ? $"{_report.Word("Plan", "Plano")} {plans}" : null,
         ];
         _report.ReadEach(rows, row => details.Add(Cards.Read(row, id, plan ?? present)));
         _report.Show(

@@ -140,6 +140,7 @@ internal sealed class StationSheet
 
     private void CompareStation(WantedCharger wanted, ChargerConfig? known, SheetCell cell)
     {
+        const int OcppPasswordMin = 16;
         cell.RequireText();
         string? given = cell.Text(ManagementLimits.PasswordLengthMax);
         string? generated = known is null && given is null ? ChargerPassword.New() : null;
@@ -151,6 +152,22 @@ internal sealed class StationSheet
             _report.Warn(
                 "Some existing stations get another password. Enter it in them too.",
                 "Algumas estações existentes recebem outra senha. Informe-a nelas também.");
+        }
+
+        if (password?.Length < OcppPasswordMin)
+        {
+            _report.Warn(
+                $"Some passwords have fewer than {OcppPasswordMin} characters. Change them soon.",
+                $"Algumas senhas têm menos de {OcppPasswordMin} caracteres. Troque-as em breve.");
+        }
+
+        if (known is null)
+        {
+            _report.Warn(
+                "A new station's charging profiles are cleared when it connects. If one protects a "
+                + "fuse, first set the location's power limit.",
+                "Os perfis de recarga de uma nova estação são apagados quando ela se conecta. Se "
+                + "algum protege um fusível, defina antes o limite de potência do local.");
         }
 
         // The gateway derives a station's phases from its EVSEs, so it follows their changes.

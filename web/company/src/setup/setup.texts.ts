@@ -52,9 +52,9 @@ export const t = texts({
   'step.charge': ['Charge a car', 'Faça a primeira recarga'],
   'step.charge.how': [
     'Tap the card at the station, or press Start in the driver app. The session is billed '
-      + 'when it ends.',
+      + 'when it ends. Put imported charge points into service first.',
     'Aproxime o cartão da estação ou toque em Iniciar no aplicativo. A sessão é cobrada ao '
-      + 'terminar.',
+      + 'terminar. Antes, coloque em serviço os pontos importados.',
   ],
   'step.charge.go': ['View sessions', 'Ver sessões'],
 
