@@ -60,7 +60,7 @@ public sealed class RecoverPlannerTests
     [InlineData("a:6 stale", "", "takeover", "TakeOver held")]
     [InlineData("a:6 stale", "b=a:6,b:9", "", "Restore b held")]
     [InlineData("a:9", "b=?", "backup=b", "NeedsOperator")]
-    [InlineData("a:9", "b1=? b2=a:5", "backup=b", "Healthy")]
+    [InlineData("a:9", "b1=? b2=a:5", "backup=b", "NeedsOperator")]
     [InlineData("x:1 namesake", "b=a:5 e=a:7", "", "NeedsOperator dir e")]
     [InlineData("x:1 namesake lost=bank.db", "b=a:5", "use=b", "Restore b held")]
     public void Each_situation_has_its_plan(
