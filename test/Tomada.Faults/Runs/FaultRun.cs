@@ -94,7 +94,9 @@ public sealed class FaultRun
         _log($"Starting {_options.Companies} companies, {_options.Standbys} with a standby");
         await _cluster.StartAsync(stop);
         await using Workload workload = await Workload.StartAsync(_cluster, _options.Seed, stop);
+        workload.IsEased = true;
         await Task.WhenAll(WithStandby.Select(each => Operator.CreateStandbyAsync(each, stop)));
+        workload.IsEased = false;
         await workload.ProgressAsync(_cluster.Sites.Take(1).ToList(), stop);
         long started = Stopwatch.GetTimestamp();
         foreach (Round round in rounds.TakeWhile(
@@ -141,11 +143,13 @@ public sealed class FaultRun
             Pacing.HoldAsync(round.Hold, stop),
             Probe.DecideAsync(Unaffected(aimed), $"during round {number}", stop));
         long healed = Stopwatch.GetTimestamp();
+        workload.IsEased = true;
         await Task.WhenAll(healings.Select(heal => heal(stop)));
         await Task.WhenAll(_cluster.Sites.Select(each => each.ReadyAsync(stop)));
         await Probe.DecideAsync(_cluster.Sites, $"after round {number}", stop);
         TimeSpan recovery = Stopwatch.GetElapsedTime(healed);
         await Task.WhenAll(WithStandby.Select(each => Operator.StandbyReadyAsync(each, stop)));
+        workload.IsEased = false;
         Array.ForEach(aimed, each => each.Target.Machine.ExpectedExitCode = null);
         _report.SlowestRecovery = TimeSpan.FromTicks(
             Math.Max(_report.SlowestRecovery.Ticks, recovery.Ticks));

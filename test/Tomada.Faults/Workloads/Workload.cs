@@ -28,6 +28,8 @@ public sealed class Workload : IAsyncDisposable
 
     private static readonly TimeSpan s_officePausePerCompany = TimeSpan.FromSeconds(2);
 
+    private static readonly TimeSpan s_easedPause = TimeSpan.FromSeconds(10);
+
     private readonly IReadOnlyList<WorkloadSite> _sites;
     private readonly string _folder;
     private readonly Journal _journal = new();
@@ -52,6 +54,12 @@ public sealed class Workload : IAsyncDisposable
 
     /// <summary>How often a device lost its connection or failed to connect.</summary>
     public int Disconnects => _devices.Sum(each => each.Disconnects);
+
+    /// <summary>
+    /// Whether everyone pauses longer. All nodes share one machine, so the full load could take the
+    /// CPU from a node that is replaying blocks, and give it ever more of them.
+    /// </summary>
+    internal bool IsEased { get; set; }
 
     internal Staff Staff { get; }
 
@@ -307,7 +315,8 @@ public sealed class Workload : IAsyncDisposable
     {
         while (true)
         {
-            await WorkloadLimits.PauseAsync(pause(random), _enough.Token);
+            await WorkloadLimits.PauseAsync(
+                pause(random) + (IsEased ? s_easedPause : TimeSpan.Zero), _enough.Token);
             if (_enough.IsCancellationRequested || _journal.IsFull)
             {
                 return;
