@@ -38,6 +38,6 @@ public sealed record RemovePlanRequest(string Name);
 /// <param name="Drivers">The IDs of several drivers. All of them get the plan, or none.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record AssignPlanRequest(
-    string? Plan = null, string? Driver = null, long? Card = null, bool IsDefault = false,
+    string? Plan, string? Driver = null, long? Card = null, bool IsDefault = false,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     string[]? Drivers = null);

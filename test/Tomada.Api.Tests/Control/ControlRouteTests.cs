@@ -269,7 +269,7 @@ public sealed class ControlRouteTests : IAsyncLifetime
         await _node.CallAsync("GET /driver-bills");
         await _node.CallAsync("GET /driver-bills/file?month=9999-12");
         await _node.CallAsync("GET /driver-bills/file?month=2026-13", null, 400);
-        await _node.CallAsync("POST /plans/assigned", """{"isDefault":true}""");
+        await _node.CallAsync("POST /plans/assigned", """{"plan":null,"isDefault":true}""");
         await _node.CallAsync("POST /prices/samples", "{}", 400);
         await _node.CallAsync("POST /prices/samples", """{"rule":null}""", 400);
         await _node.CallAsync(

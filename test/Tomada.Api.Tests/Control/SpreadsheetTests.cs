@@ -118,10 +118,11 @@ public sealed class SpreadsheetTests : IAsyncLifetime
         await RejectAsync("Name,Card\nBia Lima,04A22B7D", 2, "Driver ID");
 
         await _node.CallAsync("POST /cards/blocked", """{"drivers":["c-1"]}""");
-        await _node.CallAsync("POST /plans/assigned", """{"drivers":["c-1","nobody"]}""", 400);
+        await _node.CallAsync(
+            "POST /plans/assigned", """{"plan":null,"drivers":["c-1","nobody"]}""", 400);
         Assert.Equal("", await ChangesAsync(Drivers));
         await _node.CallAsync("POST /cards/unblocked", """{"numbers":[1,2]}""");
-        await _node.CallAsync("POST /plans/assigned", """{"drivers":["c-1"]}""");
+        await _node.CallAsync("POST /plans/assigned", """{"plan":null,"drivers":["c-1"]}""");
         Assert.Equal("DRIVERS 0+1, CARDS 0+1", await ChangesAsync(Drivers));
 
         await _node.CallAsync("POST /cards", """{"id":"04A22B7E"}""");

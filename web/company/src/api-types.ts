@@ -3909,7 +3909,7 @@ export interface components {
         /** @description Chooses the plan of a driver or of a card without one, or the default plan. */
         AssignPlanRequest: {
             /** @description The plan's name; null for the default plan, or else the list price. */
-            plan?: string;
+            plan: null | string;
             /** @description The driver's ID, or `ocpi:NAME` for the guests of a payment provider. */
             driver?: string;
             /**

@@ -107,7 +107,7 @@ internal static class RequestBody
             .Where(each => each.AssociatedParameter is { HasDefaultValue: false }))
         {
             if (!json.TryGetProperty(field.Name, out JsonElement value)
-                || value.ValueKind == JsonValueKind.Null)
+                || (value.ValueKind == JsonValueKind.Null && !field.IsSetNullable))
             {
                 throw ControlProblem.BadRequest($"The field '{field.Name}' is missing. {advice}");
             }

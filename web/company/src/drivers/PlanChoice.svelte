@@ -22,7 +22,7 @@
   const fallback = $derived(usual ? $t('default.named', { name: visible(usual.name) }) : $t('list'));
 
   const assign = () =>
-    control.post('/plans/assigned', { ...(chosen ? { plan: chosen } : {}), ...holder }).then(changed);
+    control.post('/plans/assigned', { plan: chosen === '' ? null : chosen, ...holder }).then(changed);
 </script>
 
 {#if !('drivers' in holder)}

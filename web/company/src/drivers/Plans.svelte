@@ -19,7 +19,7 @@
   const list = resource(readPlans);
   const remove = (name: string) => () => control.post('/plans/removed', { name }).then(list.refresh);
   const setDefault = (plan: string | null) => () =>
-    control.post('/plans/assigned', { ...(plan !== null && { plan }), isDefault: true }).then(list.refresh);
+    control.post('/plans/assigned', { plan, isDefault: true }).then(list.refresh);
 </script>
 
 <Loaded from={list}>
