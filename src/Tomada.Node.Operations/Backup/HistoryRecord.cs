@@ -56,6 +56,18 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
         });
     }
 
+    /// <summary>Counts a backup as a change, unless the change logs count the real ones.</summary>
+    public static void CountBackup(string directory)
+    {
+        string path = Path.Combine(directory, StoreFile.Name);
+        using SqliteConnection? db = File.Exists(path) ? DatabaseSnapshot.Open(path) : null;
+        string branch = db is null || ChangeLog.IsInstalled(db) ? "" : Read(db).Branch;
+        if (branch.Length > 0)
+        {
+            BackupCount.Raise(directory, branch);
+        }
+    }
+
     /// <summary>Begins a history that contains no other copy, because data was lost.</summary>
     /// <inheritdoc cref="Begin"/>
     public static void Restart(NodeStore store, bool isCopied)
@@ -70,7 +82,10 @@ internal sealed record HistoryRecord(DataHistory Earlier, string Branch = "", lo
         {
             if (DatabaseSnapshot.ReadMeta(db, Key) is { } bytes)
             {
-                return Decode(bytes);
+                HistoryRecord stored = Decode(bytes);
+                string directory = Path.GetDirectoryName(db.DataSource)!;
+                long backups = BackupCount.Read(directory, stored.Branch);
+                return stored with { Start = stored.Start - backups };
             }
         }
         catch (StoreCorruptException)

@@ -92,6 +92,70 @@ public sealed class BackupOutputTests : IDisposable
         static Digest HashOf(string file) => Digest.Of(File.ReadAllBytes(file));
     }
 
+    /// <summary>A node without a change log restarts, and its disk returns to any snapshot.
+    /// </summary>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void A_rolled_back_disk_keeps_exactly_the_backups_that_it_lacks(int keep)
+    {
+        Random random = new(keep);
+        List<(string Folder, int[] Nights)> snapshots = [];
+        Dictionary<Digest, int> made = [];
+        int[] nights = [];
+        Start();
+        for (int night = 0; night < 12; night++)
+        {
+            snapshots.Add((Copy(_site.Data, Path.Combine(_site.Root, $"disk-{night}")), nights));
+            if (night % 4 == 2)
+            {
+                (string folder, nights) = snapshots[random.Next(night)];
+                Directory.Delete(_site.Data, recursive: true);
+                Copy(folder, _site.Data);
+                Start();
+            }
+            else if (random.Next(4) == 0)
+            {
+                Start();
+            }
+
+            int[] before = NightsOf("backup*");
+            int[] asideBefore = NightsOf("backup.other*");
+            new BackupMaker(_site.Data, BackupSite.Silent, TimeProvider.System) { Keep = keep }
+                .Run(_site.Archive, null);
+            made[Digest.Of(File.ReadAllBytes(_site.Archive))] = night;
+            Assert.Empty(before.Except(NightsOf("backup*")).Except(nights));
+            Assert.Empty(NightsOf("backup.other*").Except(asideBefore).Intersect(nights));
+            nights = [.. nights, night];
+        }
+
+        Assert.InRange(NightsOf("backup.other*").Length, 3, 11);
+
+        int[] NightsOf(string pattern) =>
+        [
+            .. Directory.GetFiles(_site.Root, pattern)
+                .Select(file => made[Digest.Of(File.ReadAllBytes(file))]),
+        ];
+
+        void Start()
+        {
+            using NodeStore store = NodeStore.Open(_site.Data);
+            HistoryRecord.Begin(store, isCopied: false);
+        }
+
+        static string Copy(string from, string to)
+        {
+            foreach (string file in Directory.GetFiles(from, "*", SearchOption.AllDirectories))
+            {
+                string copy = Path.Combine(to, Path.GetRelativePath(from, file));
+                Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+                File.Copy(file, copy);
+            }
+
+            return to;
+        }
+    }
+
     [Theory]
     [InlineData(-2, -1, false)]
     [InlineData(-1, 1, true)]
